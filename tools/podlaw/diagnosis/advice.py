@@ -7,9 +7,10 @@ from podlaw.manifests.subjects import Subject
 
 @dataclass(frozen=True, slots=True)
 class Proposal:
-    """An amount to change, such as the ``field`` limits.memory of the ``holder`` container app.
+    """An amount to change, such as ``field="limits.memory"`` of ``holder="container app"``.
 
-    ``path`` is its place in the template. ``purpose`` is "need", "trial" or "cap".
+    ``path`` is its place in the Pod template. ``purpose`` is "need" for what the evidence asks for, "trial" for a
+    higher limit to try, or "cap" for one that protects other Pods.
     """
 
     holder: str

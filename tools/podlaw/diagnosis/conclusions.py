@@ -71,21 +71,28 @@ class DeathConclusions(Concluded, frozen=True):
     remarks: tuple[str, ...] = ()
     role: str = ""
     is_aftermath: bool = False
+    """Whether the node rejected the Pod under the pressure that had evicted another Pod of its workload."""
     node_signal: str | None = None
+    """The eviction signal for which the rules want the node measured, before they are asked again."""
     usage_now: str = ""
 
     # What to do
     fix_steps: tuple[str, ...] = ()
     check_steps: tuple[str, ...] = ()
+    """What to look at, if the evidence leads to no fix."""
     other_step: str = ""
+    """The step that replaces the proposals if no node has room for them."""
     proposals: tuple[ProposedAmount, ...] = ()
     probes: tuple[ProbeCommand, ...] = ()
     may_wait: bool = False
     obstacle: str = ""
+    """Why a patch of the template cannot make the change."""
 
     # Why nothing needs doing
     outdated: str = ""
+    """What has been changed in the template since the Pod was created."""
     history: str = ""
+    """Why the death is too old to matter."""
 
     @property
     def why_settled(self) -> str:

@@ -1,4 +1,8 @@
-"""Collects deaths: joins the status, the conditions and the events of a Pod by its UID."""
+"""Collects deaths: joins the status, the conditions and the events of a Pod by its UID.
+
+A *death* is the eviction of a Pod or the kill of a container. A *report* is a status, a condition or an event.
+``death_sign`` asks the rules what a report shows: "eviction", "kill", "probeKill", "failedProbe" or nothing.
+"""
 
 import re
 from collections.abc import Iterator
@@ -78,15 +82,19 @@ class DeathList:
             return symptom
 
         time = _end_of_last_run(status)
-        probe = self._find_fatal_probe(status, pod, is_unexplained=is_kill or not run)
+        probe_event = self._find_fatal_probe(status, pod, is_unexplained=is_kill or not run)
         if symptom is not None and is_kill:
-            is_failure = symptom.is_failure or probe is not None
-            return replace(symptom, reason=run["reason"], is_failure=is_failure, is_death=True, time=time, event=probe)
+            is_failure = symptom.is_failure or probe_event is not None
+            return replace(
+                symptom, reason=run["reason"], is_failure=is_failure, is_death=True, time=time, event=probe_event
+            )
 
         restarts = f"restarts: {status.get('restartCount')}"
-        if probe is not None:
+        if probe_event is not None:
             message = restarts if symptom is None else symptom.message
-            return Symptom(Topic.OTHER, _RESTARTED, message, pod, status["name"], is_death=True, time=time, event=probe)
+            return Symptom(
+                Topic.OTHER, _RESTARTED, message, pod, status["name"], is_death=True, time=time, event=probe_event
+            )
         if symptom is None and not run:
             message = f"{restarts}; the kubelet no longer reports why"
             return Symptom(Topic.PROGRESS, _RESTARTED, message, pod, status["name"], is_failure=False)

@@ -2,6 +2,10 @@
 
 For each group of similar deaths, this gathers the evidence, asks ``rules/diagnosis/deaths`` about the worst one, and
 tries the proposed amounts against the namespace and the nodes before it advises them.
+
+A *death* is such an eviction or kill. It is *settled* if it needs no advice, because the template has been fixed or it
+was long ago. Its *origin* is the template that new Pods come from, with the workload to patch. A subject without a
+``source`` comes from the cluster and not from a file.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -37,7 +41,7 @@ _STEP_DIVISORS: Final = (1, 2, 4)
 """A limit is raised by the whole proposed step if possible, else by a half or a quarter of it."""
 
 
-class _Case(NamedTuple):
+class _Investigation(NamedTuple):
     """A death, with the evidence that the rules got and what they concluded."""
 
     death: Symptom
@@ -101,7 +105,7 @@ class Deaths:
         advice = self._advise(worst, [death.value, *diagnosis.pods], unit)
         return replace(death, causes=_causes_of(worst), advice=advice, is_failure=group.is_failure)
 
-    def _investigate(self, deaths: Sequence[Symptom], diagnosis: Diagnosis, stored: Any) -> _Case:
+    def _investigate(self, deaths: Sequence[Symptom], diagnosis: Diagnosis, stored: Any) -> _Investigation:
         """Ask the rules about the worst of the deaths of one revision."""
         worst = max(deaths, key=_severity)
         origin = self._find_origin(worst.value, diagnosis.answer.subject, stored)
@@ -118,7 +122,7 @@ class Deaths:
         if conclusions.node_signal is not None and not conclusions.history:
             evidence["measured"] = self._nodes.measure_usage(conclusions.node_signal, worst)
             conclusions = death_of(evidence)
-        return _Case(worst, origin, evidence, conclusions, is_over)
+        return _Investigation(worst, origin, evidence, conclusions, is_over)
 
     def _find_origin(self, pod: Any, subject: Subject, stored: Any) -> Origin:
         """Return the template of a Pod in its highest owner. A template in a file takes precedence."""
@@ -193,7 +197,7 @@ class Deaths:
         is_snapshot = text_at(parent, "kind") in ("ReplicaSet", "Job") and bool(controller_of(parent))
         return is_snapshot and at(parent, _TEMPLATE) == at(origin.template.value, ("spec",))
 
-    def _advise(self, case: _Case, pods: Sequence[Any], unit: Documents) -> Advice:
+    def _advise(self, case: _Investigation, pods: Sequence[Any], unit: Documents) -> Advice:
         """Return the advice of the rules, with a patch if one would work and last."""
         advice = _advice_from(case.conclusions, pods)
         if not advice.proposals:
@@ -211,7 +215,7 @@ class Deaths:
             return replace(advice, notes=(*advice.notes, target.patch_effect))
         return advice
 
-    def _find_feasible_advice(self, case: _Case, pods: Sequence[Any], unit: Documents) -> Advice:
+    def _find_feasible_advice(self, case: _Investigation, pods: Sequence[Any], unit: Documents) -> Advice:
         """Return checked advice. If the namespace or the nodes do not allow a higher limit, try smaller steps."""
         old_pod = _pod_to_replace(case.death, pods)
         candidates = [_ask_again(case, {"stepDivisor": divisor}, pods) for divisor in _STEP_DIVISORS]
@@ -236,8 +240,8 @@ class Deaths:
 
 def _object_behind(subject: Subject, unit: Documents) -> Any:
     """Return the workload that creates a subject, or else the subject's own object."""
-    whole = next((item for item in unit.state.objects if item.object_key == subject.object_key), subject)
-    return {"kind": whole.kind, **whole.value}
+    top_object = next((item for item in unit.state.objects if item.object_key == subject.object_key), subject)
+    return {"kind": top_object.kind, **top_object.value}
 
 
 def _split_by_revision(group: Symptom) -> list[list[Symptom]]:
@@ -282,7 +286,7 @@ def _pod_to_replace(death: Symptom, pods: Sequence[Any]) -> Any:
     return changed(death.value, ("spec", "nodeName"), death.node)
 
 
-def _causes_of(case: _Case) -> tuple[str, ...]:
+def _causes_of(case: _Investigation) -> tuple[str, ...]:
     causes = [*case.conclusions.explanation, *case.conclusions.remarks]
     if case.death.owner is not None:
         causes.append("The Pod is gone: only its name connects its event with this workload.")
@@ -291,7 +295,7 @@ def _causes_of(case: _Case) -> tuple[str, ...]:
     return tuple(causes)
 
 
-def _advice_when_settled(case: _Case) -> Advice:
+def _advice_when_settled(case: _Investigation) -> Advice:
     """Say why the template needs no change, and what it takes for an earlier fix to reach the Pod."""
     notes = [case.conclusions.why_settled]
     effect = patch_target(case.origin.workload, case.death.value).patch_effect
@@ -301,7 +305,8 @@ def _advice_when_settled(case: _Case) -> Advice:
     return Advice(case.conclusions.cause_of_death, notes=tuple(notes))
 
 
-def _ask_again(case: _Case, more_evidence: Mapping[str, Any], pods: Sequence[Any]) -> Advice:
+def _ask_again(case: _Investigation, more_evidence: Mapping[str, Any], pods: Sequence[Any]) -> Advice:
+    """Return the advice that the rules give if they get further evidence about the same death."""
     return _advice_from(death_of({**case.evidence, **more_evidence}), pods)
 
 

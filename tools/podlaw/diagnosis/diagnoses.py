@@ -1,4 +1,9 @@
-"""Puts what the cluster reports beside the answers of the rules. Where they disagree, the cluster wins."""
+"""Puts what the cluster reports beside the answers of the rules. Where they disagree, the cluster wins.
+
+A *unit* is a set of manifests that are deployed together. A subject without a ``source`` is *stored*: it comes from the
+cluster and not from a file. ``may_exist`` marks a subject that the quotas may be counting already. The ``gap`` of an
+answer says why it counts as not checked.
+"""
 
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
@@ -91,7 +96,10 @@ class Examination:
             self._add_old_revision(item, self._observations[key])
 
     def _add_old_revision(self, item: Subject, observation: Observation) -> None:
-        """Until a Deployment has a new Pod, the quotas hold the amounts of its old template."""
+        """Record a Deployment's old template as its previous state while its update has no new Pod.
+
+        Until then, the quotas hold the amounts of the old template.
+        """
         workload = observation.value
         revisions = [child for child in observation.descendants.values() if at(child, ("status", "replicas"))]
         has_new_pod = at(workload, ("status", "updatedReplicas"))
@@ -190,7 +198,7 @@ class Examination:
         answer = diagnosis.answer
         subject = answer.subject
         dry_run_passed = subject.dry_run is not None and not subject.dry_run.message
-        rejections = [finding for finding in answer.refusals if _is_of_admission(finding)]
+        rejections = [finding for finding in answer.refusals if _is_checked_at_admission(finding)]
 
         if subject.namespace in self._namespaces_with_new_limits:
             dry_run_disagrees = subject.dry_run is not None and dry_run_passed == answer.refused
@@ -252,7 +260,10 @@ def _reject_for(warnings: Iterable[pb.Finding], topics: set[str], verdict: pb.Ve
 
 
 def _excuse_dry_run(answer: Answer, *, expected_room: bool) -> Answer:
-    """Turn a quota's rejection of the dry run into a note: the dry run adds a Pod to those that exist."""
+    """Turn a quota's rejection of the dry run into a note: the dry run adds a Pod to those that exist.
+
+    If podlaw expected room even for that Pod, the answer counts as not checked.
+    """
     dry_run = answer.subject.dry_run
     if dry_run is None or _EXCEEDED not in dry_run.message:
         return answer
@@ -323,6 +334,6 @@ def _withdraw(rejections: list[pb.Finding], answer: Answer) -> None:
         answer.verdict.code = 0
 
 
-def _is_of_admission(finding: pb.Finding) -> bool:
-    """Whether the cluster checks this for a single object; it does not know house rules."""
+def _is_checked_at_admission(finding: pb.Finding) -> bool:
+    """Whether the API server makes this check when it admits a single object. It does not know house rules."""
     return finding.stage not in (APPLY, CONTROLLERS) and bool(finding.rule.ruleset) and not finding.rule.house

@@ -8,11 +8,12 @@ from podlaw.manifests.json_path import at, changed, text_at
 
 _ANNOTATIONS: Final = ("metadata", "annotations")
 _APPLIED: Final = "kubectl.kubernetes.io/last-applied-configuration"
-_WITH_AMOUNTS: Final = {"resources", "hard", "limits"}
+_FIELDS_WITH_AMOUNTS: Final = {"resources", "hard", "limits"}
 _MERGE_KEYS: Final = {
     **dict.fromkeys(("containers", "initContainers", "volumes", "env", "imagePullSecrets", "resourceClaims"), "name"),
     "volumeMounts": "mountPath",
 }
+"""The lists that are merged item by item, each with the field that identifies an item."""
 
 
 def last_applied(stored: Any) -> Any:
@@ -25,7 +26,7 @@ def last_applied(stored: Any) -> Any:
 
 def applied(manifest: Any, stored: Any) -> Any:
     """Return the result of a three-way merge: a stored field stays unless the manifest changes or has dropped it."""
-    if at(stored, _ANNOTATIONS) and not at(manifest, _ANNOTATIONS):  # kubectl always sends its own
+    if at(stored, _ANNOTATIONS) and not at(manifest, _ANNOTATIONS):  # kubectl always sends one annotation
         manifest = changed(manifest, _ANNOTATIONS, {})
     merged = _merge(manifest, stored, last_applied(stored), ())
     identity = {key: value for key, value in stored["metadata"].items() if key in ("uid", "creationTimestamp")}
@@ -38,7 +39,7 @@ def _merge(new: Any, stored: Any, last: Any, path: tuple[str, ...]) -> Any:
         return _merge_dict(new, stored or {}, last, path)
     if isinstance(new, list) and isinstance(stored, list):
         return _merge_list(new, stored, last if isinstance(last, list) else [], path)
-    if _WITH_AMOUNTS.intersection(path) and _is_same_amount(new, stored):
+    if _FIELDS_WITH_AMOUNTS.intersection(path) and _is_same_amount(new, stored):
         return stored  # the server stores 0.5 as 500m, so that is no change
     return new
 
