@@ -24,17 +24,17 @@ def budget_lines(answer: Answer, finding: pb.Finding, style: Style) -> Iterator[
         for value in answer.verdict.values
         if value.subject and value.list == "requests" and value.resource == finding.explanation.resource
     }
-    amounts = {name: int(1000 * parse(text).exact) for name, text in requests.items()}
-    limit = int(1000 * parse(budget).exact)
-    longest = max([*amounts.values(), limit])
+    milli_amounts = {name: int(1000 * parse(text).exact) for name, text in requests.items()}
+    milli_budget = int(1000 * parse(budget).exact)
+    longest = max([*milli_amounts.values(), milli_budget])
     if not longest:
         return
 
-    name_width = max(map(len, amounts), default=0)
+    name_width = max(map(len, milli_amounts), default=0)
     within_mark, above_mark = _BARS[style.signs]
-    for name, amount in amounts.items():
-        within = round(_WIDTH * min(amount, limit) / longest)
-        above = round(_WIDTH * max(amount - limit, 0) / longest)
+    for name, amount in milli_amounts.items():
+        within = round(_WIDTH * min(amount, milli_budget) / longest)
+        above = round(_WIDTH * max(amount - milli_budget, 0) / longest)
         yield f"    {name:{name_width}}  {within_mark * within}{above_mark * above} requests {requests[name]}"
-    if any(amount > limit for amount in amounts.values()):
+    if any(amount > milli_budget for amount in milli_amounts.values()):
         yield f"    {'':{name_width}}  {above_mark} is above the budget of {budget}"

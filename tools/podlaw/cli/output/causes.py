@@ -1,4 +1,8 @@
-"""Groups the answers that have one cause, so that a report shows it once."""
+"""Groups the answers that have one cause, so that a report shows it once.
+
+A report shows one object of each group: the one that *needs the most*, which means that its fix asks for the largest
+amounts. *Copies* are objects with the same kind, name, causes and fix, such as a Deployment in several overlays.
+"""
 
 from collections import defaultdict
 from collections.abc import Hashable, Iterable, Iterator, Sequence
@@ -13,14 +17,14 @@ from podlaw.v1 import policy_pb2 as pb
 
 
 class Warned(NamedTuple):
-    """One entry in the list of warnings: an object, and those of its warnings that the same other objects have."""
+    """One entry in the list of warnings: an object, and warnings that it shares with ``others`` more objects."""
 
     answer: Answer
     findings: list[pb.Finding]
     others: int
     """How many other objects the entry stands for."""
     unlike: Sequence[tuple[Answer, pb.Finding]] = ()
-    """Their warnings that are about the same quota, but read differently."""
+    """The warnings of those other objects that are about the same quota, but have another text."""
 
 
 class _Warning(NamedTuple):
@@ -133,7 +137,7 @@ def warning_groups(answers: Iterable[Answer]) -> list[Warned]:
 
     Each cause appears once, under the object that needs the most. Causes that affect the same objects share an entry.
     """
-    entries: dict[tuple[int, ...], Warned] = {}  # by the positions of their objects, the one that is shown first
+    entries: dict[tuple[int, ...], Warned] = {}  # by the positions of their objects, starting with the shown one
     warnings: list[_Warning] = []
     for position, answer in enumerate(answers):
         if answer.orders is not None:  # it has its own answers for `--orders` to show

@@ -1,4 +1,4 @@
-"""Conclusions as text."""
+"""Formats the conclusions of a verdict, such as ``qosClass``, and the messages of its findings."""
 
 from collections.abc import Iterator
 
@@ -18,7 +18,7 @@ def conclusions(found: pb.Conclusions) -> Iterator[tuple[str, str]]:
 def main_conclusions(found: pb.Conclusions) -> Iterator[tuple[str, str]]:
     """Yield the conclusions without duplicates, such as limitRangerPodRequests if it equals podRequests.
 
-    Lists of facts have no text.
+    Conclusions without a text, such as lists of facts, are left out too.
     """
     texts = {name: text for name, text in conclusions(found) if text}
     for name, text in texts.items():
@@ -32,7 +32,7 @@ def _conclusion_text(conclusion: pb.OtherConclusion) -> str:
 
 
 def speaker(finding: pb.Finding) -> str:
-    """Return the source of the message of a finding. That of a warning may be podlaw's own."""
+    """Return the label for a finding's message. A warning gets a neutral one, since podlaw may have written it."""
     if finding.rule.house:
         return "House rule"
     return "Kubernetes" if finding.severity == pb.SEVERITY_REFUSED else "Message"

@@ -35,7 +35,7 @@ def json_text(value: Any) -> str:
 
 
 def as_yaml(found: Sequence[Answer], documents: Documents) -> str:
-    """Return the same as YAML; texts that a YAML parser could misread are quoted."""
+    """Return all answers as YAML; texts that a YAML parser could misread are quoted."""
     return yaml_text(answers_data(found, documents))
 
 

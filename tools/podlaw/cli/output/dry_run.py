@@ -15,14 +15,14 @@ _METADATA: Final = ("labels", "annotations")
 
 
 def noun(subject: Subject) -> str:
-    """Return what a dry run sends."""
+    """Return the word for the object of a dry run: "Pod" or "claim"."""
     return "Pod" if subject.kind == POD else "claim"
 
 
 def dry_run_lines(answer: Answer) -> Iterator[tuple[int, str]]:
     """Yield the answer of the cluster to a Pod or claim, and what it changes, with indentation depths.
 
-    If the cluster alone rejects the Pod, its message is already the first that people read.
+    A rejection that the rules did not predict is left out, because ``why`` prints it under the object's heading.
     """
     dry_run = answer.subject.dry_run
     if dry_run is None:

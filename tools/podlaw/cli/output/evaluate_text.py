@@ -1,6 +1,9 @@
 """What `evaluate` prints: rejections, warnings, what was not checked, the units, and a line with all counts.
 
 Many objects can share a table, or advice about a quota. The set ``printed`` collects these, so that each appears once.
+
+An *entry* is a heading with the lines below it. It is about one object, or about a *group* with the same cause. The
+docstring of this package explains the parameters ``detail``, ``room`` and ``sign``.
 """
 
 import re
@@ -283,7 +286,7 @@ def _place_lines(answer: Answer, findings: Sequence[pb.Finding], style: Style) -
         shown_findings = causes_of(answer) or answer.warnings
         places = [finding.place for finding in findings if finding in shown_findings]
         for finding in findings:
-            places += (step.place for step in finding.alternative_steps if not step.root)
+            places += (step.place for step in finding.alternative_steps if not step.root)  # in the object itself
         elsewhere = [place for place in places if place.file not in ("", source.label)]
         yield from _list_places("Set in", elsewhere, style)
     yield from _list_places("The quota is in", quota_places(answer, findings), style)
@@ -353,6 +356,7 @@ def _warning_entry(group: Warned, style: Style, detail: int, printed: set[str]) 
     yield style.heading(sign, answer.label + and_more(group.others), answer.subject.place)
 
     for finding in group.findings:
+        # A warning about the eviction or kill of a saved Pod comes in two parts, so that its next step starts a line.
         parts = finding.explanation.more
         yield from style.paragraph(_capitalize(parts.get("beforeStep") or beside_table(finding)), 2)
         yield from style.paragraph(parts.get("nextStep", ""), 2)
@@ -367,7 +371,7 @@ def _warning_entry(group: Warned, style: Style, detail: int, printed: set[str]) 
 
 
 def _other_need_lines(group: Warned, style: Style) -> Iterator[str]:
-    """Return the objects of a group that have other amounts, without the table of the quota."""
+    """Return the lines about the other objects of a group whose warning about the quota reads differently."""
     texts: dict[tuple[str, str], str] = {}
     for answer, finding in group.unlike:
         texts.setdefault((answer.label, answer.subject.place), beside_table(finding))

@@ -1,4 +1,4 @@
-"""The table of a finding, such as the short keys of a quota, as text."""
+"""Formats the table of a finding, such as the resources of which a quota has too little."""
 
 from collections.abc import Iterator
 

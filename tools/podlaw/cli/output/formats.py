@@ -15,7 +15,7 @@ from podlaw.manifests.subjects import Subject
 from podlaw.repositories.sources import STANDARD_INPUT
 from podlaw.v1 import policy_pb2 as pb
 
-_COMMANDS: Final = {
+_GITHUB_COMMANDS: Final = {
     Level.REJECTION: "error",
     Level.WARNING: "warning",
     Level.NOT_CHECKED: "notice",
@@ -37,7 +37,7 @@ def sarif(answers: Sequence[Answer], documents: Documents) -> str:
 
 def github(answers: Sequence[Answer], _: Documents) -> str:
     """Return workflow commands, which GitHub shows at the lines of a pull request."""
-    documents = _  # the name of the parameter is released
+    documents = _  # a release named the parameter `_`, so it keeps that name
     notes = (f"::notice title=podlaw::{_escape(printable(note), _ESCAPES)}\n" for note in documents.notes)
     return "".join((*map(_annotation, results(answers, documents)), *notes))
 
@@ -52,7 +52,7 @@ def _annotation(result: Result) -> str:
 
     pairs = [f"{key}={_escape(str(value), _PROPERTY_ESCAPES)}" for key, value in properties.items() if value]
     message = _escape(printable(result.message), _ESCAPES)
-    return f"::{_COMMANDS[result.level]} {','.join(pairs)}::{message}\n"
+    return f"::{_GITHUB_COMMANDS[result.level]} {','.join(pairs)}::{message}\n"
 
 
 def _escape(text: str, escapes: Mapping[str, str]) -> str:
@@ -61,7 +61,7 @@ def _escape(text: str, escapes: Mapping[str, str]) -> str:
 
 def junit_report(answers: Sequence[Answer], _: Documents, *, is_strict: bool = False) -> str:
     """Return a JUnit report with a test for each object, and for each problem with the input."""
-    documents = _  # the name of the parameter is released
+    documents = _  # a release named the parameter `_`, so it keeps that name
     settle_advice(answers)
 
     tests = []
@@ -119,7 +119,7 @@ FORMATS: Final[dict[str, Format]] = {
 
 
 def formatted(name: str, answers: Sequence[Answer], documents: Documents, *, is_strict: bool) -> str:
-    """Return the answers in a format; only JUnit says what fails."""
+    """Return the answers in the named format. Only JUnit needs ``is_strict``, since it marks tests as failed."""
     if name == "junit":
         return junit_report(answers, documents, is_strict=is_strict)
     return FORMATS[name](answers, documents)

@@ -57,7 +57,11 @@ def _quote_source(source: str, column: int, written: str) -> list[str]:
 
 
 def token_length(source: str, at: int, written: str) -> int:
-    """Return the length of the token: ``written`` if the line has all of it there, else one word, string or sign."""
+    """Return how many characters to underline at index ``at`` of a source line.
+
+    ``written`` is the text that the problem is about. If the line does not have it there, one word, string or operator
+    is underlined.
+    """
     if written and source.startswith(written, at):
         return len(written)
     token = _TOKEN.match(source, at)

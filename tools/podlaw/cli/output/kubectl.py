@@ -83,7 +83,7 @@ def _job_replacement(job: Any, target: str, patch: Any, options: str) -> str:
 
 
 def _to_json_patch(tree: dict[Any, Any], value: Any, path: Steps) -> Iterator[dict[str, Any]]:
-    """Yield the changes as a JSON Patch."""
+    """Yield the JSON Patch operations that apply a tree of changes to ``value``, which is at ``path``."""
     for key, branch in tree.items():
         present = at(value, (key,))
         pointer = "".join("/" + str(step).replace("~", "~0").replace("/", "~1") for step in (*path, key))
@@ -96,7 +96,10 @@ def _to_json_patch(tree: dict[Any, Any], value: Any, path: Steps) -> Iterator[di
 
 
 def _change_tree(answer: Answer) -> dict[Any, Any]:
-    """Return the new amounts as a tree of keys and positions; None removes an amount."""
+    """Return the new amounts as nested dictionaries, with list indexes as keys too. None removes an amount.
+
+    For example: ``{"spec": {"containers": {0: {"resources": {"limits": {"cpu": "1"}}}}}}``.
+    """
     tree: dict[Any, Any] = {}
     changes = [change for finding in answer.findings for change in finding.changes]
     for change in changes:

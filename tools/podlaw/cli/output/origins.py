@@ -4,7 +4,7 @@ from typing import Final
 
 from podlaw.v1 import policy_pb2 as pb
 
-_KINDS: Final = {"limitRanges": "LimitRange"}
+_KIND_BY_INPUT: Final = {"limitRanges": "LimitRange"}
 
 
 def origin_text(origin: pb.Origin) -> str:
@@ -52,7 +52,7 @@ def default_behind(finding: pb.Finding, verdict: pb.Verdict | None) -> list[str]
 
 
 def _source_title(origin: pb.Origin) -> str:
-    kind = _KINDS.get(origin.source.partition("[")[0], "")
+    kind = _KIND_BY_INPUT.get(origin.source.partition("[")[0], "")
     return f"{kind} {origin.source_name}".strip()
 
 
@@ -62,4 +62,4 @@ def _shorten_path(path: str) -> str:
         return path.rpartition(".resources.")[2]
     first_step, dot, rest = path.partition(".")
     input_name, _, _ = first_step.partition("[")
-    return rest if dot and input_name in _KINDS else path
+    return rest if dot and input_name in _KIND_BY_INPUT else path

@@ -15,8 +15,8 @@ from podlaw.messages.outcome import rejections_among
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
-_BUDGET: Final = "localStorageBudget"
-_DEFAULTS: Final = "defaultsInForce"
+_BUDGET_QUESTION: Final = "localStorageBudget"
+_DEFAULTS_QUESTION: Final = "defaultsInForce"
 _BARE_POD: Final = {"metadata": {"name": "pod"}, "spec": {"containers": [{"name": "app", "image": "app"}]}}
 
 
@@ -38,14 +38,14 @@ def total_lines(answer: Answer, verdict: pb.Verdict, style: Style) -> Iterator[s
 
 def storage_lines(verdict: pb.Verdict, ask: Ask, style: Style) -> Iterator[str]:
     """Yield the limit on local storage of a Pod, its parts, and what counts against it."""
-    request = pb.EvaluateRequest(kubernetes=verdict.kubernetes, pod=verdict.pod, question=_BUDGET)
+    request = pb.EvaluateRequest(kubernetes=verdict.kubernetes, pod=verdict.pod, question=_BUDGET_QUESTION)
     try:
         conclusions = ask(request).verdict.conclusions.more
     except RefusedQuestion:  # an old copy of the rules lacks the question
         return
     storage = pb.LocalStorage()
-    if _BUDGET in conclusions:
-        fill_message(storage, json.loads(conclusions[_BUDGET].json))
+    if _BUDGET_QUESTION in conclusions:
+        fill_message(storage, json.loads(conclusions[_BUDGET_QUESTION].json))
     if not storage.budget:
         return
 
@@ -99,12 +99,12 @@ def stored_defaults(subject: Subject, verdict: pb.Verdict, ask: Ask) -> set[str]
     if at(subject.value, ("metadata", "generation"), 1) != 1:  # a resize may have replaced them
         return set()
 
-    question = pb.EvaluateRequest(kubernetes=verdict.kubernetes, question=_DEFAULTS)
+    question = pb.EvaluateRequest(kubernetes=verdict.kubernetes, question=_DEFAULTS_QUESTION)
     try:
         conclusions = ask(request_with({"pod": subject.value}, question)).verdict.conclusions.more
     except RefusedQuestion:  # an old copy of the rules lacks the question
         return set()
-    resources_by_path = json.loads(conclusions[_DEFAULTS].json or "{}")
+    resources_by_path = json.loads(conclusions[_DEFAULTS_QUESTION].json or "{}")
     return {f"{path}[{resource}]" for path, resources in resources_by_path.items() for resource in resources}
 
 

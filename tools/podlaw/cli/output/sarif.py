@@ -1,4 +1,7 @@
-"""SARIF logs, with the properties that GitHub code scanning requires."""
+"""SARIF logs, with the properties that GitHub code scanning requires.
+
+``line_windows`` and ``line_hash`` reproduce the fingerprints of github/codeql-action, including its constants.
+"""
 
 import json
 import os

@@ -8,10 +8,10 @@ from collections.abc import Callable, Iterable
 from typing import Final
 
 _COMMAND: Final = re.compile(r"(?<=#)#(?=\w*\[)")
-"""The second sign of ``##[`` or ``##vso[``, which CI runners take for a command anywhere in a line."""
+"""The second character of ``##[`` or ``##vso[``, which CI runners take for a command anywhere in a line."""
 
 _LINE_COMMAND: Final = re.compile(r"^( *):(?=:)", re.MULTILINE)
-"""The first sign of ``::``, which GitHub takes for a command at the start of a line."""
+"""The first character of ``::``, which GitHub takes for a command at the start of a line."""
 
 _NOT_ASCII: Final = re.compile(r"[^ -~\n]")
 

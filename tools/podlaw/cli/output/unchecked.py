@@ -1,4 +1,8 @@
-"""What was not checked, and the warnings of reading, as text."""
+"""What was not checked, and the warnings of reading, as text.
+
+A *gap* is a notice about something that was not checked. A quota is *open* if the total that counts against it is
+unknown. If only other units are to blame for that, the quota is listed without the name of its own unit.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
@@ -64,7 +68,7 @@ def left_open_by_neighbours(answers: Sequence[Answer], documents: Documents) -> 
 def notice_lines(
     sign: str, notices: Iterable[Notice], style: Style, detail: int, room: int | None = None
 ) -> Iterator[str]:
-    """Yield notices; those with the same text share it, and without ``detail`` only the first of them is named."""
+    """Yield one entry for all notices with the same text. Without ``detail``, it names only the first object."""
     groups: dict[str, list[Notice]] = {}
     for notice in notices:
         groups.setdefault(notice.text, []).append(notice)

@@ -1,4 +1,8 @@
-"""How a report shows a warning that asks for no change, as ``shownAs`` in its rule's ``explain`` says."""
+"""Decides how prominently a report shows a warning.
+
+A rule can set ``shownAs`` in its ``explain``: a "minor" warning is hidden without `-v` or `--strict`, and an "open" one
+only says what podlaw cannot check.
+"""
 
 from collections.abc import Iterable
 from dataclasses import replace
@@ -8,22 +12,22 @@ from podlaw.answers.answer import Answer
 from podlaw.messages.topics import TOPIC, FindingTopic
 from podlaw.v1 import policy_pb2 as pb
 
-_KEY: Final = "shownAs"
+_SHOWN_AS: Final = "shownAs"
 
 
 def is_open(finding: pb.Finding) -> bool:
     """Whether a warning only says what podlaw cannot see of an object."""
-    return finding.explanation.more.get(_KEY) == "open"
+    return finding.explanation.more.get(_SHOWN_AS) == "open"
 
 
 def is_shortage(finding: pb.Finding) -> bool:
     """Whether a warning says that a quota has no room for what is applied, even before any update or scaling."""
     more = finding.explanation.more  # older copies of the rules do not say which of these are only open questions
-    return more.get(TOPIC) in (FindingTopic.REPLICAS, FindingTopic.ROOM) and _KEY not in more
+    return more.get(TOPIC) in (FindingTopic.REPLICAS, FindingTopic.ROOM) and _SHOWN_AS not in more
 
 
 def sign_of(warnings: Iterable[pb.Finding]) -> str:
-    """Return the sign of an admitted object or unit with these warnings."""
+    """Return the sign of an admitted object or unit: "error", the question mark, if all its warnings are open."""
     are_open = set(map(is_open, warnings))
     if not are_open:
         return "admitted"
@@ -32,7 +36,7 @@ def sign_of(warnings: Iterable[pb.Finding]) -> str:
 
 def without_minor_warnings(answer: Answer) -> Answer:
     """Return an answer without the warnings that most people have reason to leave as they are."""
-    minor = [finding for finding in answer.warnings if finding.explanation.more.get(_KEY) == "minor"]
+    minor = [finding for finding in answer.warnings if finding.explanation.more.get(_SHOWN_AS) == "minor"]
     if not minor:
         return answer
     verdict = pb.Verdict()
