@@ -1,4 +1,8 @@
-"""Asks the rules about a node, and about the new Pods of ``--pod`` on it."""
+"""Asks the rules about a node, and about the new Pods of ``--pod`` on it.
+
+A response has the result in two forms: the typed ``NodeReport``, and the *untyped answers*, which are the verdicts on
+single questions such as ``fit``. The *overview* combines the untyped answers into one JSON object.
+"""
 
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
@@ -31,7 +35,7 @@ class Assessment:
     api_report: pb.NodeReport
     """The report as the API returns it."""
     report: pb.NodeReport
-    """The same, except with old rules that cannot fill it: then it is built from the overview."""
+    """The report to print: ``api_report``, or one built from the overview if the rules are too old to fill that."""
     details: Details
     overview: Mapping[str, Any]
     """The untyped answers, for ``--output json``."""
@@ -75,7 +79,7 @@ def _ask_about_node(
     policy: Policy, request: pb.EvaluateRequest, pods: Sequence[Answer], workloads: Documents
 ) -> pb.EvaluateResponse:
     """Return the report on the node, with the untyped answers about it and about the first new Pod."""
-    request.node.at = "0s"
+    request.node.at = "0s"  # asks for the first cycle of the kubelet's eviction manager
     request_with_pod = _with_pod(request, pods[0], workloads) if pods else None
     request.node.ClearField("assumed_usage")  # it is an error in a request without a Pod
 

@@ -1,4 +1,9 @@
-"""Formats what is wrong on a node: the cause, who uses the resource, who goes first, and what to do."""
+"""Formats what is wrong on a node: the cause, who uses the resource, who goes first, and what to do.
+
+A *signal* is a measurement that the kubelet watches, such as ``memory.available``. A *pressure* describes the state of
+one resource, even if plenty is left; a *shortage* is a pressure whose state is not "none". The *focus* is the pressure
+whose users and eviction order are shown. A *user* is a workload or anything else that consumes the resource.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime, timedelta

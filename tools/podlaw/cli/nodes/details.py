@@ -34,7 +34,9 @@ class Details:
     reported_conditions: Sequence[str]
     """The conditions in the status of the Node."""
     not_ready: str
+    """A sentence to print if the node is not ready, else ""."""
     config_error: str
+    """Why the kubelet would not start with its settings, else ""."""
     default_settings: Mapping[str, str]
     signals: Sequence[str]
     """The signals with an eviction order, as the policy lists them."""
@@ -52,6 +54,7 @@ class Details:
     """Sorted by time."""
     measured_at: str
     asked_signal: str
+    """The value of ``--signal``, else ""."""
     names: InputNames
     has_kubelet_config: bool = False
 

@@ -47,7 +47,7 @@ class NodeFiles:
     def __init__(self) -> None:
         self.errors: list[str] = []
         self.places: dict[int, str] = {}
-        """Where each object is in its file, by its ``id``."""
+        """Where each object is in its file, by Python's ``id()`` of the object."""
 
     def objects(self, name: Name, kind: str) -> list[Any]:
         """Return the objects of a kind in a file, including the items of lists."""
@@ -72,7 +72,7 @@ class NodeFiles:
         return objects[0] if objects else {}
 
     def workloads(self, options: argparse.Namespace, namespace: str = "") -> Documents:
-        """Return the objects of ``--pod`` and ``--limit-ranges``, with the settings; one without a kind is a Pod."""
+        """Read ``--pod`` and ``--limit-ranges`` with the project's settings. A workload without a kind is a Pod."""
         documents = read(options.pod, namespace, settings_for(options), default_kind=POD)
         write_errors(f"{notice.place}: warning: {notice.title}: {notice.text}" for notice in input_warnings(documents))
         write_errors(documents.notes)
@@ -86,7 +86,10 @@ class NodeFiles:
         return documents
 
     def document(self, name: Name, kind: str = SUMMARY) -> Any:
-        """Return the only summary or configuration of a kubelet in a file; kubeadm keeps it beside other kinds."""
+        """Return the one document of a kind in a file: a kubelet's summary, or its configuration.
+
+        Other documents are ignored, because kubeadm keeps the configuration in one file with other kinds.
+        """
         errors_before = len(self.errors)
         documents = [document for document, _ in self._read(name)]
         matching = [document for document in documents if not why_not(document, kind, is_file=True)]

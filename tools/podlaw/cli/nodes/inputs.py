@@ -1,4 +1,7 @@
-"""Turns the options of ``podlaw node`` into inputs for the rules, from files or from a cluster."""
+"""Turns the options of ``podlaw node`` into inputs for the rules, from files or from a cluster.
+
+``options.what`` is the positional argument: the name of a node in a cluster, "simulate", or None.
+"""
 
 import argparse
 from collections.abc import Iterator, Mapping
@@ -116,6 +119,7 @@ def name_inputs(inputs: NodeInputs, options: argparse.Namespace, policy: Policy)
 
     has_usage = "metrics" in inputs.state or options.steps
     hints = {part: hint for part, hint in _HOW_TO_ADD.items() if part not in inputs.state and not has_usage}
+    # A question that is asked for each signal lists the valid signals.
     for question, _ in questions(policy):
         if question.each == "signal" and isinstance(question.of, tuple):
             hints["signal"] = f"use one of {', '.join(question.of)}"

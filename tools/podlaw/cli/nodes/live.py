@@ -17,7 +17,7 @@ _CONFIGURATION: Final = "proxy/configz"
 
 
 def node_sources(options: argparse.Namespace) -> NodeSources:
-    """Return what a cluster knows about a node, by the options that take the same from files.
+    """Return what a cluster knows about a node. The keys name the options for such files, such as "pods".
 
     Without the right to read its statistics and settings, the errors are reported, and the metrics API stands in.
 

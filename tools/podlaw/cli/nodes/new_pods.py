@@ -1,4 +1,7 @@
-"""Puts the answer about a new Pod on a node into the words of ``podlaw node``."""
+"""Puts the answer about a new Pod on a node into the words of ``podlaw node``.
+
+A *gap* is a ``pb.Unknown``: a ``part`` of the answer that is unknown, and the ``input`` that is to blame.
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -75,11 +78,12 @@ def _outcome(answer: Answer, pod: pb.PodOnNode, gap: pb.Unknown | None, names: I
     if answer.reason:
         return f"is not checked: {answer.reason}", 2
     if gap is not None and gap.part == "fit":
-        return f"is not checked: {_cause(gap, pod, names)}", 2
+        return f"is not checked: {_describe_gap(gap, pod, names)}", 2
     return _outcome_with_room(pod, gap, names)
 
 
 def _outcome_with_room(pod: pb.PodOnNode, gap: pb.Unknown | None, names: InputNames) -> tuple[str, int]:
+    """Return the outcome and the exit status for a Pod that is admitted and fits on the node."""
     if pod.eviction.evicted == pb.DECISION_YES:
         return "fits, but is evicted", 1
     if any(victim.evicted == pb.DECISION_YES for victim in pod.eviction.victims):
@@ -89,10 +93,10 @@ def _outcome_with_room(pod: pb.PodOnNode, gap: pb.Unknown | None, names: InputNa
     if pod.eviction.victims:
         return "fits, but may get other Pods evicted", 2
     if gap is not None:
-        return f"fits, but whether it is evicted is unknown: {_cause(gap, pod, names)}", 2
+        return f"fits, but whether it is evicted is unknown: {_describe_gap(gap, pod, names)}", 2
     return "fits", 0
 
 
-def _cause(gap: pb.Unknown, pod: pb.PodOnNode, names: InputNames) -> str:
+def _describe_gap(gap: pb.Unknown, pod: pb.PodOnNode, names: InputNames) -> str:
     has_warning = any(finding.name == UNUSABLE and finding.field == gap.input for finding in pod.findings)
     return "see the warning about the node" if has_warning and gap.input.startswith("node.") else names.cause(gap)

@@ -1,4 +1,7 @@
-"""Puts the eviction order of a node, and what happens to each Pod, into a few words."""
+"""Puts the eviction order of a node, and what happens to each Pod, into a few words.
+
+``Pressure.state`` in ``policy.proto`` describes the states of a pressure, such as "reclaiming" and "unguarded".
+"""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -13,15 +16,16 @@ RECLAIMING: Final = "reclaiming"
 _WAITING: Final = "waiting"
 TIE_NOTE: Final = "= a tie: any of these Pods can be the next"
 
-_WHEN_NEEDED: Final = {
+_VICTIM_OUTCOMES: Final = {
     EVICTING: "evicted next",
     RECLAIMING: "likely evicted",
     _WAITING: "evicted after grace",
 }
 """What happens to a Pod that has to go, by the state of the pressure; the most urgent state is first."""
 
-_STATES: Final = (*_WHEN_NEEDED, "reported", "unguarded", NO_PRESSURE)
+_STATES_BY_URGENCY: Final = (*_VICTIM_OUTCOMES, "reported", "unguarded", NO_PRESSURE)
 _NO_CRITERION: Final = "none"
+"""The criterion of a rank if nothing puts the Pod before the next one."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,7 +67,7 @@ def by_urgency(report: pb.NodeReport) -> list[pb.Pressure]:
     """Sort the pressures by their state, and resources that are not short by their distance from the threshold."""
 
     def key(pressure: pb.Pressure) -> tuple[int, bool, float]:
-        state = _STATES.index(pressure.state) if pressure.state in _STATES else 0
+        state = _STATES_BY_URGENCY.index(pressure.state) if pressure.state in _STATES_BY_URGENCY else 0
         room = (pressure.available - pressure.threshold) / max(pressure.capacity, 1)
         return state, not pressure.HasField("threshold"), room if pressure.state == NO_PRESSURE else 0
 
@@ -78,12 +82,13 @@ def outcome(pod: pb.PodOnNode, report: pb.NodeReport) -> str:
     if pod.eviction.is_protected:
         return "protected"
 
-    crossed = [pressure for pressure in by_urgency(report) if pressure.state in _WHEN_NEEDED]
+    # `is_needed` marks the Pods that the kubelet must evict to end a pressure.
+    crossed = [pressure for pressure in by_urgency(report) if pressure.state in _VICTIM_OUTCOMES]
     for pressure in crossed:
         if any(consumer.is_needed and consumer.pod == pod_name(pod) for consumer in pressure.pods):
             if pressure.state == EVICTING and _is_tied(pod, report, pressure.signal):
                 return "may be evicted"
-            return _WHEN_NEEDED[pressure.state]
+            return _VICTIM_OUTCOMES[pressure.state]
     return _later_outcome(pod, report)
 
 
@@ -95,10 +100,10 @@ def _later_outcome(pod: pb.PodOnNode, report: pb.NodeReport) -> str:
     """Return what happens to a Pod that the most urgent thresholds spare."""
     is_short = any(pressure.state != NO_PRESSURE for pressure in report.pressures)
     if pod.eviction.evicted == pb.DECISION_YES:
-        return _WHEN_NEEDED[EVICTING]
+        return _VICTIM_OUTCOMES[EVICTING]
     doubts = {doubt.input for doubt in pod.unknown if doubt.part == "eviction"}
     if pod.eviction.first_cycle == pb.DECISION_UNKNOWN and doubts == {"node.summary"}:
-        return _WHEN_NEEDED[_WAITING]  # a soft threshold behind a hard one
+        return _VICTIM_OUTCOMES[_WAITING]  # a soft threshold behind a hard one
     if pod.eviction.evicted != pb.DECISION_NO and (not is_short or doubts):
         return "unknown"
     return "at risk" if is_short or report.conditions else "stays"

@@ -1,4 +1,7 @@
-"""Formats the report on a node as text: chooses the paragraphs and their order, and adds warnings and doubts."""
+"""Formats the report on a node as text: chooses the paragraphs and their order, and adds warnings and doubts.
+
+A *doubt* is an entry of ``pod.unknown``: a part of the answer about a Pod that the input does not decide.
+"""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -87,7 +90,7 @@ def _screen_without_measurements(
     if details.signals:
         yield order_lines(running, details.signals[0])
 
-    # If the usage of the Pods gives some answer, nobody has asked for the ranks under the other signals.
+    # If the usage of the Pods gives some answer, mention unknown ranks only with -v or --signal.
     parts = set(_PARTS)
     has_answer = any(pod.ranks or pod.storage.used for pod in running)
     if has_answer and not is_verbose and not details.asked_signal:

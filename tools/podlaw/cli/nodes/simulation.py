@@ -40,7 +40,7 @@ def simulate(
         conclusions = ask({"summary": step.get("summary") or {}}, "usage")
         return {entry.pod for entry in msgspec.convert(conclusions, Measurements).usage}
 
-    # `looks` asks lazily, so each cycle sees the Pods as the previous one left them.
+    # `looks` evaluates one cycle for each step. It is lazy, so `ask` sees `pods` as the previous cycle left them.
     next_steps = [*steps[1:], {}]
     for step, next_step, conclusions in zip(steps, next_steps, looks(steps, ask), strict=True):
         cycle = msgspec.convert(conclusions, SyncCycle)
