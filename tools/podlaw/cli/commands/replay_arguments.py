@@ -33,7 +33,7 @@ def _add_selection_options(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--kubernetes",
         metavar="MINORS",
-        type=_listed,
+        type=_parse_list,
         default=[],
         help="only cases of these Kubernetes versions, such as 1.35,1.36",
     )
@@ -48,7 +48,7 @@ def _add_selection_options(parser: argparse.ArgumentParser) -> None:
         ("tags", "only cases with one of these tags, separated by commas"),
         ("exclude-tags", "no cases with one of these tags"),
     ):
-        parser.add_argument(f"--{name}", metavar="TAGS", type=_listed, action="extend", default=[], help=text)
+        parser.add_argument(f"--{name}", metavar="TAGS", type=_parse_list, action="extend", default=[], help=text)
     options.shard(parser, "only part I of N, by the ids alone")
 
 
@@ -67,7 +67,9 @@ def _add_report_options(parser: argparse.ArgumentParser) -> None:
 
 def _add_target_options(parser: argparse.ArgumentParser) -> None:
     program = parser.add_argument_group("another implementation")
-    program.add_argument("--program", metavar="COMMAND", type=_command, help="ask a program like `podlaw cases answer`")
+    program.add_argument(
+        "--program", metavar="COMMAND", type=_check_command, help="ask a program like `podlaw cases answer`"
+    )
     program.add_argument(
         "--timeout",
         metavar="SECONDS",
@@ -84,11 +86,11 @@ def _add_target_options(parser: argparse.ArgumentParser) -> None:
     )
 
 
-def _listed(value: str) -> list[str]:
+def _parse_list(value: str) -> list[str]:
     return [options.text(item.strip()) for item in value.split(",")]
 
 
-def _command(value: str) -> str:
+def _check_command(value: str) -> str:
     """Accept a command line if it can be split into words, and the first one is not empty."""
     try:
         options.text("".join(shlex.split(value)[:1]))

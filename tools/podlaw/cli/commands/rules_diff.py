@@ -64,9 +64,11 @@ class Found:
     """For each rule, the titles of the objects whose answers it changes, and how."""
     errors: list[str] = field(default_factory=list)
     searched: list[Searched] = field(default_factory=list)
+    """The result of each search for a counter-example."""
     version_notes: list[str] = field(default_factory=list)
     unchecked: list[Notice] = field(default_factory=list)
     on_node: list[Supplied] = field(default_factory=list)
+    """The objects whose answers about their node differ, such as whether they are evicted."""
 
     @property
     def examples(self) -> list[tuple[RuleChange, Counterexample]]:
@@ -110,18 +112,18 @@ def _edits_of_shipped_rules(policy: Policy) -> list[str]:
 
 def _compare_policies(old: Policy, new: Policy, requests: Sequence[Supplied]) -> Found:
     """Compare the rules, then the answers to the user's requests, and then search for counter-examples."""
-    pairs = [(old, new)]
-    pairs += [(old.parts[name], subpolicy) for name, subpolicy in new.parts.items() if name in old.parts]
-    changes_by_pair = [rule_changes(before.rules.tree, after.rules.tree) for before, after in pairs]
+    policy_pairs = [(old, new)]
+    policy_pairs += [(old.parts[name], subpolicy) for name, subpolicy in new.parts.items() if name in old.parts]
+    changes_by_pair = [rule_changes(before.rules.tree, after.rules.tree) for before, after in policy_pairs]
     diff = Found(changes=list(chain.from_iterable(changes_by_pair)))
 
     diff.unchecked = [Notice(entry.title, entry.unchecked) for entry in requests if entry.unchecked]
     diff.on_node = [entry for entry in requests if entry.on_node]
     _compare_answers(diff, [entry for entry in requests if entry.request or entry.error], old, new)
 
-    for (before, after), changes in zip(pairs, changes_by_pair, strict=True):
-        searches = sum(1 for change in changes if change.rules)
-        diff.searched.extend(watched(counterexamples(before, after, changes), searches, "searched"))
+    for (before, after), changes in zip(policy_pairs, changes_by_pair, strict=True):
+        search_count = sum(1 for change in changes if change.rules)
+        diff.searched.extend(watched(counterexamples(before, after, changes), search_count, "searched"))
     return diff
 
 
@@ -192,6 +194,7 @@ def _check_version_step(diff: Found, old: str, new: str) -> Iterator[str]:
         results.extend(result for _, result in objects)
     lost_outcomes = {result.old.outcome for result in results if result.old.outcome != result.new.outcome}
 
+    # `^1.2.0` covers later minor versions, and `~1.2.0` only patches. Before 1.0, a minor step may break things.
     if ADMITTED in lost_outcomes and is_in_range(new, f"^{old}"):
         step = "minor" if is_in_range(old, "0") else "major"
         yield f"the policy rejects what {old} admitted: that needs a new {step} version"

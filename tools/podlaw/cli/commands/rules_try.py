@@ -91,10 +91,10 @@ def _try_on_objects(trial: ExpressionTrial, documents: Documents) -> list[_Objec
     """Show each result as soon as it is known, and return all. At least one object must suit the expression."""
     style = Style.of(sys.stdout)
     results = []
-    for subject, inputs, gap in _matching_objects(trial, documents):
+    for subject, inputs, why_incomplete in _matching_objects(trial, documents):
         _print_heading(subject, style)
         result = _try_on_object(trial, subject, inputs)
-        _print_result(result, gap, style)
+        _print_result(result, why_incomplete, style)
         results.append(result)
 
     if not results:
@@ -115,10 +115,10 @@ def _print_heading(subject: Subject, style: Style) -> None:
     sys.stdout.write(f"{style.painted(printable(subject.title), 'bold')}  {printable(subject.place)}\n")
 
 
-def _print_result(result: _ObjectResult, gap: str, style: Style) -> None:
+def _print_result(result: _ObjectResult, why_incomplete: str, style: Style) -> None:
     sys.stdout.writelines(f"  {line}\n" for line in result.lines)
-    if gap:
-        sys.stdout.writelines(f"{line}\n" for line in style.paragraph(f"may be wrong: {gap}", 2, 2))
+    if why_incomplete:
+        sys.stdout.writelines(f"{line}\n" for line in style.paragraph(f"may be wrong: {why_incomplete}", 2, 2))
 
 
 def _exit_status(results: list[_ObjectResult], documents: Documents) -> int:

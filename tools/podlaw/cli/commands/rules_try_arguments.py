@@ -10,9 +10,10 @@ from podlaw.cli.command import Command
 _LOOP: Final = re.compile(r"\s*([A-Za-z][A-Za-z0-9]*)\s*(?::|=|\sin\s)\s*(\S.*)", re.DOTALL)
 
 
-def _loop(value: str) -> tuple[str, str]:
-    if found := _LOOP.fullmatch(value):
-        return found[1], found[2]
+def _parse_loop(value: str) -> tuple[str, str]:
+    """Split the value of ``--for-each`` into the name of the variable and the expression for its list."""
+    if match := _LOOP.fullmatch(value):
+        return match[1], match[2]
     raise argparse.ArgumentTypeError(f"{value!r} is not NAME: LIST, such as 'container: pod.allContainers'")
 
 
@@ -24,7 +25,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--for-each",
         metavar="'NAME: LIST'",
-        type=_loop,
+        type=_parse_loop,
         action="append",
         default=[],
         help="a loop, as under `for each` in a rule; can be repeated",

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from podlaw.webhook.process import Webhook
 
 _GARBAGE_THRESHOLD: Final = 5000
-"""More objects than the running calls normally have, so that these do not cause collections."""
+"""New objects until the next garbage collection. Running calls normally hold fewer, and so do not trigger one."""
 
 _STANDARD_OUTPUTS: Final = ("-", "/dev/stdout", "/dev/fd/1", "/proc/self/fd/1")
 
@@ -133,13 +133,16 @@ def decision_log(options: argparse.Namespace, rules: Path) -> DecisionLog | None
     else:
         os.close(open_private(file))  # fail now if the file cannot be written
 
-    words = (file, rules, options.decision_log_size, *options.also_rules)
-    command = (sys.executable, "-P", "-m", "podlaw.conformance.decision_writer", *map(str, words))
+    arguments = (file, rules, options.decision_log_size, *options.also_rules)
+    command = (sys.executable, "-P", "-m", "podlaw.conformance.decision_writer", *map(str, arguments))
     return DecisionLog(command, options.decision_log_sample, is_printed)
 
 
 async def logged(rules: Path, settings: Settings, web: "Web | Webhook | None", log: DecisionLog | None) -> int:
-    """Like :func:`serve`, with the writer of a decision log if there is one; the caller passes calls to that log."""
+    """Run :func:`serve`, and the writer of the decision log if there is one.
+
+    The caller must arrange that ``log`` is told of each call, for example through ``settings.observers``.
+    """
     if log is None:
         return await serve(rules, settings, web)
     if web:
@@ -150,7 +153,7 @@ async def logged(rules: Path, settings: Settings, web: "Web | Webhook | None", l
 
 
 def _log_address(url: str, _: str) -> None:
-    """Log the URL instead of printing it; the log has the address for gRPC and the policy already."""
+    """Log the URL, since the decision log has standard output. The gRPC address and the policy are logged already."""
     if url:
         log_event("serving http", url=url)
 

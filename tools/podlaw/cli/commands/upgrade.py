@@ -53,7 +53,7 @@ class Difference:
     newly_refused: bool
     changes: tuple[ShownDifference, ...]
     outcomes: tuple[str, str] = field(default=("", ""), compare=False)
-    """The old and the new outcome for people; programs read "refused by ..." in ``changes``."""
+    """The old and the new outcome as the text shows them. JSON has the wording in ``changes``, "refused by ..."."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -176,6 +176,7 @@ def _outcome_text(answer: Answer, verdict: pb.Verdict) -> str:
 
 
 def _input_specs(answer: Answer) -> list[Any]:
+    """Return the specs of an object and of the LimitRanges and ResourceQuotas that apply to it."""
     return [subject.value.get("spec") for subject in (answer.subject, *answer.limit_ranges, *answer.quotas)]
 
 

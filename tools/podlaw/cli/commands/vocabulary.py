@@ -13,7 +13,7 @@ from podlaw.engine import Policy
 
 
 def run(options: argparse.Namespace) -> int:
-    """Print the page or the words found, and return 0; return 1 if none is found."""
+    """Print the whole vocabulary, or the words that match a search; return 1 if none matches, else 0."""
     policy = Policy.load(rules_folder(options.rules))
     if not options.word:
         sys.stdout.write(vocabulary(policy))
@@ -23,11 +23,11 @@ def run(options: argparse.Namespace) -> int:
         hint = result.hint or "to read another field of an object, declare it in facts.yaml"
         write_errors([f"no word matches {options.word!r}: {hint}"])
         return 1
-    sys.stdout.writelines(f"{line}\n" for line in _lines(result, Style.of(sys.stdout)))
+    sys.stdout.writelines(f"{line}\n" for line in _match_lines(result, Style.of(sys.stdout)))
     return 0
 
 
-def _lines(result: Search, style: Style) -> Iterator[str]:
+def _match_lines(result: Search, style: Style) -> Iterator[str]:
     subpolicy = ""
     for match in result.matches:
         if match.only_in != subpolicy:

@@ -32,7 +32,7 @@ def run(options: argparse.Namespace) -> int:
 
     webhook.decisions = log
     settings = Settings(
-        listen="",
+        listen="",  # no gRPC address: the webhook has its own HTTPS server
         workers=options.workers,
         waiting=options.waiting,
         remembered=options.remember,

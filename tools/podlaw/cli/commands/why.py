@@ -119,7 +119,10 @@ def _run_node_command(name: str, options: argparse.Namespace) -> int:
 
 
 def _find_orphans(options: argparse.Namespace, inventory: Inventory) -> list[Diagnosis]:
-    """Return the evictions that the options ask about, and of which neither the Pod nor a workload is left."""
+    """Return a diagnosis for each orphan that the options ask about.
+
+    An *orphan* is an evicted Pod of which only an event is left, and whose name fits no workload.
+    """
     asks_for_other_kind = options.names and not PODS.is_called(options.names[0].partition("/")[0])
     if options.filename or asks_for_other_kind:
         return []
