@@ -21,7 +21,10 @@ from podlaw.v1 import policy_pb2 as pb
 
 
 class Supplied(NamedTuple):
-    """A request about an object with the title that people use, or why there is none."""
+    """One object of the input: its title, and the request about it.
+
+    An entry without a request only carries an error, a part that was not checked, or differences on a node.
+    """
 
     title: str
     request: Request | None
@@ -29,7 +32,7 @@ class Supplied(NamedTuple):
     unchecked: str = ""
     """Why its answer, if it has one, may differ from that of Kubernetes."""
     on_node: Sequence[Difference] = ()
-    """What differs on its node under the old policy."""
+    """How the answers of the two policies about its node differ."""
 
 
 def supplied(options: argparse.Namespace, policy: Policy, old: Policy | None = None) -> list[Supplied]:

@@ -37,31 +37,31 @@ def compare_case(case: Case, old: Policy, new: Policy) -> list[Difference]:
 
 
 def _compare(before: dict[str, Any], after: dict[str, Any]) -> list[Difference]:
-    if {before.get("admitted"), after.get("admitted")} == {True, False}:  # the comparison of admission says so
+    if {before.get("admitted"), after.get("admitted")} == {True, False}:  # already reported as another outcome
         return []
     return list(differing_paths("", before, after))
 
 
 def _node_rule_digests(policy: Policy) -> set[str]:
     """Return the digests of the node's rule sets, and of those whose definitions it shares."""
-    part = policy.parts.get("node")
-    names = {rule_set.name for rule_set in part.rules.tree.visible_rule_sets} if part else set()
+    node_policy = policy.parts.get("node")
+    names = {rule_set.name for rule_set in node_policy.rules.tree.visible_rule_sets} if node_policy else set()
     return {summary.digest for summary in policy.describe() if summary.name in names}
 
 
 def _evaluate_documents(documents: Documents, policy: Policy, *, has_node: bool) -> Iterator[dict[str, Any]]:
     """Yield as JSON what each subject gets on its node, with the names of the findings that the node adds."""
-    wanted = pb.EvaluateRequest(kubernetes=documents.kubernetes)
+    template = pb.EvaluateRequest(kubernetes=documents.kubernetes)
     ask = LocalClient(policy).ask
-    admission_answers = list(single_answers(documents, wanted, ask))
+    admission_answers = list(single_answers(documents, template, ask))
     admission_findings = [_finding_names(answer) for answer in admission_answers]
 
     assumed_node = None if has_node else pb.NodeState()
-    answers = with_nodes(admission_answers, documents, ask, assumed_node, wanted=wanted)
+    answers = with_nodes(admission_answers, documents, ask, assumed_node, wanted=template)
     for answer, earlier_findings in zip(answers, admission_findings, strict=True):
         response = pb.EvaluateResponse(verdict=answer.verdict)
         added_findings = sorted(_finding_names(answer) - earlier_findings)
-        yield (on_node(response) or {}) | _outlook(response) | {"findings": added_findings}
+        yield (on_node(response) or {}) | _final_eviction(response) | {"findings": added_findings}
 
 
 def _finding_names(answer: Answer) -> set[str]:
@@ -69,14 +69,15 @@ def _finding_names(answer: Answer) -> set[str]:
 
 
 def _evaluate_case(case: Case, facet: str, policy: Policy) -> dict[str, Any]:
+    """Repeat a logged call, and return one facet of its answer as JSON, or the error."""
     try:
         response = local_call(policy)(message_for(case.input, case.kubernetes, facet))
     except (RequestError, UnsupportedRequest) as error:
         return {"error": str(error)}
-    return {**(CALL_FACETS[facet](response) or {}), **_outlook(response)}
+    return {**(CALL_FACETS[facet](response) or {}), **_final_eviction(response)}
 
 
-def _outlook(response: pb.EvaluateResponse) -> dict[str, Any]:
+def _final_eviction(response: pb.EvaluateResponse) -> dict[str, Any]:
     """Return whether a Pod is evicted in the end. Recorded cases lack that: they cover one cycle of the kubelet."""
     eviction = response.verdict.on_node.eviction
     decision = pb.Decision.Name(eviction.evicted).removeprefix("DECISION_").lower()

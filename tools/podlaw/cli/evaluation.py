@@ -2,6 +2,9 @@
 
 A command reads its input with :func:`readable`, and passes it to :func:`show`. Options that only some commands have
 are read with ``getattr``.
+
+``documents.parts`` are the *units* of the input: manifests that are deployed together, such as a chart. A *subject* is
+an object to evaluate. *Limits* are LimitRanges and ResourceQuotas.
 """
 
 import argparse
@@ -126,18 +129,18 @@ def _format_answers(
 
 def require_a_verdict(found: Sequence[Answer], documents: Documents, options: argparse.Namespace) -> None:
     """Report an error if no Pod or claim has a verdict, because units do not render or their limits are unknown."""
-    # A strict run fails anyway, and one for changed files leaves the others out.
+    # --strict fails anyway, and --changed evaluates only a part of the input.
     if documents.errors or any(getattr(options, name, None) for name in ("allow_empty", "strict", "changed")):
         return
 
     decided = (answer for answer in found if answer.outcome is not Outcome.NOT_CHECKED)
     has_verdict = any(answer.refused or answer.subject.kind not in LIMITING for answer in decided)
-    if not has_verdict and _has_open_units(documents):
+    if not has_verdict and _has_unit_with_unknown_limits(documents):
         documents.errors.append(f"nothing to evaluate: {_NOTHING_CHECKED}")
         write_errors(documents.errors)
 
 
-def _has_open_units(documents: Documents) -> bool:
+def _has_unit_with_unknown_limits(documents: Documents) -> bool:
     """Whether a unit does not render, or has no limits and may need those of another."""
     # A doubt about a single file must not fail the run.
     doubts_about_files = {gap.reason for part in documents.parts for gap in part.gaps}
@@ -166,7 +169,10 @@ def readable(options: argparse.Namespace) -> Documents | None:
 
 
 def checked(documents: Documents, options: argparse.Namespace) -> Documents | None:
-    """Report the errors of reading, and an input with nothing to evaluate; return None if no report is to follow."""
+    """Print the errors of reading, and return the documents, or None if there is nothing more to print.
+
+    Having nothing to evaluate is an error too, which this adds to ``documents.errors``.
+    """
     write_errors(documents.errors)
     has_subjects = documents.subjects and not documents.emptiness
     if has_subjects or documents.has_variables or getattr(options, "allow_empty", False):

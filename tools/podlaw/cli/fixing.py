@@ -48,7 +48,7 @@ def show_diff(options: argparse.Namespace) -> int:
 
 
 def fixed(options: argparse.Namespace) -> Documents | None:
-    """Write the safe fixes and say so; return what is in the files then, as :func:`readable` does."""
+    """Write the safe fixes and print what changed. Then read the files again, and return them as ``readable`` does."""
     settings = settings_for(options)
     plan, files = _plan_fixes(options, settings)
     files.save(plan.draft.files)

@@ -41,7 +41,7 @@ def _input_warnings(folder: Path, files: RuleFiles) -> list[str]:
     if not any(file.path == "facts.yaml" for extension in extensions for file in extension.files):
         return []
 
-    from podlaw.authoring.unused import unsupplied_inputs  # the process that accepts calls starts without these
+    from podlaw.authoring.unused import unsupplied_inputs  # imported late: every command loads this module
     from podlaw.engine import Policy
     from podlaw.messages.request import SUPPLIED
 

@@ -43,7 +43,7 @@ _SYMBOLS: Final = {
     Role.KEY: types.CompletionItemKind.Property,
     Role.KEYWORD: types.CompletionItemKind.Keyword,
 }
-"""In the order in which editors list the words."""
+"""The editor's icon for each role of a word. Completions are sorted in this order."""
 
 _Findings = dict[Problem, types.DiagnosticSeverity]
 
@@ -63,7 +63,7 @@ class _Folder:
 
 
 class _Match(NamedTuple):
-    """A word for a position, and the range of text that it takes."""
+    """A word of the rule language that is at the cursor, or could be typed there, with its range in the text."""
 
     folder: OpenFolder
     word: Word
@@ -71,7 +71,7 @@ class _Match(NamedTuple):
 
 
 class RuleServer:
-    """Serves any number of rules folders; each open file belongs to the one above it."""
+    """Serves any number of rules folders. An open file belongs to the rules folder that contains it."""
 
     def __init__(self) -> None:
         self.server = LanguageServer("podlaw", "", text_document_sync_kind=types.TextDocumentSyncKind.Full)
@@ -83,7 +83,7 @@ class RuleServer:
 
         feature = self.server.feature
         triggers = types.CompletionOptions(trigger_characters=[".", "{", '"'])
-        # pygls sets attributes on its handlers, which methods do not allow.
+        # pygls sets attributes on its handlers, which bound methods do not allow, so `partial` wraps them.
         feature(types.TEXT_DOCUMENT_DID_OPEN)(partial(self._on_change))
         feature(types.TEXT_DOCUMENT_DID_CHANGE)(partial(self._on_change))
         feature(types.TEXT_DOCUMENT_DID_SAVE)(partial(self._on_save))

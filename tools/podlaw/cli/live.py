@@ -1,4 +1,9 @@
-"""Reads objects from a cluster; from then on, they are treated as those from files."""
+"""Reads objects from a cluster; from then on, they are treated as those from files.
+
+A *stored* object is one in the cluster; as a subject, it has no ``source``. *Classes* are kinds such as PriorityClass
+and RuntimeClass. A *gap* records that objects of a kind could not be read, so that answers which depend on them count
+as not checked.
+"""
 
 import argparse
 import json
@@ -44,7 +49,7 @@ from podlaw.repositories.reading import read, read_sources
 from podlaw.repositories.settings import Settings
 
 BESIDE: Final = {"Namespace": ("namespace", NAMESPACES), "PriorityClass": ("priorityClass", PRIORITY_CLASSES)}
-"""The kinds that rules can read beside an object, each with the input of the rules and the resource."""
+"""The kinds that rules can read beside the evaluated object, each with the name of that input and its API resource."""
 
 
 class Live:
@@ -63,7 +68,7 @@ class Live:
         yield from self._read_until_error(lambda: [self.cluster.one(resource, name, namespace, subresource)])
 
     def kubelet(self, node: str, subresource: str) -> list[Source]:
-        """Return what the kubelet of a node answers; its silence is an error like any other."""
+        """Return what the kubelet of a node answers. If it does not answer, record an error instead of raising it."""
         try:
             return list(self.one(NODES, node, subresource=subresource))
         except ClusterError as error:
@@ -84,7 +89,7 @@ class Selection(NamedTuple):
     """What to read from a cluster."""
 
     rules: Sequence[Path | None]
-    """The rules folders that will evaluate the objects. None is the default folder; with `--server` it is empty."""
+    """The rules folders that will evaluate the objects; empty with `--server`. None stands for the default folder."""
     names: Sequence[str] = ()
     """Objects or resources, named as for kubectl; empty for all workloads."""
     is_everywhere: bool = False
@@ -392,7 +397,7 @@ def kinds_read(folders: Iterable[Path | None], *versions: str) -> set[str]:
         return set()
 
     if not any("priorityClass" in house_inputs(policy) for policy in policies):
-        inputs.discard("priorityClass")  # shipped rules say by themselves when they need it
+        inputs.discard("priorityClass")  # for the shipped rules, `_add_classes` reads the classes that matter
     return {kind for kind, (input_name, _) in BESIDE.items() if input_name in inputs}
 
 

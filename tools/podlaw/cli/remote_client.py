@@ -1,4 +1,4 @@
-"""Evaluates on a server; this process gives the same answers (:mod:`podlaw.answers.local_client`)."""
+"""The gRPC client behind ``--server``. :mod:`podlaw.answers.local_client` gives the same answers without a server."""
 
 import argparse
 import ssl
