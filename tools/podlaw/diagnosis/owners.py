@@ -9,7 +9,7 @@ from podlaw.manifests.json_path import items_at, text_at
 
 
 def owners_of(value: Any, inventory: Inventory) -> Iterator[Any]:
-    """Yield the owner of an object, the owner of that, and so on. One that cannot be read has only its identity."""
+    """Yield the owner of an object, the owner of that, and so on. One that cannot be read is a stub."""
     namespace = text_at(value, "metadata", "namespace")
     seen = {uid_of(value)}  # references can form a cycle
     while references := items_at(value, "metadata", "ownerReferences"):
@@ -22,6 +22,7 @@ def owners_of(value: Any, inventory: Inventory) -> Iterator[Any]:
 
 
 def _read_owner(reference: Any, namespace: str, inventory: Inventory) -> Any:
+    """Return the object that a reference names, or a stub with its kind, name and uid if it cannot be read."""
     version, kind, name, uid = (text_at(reference, key) for key in ("apiVersion", "kind", "name", "uid"))
     identity = {"apiVersion": version, "kind": kind, "metadata": {"name": name, "uid": uid}}
     try:
@@ -33,7 +34,7 @@ def _read_owner(reference: Any, namespace: str, inventory: Inventory) -> Any:
 
 
 def ownership(value: Any, inventory: Inventory) -> str:
-    """Return which custom resource an object belongs to, "" if none."""
+    """Return a note that tells the user to change the custom resource above an object; "" if there is none."""
     owners = [owner for owner in owners_of(value, inventory) if _has_custom_group(owner)]
     if not owners or owners[-1]["kind"].lower() in BUILT_IN:
         return ""

@@ -16,7 +16,7 @@ _NOTE: Final = "This Pod runs. The rejection applies to the one that replaces it
 
 
 def replacements_in(unit: Documents, inventory: Inventory, wanted: pb.EvaluateRequest, ask: Ask) -> list[Replacement]:
-    """Preview the Pods of the namespaces whose limits the files change."""
+    """Evaluate the Pods that would replace the running ones, in the namespaces whose limits the files change."""
     pods = (
         pod
         for namespace in sorted(namespaces_limited_anew(unit, inventory))
@@ -27,7 +27,8 @@ def replacements_in(unit: Documents, inventory: Inventory, wanted: pb.EvaluateRe
 
 def rejected_among(replacements: Sequence[Replacement], answers: Sequence[Answer]) -> Iterator[Diagnosis]:
     """Yield the rejections that no template shows: of Pods without one, and of containers that a webhook adds."""
-    settled = {answer.title for answer in answers if answer.refused or answer.subject.source is not None}
+    # A workload that is rejected itself, or whose new version is in the files, needs no second answer.
+    covered_workloads = {answer.title for answer in answers if answer.refused or answer.subject.source is not None}
     for workload, answer, _ in replacements:
-        if answer.refused and workload not in settled:
+        if answer.refused and workload not in covered_workloads:
             yield Diagnosis(answer, notes=[_NOTE])

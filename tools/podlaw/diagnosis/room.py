@@ -57,7 +57,7 @@ class NodeRoom:
         self._ask = ask
         self._kubernetes = kubernetes
         self._are_empty = are_empty
-        self._rooms: dict[tuple[str, ...], list[pb.ResourceFit]] = {}
+        self._cached_fits: dict[tuple[str, ...], list[pb.ResourceFit]] = {}
 
     def causes(self, pod: Any) -> Iterator[str]:
         """Yield which resources are short on the node of a Pod, or on all that it may use."""
@@ -98,7 +98,7 @@ class NodeRoom:
         if not self._are_empty and self._inventory.listing(PODS).error:
             return []
 
-        # The node of the old Pod always counts, because its taint ends with the pressure.
+        # The node of the old Pod always counts: a taint for pressure goes away when that pressure ends.
         nodes = [node for node in all_nodes if name_of(node) == _node_name(old) or _may_use(new, node)]
         requests = self._total_requests(new, nodes[0]) if nodes else {}
         if not requests:
@@ -115,7 +115,8 @@ class NodeRoom:
         return min(shortages_per_node, key=_distance_from_fitting)
 
     def _total_requests(self, pod: Any, any_node: Any) -> dict[str, str]:
-        return {room.resource: room.requested for room in self._evaluate_fit(pod, any_node, [])}
+        """Return what a Pod requests in total, by resource. The rules report that with its fit on any node."""
+        return {fit.resource: fit.requested for fit in self._evaluate_fit(pod, any_node, [])}
 
     def _find_shortages(self, pod: Any, node: Any, requests: dict[str, str], ignored_uid: str = "") -> list[Shortage]:
         """Return what one node lacks for a Pod, without counting the Pod that has ``ignored_uid``."""
@@ -124,16 +125,16 @@ class NodeRoom:
 
         # Pods that request the same resources share one evaluation of the node, whatever their amounts.
         key = (name_of(node), ignored_uid, *requests)
-        if key not in self._rooms:
+        if key not in self._cached_fits:
             neighbours = [other for other in self._pods_on(node) if uid_of(other) != ignored_uid]
-            self._rooms[key] = self._evaluate_fit(pod, node, neighbours)
+            self._cached_fits[key] = self._evaluate_fit(pod, node, neighbours)
 
         shortages = []
-        for room in self._rooms[key]:
-            requested = requests[room.resource]
-            if not replicas_in(room.free, requested):
-                note = _largest_container_note(pod, room.resource)
-                shortages.append(Shortage(name_of(node), room.resource, requested, room.free, room.allocatable, note))
+        for fit in self._cached_fits[key]:
+            requested = requests[fit.resource]
+            if not replicas_in(fit.free, requested):  # not even one such Pod fits
+                note = _largest_container_note(pod, fit.resource)
+                shortages.append(Shortage(name_of(node), fit.resource, requested, fit.free, fit.allocatable, note))
         return shortages
 
     def _pods_on(self, node: Any) -> list[Any]:
@@ -142,6 +143,7 @@ class NodeRoom:
         return self._inventory.listing(PODS).where(("spec", "nodeName"), name_of(node))
 
     def _evaluate_fit(self, pod: Any, node: Any, neighbours: list[Any]) -> list[pb.ResourceFit]:
+        """Return what is requested and what is free of each resource, on a node that runs the ``neighbours``."""
         is_bound = bool(_node_name(pod))  # then the kubelet counts what it has allocated
         state = pb.NodeState(stored=not is_bound, node={"manifest": encode(node)})
         state.pods.extend(pb.KubernetesObject(manifest=encode(neighbour)) for neighbour in neighbours)
@@ -152,6 +154,7 @@ class NodeRoom:
 
 
 def _describe_shortages(pod: Any, by_node: dict[str, list[Shortage]]) -> Iterator[str]:
+    """Yield sentences on what the closest node lacks, or that it has room after all."""
     closest = min(by_node, key=lambda name: _distance_from_fitting(by_node[name]))
     shortages = by_node[closest]
 

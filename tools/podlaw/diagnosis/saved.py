@@ -1,4 +1,4 @@
-"""Explains the deaths that saved Pods have in their status, without a cluster."""
+"""Explains evictions and killed containers (*deaths*) from saved output of ``kubectl get pods``, without a cluster."""
 
 from collections.abc import Iterator, Sequence
 

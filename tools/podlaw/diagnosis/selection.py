@@ -28,7 +28,10 @@ def top_level(inventory: Inventory, namespace: str) -> Iterator[Any]:
 
 
 def gone_pods(inventory: Inventory, namespace: str) -> list[tuple[Symptom, Any]]:
-    """Return the evictions of Pods that no longer exist, each with the highest workload that its name fits, or None."""
+    """Return the evictions of Pods that no longer exist, each with its top-level workload, or None.
+
+    Only events are left of such a Pod, so its workload is inferred from its name.
+    """
     evictions = DeathList(inventory, namespace).evictions_of_gone_pods()
     if not evictions:
         return []
@@ -135,5 +138,6 @@ def idle_remarks(subjects: Sequence[Subject], kinds: Kinds) -> Iterator[str]:
             yield f"{subject.title} has no Pods because spec.replicas is 0."
         elif suspend_field and at(owner.value, steps_of(suspend_field)) is True:
             yield f"{subject.title} starts no Pods because {suspend_field} is true."
+        # A DaemonSet that its controller has seen.
         elif at(status, ("observedGeneration",)) and at(status, ("desiredNumberScheduled",)) == 0:
             yield f"{subject.title} has no Pods because no node matches its node selector, affinity and tolerations."

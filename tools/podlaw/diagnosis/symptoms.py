@@ -46,12 +46,12 @@ class Symptom:
     count: int = 1
     """The number of objects in that group."""
 
-    # Only deaths have the remaining fields.
+    # Only deaths, which are evictions and kills of containers, have the remaining fields.
     is_death: bool = False
     time: str = ""
     event: Any = field(default=None, repr=False)
     owner: Any = field(default=None, repr=False)
-    """If the Pod is gone, the workload that its name fits."""
+    """If the Pod is gone, the workload that it belonged to, judging by its name."""
     is_aftermath: bool = False
     """Whether the node rejected the Pod under the pressure that had evicted another Pod of its workload."""
 
@@ -67,7 +67,7 @@ class Symptom:
 
     @property
     def nodes(self) -> list[str]:
-        """The nodes of all that are alike."""
+        """The nodes of this symptom and of those that it represents."""
         return sorted({symptom.node for symptom in (self, *self.alike)} - {""})
 
     @property

@@ -1,4 +1,7 @@
-"""Checks a change that the rules propose after a death: does the namespace admit it, and has a node room for it?"""
+"""Checks a change that the rules propose after a death: does the namespace admit it, and has a node room for it?
+
+A *death* is an eviction or the kill of a container. A *unit* is a set of objects with the limits that apply to them.
+"""
 
 import json
 from collections.abc import Iterator, Sequence
@@ -44,7 +47,10 @@ class Trials:
         self._empty_nodes = NodeRoom(inventory, ask, kubernetes, are_empty=True)
 
     def check(self, advice: Advice, old_pod: Any, origin: Origin, unit: Documents) -> Advice | None:
-        """Return the advice with the template to patch, or with a note on why not; None if no node has room."""
+        """Try out the proposals of the advice; return None if no node has room for the new amounts.
+
+        Otherwise return the advice with notes. It gets a ``template`` to patch only if the namespace admits the change.
+        """
         answer = self._evaluate_change(advice.proposals, origin, unit)
         if answer is None:
             return replace(advice, notes=("This change was not checked: the workload has no Pod to evaluate",))
@@ -62,7 +68,7 @@ class Trials:
         if shortages := self._room.shortages_after(new_pod, old_pod):
             resources = " and ".join(shortage.resource for shortage in shortages)
             notes.append(_shortage_note(text_at(new_pod, "spec", "nodeName"), resources))
-        notes += _side_effects(old_pod, answer)
+        notes += _notes_on_side_effects(old_pod, answer)
         return replace(advice, template=origin.template, notes=tuple(notes))
 
     def _evaluate_change(self, proposals: Sequence[Proposal], origin: Origin, unit: Documents) -> Answer | None:
@@ -117,7 +123,8 @@ def _build_successor(old_pod: Any, answer: Answer, proposals: Sequence[Proposal]
     node = at(old_pod, ("spec", "nodeName")) if is_of_daemon_set(old_pod) else None
     pod = changed(answer.subject.value, ("spec", "nodeName"), node)
 
-    # It requests all of a trial limit: if no node has that much, the trial would be at the cost of other Pods.
+    # A "trial" raises a limit to see whether that is enough. Count it as a request: if no node has that much free,
+    # the Pod would use it at the cost of others.
     for proposal in proposals:
         if proposal.purpose == "trial" and _LIMITS in proposal.path:
             request_path = proposal.path.replace(_LIMITS, _REQUESTS)
@@ -134,7 +141,7 @@ def _shortage_note(required_node: str, resources: str) -> str:
     return f"The new Pod waits until a node has more {resources} free, or you add one."
 
 
-def _side_effects(pod: Any, answer: Answer) -> Iterator[str]:
+def _notes_on_side_effects(pod: Any, answer: Answer) -> Iterator[str]:
     before = text_at(pod, "status", "qosClass")
     after = answer.verdict.conclusions.qos_class if answer.verdict is not None else ""
     if before and after and before != after:

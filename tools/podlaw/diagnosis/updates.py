@@ -1,4 +1,8 @@
-"""Treats the objects of files that a cluster has already as updates."""
+"""Treats an object in a file as an update if the cluster already has it.
+
+The *stored* or *previous* version is the one in the cluster. The *subjects* of an object are what the rules evaluate
+for it, such as the Pod of a Deployment. A *unit* holds the files that are deployed together.
+"""
 
 from dataclasses import replace
 from typing import Any, Final
@@ -31,7 +35,8 @@ def add_previous(unit: Documents, inventory: Inventory, kinds: Kinds) -> None:
     Its subjects, such as the Pod and the claims of a StatefulSet, are replaced too, and keep their place in the unit.
     """
     positions_by_object = _subject_positions(unit)
-    slots = [[subject] for subject in unit.subjects]  # the merge can change how many subjects an object has
+    # A merge can change how many subjects an object has. With a list in each position, the positions stay valid.
+    slots = [[subject] for subject in unit.subjects]
 
     for index, manifest in enumerate(unit.state.objects):
         if manifest.source is None:  # it comes from the cluster
@@ -45,6 +50,8 @@ def add_previous(unit: Documents, inventory: Inventory, kinds: Kinds) -> None:
 
         merged = replace(manifest, value=applied(manifest.value, stored))
         unit.state.objects[index] = merged
+
+        # The new subjects all take the position of the first old one.
         for position in positions:
             slots[position] = []
         for subject in subjects_of(merged, kinds):
@@ -83,8 +90,8 @@ def _read_stored(manifest: Subject, inventory: Inventory, state: ClusterState, *
     """Return the stored object. Other kinds than workloads, such as Secrets, are read only if a quota counts them."""
     if not name_of(manifest.value) or is_surrounding(manifest):
         return None
-    counted = _resources_in_quotas(state, manifest.namespace)
-    if not has_subjects and not counted:
+    counted_resources = _resources_in_quotas(state, manifest.namespace)
+    if not has_subjects and not counted_resources:
         return None
     resource = inventory.resource_of(text_at(manifest.value, "apiVersion"), manifest.kind)
     if resource is None:
@@ -92,7 +99,7 @@ def _read_stored(manifest: Subject, inventory: Inventory, state: ClusterState, *
 
     if has_subjects:
         listing = inventory.listing(resource, manifest.namespace)
-    elif resource.plural in counted:
+    elif resource.plural in counted_resources:
         listing = inventory.listing(resource, manifest.namespace, f"metadata.name={manifest.name}")
     else:
         return None
@@ -202,10 +209,10 @@ def namespaces_with_new_limits(unit: Documents, inventory: Inventory) -> set[str
 def _is_in_force(limit: Subject, inventory: Inventory) -> bool:
     """Whether the cluster has this LimitRange, quota or class already, apart from its metadata and status."""
     listing = inventory.listing(_LIMIT_RESOURCES[limit.kind], limit.namespace)
-    blanks = {"metadata": None, "status": None}
+    ignored_fields = {"metadata": None, "status": None}
     for stored in listing.where(("metadata", "name"), limit.name):
         is_same_object = text_at(stored, "metadata", "namespace") in ("", limit.namespace)  # a class has no namespace
-        if is_same_object and (applied(limit.value, stored) | blanks) == (stored | blanks):
+        if is_same_object and (applied(limit.value, stored) | ignored_fields) == (stored | ignored_fields):
             return True
     return False
 
