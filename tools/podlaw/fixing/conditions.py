@@ -1,4 +1,8 @@
-"""Tells the rules in ``rules/fixes`` what a change of files does to an object, and returns their judgement."""
+"""Tells the rules in ``rules/fixes`` what a change of files does to an object, and returns their judgement.
+
+An *amount* is a request or limit. The rules judge the new amounts, and separately the files and lines to change. An
+*objection* to either means that ``--fix`` leaves the change to a person.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
@@ -45,15 +49,16 @@ class Objection(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Judgement:
-    """Why not to write a change ("" if nothing speaks against it), and what else would do.
-
-    ``effects`` says what else a changed amount moves, by its path.
-    """
+    """What the rules say about the new amounts of an object."""
 
     objection: str
+    """Why not to write them; "" if there is no reason."""
     other_ways: list[pb.AlternativeStep]
+    """The steps that together would make the change unnecessary, such as changing a LimitRange."""
     effects: list[tuple[str, str]]
+    """The path of each amount whose change has a further consequence, and a text about that."""
     builds_on_slip: bool
+    """Whether the change only follows another amount that is probably a typo, so that nobody should make it."""
 
 
 def moved_amounts(old: Answer, new: pb.Verdict | None) -> list[Moved]:
@@ -62,11 +67,11 @@ def moved_amounts(old: Answer, new: pb.Verdict | None) -> list[Moved]:
     after = _amounts_by_path(new)
 
     # The verdict on an object that cannot be read has no amounts, so only those in its advice are known.
-    advice = {change.path: change for change in changes_of(old)}
+    advised_changes = {change.path: change for change in changes_of(old)}
     if not after:
-        return [Moved(path, change.before, change.after) for path, change in advice.items()]
-    if not before and any(change.before for change in advice.values()):
-        return [Moved(path, change.before, after.get(path, "")) for path, change in advice.items()]
+        return [Moved(path, change.before, change.after) for path, change in advised_changes.items()]
+    if not before and any(change.before for change in advised_changes.values()):
+        return [Moved(path, change.before, after.get(path, "")) for path, change in advised_changes.items()]
 
     return [amount for amount in _pair_amounts(old.verdict, new) if direction(amount.old, amount.new)]
 
@@ -104,6 +109,7 @@ class Conditions:
             for subject in part.state.objects:
                 if subject.kind == "Node":
                     self._nodes.append(subject.value)
+                # An autoscaler, which is indexed by the name of its workload.
                 elif target := text_at(subject.value, "spec", "scaleTargetRef", "name"):
                     self._autoscalers[part.unit, subject.namespace, target].append(subject.value)
 

@@ -17,16 +17,16 @@ from podlaw.repositories.discovery import MARKERS
 from podlaw.repositories.files import Files, real
 from podlaw.repositories.settings import Settings
 
-_SIGNED: Final = re.compile(r'^(?:sops|[ \t]*"sops"):', re.MULTILINE)
+_SOPS_KEY: Final = re.compile(r'^(?:sops|[ \t]*"sops"):', re.MULTILINE)
 
 
 class WritableFiles:
     """The files of the input, as they were when they were first looked at."""
 
     def __init__(self, names: Sequence[str], settings: Settings, *, will_save: bool = True) -> None:
-        """Take the names of the input; a named kustomization or ``Chart.yaml`` stands for its folder.
+        """``names`` are the paths that the user named; a kustomization or ``Chart.yaml`` among them means its folder.
 
-        Unless they will be saved, files need not be writable: a diff can be applied in another checkout.
+        Without ``will_save``, files need not be writable: a diff can be applied in another checkout.
         """
         self._will_save = will_save
         self._named = {path.parent if path.name in MARKERS else path for path in map(real, names)}
@@ -58,7 +58,7 @@ class WritableFiles:
             reason = "is outside of the input: name it with -f, together with all that uses it"
         elif any(map(self._settings.excludes, below_named)):
             reason = "is excluded in podlaw.yaml"
-        elif _SIGNED.search(text):
+        elif _SOPS_KEY.search(text):
             reason = "is signed by SOPS: change it with that program"
         elif self._will_save:
             reason = _why_not_replaceable(file, status)

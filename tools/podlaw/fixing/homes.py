@@ -1,4 +1,9 @@
-"""Tells the user where to make a change that podlaw does not write itself."""
+"""Tells the user where to make a change that podlaw does not write itself.
+
+That place is the *home* of the change. For an amount in a base that several overlays share, it is "a patch in
+overlays/prod/kustomization.yaml". A *unit* is what is deployed together, such as that overlay, and a *job* is one run
+of Helm or Kustomize for it.
+"""
 
 from collections import defaultdict
 from collections.abc import Sequence
@@ -28,13 +33,13 @@ class Homes:
         """Return where a change belongs; "" for the line of the amount, which the finding already shows."""
         edited = sorted(files_of(proposal))
         match objection.home:
-            case "source":
+            case "source":  # the file is generated
                 return self._home_for_generated(answer.unit, edited)
-            case "parent":
+            case "parent":  # it is in a downloaded chart
                 return self._home_for_fetched(edited)
-            case "next":
+            case "next":  # it belongs to a released version
                 return "the next version"
-            case "computation":
+            case "computation":  # no single line sets the amount
                 return "the place that it comes from"
 
         other_units = {job.unit for job in self._draft.readers_of(edited)} - {answer.unit or PLAIN}

@@ -19,12 +19,12 @@ from podlaw.repositories.kustomizations import Kustomizations
 
 _HEADER: Final = re.compile(r"(?:(?:---|#.*+|[ \t]*+)\r?\n){0,30}")
 """The comments, separators and blank lines at the start of a file, where generators leave their mark."""
-_BY_HAND: Final = re.compile(r"^[ \t]*#|\{\{", re.MULTILINE)
-"""A comment or the action of a template."""
+_COMMENT_OR_ACTION: Final = re.compile(r"^[ \t]*#|\{\{", re.MULTILINE)
+"""A comment or the action of a template, which both suggest that a person wrote the file."""
 
 
 class Copy(NamedTuple):
-    """A chart that was fetched: its repository, and the place for its values in what uses it."""
+    """A downloaded chart: the repository that it is from, and the place where its users should set its values."""
 
     upstream: str
     home: str
@@ -44,7 +44,7 @@ def file_facts(file: Path, files: WritableFiles) -> dict[str, Any]:
         "name": files.label(file),
         "inInput": file.relative_to(root).as_posix(),
         "header": header[0] if header else "",
-        "hasComments": bool(charts or _BY_HAND.search(text)),
+        "hasComments": bool(charts or _COMMENT_OR_ACTION.search(text)),
         "hasTemplate": any(os.path.isfile(f"{file}{suffix}") for suffix in TEMPLATE_SUFFIXES),  # noqa: PTH113
         "attributes": [name for folder in folders for name in _git_attributes(folder, file)],
         "above": [name for folder in folders for name in _list_folder(folder)],

@@ -1,4 +1,8 @@
-"""Finds the fixes that are safe together. Each is tried in a draft of the files, which is rendered and evaluated."""
+"""Finds the fixes that are safe together. Each is tried in a draft of the files, which is rendered and evaluated.
+
+A *proposal* is the set of changes in files that one object needs. A *draft* is the input with some proposals applied
+but not saved, and a *run* holds the answers about a draft.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -24,9 +28,10 @@ from podlaw.v1 import policy_pb2 as pb
 
 
 class Left(NamedTuple):
-    """A rejected object that stays as it is, and why.
+    """A rejected object that is left as it is, and why.
 
-    ``home`` is where its change belongs, if not at the line of the amount. ``other_ways`` together would do instead.
+    ``home`` is where its change belongs, if not at the line of the amount. The fields after it are those of
+    :class:`podlaw.fixing.conditions.Judgement`.
     """
 
     answer: Answer
@@ -38,7 +43,7 @@ class Left(NamedTuple):
 
 
 class Changed(NamedTuple):
-    """The answers about an object before and after the fixes, and what else its amounts move, by their paths."""
+    """The answers about an object before and after the fixes, with the ``effects`` of the rules' judgement."""
 
     old: Answer
     new: Answer
@@ -123,7 +128,7 @@ class Planner:
         return proposals, left
 
     def _propose_fix(self, key: Key, answer: Answer) -> Proposal | Objection:
-        """Return the changes for an object, unless they have failed or their files must stay as they are."""
+        """Return the changes for an object, or an objection if they have failed a trial or must not be written."""
         trials = self._trials
         probe = partial(has_effect, answer, trials.draft, self._files)
         try:
@@ -159,14 +164,14 @@ class Planner:
     def _choose_group(self, proposals: Mapping[Proposal, list[Key]], run: Run) -> list[Proposal]:
         """Return proposals to try together: they agree, can be written, and have amounts that the rules allow."""
         group = []
-        decisions: dict[Proposal, Answer] = {}
+        left_to_user: dict[Proposal, Answer] = {}
         for proposal in self._trials.keep_writable(_choose_compatible(proposals)):
             answers = [run.answers[key] for key in proposals[proposal]]
             if all(map(self._needs_decision, answers)):
-                decisions[proposal] = answers[0]
+                left_to_user[proposal] = answers[0]
             else:
                 group.append(proposal)
-        self._trials.set_aside(decisions)
+        self._trials.set_aside(left_to_user)
         return group
 
     def _needs_decision(self, answer: Answer) -> bool:

@@ -15,7 +15,10 @@ from podlaw.v1 import policy_pb2 as pb
 
 
 def has_effect(answer: Answer, draft: Draft, files: WritableFiles, guess: FieldChange, change: pb.Change) -> bool:
-    """Whether one change of a file gives an object the amount of its advice. Only its chart is rendered."""
+    """Whether editing the line in ``guess`` gives an object the amount that ``change`` advises.
+
+    Only the object's chart is rendered, once with the edit and once without.
+    """
     subject = answer.subject
     try:
         trial = replace(draft, files=with_proposals(draft.files, [frozenset([guess])], files))

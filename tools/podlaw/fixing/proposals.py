@@ -29,11 +29,11 @@ Proposal = frozenset[FieldChange]
 
 
 class NoProposal(Exception):
-    """An object that is left as it is; the text says why."""
+    """No change of a file was found that fixes an object; the message says why."""
 
 
 class Computed(NoProposal):
-    """An amount that has no line, so that advice must name none."""
+    """No single line sets the amount, so the user must not be sent to one."""
 
 
 def changes_of(answer: Answer) -> list[pb.Change]:
@@ -56,7 +56,7 @@ Probe = Callable[[FieldChange, pb.Change], bool]
 
 
 def proposal_for(answer: Answer, draft: Draft, files: WritableFiles, probe: Probe) -> Proposal:
-    """Return the changes of a draft that fix a rejected object; raise :class:`NoProposal`."""
+    """Return the changes of a draft that fix a rejected object; raise :class:`NoProposal` if there are none."""
     proposal = frozenset(_locate_change(answer, change, draft, files, probe) for change in changes_of(answer))
     if len(fields_of(proposal)) < len(proposal):
         raise NoProposal("one value sets several of its amounts, which need different changes")
@@ -98,7 +98,7 @@ def _locate_change(answer: Answer, change: pb.Change, draft: Draft, files: Writa
 def with_proposals(
     contents: Mapping[Path, bytes], proposals: Iterable[Proposal], files: WritableFiles
 ) -> dict[Path, bytes]:
-    """Return the contents of changed files after further changes; raise a ``RewriteError``."""
+    """Return the contents of changed files after further changes; raise ``RewriteError`` if one fails."""
     new_contents = dict(contents)
 
     def content_of(file: Path) -> bytes:

@@ -2,6 +2,10 @@
 
 A trial renders and evaluates the whole input, so many proposals are tried at once. If something gets worse, the
 proposals that can be blamed are dropped, and the rest is tried again. If none can be blamed, the group is bisected.
+
+A *proposal* is the set of changes in files that one object needs. A *draft* is the input with some proposals applied,
+and a *run* holds the answers about it. A *unit* is what is deployed together; the *suspects* for a harm in a unit are
+the proposals that can have changed it. A *watched* chart is also rendered with the values files that no unit names.
 """
 
 from collections import defaultdict
@@ -94,9 +98,10 @@ class Trials:
         return list(group)
 
     def set_aside(self, answers: Mapping[Proposal, Answer]) -> None:
-        """Note proposals as failures because of their amounts, which the rules explain.
+        """Record as failures the proposals whose amounts a person must decide on.
 
-        They still get one trial, since the user must not be sent to a line that other objects use.
+        Their objections stay empty, because the planner gets the reason from the rules. Those in rendered files still
+        get one trial, since the user must not be sent to a line that other objects use.
         """
         self.failures.update(dict.fromkeys(answers, Objection("")))
         rendered = [proposal for proposal in answers if self.draft.readers_of(files_of(proposal))]
@@ -144,10 +149,10 @@ class Trials:
         return self.apply_safe(rest, objects, current)
 
     def _bisect(self, group: Sequence[Proposal], objects: _Objects, current: Run, harms: _Harms) -> Run | None:
-        """Search for the proposals behind harms that point to none, and apply the others."""
+        """Find the harmful proposals by halving the group, and apply the others. A sole suspect is blamed at once."""
         first_harm = {key.unit: objection for key, objection in reversed(harms.items()) if key}
-        by_unit = self._find_suspects(group, first_harm)
-        blamed = {suspects[0]: first_harm[unit] for unit, suspects in by_unit.items() if len(suspects) == 1}
+        suspects_by_unit = self._find_suspects(group, first_harm)
+        blamed = {suspects[0]: first_harm[unit] for unit, suspects in suspects_by_unit.items() if len(suspects) == 1}
         if blamed:
             return self._retry_without(blamed, group, objects, current)
         if len(group) == 1:
@@ -156,7 +161,7 @@ class Trials:
 
         # Each trial evaluates all units anyway, so the suspects of all are halved at once.
         postponed: set[Proposal] = set()
-        for suspects in by_unit.values() or [group]:
+        for suspects in suspects_by_unit.values() or [group]:
             postponed.update(suspects[len(suspects) // 2 :])
         first_half = [proposal for proposal in group if proposal not in postponed]
         second_half = [proposal for proposal in group if proposal in postponed]
@@ -172,7 +177,7 @@ class Trials:
         return self._evaluate(replace(self.draft, files={}, watched=watched))
 
     def _find_random_fields(self, watched: frozenset[Path]) -> set[Difference]:
-        """Render the watched charts again as they are: a chart can make random passwords, names and annotations."""
+        """Return the fields that differ between two renderings of unchanged charts, such as random passwords."""
         charts = {job.file for job in self.draft.readers_of(watched)}
         other_renderings = {key: result for key, result in self.draft.renderings.items() if key.file not in charts}
         draft = replace(self.draft, files={}, watched=watched, renderings=other_renderings)
@@ -210,14 +215,16 @@ class Trials:
 
     def _find_suspects(self, group: Sequence[Proposal], units: Iterable[str]) -> dict[str, list[Proposal]]:
         """Return the proposals that can have changed each of these units, in their order."""
-        reach = {}
+        affected_units = {}
         for proposal in group:
-            reach[proposal] = {job.unit for job in self.draft.readers_of(files_of(proposal))}
+            affected_units[proposal] = {job.unit for job in self.draft.readers_of(files_of(proposal))}
 
         by_unit = {}
         for unit in units:
             # A file that nothing renders is a plain one, and can be in any unit.
-            suspects = [proposal for proposal in group if unit in reach[proposal] or not reach[proposal]]
+            suspects = [
+                proposal for proposal in group if unit in affected_units[proposal] or not affected_units[proposal]
+            ]
             by_unit[unit] = suspects or list(group)
         return by_unit
 
@@ -242,7 +249,7 @@ class Trials:
     def _trace_side_effects(
         self, group: Sequence[Proposal], after: Run, effects: _SideEffects
     ) -> dict[Proposal, Difference]:
-        """Return the first side effect that each proposal is known to have. The only suspect for a unit has all."""
+        """Return the first known side effect of each proposal. A sole suspect has caused all effects in its unit."""
         first_effects: dict[Proposal, Difference] = {}
         for unit, suspects in self._find_suspects(group, effects).items():
             for effect in effects[unit]:
@@ -254,7 +261,7 @@ class Trials:
 
     def _blame_for_harms(self, group: Sequence[Proposal], objects: _Objects, after: Run, harms: _Harms) -> _Failures:
         """Return the proposals for objects that are harmed, or that share their fields or quota with a harmed one."""
-        short_of_quota = {key for key, answer in after.answers.items() if key in harms and _lacks_room(answer)}
+        short_of_quota = {key for key, answer in after.answers.items() if key in harms and _has_quota_finding(answer)}
         forbidden = self._find_forbidden_fields(group, harms)
 
         blamed = {}
@@ -297,7 +304,7 @@ def _is_fixed(key: Key, before: Run, after: Run) -> bool:
     return bool(changes_of(before.answers[key])) and not changes_of(after.answers[key])
 
 
-def _lacks_room(answer: Answer) -> bool:
+def _has_quota_finding(answer: Answer) -> bool:
     return any(quota_of(answer, finding) for finding in answer.findings)
 
 

@@ -1,4 +1,9 @@
-"""Finds what else uses the lines that a fix changes."""
+"""Finds what else uses the lines that a fix changes.
+
+If two Deployments take their limits from one value of a chart, the fix of one changes the other: a *side effect*.
+Comparing the *runs*, the evaluations before and after the fix, shows such users. :class:`UncheckedUsers` finds those
+that no run includes, such as an overlay that does not render.
+"""
 
 import re
 from collections import defaultdict
@@ -20,11 +25,11 @@ from podlaw.repositories.files import Files, real
 from podlaw.repositories.kustomizations import Kustomizations
 from podlaw.repositories.units import PLAIN
 
-_REFERENCES: Final = ("path", "chart")
+_FOLDER_KEYS: Final = ("path", "chart")
 """The keys under which Argo CD and Flux name a folder."""
 _RESOURCES: Final = "resources"
 _CHECKSUM: Final = re.compile("[0-9a-f]{32,}")
-_AMOUNTS: Final = ("requests", "limits")
+_AMOUNT_KEYS: Final = ("requests", "limits")
 
 
 class Difference(NamedTuple):
@@ -200,12 +205,14 @@ def _is_variant(unused: Path, edited: Collection[Path]) -> bool:
         if file.parent.parent != unused.parent.parent or counterpart not in patches:
             return False
         kustomization = Files().mapping(file.with_name(unused.name))
-        if text_at(kustomization, "kind") != "Component" or _outline(file) != _outline(counterpart):
+        if text_at(kustomization, "kind") != "Component" or _read_without_amounts(file) != _read_without_amounts(
+            counterpart
+        ):
             return False
     return True
 
 
-def _outline(file: Path) -> list[Any]:
+def _read_without_amounts(file: Path) -> list[Any]:
     """Return the documents of a patch without their amounts."""
     return [_blank_amounts(document.value, "") for document in Files().documents(file)]
 
@@ -215,7 +222,7 @@ def _blank_amounts(value: Any, parent_key: Any) -> Any:
         return [_blank_amounts(item, parent_key) for item in value]
     if not isinstance(value, dict):
         return value
-    if parent_key in _AMOUNTS:
+    if parent_key in _AMOUNT_KEYS:
         return dict.fromkeys(value)
     return {key: _blank_amounts(child, key) for key, child in value.items()}
 
@@ -227,7 +234,7 @@ def _folder_references(run: Run) -> Iterator[tuple[str, str]]:
         if subject.title not in unchecked:
             continue
         for steps in all_paths(subject.value):
-            if steps and steps[-1] in _REFERENCES:
+            if steps and steps[-1] in _FOLDER_KEYS:
                 path = at(subject.value, steps)
                 if isinstance(path, str):
                     yield subject.title, path
