@@ -1,4 +1,7 @@
-"""Answers the question of an audit about one object after the other."""
+"""Answers the question of an audit about one object after the other.
+
+A question has one *side*, or two that are compared, such as two Kubernetes versions or the old and the new rules.
+"""
 
 import hashlib
 from collections.abc import Container, Iterable, Mapping, Sequence
@@ -23,9 +26,9 @@ from podlaw.messages.outcome import is_own, outcome_of
 _MOST_REMEMBERED: Final = 100_000
 _POD: Final = "pod"
 _LIMIT_RANGES: Final = "limitRanges"
-_OF_NAMESPACE: Final[tuple[str, ...]] = (_LIMIT_RANGES, "resourceQuotas", "namespace")
+_NAMESPACE_INPUTS: Final[tuple[str, ...]] = (_LIMIT_RANGES, "resourceQuotas", "namespace")
 _DEFAULTS: Final = "defaultsInForce"
-_RESERVED: Final = "podRequests"
+_POD_REQUESTS: Final = "podRequests"
 
 
 class SideResult(NamedTuple):
@@ -40,7 +43,7 @@ class SideResult(NamedTuple):
     reserved: tuple[tuple[str, int], ...] = ()
     """What a Pod requests, in thousandths, by resource."""
     others: frozenset[tuple[str, str]] = frozenset()
-    """Everything else that users can notice: the rule that it is from, if that is known, and a text."""
+    """For comparisons, all else that users can notice, as pairs of a rule ("" if unknown) and a text."""
     cause: str = ""
     """The rule that makes it differ from the answer of the first side, unless its findings and values name it."""
     gap: str = ""
@@ -50,7 +53,7 @@ class SideResult(NamedTuple):
     further: tuple[tuple[str, str], ...] = ()
     """The other rules that reject it, each with the reason."""
     house_warnings: tuple[tuple[str, str], ...] = ()
-    """The warnings of house rules, such as those on trial, each with its rule."""
+    """The warnings of house rules, which users add to those of Kubernetes, as pairs of a rule and a text."""
 
 
 class _Call(NamedTuple):
@@ -78,17 +81,17 @@ class Answers:
         self.custom_owners = frozenset(question.custom_owners)
         self.kinds = kinds_of(self.policies[question.sides[-1].rules])
         self.ignored = question.ignored
-        self._known: dict[bytes, tuple[SideResult, ...]] = {}
+        self._cache: dict[bytes, tuple[SideResult, ...]] = {}
         self.hits = 0
-        """How many answers were remembered."""
+        """How many answers came from the cache."""
 
     def about(self, found: Found, cluster: str) -> tuple[SideResult, ...]:
         """Return the answer of each side about an object."""
         whole_object = (found.namespace, found.kind, found.value, found.beside, found.is_replacement, found.unchecked)
         key = _digest((cluster, *whole_object))
-        if key in self._known:
+        if key in self._cache:
             self.hits += 1
-            return self._known[key]
+            return self._cache[key]
 
         try:
             return self._remember(key, self._answer_new_object(found, cluster))
@@ -102,7 +105,8 @@ class Answers:
         namespace_inputs, object_inputs = self._gather_inputs(found, subject, state)
         gap = state.gap_for(replace(subject, may_exist=found.is_replacement))
 
-        # The rules that need the inputs of the namespace apply, but in the key, its name stands for their values.
+        # Find what the rules read of the object. The inputs of the namespace get None as a placeholder: the rules that
+        # need them still count, while the cache key only needs the name of the namespace.
         inputs = dict.fromkeys(namespace_inputs) | object_inputs
         cluster_version = self._question.versions.get(cluster, "")
         rules_and_versions = [(side.rules, side.kubernetes or cluster_version) for side in self._question.sides]
@@ -114,9 +118,9 @@ class Answers:
             return self._error_on_all_sides(str(error))
 
         key = _digest(((cluster, found.namespace), gap, [part.key for part in relevant.values()]))
-        if key in self._known:
+        if key in self._cache:
             self.hits += 1
-            return self._known[key]
+            return self._cache[key]
 
         requests = [
             Request(namespace_inputs | _without_placeholders(relevant[rules, version].inputs), version)
@@ -136,7 +140,7 @@ class Answers:
         """Return the inputs that all objects of the namespace share, and those of this object."""
         object_inputs = state.inputs_for(subject)
         namespace_inputs: dict[str, Any] = {"time": self._question.time}
-        for name in _OF_NAMESPACE:
+        for name in _NAMESPACE_INPUTS:
             if name in object_inputs:
                 namespace_inputs[name] = object_inputs.pop(name)
 
@@ -179,9 +183,9 @@ class Answers:
         return (SideResult(error=error),) * len(self._question.sides)
 
     def _remember(self, key: bytes, results: tuple[SideResult, ...]) -> tuple[SideResult, ...]:
-        if len(self._known) >= _MOST_REMEMBERED:
-            self._known.clear()
-        self._known[key] = results
+        if len(self._cache) >= _MOST_REMEMBERED:
+            self._cache.clear()
+        self._cache[key] = results
         return results
 
 
@@ -243,12 +247,12 @@ def _summarize(verdict: Verdict, policy: Policy, ignored: Container[str], *, is_
 
     shown = [warning for warning in verdict.warnings if warning.name not in silenced]
     about_object = [warning for warning in shown if is_own(warning.name, warning.root)]
-    of_house = [(warning.name, labelled(warning)) for warning in about_object if warning.rule.house]
-    return result._replace(warnings=tuple(map(labelled, about_object)), house_warnings=tuple(dict.fromkeys(of_house)))
+    by_house = [(warning.name, labelled(warning)) for warning in about_object if warning.rule.house]
+    return result._replace(warnings=tuple(map(labelled, about_object)), house_warnings=tuple(dict.fromkeys(by_house)))
 
 
 def _reserved_amounts(verdict: Verdict) -> tuple[tuple[str, int], ...]:
-    requests = verdict.conclusions.get(_RESERVED)
+    requests = verdict.conclusions.get(_POD_REQUESTS)
     if not isinstance(requests, Mapping):
         return ()
     amounts = {"pods": "1", **requests}

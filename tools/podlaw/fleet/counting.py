@@ -1,4 +1,8 @@
-"""Counts the answers about the objects in a part of a file."""
+"""Counts the answers about the objects in a part of a file.
+
+A *fact* is a tuple of texts whose first names its kind, such as ``("answered", "Pod")``. An audit has one *side*, or
+two that it compares, such as two Kubernetes versions. With one side, ``old`` and ``new`` are the same result.
+"""
 
 from collections import Counter
 from collections.abc import Iterable, Iterator
@@ -26,7 +30,7 @@ Tally = Counter[Fact]
 - ``warned SOURCE WORKLOAD RULE REASON NAMESPACE``: a warning about the namespace as a whole
 - ``house warning SOURCE WORKLOAD RULE REASON NAMESPACE``: a house rule warns about Pods, such as one on trial;
   ``also house warning`` for each further one
-- ``refused before WORKLOAD``: both do
+- ``refused before WORKLOAD``: both sides reject them
 - ``changed SOURCE WORKLOAD RULE TEXT NAMESPACE``: something else is different
 - ``class BEFORE AFTER``: a Pod gets another QoS class
 - ``reserved SOURCE NAMESPACE RESOURCE SIDE``: Pods request this in total, in thousandths; the resource ``pods`` is
@@ -34,7 +38,7 @@ Tally = Counter[Fact]
 - ``failed PLACE TITLE REASON``: an object has no answer
 - ``unchecked WORKLOAD REASON``: no rule rejects an object, but something that it depends on is not known
 - ``warning PLACE TEXT``: something in a manifest is misspelt or repeated, or a rule warns about a workload
-- ``left REASON``: an object is not asked about
+- ``left REASON``: an object is skipped
 - ``over NODE POD PART USED LIMIT``: a Pod uses more local storage than it may; ``near``: almost as much
 - ``first NODE POD SIGNALS``: the kubelet evicts this Pod first if what the signals measure runs short
 """
@@ -58,7 +62,7 @@ class _Group(NamedTuple):
     namespace: str
     workload: str
     answers: int
-    """The identity of the answers; comparing them takes longer."""
+    """The ``id()`` of their answers, which is quicker to compare than the answers themselves."""
 
 
 def count(part: Part, answers: Answers) -> Tally:
@@ -78,7 +82,7 @@ class _Counting:
         self._answers = answers
         self._in_cluster = f" in {part.cluster}" if part.cluster else ""
         self._groups: Counter[_Group] = Counter()
-        self._known: dict[int, tuple[SideResult, ...]] = {}
+        self._answers_by_id: dict[int, tuple[SideResult, ...]] = {}
 
     def add(self, record: Record) -> None:
         """Count the objects in a record."""
@@ -112,7 +116,7 @@ class _Counting:
             self.tally["left", left.reason] += 1
 
     def _find_created(self, value: Any, kind: str) -> Iterable[Found | Left]:
-        """Return what an object creates, unless a custom workload of the input stands for it."""
+        """Return what an object creates. It is skipped if its owner is a custom workload that the audit counts."""
         owners = None if kind in KINDS else at(value, ("metadata", "ownerReferences"))
         if isinstance(owners, list) and any(text_at(owner, "uid") in self._answers.custom_owners for owner in owners):
             return [Left(f"{kind} of a workload")]
@@ -129,22 +133,22 @@ class _Counting:
             self.tally["failed", place, created.workload + self._in_cluster, error] += 1
             return
 
-        self._known[id(answers)] = answers
+        self._answers_by_id[id(answers)] = answers
         source = PLANNED if created.is_planned else RUNNING
         workload = created.workload + self._in_cluster
         namespace = created.namespace + self._in_cluster
         self._groups[_Group(created.kind, source, namespace, workload, id(answers))] += created.replicas
 
     def total(self) -> Tally:
-        """Return all facts that count anything."""
+        """Add the facts about the groups, and return the tally without counts of zero."""
         for group, number in self._groups.items():
-            for fact, amount in _facts(group, self._known[group.answers]):
+            for fact, amount in _facts(group, self._answers_by_id[group.answers]):
                 self.tally[fact] += number * amount
         return +self.tally
 
 
 def _warnings(group: _Group, answer: SideResult) -> Iterator[Fact]:
-    """Yield the warnings about an admitted object, and those of house rules about any: it may be fixed first."""
+    """Yield the warnings about an object. Of a rejected one, only those of house rules count."""
     if not answer.refusal:
         yield from (("warning", group.workload, text) for text in answer.warnings)
     for number, warning in enumerate(answer.house_warnings):

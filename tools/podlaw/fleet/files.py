@@ -1,4 +1,9 @@
-"""Splits large files into parts, and parts into records: pieces of text that can be decoded on their own."""
+"""Splits large files into parts, and parts into records: pieces of text that can be decoded on their own.
+
+A *record* is a line of JSON Lines, a YAML document or an item of a kubectl list. A *block* is the text of many whole
+records, and a *part* says where a block is, so that another process can read it. A compressed or transcoded file cannot
+be read from the middle, so all its blocks are one part.
+"""
 
 import gzip
 import json
@@ -31,7 +36,7 @@ _TAIL: Final = 256 * 1024
 _LINES: Final = b"\n"
 _DOCUMENTS: Final = rb"\n(?=---)"
 _NOTHING: Final = b"(?!)"
-_INDENTED: Final = re.compile(
+_KUBECTL_LIST: Final = re.compile(
     rb'\s*\{\r?\n( ++)(?:(?!"kind": ?"\w+List"|.*"continue": ?"[^"]).*\n\1)*?"items": ?\[\r?\n(?=( +)\{)'
 )
 """The beginning of a list as kubectl writes it: only what is directly in ``items`` has this indentation.
@@ -147,7 +152,7 @@ def _read_blocks(stream: IO[bytes], separator: re.Pattern[bytes]) -> Iterator[by
 def _detect_format(head: bytes) -> tuple[bytes, int]:
     """Return the pattern between the records of a file that begins like this, and where the first record begins."""
     start = len(BOM_UTF8) if head.startswith(BOM_UTF8) else 0
-    if kubectl_list := _INDENTED.match(head, start):
+    if kubectl_list := _KUBECTL_LIST.match(head, start):
         # A record ends before the next item, or before another object or list that follows this list.
         item_indentation = kubectl_list[2]
         return rb"\n(?=\{|\xef\xbb\xbf|" + item_indentation + rb"\{)", kubectl_list.end()
@@ -172,7 +177,7 @@ def _is_json_object(line: bytes) -> bool:
 
 def _compression(file: str) -> str:
     """Return ".gz", ".zst" or "". The content counts too, because standard input has no name."""
-    with open(file, "rb") as stream:  # noqa: PTH123 - a text
+    with open(file, "rb") as stream:  # noqa: PTH123 - the name is a str
         head = stream.read(max(map(len, COMPRESSED.values())))
     for suffix, magic_number in COMPRESSED.items():
         if file.endswith(suffix) or head.startswith(magic_number):

@@ -1,4 +1,7 @@
-"""Keeps the tallies of an audit in a file of the user, so that an audit that was cut off goes on where it was."""
+"""Saves the progress of an audit, so that an interrupted one can resume.
+
+An audit splits its files into *parts*, and the counts for one part are its *tally*.
+"""
 
 import hashlib
 import json
@@ -59,7 +62,7 @@ class Journal:
                 if end:
                     file, begin, facts = entry
                     self.tallies[file, begin] = Counter({tuple(fact): count for fact, count in facts})
-                else:
+                else:  # the first line
                     self.time = str(entry)
             except (TypeError, ValueError):
                 break
@@ -71,7 +74,7 @@ class Journal:
         self._write([part.file, part.begin, list(tally.items())])
 
     def _write(self, entry: object) -> None:
-        with suppress(OSError):  # without space, the audit itself goes on
+        with suppress(OSError):  # a full disk must not stop the audit
             self._stream.write(json.dumps(entry).encode() + b"\n")
 
     def close(self, *, is_complete: bool) -> None:

@@ -1,4 +1,9 @@
-"""Checks each namespace of an audit as a whole. Its objects can be anywhere, so they are first sorted into files."""
+"""Checks each namespace of an audit as a whole. Its objects can be anywhere, so they are first sorted into files.
+
+:func:`sort_objects` writes those files, and :func:`namespace_tally` checks them. The results are *facts*: tuples whose
+forms :data:`podlaw.fleet.counting.Tally` lists. An audit has one *side*, or two that it compares, such as the present
+LimitRanges and proposed ones.
+"""
 
 import hashlib
 import pickle
@@ -34,7 +39,7 @@ from podlaw.messages.outcome import rejections_among
 from podlaw.processes import ProcessPool
 from podlaw.v1 import policy_pb2 as pb
 
-_BUFFERED: Final = 2000
+_MAX_BUFFERED: Final = 2000
 """How many objects are kept in memory before they are written."""
 
 _POD: Final = re2.compile(rb"kind[\"']?\s*:\s*[\"']?Pod[\"',\s]")
@@ -45,7 +50,7 @@ _Objects = list[tuple[dict[str, Any], str]]
 
 
 class SortedObjects(NamedTuple):
-    """The file of each namespace that has more than Pods, and the uids of the custom workloads."""
+    """The file of each namespace that needs a check, and the uids of the custom workloads."""
 
     files: dict[Place, Path]
     custom_owners: tuple[str, ...]
@@ -74,7 +79,7 @@ def sort_objects(parts: Iterable[Part], folder: Path, rules: Path, *, with_runni
 
 
 def _read_members(part: Part, *, with_running: bool) -> Iterator[tuple[dict[str, Any], str]]:
-    """Yield the objects of a part; running Pods only on request, since the usage of a quota stands for them."""
+    """Yield the objects of a part; running Pods only on request, since the usage of a quota includes them."""
     for record in records(part):
         if not with_running and _looks_like_owned_pod(record.data):
             continue  # most records are such Pods, and decoding takes far longer
@@ -115,10 +120,10 @@ class _ObjectWriter:
         self._count = 0
 
     def append(self, file: Path, value: dict[str, Any], kind: str) -> None:
-        with suppress(RecursionError):  # counting the part reports it
+        with suppress(RecursionError):  # `counting` reports an object that is nested too deeply
             self._waiting[file].append(pickle.dumps((value, kind)))
         self._count += 1
-        if self._count % _BUFFERED == 0:
+        if self._count % _MAX_BUFFERED == 0:
             self.flush()
 
     def flush(self) -> None:
@@ -241,7 +246,7 @@ def _facts_about_members(answers: Sequence[Answer], documents: Documents, ask: A
 
         rejections = rejections_among(member.findings)
         fails_alone = any(answers[position].refused or answers[position].errors for position in member.positions)
-        if fails_alone:  # the tally has that already
+        if fails_alone:  # `counting` has reported that already
             rejections = [finding for finding in rejections if finding.rule.house]
         elif member.gap:
             yield "unchecked", title, member.gap
@@ -263,13 +268,13 @@ def _rejection_facts(findings: Iterable[pb.Finding], title: str, namespace: str)
 def _new_on_last_side(facts_by_side: Sequence[list[Fact]]) -> list[Fact]:
     """Return the facts that only the last side has, and all that it could not check."""
     *earlier_sides, last_side = facts_by_side
-    known: set[Fact] = set()
+    earlier_keys: set[Fact] = set()
     for facts in earlier_sides:
-        known.update(_identity(fact) for fact in facts if fact[0] != "unchecked")
-    return [fact for fact in last_side if _identity(fact) not in known]
+        earlier_keys.update(_comparison_key(fact) for fact in facts if fact[0] != "unchecked")
+    return [fact for fact in last_side if _comparison_key(fact) not in earlier_keys]
 
 
-def _identity(fact: Fact) -> Fact:
+def _comparison_key(fact: Fact) -> Fact:
     """Return a fact without its text, in which amounts differ from side to side."""
     kind = fact[0]
     if kind == "warning":

@@ -1,4 +1,7 @@
-"""Finds the Pods of many nodes that are over or near a limit on local storage, and those that are evicted first."""
+"""Finds the Pods of many nodes that are over or near a limit on local storage, and those that are evicted first.
+
+The results are *facts*: tuples whose forms :data:`podlaw.fleet.counting.Tally` lists.
+"""
 
 from collections import Counter, defaultdict
 from collections.abc import Container, Iterable, Iterator, Mapping
@@ -31,11 +34,12 @@ from podlaw.v1 import policy_pb2 as pb
 SUMMARY: Final = FILE
 """How large the summary of a node can be."""
 
-_GROUPS: Final = 64
+_FILE_COUNT: Final = 64
 """Into how many files Pods are sorted, so that only the Pods of some nodes are in memory at once."""
 
 _QUESTIONS: Final = ("localStorageReport", "ranking")
-_NEAR: Final = 0.9
+"""What an audit needs the rules to answer about each node."""
+_NEAR_SHARE: Final = 0.9
 """The share of a limit from which a Pod counts as near it."""
 
 Node = tuple[str, str]
@@ -98,7 +102,7 @@ def _sort_pods(parts: Iterable[Part], wanted: Container[Node], folder: Path) -> 
                 continue
 
             cluster, name = node
-            group = crc32(name.encode()) % _GROUPS
+            group = crc32(name.encode()) % _FILE_COUNT
             if group not in files:
                 files[group] = stack.enter_context((folder / f"{group}.pods").open("wb"))
             files[group].write(encode({"cluster": cluster, "pod": value}) + b"\n")
@@ -179,7 +183,7 @@ def _pods_at_risk(title: str, report: pb.NodeReport, pods: list[Any]) -> Iterato
         for check in pod.storage.checks:
             if check.is_over:
                 yield "over", title, names[pod.about], check.part, check.used, check.limit
-            elif parse(check.used).exact >= parse(check.limit).exact * _NEAR:
+            elif parse(check.used).exact >= parse(check.limit).exact * _NEAR_SHARE:
                 yield "near", title, names[pod.about], check.part, check.used, check.limit
 
     for place, signals in _first_to_go(report).items():
@@ -187,7 +191,7 @@ def _pods_at_risk(title: str, report: pb.NodeReport, pods: list[Any]) -> Iterato
 
 
 def _first_to_go(report: pb.NodeReport) -> dict[str, list[str]]:
-    """Return the signals for which a Pod is evicted first, by its place in the request."""
+    """Map each Pod that is evicted first, as in ``nodePods[3]``, to the eviction signals for which it is."""
     orders = defaultdict(list)
     for pod in report.pods:
         if pod.eviction.is_protected:

@@ -1,4 +1,8 @@
-"""Finds in decoded records what Kubernetes would create again: Pods, claims, and what workloads create."""
+"""Finds in decoded records what Kubernetes would create again: Pods, claims, and what workloads create.
+
+:func:`decoded` turns a *record*, a piece of a file, into documents, and :func:`items` unpacks the lists among them. For
+each object, :func:`found` then yields a :class:`Found` to evaluate, or a :class:`Left` that says why not.
+"""
 
 import json
 import re
@@ -20,7 +24,7 @@ from podlaw.manifests.subjects import CLAIM, LIMITING, POD, RANDOM, Source, Subj
 from podlaw.manifests.variables import known_part
 from podlaw.manifests.workloads import ephemeral_claims
 
-_LIMITS: Final = Limits(size=MAX_RECORD, nodes=4_000_000)
+_DECODER_LIMITS: Final = Limits(size=MAX_RECORD, nodes=4_000_000)
 JSON: Final = json.JSONDecoder(parse_float=number, parse_constant=constant)
 """Decodes what a program wrote. It does not look for keys that are there twice: that would take half as long again."""
 
@@ -30,7 +34,7 @@ _ANY_TOKEN: Final = f"kube-api-access-{RANDOM}".encode()
 _SERVER_METADATA: Final = ("uid", "resourceVersion", "creationTimestamp", "managedFields", "generation")
 """What the API server adds to the metadata of an object."""
 
-_INPUTS: Final = {"pod": POD, "persistentVolumeClaim": CLAIM}
+_KINDS_BY_INPUT: Final = {"pod": POD, "persistentVolumeClaim": CLAIM}
 """The inputs of rules that are the object itself, with their kinds."""
 
 _CONTINUE: Final = re.compile(r'"continue": ?"([^"]+)')
@@ -63,19 +67,20 @@ class Found(NamedTuple):
 
 
 class Left(NamedTuple):
-    """An object that is not asked about, and why: it has an error, or it is of a kind that does not matter."""
+    """An object that is left out of the evaluation and why, or a warning about an object."""
 
     reason: str
     title: str = ""
     is_error: bool = False
     is_unchecked: bool = False
     warning: str = ""
-    """The name of the warning, if this is one; the object may still be asked about."""
+    """The name of the warning, if this is one; the object may still be evaluated."""
 
 
 def decoded(record: Record, part: Part, duplicates: list[DuplicateKey] | None = None) -> Iterator[Any]:
-    """Yield the objects in a record; all Pods have the same name for the volume with their token.
+    """Yield the documents in a record.
 
+    The random names of token volumes are replaced by a fixed one, so that replicas are equal.
     Repeated keys are added to ``duplicates``, except for JSON that an API server or a decision log wrote.
 
     :raises ManifestError: if it cannot be decoded.
@@ -89,7 +94,7 @@ def decoded(record: Record, part: Part, duplicates: list[DuplicateKey] | None = 
         else:
             return
     else:
-        documents = decode_all(data, _LIMITS)
+        documents = decode_all(data, _DECODER_LIMITS)
     for document in documents:
         if duplicates is not None:
             duplicates += document.duplicates
@@ -99,13 +104,17 @@ def decoded(record: Record, part: Part, duplicates: list[DuplicateKey] | None = 
 def _retry_as_yaml(data: bytes, error: ManifestError) -> Iterable[Document]:
     """Return the documents of a record that only looks like one object in JSON; else raise its error."""
     try:
-        return list(decode_all(data, _LIMITS))
+        return list(decode_all(data, _DECODER_LIMITS))
     except ManifestError:
         raise error from None
 
 
 def _decode_json(data: bytes, part: Part, duplicates: list[DuplicateKey] | None) -> Iterator[Any]:
-    """Yield the one object of a record in JSON, and an empty List if it ends an incomplete one."""
+    """Yield the one object of a record in JSON.
+
+    If the record ends one page of a longer list, an empty List with the ``continue`` token follows, so that the input
+    is reported as incomplete.
+    """
     try:
         text = data.decode("utf-8-sig", "replace").strip()
         value, end = JSON.raw_decode(text)
@@ -122,7 +131,7 @@ def _decode_json(data: bytes, part: Part, duplicates: list[DuplicateKey] | None)
 
     if duplicates is not None and not _is_written_by_program(text):
         with suppress(ManifestError):  # the careful decoder has lower limits
-            for document in decode_all(text[:end].encode(), _LIMITS):
+            for document in decode_all(text[:end].encode(), _DECODER_LIMITS):
                 duplicates += document.duplicates
 
     if part.is_list:
@@ -137,7 +146,7 @@ def _is_written_by_program(text: str) -> bool:
 
 
 def objects_in(record: Record, part: Part) -> Iterator[tuple[Any, str]]:
-    """Yield the objects of a record with their kinds, up to an error: counting the part has reported that."""
+    """Yield the objects of a record with their kinds. Stop silently at an error, which ``counting`` reports."""
     with suppress(ManifestError):
         for document in decoded(record, part):
             yield from items(document)
@@ -171,7 +180,7 @@ def found(value: Any, kind: str, kinds: Kinds | None = None) -> Iterator[Found |
 
 
 def idle_reasons(kinds: Kinds) -> set[str]:
-    """Return the reasons for leaving an object that has no Pods to ask about at the moment."""
+    """Return the values of ``Left.reason`` which mean that an object has no Pods at the moment."""
     return {_FINISHED, *map(_IDLE.format, (TEMPLATE, *(name for _, name in kinds.by_group)))}
 
 
@@ -214,14 +223,14 @@ def _replacement_for(pod: dict[str, Any]) -> Found | Left:
 
 
 def _from_log_entry(inputs: Any) -> Found | Left:
-    """Return the object that a decision log contains, with its own surroundings."""
+    """Return the object in an entry of a decision log, with the other inputs that were logged for it."""
     if not isinstance(inputs, dict) or inputs.get("operation", "CREATE") != "CREATE":
         return Left(_NO_NEW_OBJECT)
-    subject_input = next((name for name in _INPUTS if name in inputs), "")
+    subject_input = next((name for name in _KINDS_BY_INPUT if name in inputs), "")
     if not subject_input:
         return Left(_NO_NEW_OBJECT)
 
-    kind = _INPUTS[subject_input]
+    kind = _KINDS_BY_INPUT[subject_input]
     value = inputs[subject_input]
     namespace = text_at(value, "metadata", "namespace") or "default"
     beside = {name: inputs[name] for name in inputs if name not in ("operation", subject_input)}
@@ -237,7 +246,7 @@ def _workload_title(value: Any, kind: str, namespace: str) -> str:
 def _from_manifest(value: dict[str, Any], kind: str, kinds: Kinds | None) -> Iterator[Found | Left]:
     """Yield the Pods and claims of a workload, or a claim."""
     owners = at(value, ("metadata", "ownerReferences"))
-    if isinstance(owners, list) and any(_covers(owner, value) for owner in owners):
+    if isinstance(owners, list) and any(_has_template_for(owner, value) for owner in owners):
         yield Left(f"{kind} of a workload")  # what owns it says what will be created
         return
 
@@ -271,7 +280,7 @@ def _from_subject(subject: Subject) -> Found:
     return created._replace(replicas=owner.wanted, is_planned=True, beside={"owner": owner.manifest})
 
 
-def _covers(owner: Any, value: dict[str, Any]) -> bool:
+def _has_template_for(owner: Any, value: dict[str, Any]) -> bool:
     """Whether an owner says what will be created: a workload, or a Pod for the claims of its ephemeral volumes."""
     if shipped_kinds().is_built_in_workload(owner):
         return True
@@ -280,7 +289,7 @@ def _covers(owner: Any, value: dict[str, Any]) -> bool:
 
 
 def _shared_title(subject: Subject) -> str:
-    """Return the title that replicas share; the claims of a StatefulSet have one, too, whether they exist or not."""
+    """Return the title that replicas share. The claims ``data-db-0`` and ``data-db-1`` are both ``data-db-N``."""
     if subject.owner is not None and "ephemeral" in subject.path:
         return f"{subject.owner.kind} {subject.namespace}/{subject.owner.name}"
     if subject.kind == CLAIM and (subject.owner is None or "volumeClaimTemplates" in subject.path):

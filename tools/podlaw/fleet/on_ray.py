@@ -27,9 +27,10 @@ class _Counter:
         self._folder = folder
 
     def __call__(self, row: dict[str, Any]) -> dict[str, Any]:
-        """Return the tally of the part with the number in a row."""
+        """Count the part whose index is in a row, and return the row with the result."""
         part = self._parts[row["item"]]
-        with nullcontext() if Path(part.file).is_absolute() else chdir(self._folder):  # places keep their names
+        # A relative name stays relative, because the report shows it.
+        with nullcontext() if Path(part.file).is_absolute() else chdir(self._folder):
             _, tally, hits = self._worker.count(part)
         return {**row, "tally": json.dumps(list(tally.items())), "hits": hits}
 
@@ -40,12 +41,16 @@ def counted_on_ray(question: Question, parts: Sequence[Part], address: str) -> I
         ray.init(address=address, log_to_driver=False, ignore_reinit_error=True)
     except (ConnectionError, RuntimeError, ValueError) as error:
         raise RayAddressError(" ".join(str(error).split()).rstrip(".")) from None
+
     question = replace(question, sides=tuple(replace(side, rules=side.rules.absolute()) for side in question.sides))
     DataContext.get_current().enable_progress_bars = False
+
+    # Each worker gets the whole list of parts, so a row of the dataset is only an index into it.
     numbers = ray.data.from_items(list(range(len(parts))), override_num_blocks=len(parts))
     workers = max(int(ray.cluster_resources().get("CPU", 1)), 1)
     compute = ray.data.ActorPoolStrategy(min_size=1, max_size=workers)
     rows = numbers.map(_Counter, fn_constructor_args=(question, parts, Path.cwd()), compute=compute)
+
     try:
         for row in rows.iter_rows():
             tally = Counter({tuple(fact): count for fact, count in json.loads(row["tally"])})

@@ -26,30 +26,31 @@ class Side:
     limit_ranges: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
 
     def ranges_in(self, namespace: str) -> dict[str, Any]:
-        """Return those for a namespace, by name."""
+        """Return the LimitRanges that this side adds to a namespace, by name."""
         return {**self.limit_ranges.get(EVERYWHERE, {}), **self.limit_ranges.get(namespace, {})}
 
 
 @dataclass(frozen=True, slots=True)
 class Question:
-    """What an audit asks.
-
-    ``time`` is the time of all requests. ``around`` contains the inputs for each namespace, such as its LimitRanges,
-    and ``classes`` the PriorityClasses by cluster and name. ``versions`` are those of clusters; they count where a side
-    names none. ``other_classes`` are kept by cluster and kind, and ``gaps`` by cluster, kind and namespace. Warnings
-    with ``ignored`` names are no difference.
-    """
+    """The sides of an audit, and all that their requests need besides the object itself."""
 
     sides: tuple[Side, ...]
     time: str
+    """The time of all requests."""
     around: Mapping[Place, Mapping[str, Any]] = field(default_factory=dict)
+    """The inputs that the objects of a namespace share: ``limitRanges``, ``resourceQuotas`` and ``namespace``."""
     classes: Mapping[Place, Any] = field(default_factory=dict)
+    """The PriorityClasses, by cluster and name."""
     versions: Mapping[str, str] = field(default_factory=dict)
+    """The Kubernetes version of each cluster, for a side that names none."""
     other_classes: Mapping[tuple[str, str], list[Any]] = field(default_factory=dict)
+    """The other classes, such as RuntimeClasses, by cluster and kind."""
     gaps: Mapping[tuple[str, str, str], str] = field(default_factory=dict)
+    """Why objects such as LimitRanges may be missing from the input, by cluster, kind and namespace."""
     ignored: tuple[str, ...] = ()
+    """The names of the warnings to leave out."""
     custom_owners: tuple[str, ...] = ()
-    """The uids of the custom workloads in the input, which stand for the workloads that they own."""
+    """The uids of the custom workloads in the input. The workloads that they own are not counted again."""
     user: Mapping[str, Any] | None = None
     namespaces: tuple[Any, ...] = ()
     """The Namespaces of the settings; those of a cluster replace them."""
@@ -60,8 +61,9 @@ class Question:
         for (cluster, namespace), inputs in self.around.items():
             states[cluster].add_values(LIMIT_RANGE, inputs.get("limitRanges", ()), namespace)
             states[cluster].add_values(QUOTA, inputs.get("resourceQuotas", ()), namespace)
-            if own := inputs.get("namespace"):
-                states[cluster].surroundings[NAMESPACE, namespace] = own
+            if manifest := inputs.get("namespace"):
+                states[cluster].surroundings[NAMESPACE, namespace] = manifest
+
         for (cluster, _), value in self.classes.items():
             states[cluster].add_values(PRIORITY_CLASS, [value])
         for (cluster, kind), values in self.other_classes.items():

@@ -5,7 +5,7 @@ import socket
 from typing import Final
 
 _ADVICE: Final = "run podlaw on a node of the cluster or with `ray job submit`, and use `auto` or HOST:PORT of the head"
-_SECONDS: Final = 5
+_TIMEOUT_SECONDS: Final = 5
 
 
 class RayAddressError(ConnectionError):
@@ -22,12 +22,14 @@ def check_address(address: str) -> None:
         address = os.environ.get("RAY_ADDRESS") or "auto"
     if address in ("auto", "local"):
         return
+
     if address.startswith("ray://"):
         raise RayAddressError("Ray Data does not work through Ray Client (ray://)")
     host, _, port = address.rpartition(":")
     if "://" in address or not host or not port.isdecimal():
         raise RayAddressError("this is not HOST:PORT")
+
     try:
-        socket.create_connection((host.strip("[]"), int(port)), _SECONDS).close()
+        socket.create_connection((host.strip("[]"), int(port)), _TIMEOUT_SECONDS).close()
     except (OSError, OverflowError, ValueError) as error:
         raise RayAddressError(f"{address} cannot be reached: {getattr(error, 'strerror', '') or error}") from None

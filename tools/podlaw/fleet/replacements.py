@@ -31,17 +31,20 @@ class Replacement(NamedTuple):
 def preview_replacements(
     unit: Documents, pods: Iterable[Any], place: str, wanted: pb.EvaluateRequest, ask: Ask
 ) -> list[Replacement]:
-    """Evaluate the replacements of Pods, and note in the state of the unit what they take of its quotas."""
+    """Evaluate the replacements of Pods, and note in the state of the unit what they take of its quotas.
+
+    ``place`` is shown as the source of the Pods, and ``wanted`` has the settings for all requests.
+    """
     subjects: dict[tuple[str, bytes], Subject] = {}
     copies: Counter[tuple[str, bytes]] = Counter()
     for pod in pods:
         for new in found(pod, POD):
             if not isinstance(new, Found) or new.kind != POD:
                 continue
-            key = new.workload, _amounts(new.value)
+            key = new.workload, _amounts_key(new.value)
             copies[key] += 1
             if key not in subjects:
-                subjects[key] = _subject(new, text_at(pod, "metadata", "name"), place, wanted.kubernetes)
+                subjects[key] = _build_subject(new, text_at(pod, "metadata", "name"), place, wanted.kubernetes)
 
     answers = single_answers(replace(unit, subjects=list(subjects.values())), wanted, ask)
     replacements = [Replacement(key[0], answer, copies[key]) for key, answer in zip(subjects, answers, strict=True)]
@@ -51,6 +54,7 @@ def preview_replacements(
 
 
 def _add_usage(replacement: Replacement, unit: Documents) -> None:
+    """Add what all copies of a replacement take of each quota to ``used_by_replacements`` of the unit."""
     subject = replacement.answer.subject
     verdict = replacement.answer.verdict
     for key, amount in evaluated_template(subject, verdict or pb.Verdict()).quota_usage.items():
@@ -60,7 +64,7 @@ def _add_usage(replacement: Replacement, unit: Documents) -> None:
         usage[resource] = reduce(Quantity.add, amounts, parse(usage.get(resource, "0"))).text
 
 
-def _subject(new: Found, name: str, place: str, kubernetes: str) -> Subject:
+def _build_subject(new: Found, name: str, place: str, kubernetes: str) -> Subject:
     """Return a replacement without what admission added. It takes the place of the old Pod in the quotas."""
     value = changed(new.value, ("metadata", "name"), name)
     policy = shipped_policy()
@@ -71,6 +75,6 @@ def _subject(new: Found, name: str, place: str, kubernetes: str) -> Subject:
     return Subject(POD, {"apiVersion": "v1", "kind": POD, **value}, place, new.namespace, may_exist=True)
 
 
-def _amounts(pod: Any) -> bytes:
+def _amounts_key(pod: Any) -> bytes:
     """Return the requests and limits of a Pod as a key: replicas that share them are evaluated once."""
     return encode([at(holder, ("resources",)) for holder in (pod.get("spec"), *containers(pod).values())])

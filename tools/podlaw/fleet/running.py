@@ -13,7 +13,7 @@ from podlaw.processes import ProcessPool
 
 
 class Counted(NamedTuple):
-    """A part with its tally, and how many of its answers were remembered."""
+    """A part of a file with its counts, and how many of its answers came from the cache."""
 
     part: Part
     tally: Tally
@@ -51,12 +51,12 @@ def counted(question: Question, parts: Iterable[Part], processes: int) -> Iterat
     if processes == 1:
         yield from map(Worker(question).count, parts)
         return
-    yield from ProcessPool(processes, partial(_start, question)).map(_count, parts)
+    yield from ProcessPool(processes, partial(_start_worker, question)).map(_count_in_worker, parts)
 
 
-def _start(question: Question) -> None:
+def _start_worker(question: Question) -> None:
     _WORKER.append(Worker(question))
 
 
-def _count(part: Part) -> Counted:
+def _count_in_worker(part: Part) -> Counted:
     return _WORKER[0].count(part)

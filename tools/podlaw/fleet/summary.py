@@ -1,4 +1,8 @@
-"""Sums up a tally: what is refused or changes, by cause, by namespace and by workload."""
+"""Sums up a tally: what is refused or changes, by cause, by namespace and by workload.
+
+A *tally* counts *facts*, which are tuples such as ``("answered", "Pod")``: a kind, then the fields in :data:`FIELDS`.
+The *source* of a fact says whether its Pods are running, or only planned in the template of a workload.
+"""
 
 import hashlib
 import json
@@ -25,7 +29,7 @@ FIELDS: Final = {
     **dict.fromkeys(("over", "near"), ("node", "pod", "part", "used", "limit")),
     "first": ("node", "pod", "signals"),
 }
-"""What the parts of each kind of fact are."""
+"""The names of the fields of each kind of fact."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -64,10 +68,10 @@ def findings(tally: Tally, kind: str) -> list[Finding]:
     A workload has as many Pods as run, or as it wants if those are more.
     """
     by_workload: dict[str, dict[str, list[Finding]]] = {}
-    for (what, *fact), count in tally.items():
-        if what in (kind, f"also {kind}"):
-            source, workload, rule, reason, *namespace = fact
-            finding = Finding(workload, rule, reason, count, "".join(namespace), is_further=what != kind)
+    for (fact_kind, *fields), count in tally.items():
+        if fact_kind in (kind, f"also {kind}"):
+            source, workload, rule, reason, *namespace = fields
+            finding = Finding(workload, rule, reason, count, "".join(namespace), is_further=fact_kind != kind)
             by_workload.setdefault(workload, {}).setdefault(source, []).append(finding)
 
     counted: list[Finding] = []
@@ -97,9 +101,9 @@ def reserved(tally: Tally, side: int) -> dict[str, Counter[str]]:
     Running Pods count. In a namespace without any, the Pods that its workloads want count instead.
     """
     totals: dict[str, dict[str, Counter[str]]] = {}
-    for (what, *fact), count in tally.items():
-        if what == "reserved" and fact[-1] == str(side):
-            source, namespace, resource, _ = fact
+    for (kind, *fields), count in tally.items():
+        if kind == "reserved" and fields[-1] == str(side):
+            source, namespace, resource, _ = fields
             totals.setdefault(namespace, {}).setdefault(source, Counter())[resource] += count
     return {name: sources.get(RUNNING) or next(iter(sources.values())) for name, sources in totals.items()}
 
@@ -111,5 +115,5 @@ def digest(tally: Tally) -> str:
 
 def lines(tally: Tally) -> Iterator[dict[str, Any]]:
     """Yield all facts as JSON values, sorted."""
-    for (what, *fact), count in sorted(tally.items()):
-        yield {"fact": what, **dict(zip(FIELDS[what], fact, strict=True)), "count": count}
+    for (kind, *fields), count in sorted(tally.items()):
+        yield {"fact": kind, **dict(zip(FIELDS[kind], fields, strict=True)), "count": count}

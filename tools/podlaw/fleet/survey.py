@@ -1,4 +1,8 @@
-"""Looks through files before an audit: finds their parts, and the LimitRanges and other objects that Pods depend on."""
+"""Looks through files before an audit: finds their parts, and the LimitRanges and other objects that Pods depend on.
+
+A *part* is a piece of a file that can be read on its own. The *surrounding* objects are LimitRanges, quotas, Namespaces
+and classes. A *gap* says that some of them may be missing from the input.
+"""
 
 from collections.abc import Iterable
 from dataclasses import dataclass, field
@@ -21,17 +25,17 @@ from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, Source, Subject, wi
 _KINDS: Final = "|".join((*LIMITING, *SURROUNDINGS)).encode()
 _SURROUNDING: Final = re2.compile(rb"kind[\"']?\s*:\s*[\"']?(?:" + _KINDS + rb")(?:List)?\b")
 """Finds these objects in text, many times faster than decoding it; RE2 skips to the next ``kind``."""
-_GAPS: Final = (
+_SIGNS_OF_GAPS: Final = (
     re2.compile(rb"hard[\"']?\s*:"),
     re2.compile(rb"limits[\"']?\s*:\s*(?:#.*\s*)*[-\[]"),
     re2.compile(rb"continue[\"']?\s*:\s*[\"']?\w"),
 )
-"""Find limits under any other kind, and incomplete lists."""
+"""Match the fields of a quota or LimitRange in an object of any kind, and the token of an incomplete list."""
 
 
 @dataclass(slots=True)
 class Survey:
-    """The parts of all files, and the objects around those in them, as in :class:`~podlaw.fleet.question.Question`."""
+    """The parts of all files, and the surrounding objects in the form of :class:`~podlaw.fleet.question.Question`."""
 
     parts: list[Part] = field(default_factory=list)
     around: dict[Place, dict[str, Any]] = field(default_factory=dict)
@@ -70,7 +74,7 @@ def _survey_file(result: Survey, file: str, cluster: str, reader: Reader) -> Non
     is_relevant: dict[Part, bool] = {}
     for part, text in parts(file, cluster):
         # A compressed file is one part, which comes once for each of its blocks.
-        is_relevant[part] = is_relevant.get(part) or _matters(text, part)
+        is_relevant[part] = is_relevant.get(part) or _is_worth_decoding(text, part)
 
     result.parts.extend(is_relevant)
     for part, needs_reading in is_relevant.items():
@@ -78,20 +82,20 @@ def _survey_file(result: Survey, file: str, cluster: str, reader: Reader) -> Non
             _read_surroundings(part, reader)
 
 
-def _matters(text: bytes, part: Part) -> bool:
+def _is_worth_decoding(text: bytes, part: Part) -> bool:
     """Whether a text may have surrounding objects or gaps."""
     if _SURROUNDING.search(text):
         return True
     if part.cluster:  # the gaps of clusters and units are known already
         return False
-    return any(pattern.search(text) for pattern in _GAPS)
+    return any(pattern.search(text) for pattern in _SIGNS_OF_GAPS)
 
 
 def _read_surroundings(part: Part, reader: Reader) -> None:
     """Read the surrounding objects in a part; the audit reports the records that cannot be decoded."""
     source = Source(part.file, b"", is_live=bool(part.cluster))
     for record in records(part):
-        if not _matters(record.data, part):
+        if not _is_worth_decoding(record.data, part):
             continue
         try:
             for value in decoded(record, part):

@@ -19,6 +19,8 @@ def transcoded(stream: IO[bytes], head: bytes, block_size: int) -> IO[bytes]:
 
 
 class _Transcoder(io.RawIOBase):
+    """A binary stream that reads a text one block at a time, and serves it as UTF-8."""
+
     def __init__(self, text: IO[str], block_size: int) -> None:
         self._text = text
         self._block_size = block_size
@@ -30,5 +32,7 @@ class _Transcoder(io.RawIOBase):
     def readinto(self, buffer: Any) -> int:
         if count := self._block.readinto(buffer):
             return count
+
+        # The block is used up, so convert the next one.
         self._block = io.BytesIO(without_helm_prose(self._text.read(self._block_size).lstrip("\ufeff")).encode())
         return self._block.readinto(buffer)
