@@ -11,11 +11,11 @@ from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.subjects import CLAIM, POD, Source
 from podlaw.repositories.files import documents_in, real
 
-_NAME: Final = re.compile(r"[0-9]+-(assert|errors?)\b.*")
-"""What KUTTL and Chainsaw take for an assertion. Without a step that asserts, ``20-error-pages.yaml`` is a manifest."""
-_TEST: Final = re.compile(rb"chainsaw\.kyverno\.io/|kuttl\.dev/")
+_ASSERTION_NAME: Final = re.compile(r"[0-9]+-(assert|errors?)\b.*")
+"""How the test tools KUTTL and Chainsaw name a file with an assertion."""
+_TEST_API_GROUP: Final = re.compile(rb"chainsaw\.kyverno\.io/|kuttl\.dev/")
 _STATUS: Final = re.compile(rb"^status:", re.MULTILINE)
-_ASSERTING: Final = ("assert", "error")
+_ASSERTING_OPERATIONS: Final = ("assert", "error")
 _TEST_DATA: Final = re.compile(
     r"(^|/)(testdata|__snapshots?__|[.]\w+-tests?|(tests?|e2e)/(.*/)?(fixtures?|golden|expected|snapshots?))/"
 )
@@ -42,12 +42,12 @@ def _asserted_by_tests(sources: Sequence[Source]) -> set[Path]:
     """Return the files that the steps of tests wait for, and that none applies."""
     asserted: set[Path] = set()
     applied: set[Path] = set()
-    tests = (source for source in sources if _TEST.search(source.data))
+    tests = (source for source in sources if _TEST_API_GROUP.search(source.data))
     for test in tests:
         documents = [document.value for document in documents_in(test.data)]
         for operation, pattern in _named_files(documents, ""):
             files = _match_files(Path(test.label).parent, pattern)
-            if operation in _ASSERTING:
+            if operation in _ASSERTING_OPERATIONS:
                 asserted |= files
             else:
                 applied |= files
@@ -65,15 +65,16 @@ def _asserted_by_name(sources: Sequence[Source]) -> set[Path]:
     operations = {}
     for source in sources:
         path = Path(source.label)
-        if match := _NAME.match(path.name):
+        if match := _ASSERTION_NAME.match(path.name):
             operations[path] = match[1]
 
+    # Without an assert file beside it, `20-error-pages.yaml` is an ordinary manifest.
     test_folders = {path.parent for path, operation in operations.items() if operation == "assert"}
     return {real(path) for path in operations if path.parent in test_folders}
 
 
 def _named_files(value: Any, operation: str) -> Iterator[tuple[str, str]]:
-    """Yield the files that the steps of a test name, each after its operation, which is the key above it."""
+    """Yield an operation and a file for each file that a test may name, as in ``assert: {file: ready.yaml}``."""
     if isinstance(value, list):
         for item in value:
             if isinstance(item, str):

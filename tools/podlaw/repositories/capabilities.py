@@ -20,7 +20,7 @@ class Capabilities(NamedTuple):
 
 
 def capabilities(settings: Settings) -> Capabilities:
-    """Return those of the version in the settings, else of the default version of the rules."""
+    """Return the capabilities of the version in the settings, else of the default version of the rules."""
     kinds = settings.kinds or shipped_kinds()
     if version := _VERSION.match(settings.kubernetes.strip()):
         minor, patch = version.groups(default=".0")

@@ -1,4 +1,9 @@
-"""Selects what changed files affect, for ``--changed``."""
+"""Selects what changed files affect, for ``--changed``.
+
+A *unit* is what is deployed together, and ``unit.unit`` is its name. A rendered unit is reported whole or not at all,
+while one of plain files is narrowed to the affected objects. A change *reaches* an unchanged unit through a LimitRange
+or ResourceQuota (a *limit*) in one of its namespaces.
+"""
 
 from collections import defaultdict
 from collections.abc import Container, Iterable, Mapping, Sequence
@@ -29,7 +34,7 @@ class Changes:
         self._affects_all = not self._files or any(map(self._has_changed, common))
 
     def touch(self, paths: Iterable[Path]) -> bool:
-        """Whether one of these files or folders is affected."""
+        """Whether the changes touch one of these files or folders."""
         return self._affects_all or not self._files_and_folders.isdisjoint(paths)
 
     def select(
@@ -100,7 +105,7 @@ class Changes:
         unit.errors = [error for error in unit.errors if self._is_new_error(error)]
 
     def _find_affected_namespaces(self, unit: Documents, reached: Container[str]) -> set[str]:
-        """Return those that other units have reached, that have changed limits, or a quota over changed objects."""
+        """Return the namespaces that are ``reached``, have changed limits, or have a quota over changed objects."""
         state = unit.state
         changed = self._changed_objects(unit)
         with_changed_objects = {subject.namespace for subject in changed if subject.kind}

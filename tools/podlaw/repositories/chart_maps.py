@@ -1,4 +1,11 @@
-"""Traces the fields of a rendered chart to its values files and templates."""
+"""Traces the fields of a rendered chart to its values files and templates.
+
+Helm only names the template of each object. So the keys of a field are followed through the text of that template, and
+an expression there, such as ``{{ toYaml .Values.resources }}``, leads on to a values file.
+
+Throughout, ``text`` is one rendered object. A ``field`` is a tuple of keys in it, and a ``path`` is the same with the
+number of the document in front.
+"""
 
 import re
 from collections.abc import Iterable, Iterator, Sequence

@@ -38,9 +38,10 @@ class ChartValues:
         self._layers = {layer: at(files.mapping(layer.file), layer.prefix) for layer in layers}
 
     def setting(self, template: str | None, rendered: Any, path: Steps, depth: int) -> Setting | None:
-        """Return the only value that a field can come from.
+        """Return the value that sets the field at ``path`` in a rendered object; None unless exactly one can.
 
-        ``template`` creates the value after ``depth`` steps of the path. It is "" for a literal, None if unknown.
+        ``template`` is the expression that creates what is at the first ``depth`` steps of the path, such as ``{{
+        toYaml .Values.resources }}``. It is "" for a literal, and None if it is unknown.
         """
         if template == "":
             return None
@@ -57,7 +58,10 @@ class ChartValues:
         return settings[0] if len(settings) == 1 else None
 
     def guesses(self, amount: str, path: Steps) -> list[Written]:
-        """Return the values that are written like an amount, or like its number; those named like its field first."""
+        """Return the values that may set an amount: for ``512Mi``, those that are ``512Mi`` or ``512``.
+
+        Those whose keys resemble the end of ``path`` come first.
+        """
         number = amount.rstrip(ascii_letters)
         places = []
         for file in dict.fromkeys(layer.file for layer in self._layers):
@@ -98,7 +102,7 @@ def _referenced_paths(template: str, rest: Steps) -> set[Steps]:
 
 
 def _scalars(values: Any) -> Iterator[tuple[Steps, Steps, str]]:
-    """Yield each scalar with its path and, if it is in a text that holds YAML, the path in there."""
+    """Yield the path, the inner path and the text of each scalar. Only YAML inside a string has inner paths."""
     for steps in all_paths(values):
         value = at(values, steps)
         if isinstance(value, str) and ":" in value and "\n" in value:

@@ -16,8 +16,8 @@ from podlaw.repositories.programs import RenderError, Runner, installed
 from podlaw.repositories.settings import UnitSettings
 
 CHART: Final = "Chart.yaml"
-_LOCAL: Final = "file://"
-_LOCKS: Final = ("Chart.lock", "requirements.lock")
+_FILE_SCHEME: Final = "file://"
+_LOCK_FILES: Final = ("Chart.lock", "requirements.lock")
 _COPIED_VALUES: Final = re.compile(r"\bpodlaw-values-([0-9]+)\.yaml")
 _FAILS: Final = "`helm template` fails with these values: name others in podlaw.yaml, or exclude it"
 _SKIP_SCHEMA: Final = "--skip-schema-validation"
@@ -37,14 +37,14 @@ def is_subchart(chart: Path) -> bool:
 def local_folder(chart: Path, dependency: dict[str, Any], files: Files) -> Path | None:
     """Return the folder elsewhere in the repository that a dependency comes from, if there is one."""
     repository = str(dependency.get("repository"))
-    if repository.startswith(_LOCAL):
-        return real(chart / repository.removeprefix(_LOCAL))
+    if repository.startswith(_FILE_SCHEME):
+        return real(chart / repository.removeprefix(_FILE_SCHEME))
     if dependency not in _missing_dependencies(chart, files):
         return None
 
     # A missing dependency is taken from the repository if exactly one chart has its name and an allowed version.
     name = str(dependency.get("name"))
-    locked = [entry for lock in _LOCKS for entry in items_at(files.mapping(chart / lock), "dependencies")]
+    locked = [entry for lock in _LOCK_FILES for entry in items_at(files.mapping(chart / lock), "dependencies")]
     entries = [entry for entry in (dependency, *locked) if text_at(entry, "name") == name]
     ranges = [str(entry.get("version") or "") for entry in entries]
     candidates = [folder for folder in files.charts(name) if _can_stand_in(folder, name, ranges, files)]
@@ -136,8 +136,8 @@ def require_served(output: bytes, charts: Sequence[Path], cluster: Capabilities)
     for version in sorted(cluster.removed):
         if not re.search(rf"\napiVersion: *.?{version}\b".encode(), output):
             continue
-        question = re.compile(rf'APIVersions\.Has +"{version}"'.encode())
-        if any(question.search(Files.data(file)) for chart in charts for file in _paths_below(chart)):
+        api_check = re.compile(rf'APIVersions\.Has +"{version}"'.encode())
+        if any(api_check.search(Files.data(file)) for chart in charts for file in _paths_below(chart)):
             raise RenderError(
                 f"it asks for {version}, which `helm template` offers although no cluster does: "
                 "pipe `helm template --validate` to `-f -`"
@@ -184,9 +184,9 @@ def _copy_with_dependencies(chart: Path, helm: str, files: Files, runner: Runner
     copies = {folder: root / folder.relative_to("/") for folder in with_local_dependencies(chart, files)}
 
     for folder, copy in copies.items():
-        sources = [local_folder(folder, entry, files) for entry in _missing_dependencies(folder, files)]
-        if None not in sources:
-            _copy_chart(folder, sources, copies)
+        local_folders = [local_folder(folder, entry, files) for entry in _missing_dependencies(folder, files)]
+        if None not in local_folders:  # the repository has all that is missing
+            _copy_chart(folder, local_folders, copies)
         elif runner.allow_remote:
             _copy_chart(folder, [], copies)
             _download_dependencies(copy, helm, files, runner)

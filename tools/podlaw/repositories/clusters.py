@@ -41,9 +41,11 @@ def split_by_cluster(
     destinations: Mapping[Path, set[str]],
     plain_unit: str,
 ) -> dict[str, frozenset[str]]:
-    """Move plain files into a unit for each cluster, inside their former one; return the clusters by unit.
+    """Move plain files into a new unit for each cluster that they are deployed to; return the clusters by unit.
 
-    This changes ``groups``, the files of each unit, and ``outer_units``, the ordered set of the units around it.
+    ``destinations`` has the clusters of each file, and ``plain_unit`` names the unit of the files that belong to no
+    other. Two arguments are changed in place: ``groups``, the files of each unit, and ``outer_units``, the ordered set
+    of units whose limits it inherits. A new unit inherits from the one that its files came from.
     """
     if not destinations:
         return {}

@@ -1,4 +1,10 @@
-"""Decides whether what Argo CD and Flux deploy was checked in this run, as it would be deployed."""
+"""Decides whether what Argo CD and Flux deploy was checked in this run, as it would be deployed.
+
+A *deployer* is an Application, an ApplicationSet or a Flux Kustomization. Each folder that it deploys is a *target*,
+which is compared with the *contents*: what podlaw has read from that folder. If objects may end up under other
+LimitRanges or quotas (*limits*) than they were checked with, their namespace gets a *gap*: they no longer count as
+admitted.
+"""
 
 import os
 import re
@@ -40,7 +46,7 @@ class _Arrival(NamedTuple):
 
 
 class Deployed:
-    """Follows *deployers*, the objects of Argo CD and Flux, which reading has noted as not checked.
+    """Follows deployers to their targets. At first, each deployer has a notice that it is not checked.
 
     ``contents`` are what the units were read from, and the folders in ``failed`` do not render. Throughout, ``top`` is
     the top folder of the repository that a deployer is in.
@@ -79,7 +85,7 @@ class Deployed:
     def releases(self, charts: Container[Path]) -> Iterator[tuple[Path, UnitSettings, Subject]]:
         """Yield each of these charts that Argo CD installs, with the settings to render it and the Application."""
         for deployer, top, target in self._all_targets():
-            folder = _folder(top, target)
+            folder = _target_folder(top, target)
             if not self._is_from_checkout(top, target) or folder not in charts:
                 continue
             if settings := _release_settings(top, target):
@@ -101,21 +107,21 @@ class Deployed:
         self._add_gaps()
 
     def _update_notices(self, unit: Documents) -> None:
-        kinds = {}
-        unchecked: dict[str, str | None] = {}
+        kinds_by_title = {}
+        reasons_by_title: dict[str, str | None] = {}
         for deployer in filter(is_deployer, unit.state.objects):
-            kinds[deployer.title] = deployer.kind
-            if deployer.title not in unchecked:  # deployers with one title are checked only if all of them are
+            kinds_by_title[deployer.title] = deployer.kind
+            if deployer.title not in reasons_by_title:  # deployers with one title are checked only if all of them are
                 reason = self._follow_deployer(deployer)
                 if reason != "":
-                    unchecked[deployer.title] = reason
+                    reasons_by_title[deployer.title] = reason
 
         notices = []
         for notice in unit.unchecked:
-            if notice.title in kinds and notice.title not in unchecked:
-                unit.skipped[kinds[notice.title]] += 1
+            if notice.title in kinds_by_title and notice.title not in reasons_by_title:
+                unit.skipped[kinds_by_title[notice.title]] += 1
             else:
-                notices.append(replace(notice, text=unchecked.get(notice.title) or notice.text))
+                notices.append(replace(notice, text=reasons_by_title.get(notice.title) or notice.text))
         unit.unchecked = notices
 
     def _follow_deployer(self, deployer: Subject) -> str | None:
@@ -154,7 +160,7 @@ class Deployed:
             return _UNAPPLIED.format(", ".join(unapplied))
         if not contents:
             # A folder that does not render already has its own notice.
-            return "" if _folder(top, target) in self._failed else _UNREAD
+            return "" if _target_folder(top, target) in self._failed else _UNREAD
         if _is_split(contents):
             return _UNREAD
         if any(_is_other_release(top, content, target) for content in contents):
@@ -168,12 +174,12 @@ class Deployed:
         for subject in _moved_subjects(content, target):
             if subject.kind in LIMITING:
                 self._namespaces_gaining_limits.add(target.namespace)
-            elif not content.settings.namespace:  # else its verdict is for a deployment that somebody has named
+            elif not content.settings.namespace:  # a namespace that was set explicitly is taken as meant
                 self._arrivals.append(_Arrival(content.unit, subject, target.namespace))
 
     def _brings_limits(self, top: Path, target: Target) -> bool:
         """Whether a folder that is no unit, such as a base, has limits that were only applied in other namespaces."""
-        folder = _folder(top, target)
+        folder = _target_folder(top, target)
         if not target.namespace or folder == top:
             return False
         return any(
@@ -185,7 +191,7 @@ class Deployed:
         """Add gaps for the limits in subfolders that were applied, though nothing deploys them; return one reason."""
         if not contents:
             return ""
-        paths = self._list_folder(_folder(top, target), is_recursive=True)
+        paths = self._list_folder(_target_folder(top, target), is_recursive=True)
         undeployed = [path for path in paths if path not in self._deployed_paths]
         left_out = [content for path in undeployed for content in self._contents.get(path, ())]
 
@@ -199,7 +205,7 @@ class Deployed:
         return reason
 
     def _add_gaps(self) -> None:
-        """Leave open what meets limits only after it is deployed; all targets must have been followed."""
+        """Add gaps where objects and limits only share a namespace once deployed. Call it after all targets."""
         for unit, subject, namespace in self._arrivals:
             if namespace in self._limited_namespaces or namespace in self._namespaces_gaining_limits:
                 reason = "Argo CD or Flux deploys it into a namespace with limits: set that of its unit in podlaw.yaml"
@@ -241,7 +247,7 @@ class Deployed:
 
     def _paths_of(self, top: Path, target: Target) -> list[Path]:
         """Return the rendered folders and plain files that a target consists of; none unless all were read."""
-        folder = _folder(top, target)
+        folder = _target_folder(top, target)
         if not target.path or not folder.is_relative_to(top):
             return []
         if folder == top and not self._is_from_checkout(top, target):  # any repository has the path `.`
@@ -288,7 +294,7 @@ def _top_folder(deployer: Subject) -> Path:
     return working_tree(real(file)) or real(".")
 
 
-def _folder(top: Path, target: Target) -> Path:
+def _target_folder(top: Path, target: Target) -> Path:
     return real(top / target.path.lstrip("/"))
 
 
@@ -298,13 +304,13 @@ def _is_chart(folder: Path) -> bool:
 
 
 def _values_files(top: Path, target: Target) -> list[Path]:
-    folder = _folder(top, target)
+    folder = _target_folder(top, target)
     return [real(top / name[1:] if name.startswith("/") else folder / name) for name in target.values]
 
 
 def _unapplied_settings(top: Path, target: Target) -> list[str]:
     """Return the settings of a target that podlaw does not apply, including those in the files of its folder."""
-    folder = _folder(top, target)
+    folder = _target_folder(top, target)
     names = list(target.unapplied)
     if "{{" in target.namespace and not _is_chart(folder):
         names.append("functions in the namespace")
@@ -340,7 +346,7 @@ def _unapplied_argo_settings(top: Path, folder: Path, target: Target) -> Iterato
 
 def _release_settings(top: Path, target: Target) -> UnitSettings | None:
     """Return the settings that Argo CD renders a chart with; None if podlaw cannot apply them all."""
-    installs_chart = not target.is_flux and target.path and _is_chart(_folder(top, target))
+    installs_chart = not target.is_flux and target.path and _is_chart(_target_folder(top, target))
     if not installs_chart or _unapplied_settings(top, target):
         return None
     values = tuple(map(str, _values_files(top, target)))

@@ -1,4 +1,7 @@
-"""Renders a draft: what it changes is copied to a temporary folder, so the repository stays as it is."""
+"""Renders a draft: what it changes is copied to a temporary folder, so the repository stays as it is.
+
+A *draft* is the input with the unsaved edits of ``--fix``, and a *job* is one run of Helm or Kustomize.
+"""
 
 import os
 import shutil
@@ -106,7 +109,7 @@ class DraftRenderer(Renderer):
 
 @dataclass(slots=True)
 class _Copies(Files):
-    """Files that are copied to their absolute paths below a root, and keep the names of the originals."""
+    """Copies of files below a root: ``/repo/a.yaml`` is at ``ROOT/repo/a.yaml``, but keeps its original label."""
 
     root: Path = Path()
 

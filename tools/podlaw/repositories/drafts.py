@@ -36,22 +36,22 @@ class DraftJob:
 
 @dataclass(frozen=True, slots=True)
 class Draft:
-    """The input with some files changed.
-
-    ``files`` has the new contents by real path. ``folder`` is for temporary copies, and None once the files are saved.
-    The charts that read a ``watched`` file are also rendered with each values file that no unit names.
-    All drafts of one input share the rest: the ``renderings``, by job and by the changes that it saw, and the ``jobs``.
-    """
+    """The input with some files changed. All drafts of one input share their ``renderings`` and ``jobs``."""
 
     folder: Path | None
+    """The place for temporary copies; None once the files are saved."""
     files: Mapping[Path, bytes] = field(default_factory=dict)
+    """The new contents, by real path."""
     renderings: dict[RenderingKey, list[Source] | RenderError] = field(default_factory=dict)
+    """A cache of what Helm and Kustomize have produced."""
     jobs: dict[tuple[str, Path], DraftJob] = field(default_factory=dict)
+    """The charts and kustomizations, by the name of their unit and the file that defines them."""
     watched: frozenset[Path] = frozenset()
+    """The charts that read one of these files are also rendered with each values file that no unit names."""
 
     @property
     def saved(self) -> "Draft":
-        """The same once its files are written; what they affect is rendered again."""
+        """The draft to use after its files are written; what they affect is rendered again."""
         unaffected = {key: result for key, result in self.renderings.items() if not key.edits}
         return Draft(None, self.files, unaffected)
 

@@ -1,4 +1,7 @@
-"""Separates plain folders that cannot be in one cluster, because they define the same object."""
+"""Separates plain folders that cannot be in one cluster, because they define the same object.
+
+If ``dev/`` and ``prod/`` both have the Deployment ``shop/web``, each becomes a *unit*, which is checked on its own.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping

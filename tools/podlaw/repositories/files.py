@@ -1,4 +1,4 @@
-"""The files that describe a rendering, each decoded once."""
+"""Helpers for paths, and a reader that decodes files such as ``Chart.yaml`` and kustomizations only once."""
 
 import os
 from collections.abc import Callable, Iterable, Sequence, Set

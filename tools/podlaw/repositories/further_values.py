@@ -12,18 +12,18 @@ from podlaw.repositories.discovery import CHART_FOLDERS, Discovery
 from podlaw.repositories.files import Files, real
 from podlaw.repositories.sources import inside
 
-_NO_VALUES: Final = {*CHART_FOLDERS, CHART, "values.yaml", "values.schema.json"} - {"ci"}
-"""The entries of a chart that are no further values. The tests of a chart install it with each file in ``ci``."""
-_MAX_GUESSED: Final = 64 * 1024
+_STANDARD_ENTRIES: Final = {*CHART_FOLDERS, CHART, "values.yaml", "values.schema.json"} - {"ci"}
+"""The entries of a chart that hold no further values. ``ci`` does: tests install the chart with each file in it."""
+_MAX_GUESSED_BYTES: Final = 64 * 1024
 _MANIFEST: Final = re.compile(rb"^apiVersion:", re.MULTILINE)
-_REFERENCE: Final = re.compile(rb"""\.Values[. "]+(\w[\w-]*)""")
+_VALUE_REFERENCE: Final = re.compile(rb"""\.Values[. "]+(\w[\w-]*)""")
 _CHART_PATH: Final = re.compile(rb"""\bchart(?:Path)?["']?:[ \t]*["']?([\w./-]+)""")
 
 
 def further_values(chart: Path, elsewhere: Iterable[Path], discovery: Discovery) -> Iterator[Path]:
     """Yield the files in a chart's folder, and those ``elsewhere`` outside of charts, that may be its values."""
     in_chart = inside(chart, {".yaml", ".yml", ".json"}, discovery.settings.excludes)
-    candidates = [file for file in in_chart if file.relative_to(chart).parts[0] not in _NO_VALUES]
+    candidates = [file for file in in_chart if file.relative_to(chart).parts[0] not in _STANDARD_ENTRIES]
     candidates += [file for file in elsewhere if discovery.chart_around(file.parent) is None and _may_be_values(file)]
 
     defaults = _read_defaults(chart, discovery)
@@ -41,7 +41,7 @@ def _may_be_values(file: Path) -> bool:
     if file.name.startswith("."):
         return False
     data = Files.data(file)
-    looks_like_data = file.suffix == ".json" or len(data) > _MAX_GUESSED
+    looks_like_data = file.suffix == ".json" or len(data) > _MAX_GUESSED_BYTES
     if looks_like_data and "values" not in file.name:
         return False
     return not _MANIFEST.search(data)
@@ -51,7 +51,7 @@ def _read_defaults(chart: Path, discovery: Discovery) -> dict[str, Any]:
     """Return all values that a chart reads, at their top level; None for one without a default."""
     files = discovery.files
     templates = inside(chart, {".yaml", ".yml", ".tpl"}, discovery.settings.excludes)
-    names = {name.decode() for file in templates for name in _REFERENCE.findall(files.data(file))}
+    names = {name.decode() for file in templates for name in _VALUE_REFERENCE.findall(files.data(file))}
 
     # Subcharts get the values under their names, and those under `global`.
     names.update(str(entry.get("alias") or entry.get("name")) for entry in dependencies(chart, files))

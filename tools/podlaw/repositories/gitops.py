@@ -13,12 +13,12 @@ from podlaw.manifests.subjects import Subject
 from podlaw.repositories.clusters import LOCAL, cluster_name
 from podlaw.repositories.settings import UnitSettings
 
-_KINDS: Final = {
+_GROUPS_BY_KIND: Final = {
     "Application": "argoproj.io",
     "ApplicationSet": "argoproj.io",
     "Kustomization": "kustomize.toolkit.fluxcd.io",
 }
-DEPLOYER_GROUPS: Final = frozenset(_KINDS.values())
+DEPLOYER_GROUPS: Final = frozenset(_GROUPS_BY_KIND.values())
 _UNDERSTOOD: Final = {
     "ApplicationSet": """
         generators template goTemplate goTemplateOptions syncPolicy strategy preservedFields
@@ -36,11 +36,11 @@ _UNDERSTOOD: Final = {
         url ref interval timeout secretRef proxySecretRef serviceAccountName provider suspend verify
         recurseSubmodules gitImplementation""",
 }
-"""The settings that are applied or change no answer; any other leaves an object unchecked.
+"""The settings that podlaw applies, or that change no answer; any other leaves an object unchecked.
 
 ``postBuild`` replaces variables, which count as unknown anyway.
 """
-_REFERENCE: Final = frozenset({"repoURL", "targetRevision", "ref", "name"})
+_REFERENCE_FIELDS: Final = frozenset({"repoURL", "targetRevision", "ref", "name"})
 """A source with only these fields deploys nothing: it lends its files to the others."""
 _PARAMETER: Final = re.compile(r"\{\{ *\.?([\w.]+) *\}\}")
 
@@ -51,7 +51,7 @@ Folders = Callable[[str, str, str], list[str]]
 
 
 class Target(NamedTuple):
-    """A folder that is deployed, and the settings that are not applied to it.
+    """A folder that Argo CD or Flux deploys. ``unapplied`` names its settings that podlaw cannot reproduce.
 
     Flux moves all its objects to ``namespace``, Argo CD those that name none. ``release`` and ``values`` are for a
     chart: the name of each file is relative to the folder, or with a leading slash to the repository.
@@ -80,7 +80,9 @@ class Content(NamedTuple):
 
 def is_deployer(subject: Subject) -> bool:
     """Whether an object makes Argo CD or Flux deploy folders."""
-    return subject.kind in _KINDS and _KINDS[subject.kind] == group_of(text_at(subject.value, "apiVersion"))
+    return subject.kind in _GROUPS_BY_KIND and _GROUPS_BY_KIND[subject.kind] == group_of(
+        text_at(subject.value, "apiVersion")
+    )
 
 
 def targets(deployer: Subject, repositories: Repositories, folders: Folders) -> list[Target]:
@@ -133,7 +135,7 @@ class _Application:
 
     def read_targets(self) -> list[Target]:
         """Return a target for each source that does more than lend its files."""
-        deploying = [source for source in self._sources if _keys_with_values(source) - _REFERENCE]
+        deploying = [source for source in self._sources if _keys_with_values(source) - _REFERENCE_FIELDS]
         return [self._read_target(source) for source in deploying or self._sources]
 
     def _read_target(self, source: Any) -> Target:

@@ -1,4 +1,10 @@
-"""Traces the fields of a built kustomization to its patches and resources."""
+"""Traces the fields of a built kustomization to its patches and resources.
+
+Kustomize names the file that an object comes from, but not the patches that changed it. These are inferred from the
+kinds and names that they select, and from the values that they set.
+
+A ``field`` is a tuple of keys in an object, and a ``path`` is the same with the number of the document in front.
+"""
 
 import re
 from collections import defaultdict
@@ -57,7 +63,7 @@ class _Patch(NamedTuple):
         return text_at(self.value, *keys)
 
     def selects_name(self, names: Sequence[str], written_name: str) -> bool:
-        """Whether it may select an object that has had these names, the latest first, and ``written_name`` at first."""
+        """Whether it may select an object, by the ``names`` that it has had (the latest first) and that in its file."""
         # The name of a target is a regular expression.
         if not self.name or "*" in self.name or any(name in names for name in self.name.split("|")):
             return True
@@ -210,7 +216,7 @@ class KustomizationMap(SourceMap):
 
     @cached_property
     def _bypassed(self) -> Callable[[Path, str, str], set[Path]]:
-        """:meth:`Overlays.bypassed` for these parts, with a cache."""
+        """A cached :meth:`Overlays.bypassed`, which returns the kustomizations that an object has not gone through."""
         new_names = defaultdict(list)
         for patch in self._patches:
             if patch.new_name != patch.name:

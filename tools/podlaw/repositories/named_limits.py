@@ -1,4 +1,7 @@
-"""Finds the plain files that are named for all units, whatever the order of the names."""
+"""Finds the files whose LimitRanges and quotas (*limits*) apply to all units, because the user has named them.
+
+With ``-f apps/ -f limits.yaml``, in either order, each chart and overlay in ``apps`` gets the limits of that file.
+"""
 
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
@@ -18,7 +21,7 @@ from podlaw.repositories.sources import file_source, sources
 def named_files(
     names: Sequence[str], layout: Layout, plain: Documents, units: Iterable[Path]
 ) -> tuple[set[str], list[Source]]:
-    """Return the labels of the files that are meant for all units, and those files that have objects but no workloads.
+    """Return the labels of the files that are meant for all units, and the sources of those without workloads.
 
     ``plain`` is the unit that the files were read into, and ``units`` are the paths of the others.
     """
@@ -28,12 +31,12 @@ def named_files(
     with_objects = {subject.source.label for subject in plain.state.objects if subject.source}
 
     # A named folder counts like a named file, unless it has a workload or another unit.
-    occupied = [*units, *(paths[label] for label in with_workloads if label in paths)]
-    folders = set(map(real, names)) - {above for path in occupied for above in (path, *path.parents)}
+    workload_paths = [*units, *(paths[label] for label in with_workloads if label in paths)]
+    shared_paths = set(map(real, names)) - {above for path in workload_paths for above in (path, *path.parents)}
 
     named = {}
     for name, source in layout.plain:
-        if not source.is_discovered or real(name) in folders or is_within(paths[source.label], folders):
+        if not source.is_discovered or real(name) in shared_paths or is_within(paths[source.label], shared_paths):
             named[source.label] = source
 
     without_workloads = with_objects - with_workloads
@@ -43,7 +46,10 @@ def named_files(
 def used_limits(
     names: Sequence[str], layout: Layout, files: Files, taken: Iterable[Path]
 ) -> Iterator[tuple[str, Source]]:
-    """Yield the named files of limits that a kustomization uses, unless that is named as a file, too."""
+    """Yield the named files that hold only limits, but are not among the plain files since a kustomization uses them.
+
+    Yield none if a kustomization file is named too. The paths in ``taken`` belong to units in ``podlaw.yaml``.
+    """
     if any(Path(name).name in KUSTOMIZATIONS for name in names):
         return
     already_plain = {real(source.label) for source in layout.plain_sources}

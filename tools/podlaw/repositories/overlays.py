@@ -1,4 +1,8 @@
-"""Tells which parts of a kustomization an object has passed through, if several include its file."""
+"""Tells which parts of a kustomization an object has passed through, if several include its file.
+
+Say that two overlays include one base, and add the prefixes ``eu-`` and ``us-``. The object ``eu-web`` has then
+*bypassed* the second overlay, so the patches there cannot have set its fields.
+"""
 
 from collections.abc import Iterable, Mapping, Sequence
 from functools import cache
@@ -9,16 +13,16 @@ from podlaw.repositories.kustomizations import Kustomization
 
 
 class Overlays:
-    """The parts of a kustomization that renders, and so has no cycle."""
+    """A kustomization and all that it includes: its *parts*. It has been built, so they form no cycle."""
 
     def __init__(self, parts: Sequence[Kustomization], new_names: Mapping[Path, Iterable[str]]) -> None:
-        """Take the parts, and by their files the names that their patches give to objects."""
+        """``new_names`` maps the file of each part to the names that its patches give to objects."""
         self._parts = {part.file.parent: part for part in parts}
         self._new_names = new_names
         self._below = cache(self._files_below)
 
     def bypassed(self, file: Path, name: str, namespace: str) -> set[Path]:
-        """Return the files of the parts that do not include an object, or only a copy under another name."""
+        """Return the files of the parts that a rendered object, which is defined in ``file``, has not gone through."""
         below = {part.file: self._below(folder) for folder, part in self._parts.items() if not part.is_component}
         scores = {part: self._score(part, name, namespace) for part, files in below.items() if file in files}
         if not scores:
@@ -32,11 +36,12 @@ class Overlays:
         return {part for part in below if part not in scores or is_outdone(part)}
 
     def _files_below(self, folder: Path) -> set[Path]:
+        """Return the kustomization files and resources of a part, and of all that it includes."""
         part = self._parts.get(folder)
         return set(part.resources).union([part.file], *map(self._below, part.includes)) if part else set()
 
     def _score(self, file: Path, name: str, namespace: str) -> int:
-        """Return how much of a name and a namespace a part can have set."""
+        """Count the characters of a name that a part can have set, plus one if it sets this namespace."""
         fields = self._parts[file.parent].fields
         texts = {text_at(fields, "nameprefix"), text_at(fields, "namesuffix"), *self._new_names.get(file, ())}
         return sum(len(text) for text in texts if text in name) + (fields.get("namespace") == namespace)

@@ -1,4 +1,8 @@
-"""Divides the files that need no rendering into units, and finds the limits among them that apply to all."""
+"""Divides the files that need no rendering into units, and finds the limits among them that apply to all.
+
+A *unit* is what is deployed together, and *limits* are LimitRanges and ResourceQuotas. All files are one unit, except
+for *separate* folders, such as ``dev`` and ``prod`` with the same objects, and files that go to different clusters.
+"""
 
 from collections import defaultdict
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
@@ -71,14 +75,14 @@ class PlainFiles:
     def _collect_sources(self) -> list[Source]:
         sources = [self._excuse_emptiness(source) for source in self._layout.plain_sources]
         if self._configured:
-            known = {real(source.label) for source in sources}
+            already_listed = {real(source.label) for source in sources}
             for source in self._configured:
-                if real(source.label) not in known:
+                if real(source.label) not in already_listed:
                     sources.append(source._replace(is_discovered=False))
         return sources
 
     def _excuse_emptiness(self, source: Source) -> Source:
-        """Let a named file have no objects if that is allowed, or if it has the settings, which ``*.yaml`` names."""
+        """Let a named file have no objects if the user allows that, or if it is the settings, as in ``-f *.yaml``."""
         is_settings = source.named_for and real(source.label) == real(self._settings.file)
         if self._settings.allow_empty or is_settings:
             return source._replace(named_for=())

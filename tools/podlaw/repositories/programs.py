@@ -23,8 +23,9 @@ MAX_MEMORY: Final = 4 * 1024**3
 _MAX_CPU_SECONDS: Final = 5 * MAX_SECONDS
 """Ends a program even after podlaw was killed."""
 _MAX_MESSAGE: Final = 300
-_MAX_START: Final = 100
-_STEPS: Final = re.compile(r"^(.*(accumulation of path|target for path|resources from) '[^']*'|Error): ")
+_KEPT_START: Final = 100
+"""How many characters from the start of a message are kept when it is cut to ``_MAX_MESSAGE``."""
+_LEADING_STEPS: Final = re.compile(r"^(.*(accumulation of path|target for path|resources from) '[^']*'|Error): ")
 """The start of a message, which only lists the steps that led to the cause."""
 _POINTER: Final = re.compile(r"0xc[0-9a-f]{9}\b")
 """An address in Go's memory, which differs in each run."""
@@ -143,10 +144,10 @@ def _extract_cause(messages: bytes) -> str:
     text = " ".join(word for line in relevant for word in line.split())
 
     text = _POINTER.sub("...", text)
-    text = _STEPS.sub("", text)
+    text = _LEADING_STEPS.sub("", text)
     text = text.partition("': must build at directory")[0]
     text = text.replace(f"{Path.cwd()}/", "")
     if len(text) <= _MAX_MESSAGE:
         return text
     # The cause usually comes last, but data may follow it, so both ends are kept.
-    return f"{text[:_MAX_START]}...{text[_MAX_START - _MAX_MESSAGE :]}"
+    return f"{text[:_KEPT_START]}...{text[_KEPT_START - _MAX_MESSAGE :]}"

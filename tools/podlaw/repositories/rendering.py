@@ -53,9 +53,10 @@ class Renderer:
         named = [real(name) for name in names]
         readable = roots or [real("."), *named, real(self._settings.file.parent)]
         self._roots = [working_tree(path) or path for path in readable]
-        self._around_named = {above for path in named for above in (path, *path.parents)}
+        self._named_and_parents = {above for path in named for above in (path, *path.parents)}
 
         if not self._settings.allow_remote:  # else Helm fetches the published chart
+            # Let the charts of the repository stand in for missing dependencies.
             self._files.charts = lambda name: self._charts.get(name, ())
 
     @cached_property
@@ -93,7 +94,7 @@ class Renderer:
         import tempfile
 
         roots = list(self._roots)
-        if job.folder in self._around_named:  # a named file of a chart stands for the whole chart
+        if job.folder in self._named_and_parents:  # a named file of a chart stands for the whole chart
             roots.append(job.folder)
 
         with tempfile.TemporaryDirectory(prefix="podlaw-") as folder:
@@ -122,5 +123,7 @@ class Renderer:
         return list(ChartMap(self._files, job.unit.values).sources(output, job.folder))
 
     def _has_repository(self, folder: Path) -> bool:
-        """Whether its repository is known. Without Git, an overlay that is named from elsewhere has none."""
-        return folder not in self._around_named or folder.is_relative_to(self._roots[0]) or bool(working_tree(folder))
+        """Whether the repository of a folder is known. It is not for a named one outside Git and the current folder."""
+        return (
+            folder not in self._named_and_parents or folder.is_relative_to(self._roots[0]) or bool(working_tree(folder))
+        )

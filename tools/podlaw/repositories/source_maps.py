@@ -25,8 +25,8 @@ Location = tuple[str, int, int]
 _SEPARATOR: Final = re.compile(rb"^---[ \t\r]*(?:#.*)?\n", re.MULTILINE)
 _KIND: Final = re.compile(rb"^kind:[ \"']*(\w+)", re.MULTILINE)
 _NAME: Final = re.compile(rb"^metadata:.*\n(?: .*\n)*?  name:[ \"']*([^\s\"']+)", re.MULTILINE)
-_AMOUNT_KEYS: Final = 2
-"""The keys of an amount below `resources`: its list and its resource."""
+_AMOUNT_DEPTH: Final = 2
+"""How many keys lead from ``resources`` to an amount, as in ``limits.cpu``."""
 
 
 def split_objects(output: bytes) -> list[bytes]:
@@ -145,15 +145,18 @@ def find_place(trace: Callable[[FieldPath], Written | None], rendered: Any, fiel
 
 
 def find_places(trace: Callable[[FieldPath], Iterable[Written]], rendered: Any, field: FieldPath) -> Iterator[Written]:
-    """Yield where ``trace`` finds a field. A missing amount belongs beside the others of its container."""
+    """Yield the places in files that set a field of a rendered object, as the function ``trace`` finds them.
+
+    For a request or limit that the object lacks, yield where to add it: beside the other amounts of its container.
+    """
     if at(rendered, field) is not None:
         yield from trace(field)
         return
-    if len(field) <= _AMOUNT_KEYS:
+    if len(field) <= _AMOUNT_DEPTH:
         return
 
-    resources_field = field[:-_AMOUNT_KEYS]
-    missing = field[-_AMOUNT_KEYS:]
+    resources_field = field[:-_AMOUNT_DEPTH]
+    missing = field[-_AMOUNT_DEPTH:]
     for sibling in _sibling_amounts(at(rendered, resources_field), resource=field[-1]):
         for written in trace((*resources_field, *sibling)):
             if place := _place_beside(written, sibling, missing):

@@ -36,7 +36,7 @@ def sources(names: Iterable[str], kinds: tuple[str, ...] = ANY) -> Iterator[Sour
 
 @lru_cache(maxsize=1)
 def _read_stream(stream: BinaryIO) -> bytes:
-    """Return what a stream has; the input may be read again, for another Kubernetes version."""
+    """Return the content of a stream. It is cached: the input may be read again for another Kubernetes version."""
     return stream.read(FILE.size + 1)
 
 
@@ -84,9 +84,9 @@ class Listing(NamedTuple):
         files = set(self.files)
         for path in sorted(self.templates):
             # `web.yaml.j2` hides nothing if `web.yaml` lies beside it.
-            result = path.with_suffix("")
-            has_result = result in files and not lacks_objects(file_source(result).data)
-            if has_result or path.resolve() in named:
+            rendered_file = path.with_suffix("")
+            is_rendered = rendered_file in files and not lacks_objects(file_source(rendered_file).data)
+            if is_rendered or path.resolve() in named:
                 continue
 
             data = file_source(path).data

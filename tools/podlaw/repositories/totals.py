@@ -1,4 +1,7 @@
-"""What can only be said about all units together."""
+"""Adds up the units of a repository, and tells whether the input as a whole has anything to check.
+
+A *unit*, or *part*, is what is deployed together. *Limits* are LimitRanges and ResourceQuotas.
+"""
 
 import re
 from collections import defaultdict
@@ -13,10 +16,10 @@ from podlaw.manifests.subjects import LIMITING, Source, Subject
 from podlaw.repositories.clusters import are_apart
 from podlaw.repositories.sources import STANDARD_INPUT
 
-_CONTENT: Final = re.compile(rb"^[^#\n]*:", re.MULTILINE)
+_LINE_WITH_KEY: Final = re.compile(rb"^[^#\n]*:", re.MULTILINE)
 
 _Limits = defaultdict[tuple[str, str], list[tuple[Documents, Subject]]]
-"""The limits of all units by kind and namespace, each after its unit."""
+"""Pairs of a unit and one of its limits, by the kind and namespace of the limit."""
 
 
 def total(parts: list[Documents], shared: Sequence[SharedNamespace] = (), common: Container[str] = ()) -> Documents:
@@ -87,7 +90,7 @@ def emptiness(documents: Documents, plain: Sequence[Source]) -> str:
     """
     if documents.used_namespaces or not documents.subjects:
         return ""
-    # What is not checked comes first: beside it, a rendering may be meant to be empty, like a chart with only values.
+    # This reason comes first: if something is not checked, an empty rendering beside it may be intended.
     if documents.unchecked:
         return "nothing that creates Pods was checked"
     if documents.emptiness:
@@ -120,4 +123,4 @@ def _is_check_of_limits(documents: Documents, plain: Sequence[Source]) -> bool:
 
 def _has_keys(source: Source) -> bool:
     """Whether a file holds data of any sort; that of a failed rendering has at most comments."""
-    return source.data.lstrip().startswith((b"[", b"{")) or bool(_CONTENT.search(source.data))
+    return source.data.lstrip().startswith((b"[", b"{")) or bool(_LINE_WITH_KEY.search(source.data))

@@ -1,4 +1,8 @@
-"""Renders and reads the files of a unit, and notes what cannot be checked."""
+"""Renders and reads the files of a unit, and notes what cannot be checked.
+
+A *job* is one run of Helm or Kustomize. ``job.parts`` are its kustomizations, so a job without any renders a chart.
+*Limits* are LimitRanges and ResourceQuotas.
+"""
 
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing
@@ -24,7 +28,7 @@ from podlaw.repositories.sources import SUFFIXES, file_source, inside
 
 PLAIN: Final = "plain files"
 """The unit of the files that belong to no other."""
-_DEFINITION: Final = "CustomResourceDefinition"
+_CRD: Final = "CustomResourceDefinition"
 """Objects of this kind are most of the text in many renderings, and no answer depends on them."""
 
 
@@ -72,8 +76,8 @@ class UnitReader:
             is_rendered = source.origin is not None
             if patches and not is_rendered and full_path(Path(source.label)) in patches:
                 documents.skipped["Kustomize patch"] += 1
-            elif is_rendered and _is_definition(source):
-                documents.skipped[_DEFINITION] += 1
+            elif is_rendered and _is_crd(source):
+                documents.skipped[_CRD] += 1
             else:
                 reader.source(draft.source(source) if draft else source)
 
@@ -169,7 +173,7 @@ def _may_need_values(job: Job) -> bool:
     return any(b"containers:" in Files.data(file) for file in inside(job.folder / "templates", SUFFIXES))
 
 
-def _is_definition(source: Source) -> bool:
+def _is_crd(source: Source) -> bool:
     from podlaw.repositories.source_maps import kind_of
 
-    return kind_of(source.data) == _DEFINITION
+    return kind_of(source.data) == _CRD
