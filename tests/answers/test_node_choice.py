@@ -12,6 +12,8 @@ TOGETHER, TOO_LARGE, NOT_CHECKED = "node-room/together", "node-fit/does-not-fit"
 A, B, RESERVED = worker("a"), worker("b"), worker("reserved", "8", taints=[TAINT])
 UNLABELLED = [changed(node, ("metadata", "labels"), None) for node in (A, B)]
 ON_A, ON_B, NOWHERE = ({"nodeSelector": {"name": name}} for name in "abc")
+ON_LINUX = {"nodeSelector": {"kubernetes.io/os": "linux"}}
+WINDOWS = changed(B, ("metadata", "labels", "kubernetes.io/os"), "windows")
 NOMINATED = replica("urgent", "", "1500m", ("Job", "urgent"), priority=0) | {"status": {"nominatedNodeName": "a"}}
 
 # The objects, and the fit and warnings of the last one.
@@ -23,6 +25,9 @@ CASES = {
     "nor is any large enough": ([A, B, workload("3", **NOWHERE)], NO, {TOO_LARGE}),
     "one Node leaves no choice": ([A, workload("1", **NOWHERE)], YES, set()),
     "Nodes written by hand": ([*UNLABELLED, workload("1", 4, **NOWHERE)], YES, set()),
+    "the kubelet's label is left out": ([A, B, workload("1", 4, **ON_LINUX)], YES, set()),
+    "a DaemonSet takes room without it": ([A, agent(**ON_LINUX), workload("2")], YES, {TOGETHER}),
+    "the kubelet's label differs": ([A, WINDOWS, workload("1", 4, **ON_LINUX)], YES, {TOGETHER}),
     "a DaemonSet without Pods": ([A, agent("3", **NOWHERE)], UNKNOWN, set()),
     "which takes no room": ([A, agent(**NOWHERE), workload("2")], YES, set()),
     "only a tainted Node has room": ([RESERVED, A, workload("3")], UNKNOWN, {TOO_LARGE, NOT_CHECKED}),
