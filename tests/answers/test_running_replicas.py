@@ -10,6 +10,7 @@ from tests.answers.workers import NO_ROOM, TAINT, agent, place, replica, warning
 A, B, CORDONED = worker("a"), worker("b"), worker("a", unschedulable=True)
 LARGE = replica("web-1", "a", "1500m")
 PAIR = [replica(f"web-{number}", "a", "800m") for number in (1, 2)]
+FOUR = [replica(f"web-{number}", "a", "400m") for number in range(4)]
 TOLERANT = replica("web-1", "a", "1500m", tolerations=[TAINT])
 FIRST_OF_SET = replica("web-0", "a", "1500m", ("StatefulSet", "web"))
 AGENT = replica("agent-a", "a", "400m", ("DaemonSet", "agent"))
@@ -19,13 +20,27 @@ def stored(manifest, existing):
     return changed(manifest, ("metadata", "uid"), "u") | {"status": {"replicas": existing}}
 
 
+def recreated(manifest):
+    return changed(manifest, ("spec", "strategy"), {"type": "Recreate"})
+
+
+def rolled(manifest, **settings):
+    return changed(manifest, ("spec", "strategy"), {"rollingUpdate": settings})
+
+
 # The question is about the last object.
 FITTING = {
     "unchanged": [A, LARGE, workload("1.5")],
     "stored": [A, LARGE, stored(workload("1500m"), 1)],
     "its ReplicaSet": [A, LARGE, workload("1500m", name="web-abc", kind="ReplicaSet")],
     "one more, with a second Node": [A, B, LARGE, workload("1500m", 2)],
-    "both grow to fill the Node": [A, *PAIR, workload("1", 2)],
+    "both grow to fill the Node": [A, *PAIR, recreated(workload("1", 2))],
+    "an update with room for its extra Pod": [A, B, LARGE, workload("1800m")],
+    "an update may stop one of four": [A, *FOUR, workload("500m", 4)],
+    "an update may stop one": [A, LARGE, rolled(workload("1800m"), maxUnavailable=1)],
+    "an update without extra Pods": [A, LARGE, rolled(workload("1800m"), maxSurge="0%")],
+    "an update with fewer replicas": [A, *PAIR, workload("1")],
+    "a StatefulSet grows": [A, FIRST_OF_SET, workload("1800m", kind="StatefulSet")],
     "beside one that grows": [A, LARGE, workload("1800m"), workload("200m", name="other")],
     "unchanged behind a cordon": [CORDONED, LARGE, workload("1500m")],
     "keeps its toleration": [worker("a", taints=[TAINT]), TOLERANT, workload("1500m", tolerations=[TAINT])],
@@ -37,7 +52,10 @@ WAITING = {
     "one more": [A, LARGE, workload("1500m", 2)],
     "stored, and one is missing": [A, LARGE, stored(workload("1500m", 2), 1)],
     "its Pod is listed twice": [A, LARGE, LARGE, workload("1500m", 2)],
-    "only one can grow": [A, *PAIR, workload("1001m", 2)],
+    "only one can grow": [A, *PAIR, recreated(workload("1001m", 2))],
+    "an update has no room for its extra Pod": [A, LARGE, workload("1800m")],
+    "nor for a smaller one": [A, LARGE, workload("501m")],
+    "an update may stop none of four": [A, *FOUR, rolled(workload("500m", 4), maxUnavailable=0)],
     "beside one that grows": [A, LARGE, workload("1800m"), workload("201m", name="other")],
     "changed behind a cordon": [CORDONED, LARGE, workload("1400m")],
     "drained": [CORDONED, changed(LARGE, ("metadata", "deletionTimestamp"), "2026-01-01T00:00:00Z"), workload("1500m")],

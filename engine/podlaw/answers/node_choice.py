@@ -15,6 +15,7 @@ from podlaw.answers.node_room import PINNED, SharedRoom, new_pod_count
 from podlaw.answers.node_trials import Trials, as_further_replica, make_unknown
 from podlaw.answers.pod_identity import bound_node, is_daemon
 from podlaw.answers.running_replicas import Replica, RunningReplicas
+from podlaw.answers.update_strategy import needs_extra_pod
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.subjects import Owner, Subject
 from podlaw.messages.outcome import NOT_CHECKED_ON_NODE, doubt_finding, has_room
@@ -22,6 +23,10 @@ from podlaw.messages.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
 _NOT_SELECTED: Final = "match the Pod's nodeSelector and node affinity on no Node; correct these, or add its Node"
+_STUCK_UPDATE: Final = (
+    ". A rolling update gets stuck without room for an extra Pod. Make room, or set maxUnavailable: 1, "
+    "which stops a running Pod first"
+)
 
 
 class NodeChooser:
@@ -60,7 +65,7 @@ class NodeChooser:
         running = {replica.node.name: replica for replica in self._running.find(daemon)}
 
         replicas = [running[node.name] for node in nodes if node.name in running]
-        kept, failed = self._running.replace(daemon, replicas, wanted=len(replicas))
+        kept, _, failed = self._running.replace(daemon, replicas, wanted=len(replicas))
 
         lacking = [node for node in nodes if node.name not in running]
         if text_at(owner.value, "metadata", "uid"):  # a stored DaemonSet says how many Pods it lacks
@@ -96,13 +101,24 @@ class NodeChooser:
 
         allowed = {node.name for node in self._find_candidates(template)}
         may_stay = [replica for replica in running if replica.node.name in allowed]
-        kept, _ = self._running.replace(template, may_stay, owner.wanted)
+        kept, updated, _ = self._running.replace(template, may_stay, owner.wanted)
         if kept and len(kept) == owner.wanted:
+            # With more Pods than it wants, a workload has its extra Pod already, or stops one first.
+            if updated and len(running) == owner.wanted and needs_extra_pod(owner):
+                return self._try_extra_pod(template)
             return self._describe_running(template, kept[0])
 
         # A stored workload may have more Pods than the files show. Those need no room.
         needed = min(owner.wanted, len(running) + new_pod_count(template))
         return self._place_new_pods(as_further_replica(template), needed - len(kept))
+
+    def _try_extra_pod(self, template: Subject) -> pb.PodOnNode:
+        """Try the first Pod of a rolling update beside the old ones. It needs that room only for a while."""
+        result = self._place_new_pods(template, count=0)
+        for finding in result.findings:
+            if topic_of(finding) == FindingTopic.FIT:
+                finding.summary += _STUCK_UPDATE
+        return result
 
     def _describe_running(self, template: Subject, replica: Replica) -> pb.PodOnNode:
         """Return the result for a workload that has all its places.
