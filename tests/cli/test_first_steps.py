@@ -111,6 +111,13 @@ def test_the_order_of_three_pods_with_the_summary_of_the_help(podlaw):
     assert "unknown" not in ran.out
 
 
+def test_the_summary_of_the_help_has_the_figures_that_rank_pods_by_disk(podlaw):
+    save_summary_of_the_help(podlaw)
+    text = words(podlaw("node", "--pods", "abc.yaml", "--summary", "usage.yaml", "--signal", "nodefs.available"))
+    assert "no figure" not in text
+    assert re.search(r"1\. a (uses )?[67]Gi", text)  # the volume counts only if the Pod declares it
+
+
 def test_the_summary_of_the_help_without_the_node(podlaw):
     save_summary_of_the_help(podlaw, "pods")
     ran = podlaw("node", "--pods", "abc.yaml", "--summary", "usage.yaml")

@@ -19,13 +19,16 @@ without a cluster, type the --summary. This node is short of memory:
   - podRef: {name: a, namespace: default}
     memory: {workingSetBytes: 600Mi}
     ephemeral-storage: {usedBytes: 7Gi}
+    containers: [{name: app, rootfs: {usedBytes: 6Gi}, logs: {usedBytes: 0}}]
     volume: [{name: data, usedBytes: 1Gi}]
   - podRef: {name: b, namespace: default}
     memory: {workingSetBytes: 400Mi}
     ephemeral-storage: {usedBytes: 1Gi}
+    containers: [{name: app, rootfs: {usedBytes: 1Gi}, logs: {usedBytes: 0}}]
   - podRef: {name: c, namespace: default}
     memory: {workingSetBytes: 900Mi}
     ephemeral-storage: {usedBytes: 1Gi}
+    containers: [{name: app, rootfs: {usedBytes: 1Gi}, logs: {usedBytes: 0}}]
 for only the eviction order and storage limits, leave out the part `node`.
 
 this --node gives the OOM scores:
