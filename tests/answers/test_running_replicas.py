@@ -32,6 +32,7 @@ def rolled(manifest, **settings):
 FITTING = {
     "unchanged": [A, LARGE, workload("1.5")],
     "stored": [A, LARGE, stored(workload("1500m"), 1)],
+    "scaled to zero": [A, LARGE, workload("1500m", 0)],
     "its ReplicaSet": [A, LARGE, workload("1500m", name="web-abc", kind="ReplicaSet")],
     "one more, with a second Node": [A, B, LARGE, workload("1500m", 2)],
     "both grow to fill the Node": [A, *PAIR, recreated(workload("1", 2))],

@@ -98,6 +98,8 @@ class NodeChooser:
         running = self._running.find(template)
         if not running:
             return self._place_new_pods(template, new_pod_count(template))
+        if owner.wanted == 0:
+            return self._describe_running(template, running[0])
 
         allowed = {node.name for node in self._find_candidates(template)}
         may_stay = [replica for replica in running if replica.node.name in allowed]
