@@ -53,3 +53,8 @@ def test_no_shortage_is_shown_while_a_usable_node_may_have_room(policy):
     (result,) = place(policy, worker("small", "1"), A, workload("2", runtimeClassName="not-sent"))
     assert result.fit.fits == UNKNOWN
     assert TOO_LARGE not in warnings_of(result)
+
+
+def test_a_pool_of_one_node_may_be_full_only_because_of_the_order(policy):
+    (warning,) = place(policy, A, B, workload("1", 2, name="other"), workload("1", **ON_A))[-1].findings
+    assert "the scheduler may pack them differently" in warning.summary

@@ -184,7 +184,8 @@ class NodeChooser:
         if best is None:
             return _explain_no_room(subject, nodes, tried)
         if placed < count:
-            best.findings.append(self._room.shortage(best, placed, count, len(nodes), is_pinned=_is_pinned(subject)))
+            all_nodes = len(self._nodes.by_name)  # the Pods that came first may have had a wider choice
+            best.findings.append(self._room.shortage(best, placed, count, all_nodes, is_pinned=_is_pinned(subject)))
         return best
 
 
