@@ -11,6 +11,7 @@ inputs:
   waitingPod: {type: WaitingPod, about: A Pod without a node.}
   candidateNode: {type: CandidateNode, about: A node of the cluster.}
   unfinishedUpdate: {type: Update, about: A workload that has old Pods and a failing one.}
+  plannedUpdate: {type: PlannedUpdate, about: A workload that is about to replace its Pods.}
   patched: {type: Patched, about: A workload that podlaw would patch.}
   death: {type: Death, about: A Pod that was evicted or a container that was killed.}
 
@@ -34,6 +35,7 @@ conclusions:
   isDaemonNode: {type: boolean, about: The same if the Pod is the template of a DaemonSet.}
   isSelectedNode: {type: boolean, about: Whether the selector and the required affinity of the Pod match the node.}
   pressureAdvice: {type: text, about: Which pressure keeps the Pod away from a node that it could otherwise use.}
+  needsExtraPod: {type: boolean, about: Whether the update stops no old Pod until a new one runs.}
   updateAdvice: {type: text, about: What lets the update go on.}
   causeOfDeath: {type: text, about: "A name for programs, such as memory-pressure. Absent if the report names no cause."}
   killCause:
@@ -130,6 +132,14 @@ kinds:
       podName: {type: text, path: pod.metadata.name, about: The name of the Pod.}
       podLabels: {type: map of text, path: pod.metadata.labels, about: The labels of the Pod.}
       topic: {type: text, path: topic, about: The topic of the Pod's failure.}
+  PlannedUpdate:
+    about: A workload and how many Pods it wants.
+    fields:
+      kind: {type: text, path: workload.kind, about: The kind of the workload.}
+      replicas: {type: int64, path: replicas, about: How many Pods it wants.}
+      strategy: {type: text, path: workload.spec.strategy.type, about: The strategy of a Deployment.}
+      maxSurge: {type: optional text, path: workload.spec.strategy.rollingUpdate.maxSurge, reading: number or text, about: How many extra Pods there may be.}
+      maxUnavailable: {type: optional text, path: workload.spec.strategy.rollingUpdate.maxUnavailable, reading: number or text, about: How many may be missing.}
   Death:
     about: What the cluster knows about an eviction or a kill.
     fields:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: node-eligibility
-version: 0.4.0
+version: 0.4.1
 about: Which nodes a Pod may use, so that room on other nodes is not offered to it.
 
 rules:
@@ -17,12 +17,19 @@ rules:
 
 - name: selected
   source: nodeaffinity.Filter
-  conclude: {isSelectedNode: matchesNode}
+  conclude:
+    isSelectedNode: matchesAffinity and (every key in unmatchedLabels where isLeftOut(key))
   examples:
   - about: a cordon plays no part
     given: {waitingPod: {spec: {nodeSelector: {disk: ssd}}}, candidateNode: {metadata: {labels: {disk: ssd}}, spec: {unschedulable: true}}}
     concludes: {isSelectedNode: true}
   - given: {waitingPod: {spec: {nodeSelector: {disk: ssd}}}, candidateNode: {metadata: {labels: {disk: hdd}}}}
+    concludes: {isSelectedNode: false}
+  - given: {waitingPod: {spec: {nodeSelector: {disk: ssd, kubernetes.io/os: linux}}}, candidateNode: {metadata: {name: a}}}
+    concludes: {isSelectedNode: false}
+  - given: {waitingPod: {spec: {nodeSelector: {kubernetes.io/os: linux, kubernetes.io/arch: arm64}}}, candidateNode: {metadata: {name: a}}}
+    concludes: {isSelectedNode: true}
+  - given: {waitingPod: {spec: {nodeSelector: {kubernetes.io/os: linux}}}, candidateNode: {metadata: {labels: {kubernetes.io/os: windows}}}}
     concludes: {isSelectedNode: false}
 
 - name: node of a DaemonSet
@@ -81,9 +88,17 @@ define:
     is: matchesNode and (not candidateNode.isCordoned or isTolerated("node.kubernetes.io/unschedulable", "", "NoSchedule"))
   matchesNode:
     about: Whether the node selector and the required node affinity match the node.
-    is: >-
-      (every key in keys of waitingPod.nodeSelector where waitingPod.nodeSelector[key] in labelValues(key))
-      and (waitingPod.terms is empty or (any term in waitingPod.terms where term.selectsNode))
+    is: unmatchedLabels is empty and matchesAffinity
+  unmatchedLabels:
+    about: The keys of the node selector that the node lacks, or has with a different value.
+    is: list of key for key in keys of waitingPod.nodeSelector where not (waitingPod.nodeSelector[key] in labelValues(key))
+  matchesAffinity:
+    about: Whether the required node affinity matches the node.
+    is: waitingPod.terms is empty or (any term in waitingPod.terms where term.selectsNode)
+  isLeftOut:
+    about: Whether the node lacks a label that every kubelet sets. It was written by hand then, and could have any value.
+    given: {key: text}
+    is: key in ["kubernetes.io/os", "kubernetes.io/arch"] and labelValues(key) is empty
   barringTaints:
     about: The keys of the taints that keep the Pod away.
     is: list of taint.key for taint in candidateNode.taints where taint.barsPod

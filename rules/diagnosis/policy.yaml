@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/policy.schema.json
 policy: diagnosis
 version: 0.4.0
-about: What the statuses and events of a cluster mean. `podlaw why` uses these rules, and `evaluate` for saved Pods.
+about: What the statuses and events of a cluster mean. `podlaw why` uses these rules, and `evaluate` for saved Pods and for placing Pods on Nodes.
 internal: true
 # Its rules are the same for all Kubernetes versions.
 kubernetes: ["1.35"]
@@ -30,6 +30,11 @@ questions:
   about: Why an unfinished update does not get past a failing Pod.
   stages: [updateObstacle]
   needs: [unfinishedUpdate]
+- question: updateStrategy
+  internal: true
+  about: Whether an update needs room for an extra Pod.
+  stages: [updateStrategy]
+  needs: [plannedUpdate]
 - question: patchTarget
   internal: true
   about: Whether a patch of a workload lasts, and reaches its Pods.
@@ -46,6 +51,7 @@ stages:
 - {stage: reportMeaning, about: "The words of controllers, the scheduler, kubelets and runtimes.", rulesets: [report-meanings]}
 - {stage: nodeEligibility, about: The filters of the scheduler that read labels and taints., rulesets: [node-eligibility]}
 - {stage: updateObstacle, about: How controllers wait during an update., rulesets: [update-obstacles]}
+- {stage: updateStrategy, about: Whether an old Pod stops before a new one starts., rulesets: [update-strategy]}
 - {stage: patchTarget, about: What else writes to a workload and when its controller replaces Pods., rulesets: [patch-targets]}
 - {stage: cause, about: What can have caused a kill., rulesets: [kill-causes]}
 - stage: words

@@ -29,10 +29,11 @@ INPUTS: Final = (
     "waitingPod",
     "candidateNode",
     "unfinishedUpdate",
+    "plannedUpdate",
     "patched",
     "death",
 )
-"""The inputs that ``podlaw why`` supplies."""
+"""The inputs that ``podlaw why`` and the placement of Pods supply."""
 
 _Conclusions = TypeVar("_Conclusions")
 
