@@ -2,6 +2,7 @@
 
 import pytest
 
+from podlaw.answers.input_names import InputNames
 from podlaw.manifests.json_path import changed
 from podlaw.v1 import policy_pb2 as pb
 from tests.answers.workers import TAINT, agent, place, replica, warnings_of, worker, workload
@@ -21,6 +22,7 @@ CASES = {
     "its pool has room": ([A, B, workload("1", 2, **ON_B)], YES, set()),
     "its pool is full": ([A, B, workload("1", 3, **ON_B)], YES, {TOGETHER}),
     "each in its own pool": ([A, B, workload("2", name="other", **ON_B), workload("2", **ON_A)], YES, set()),
+    "others can leave its pool free": ([A, B, workload("1", 2, name="other"), workload("1", **ON_A)], YES, set()),
     "no Node is selected": ([A, B, workload("1", **NOWHERE)], UNKNOWN, {NOT_CHECKED}),
     "nor is any large enough": ([A, B, workload("3", **NOWHERE)], NO, {TOO_LARGE}),
     "one Node leaves no choice": ([A, workload("1", **NOWHERE)], YES, set()),
@@ -44,6 +46,11 @@ def test_the_fit_and_its_warnings(policy, name):
     assert (result.fit.fits, warnings_of(result)) == (fits, warnings)
 
 
+def test_the_cause_of_a_pod_without_a_node_is_in_the_pod(policy):
+    (result,) = place(policy, A, B, workload("1", **NOWHERE))
+    assert InputNames().cause(result.unknown[0]).startswith("pod.spec selects none of the Nodes; ")
+
+
 def test_a_shortage_is_shown_on_a_usable_node(policy):
     (result,) = place(policy, RESERVED, A, workload("9"))
     assert (result.fit.fits, result.node_name) == (NO, "a")
@@ -55,6 +62,11 @@ def test_no_shortage_is_shown_while_a_usable_node_may_have_room(policy):
     assert TOO_LARGE not in warnings_of(result)
 
 
-def test_a_pool_of_one_node_may_be_full_only_because_of_the_order(policy):
-    (warning,) = place(policy, A, B, workload("1", 2, name="other"), workload("1", **ON_A))[-1].findings
+def test_a_shortage_in_a_pool_of_one_node_mentions_the_order(policy):
+    (warning,) = place(policy, A, B, workload("1", 3, **ON_A))[-1].findings
     assert "the scheduler may pack them differently" in warning.summary
+
+
+def test_a_pool_does_not_overtake_a_pod_that_names_its_node(policy):
+    pinned, in_pool = workload("2", name="other", nodeName="a"), workload("2", **ON_LINUX)
+    assert not any(map(warnings_of, place(policy, A, WINDOWS, worker("c"), pinned, in_pool)))

@@ -10,6 +10,7 @@ from tests.answers.workers import NO_ROOM, TAINT, agent, place, replica, warning
 A, B, CORDONED = worker("a"), worker("b"), worker("a", unschedulable=True)
 LARGE = replica("web-1", "a", "1500m")
 PAIR = [replica(f"web-{number}", "a", "800m") for number in (1, 2)]
+SMALL_PAIR = [replica(f"web-{number}", "a", "600m") for number in (1, 2)]
 FOUR = [replica(f"web-{number}", "a", "400m") for number in range(4)]
 TOLERANT = replica("web-1", "a", "1500m", tolerations=[TAINT])
 FIRST_OF_SET = replica("web-0", "a", "1500m", ("StatefulSet", "web"))
@@ -40,7 +41,9 @@ FITTING = {
     "an update may stop one of four": [A, *FOUR, workload("500m", 4)],
     "an update may stop one": [A, LARGE, rolled(workload("1800m"), maxUnavailable=1)],
     "an update without extra Pods": [A, LARGE, rolled(workload("1800m"), maxSurge="0%")],
-    "an update with fewer replicas": [A, *PAIR, workload("1")],
+    "an update with fewer replicas": [A, *PAIR, workload("1200m")],
+    "a second old Pod has no room": [A, LARGE, workload("250m", 2)],
+    "an update has its extra Pod": [A, LARGE, replica("web-2", "a", "500m"), workload("500m")],
     "a StatefulSet grows": [A, FIRST_OF_SET, workload("1800m", kind="StatefulSet")],
     "beside one that grows": [A, LARGE, workload("1800m"), workload("200m", name="other")],
     "unchanged behind a cordon": [CORDONED, LARGE, workload("1500m")],
@@ -56,6 +59,7 @@ WAITING = {
     "only one can grow": [A, *PAIR, recreated(workload("1001m", 2))],
     "an update has no room for its extra Pod": [A, LARGE, workload("1800m")],
     "nor for a smaller one": [A, LARGE, workload("501m")],
+    "nor with fewer replicas": [A, *PAIR, workload("1201m")],
     "an update may stop none of four": [A, *FOUR, rolled(workload("500m", 4), maxUnavailable=0)],
     "beside one that grows": [A, LARGE, workload("1800m"), workload("201m", name="other")],
     "changed behind a cordon": [CORDONED, LARGE, workload("1400m")],
@@ -78,6 +82,29 @@ def test_all_replicas_have_room(policy, name):
 @pytest.mark.parametrize("name", WAITING)
 def test_a_replica_would_wait(policy, name):
     assert warnings_of(place(policy, *WAITING[name])[-1]) & NO_ROOM
+
+
+# The objects before and after a Deployment, its replicas, and the most millicores with which its update finishes.
+UPDATES = {
+    "a second old Pod starts first": (PAIR[:1], [], 2, 400),
+    "the last old Pod runs beside two new ones": (SMALL_PAIR, [], 2, 700),
+    "another workload comes first": ([PAIR[0], workload("500m", name="other")], [], 1, 700),
+    "another workload comes in between": (SMALL_PAIR, [workload("100m", name="other")], 2, 650),
+}
+
+
+@pytest.mark.parametrize("name", UPDATES)
+def test_an_update_needs_room_at_each_step(policy, name):
+    before, after, replicas, most = UPDATES[name]
+
+    def warnings_about(deployment):
+        result = place(policy, A, *before, deployment, *after)[len(before)]
+        return " ".join(finding.summary for finding in result.findings)
+
+    too_large = workload(f"{most + 1}m", replicas)
+    assert "set maxUnavailable: 1" in warnings_about(too_large)
+    assert not warnings_about(rolled(too_large, maxUnavailable=1))
+    assert not warnings_about(workload(f"{most}m", replicas))
 
 
 @pytest.mark.parametrize(("replicas", "fits"), [(1, pb.DECISION_YES), (2, pb.DECISION_NO)])

@@ -118,3 +118,9 @@
 - change: "fits: NO -> YES"
   questions: [a running Pod with a device that its Node does not list]
   because: The kubelet ignores such a request (lifecycle.removeMissingExtendedResources).
+- change: "status: 1 -> 0"
+  questions: [a running workload that is scaled to zero]
+  because: Its controller deletes the running Pod, and creates none that would need room.
+- change: "status: 0 -> 1"
+  questions: [an update that also adds a replica]
+  because: The controller scales the old ReplicaSet first (deployment.sync), which leaves no room for the first new Pod.

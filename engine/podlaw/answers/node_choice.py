@@ -5,15 +5,17 @@ This is no scheduler: it goes by resources, selectors and taints, and fills the 
 
 from collections.abc import Sequence
 from functools import partial
+from itertools import groupby
 from typing import Final
 
 from podlaw.answers.alike_nodes import find_fits
 from podlaw.answers.answer import Answer, with_changes
 from podlaw.answers.known_nodes import KnownNodes, Node
 from podlaw.answers.node_eligibility import may_use, runs_on, selects
-from podlaw.answers.node_room import PINNED, SharedRoom, new_pod_count
+from podlaw.answers.node_room import PINNED, TOGETHER, SharedRoom, make_room_warning, new_pod_count
 from podlaw.answers.node_trials import Trials, as_further_replica, make_unknown
 from podlaw.answers.pod_identity import bound_node, is_daemon
+from podlaw.answers.rolling_update import RollingUpdate
 from podlaw.answers.running_replicas import Replica, RunningReplicas
 from podlaw.answers.update_strategy import needs_extra_pod
 from podlaw.manifests.json_path import at, text_at
@@ -22,7 +24,8 @@ from podlaw.messages.outcome import NOT_CHECKED_ON_NODE, doubt_finding, has_room
 from podlaw.messages.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
-_NOT_SELECTED: Final = "match the Pod's nodeSelector and node affinity on no Node; correct these, or add its Node"
+_NOT_SELECTED: Final = "selects none of the Nodes; correct its nodeSelector or node affinity, or add its Node"
+_ONLY_AFTER_UPDATE: Final = "all new Pods fit only once the old ones are gone"
 _STUCK_UPDATE: Final = (
     ". A rolling update gets stuck without room for an extra Pod. Make room, or set maxUnavailable: 1, "
     "which stops a running Pod first"
@@ -37,6 +40,19 @@ class NodeChooser:
         self._trials = trials
         self._room = SharedRoom()
         self._running = RunningReplicas(nodes, trials, self._room)
+
+    def sort(self, answers: Sequence[Answer]) -> list[Answer]:
+        """Return answers in the order in which they take room: DaemonSets, then those that select the fewest Nodes."""
+        ordered = [answer for answer in answers if is_daemon(answer.subject)]
+        others = [answer for answer in answers if not is_daemon(answer.subject)]
+
+        # A Pod that names its Node is not scheduled, so it keeps its turn.
+        for are_bound, group in groupby(others, key=lambda answer: bool(bound_node(answer.subject.value))):
+            if are_bound:
+                ordered += group
+            else:
+                ordered += sorted(group, key=self._rank)
+        return ordered
 
     def place(self, answer: Answer) -> pb.PodOnNode:
         """Let the new Pods of an answer take their room, and return what happens on the node."""
@@ -55,6 +71,15 @@ class NodeChooser:
             result.after_fix.CopyFrom(self._place_new_pods(fixed, count=0, is_fixed=True))
         return result
 
+    def _rank(self, answer: Answer) -> tuple[int, bool]:
+        return len(self._find_candidates(answer.subject)), self._updates_in_steps(answer.subject)
+
+    def _updates_in_steps(self, subject: Subject) -> bool:
+        """Whether the Pods of later manifests can take room between two steps of an update."""
+        if subject.owner is None or subject.owner.wanted <= 1:
+            return False
+        return bool(self._running.find(subject)) and needs_extra_pod(subject.owner)
+
     def _place_daemons(self, answer: Answer, owner: Owner) -> pb.PodOnNode | None:
         """Put a Pod of a DaemonSet on each of its Nodes. Return the first without room, or else the first.
 
@@ -65,7 +90,8 @@ class NodeChooser:
         running = {replica.node.name: replica for replica in self._running.find(daemon)}
 
         replicas = [running[node.name] for node in nodes if node.name in running]
-        kept, _, failed = self._running.replace(daemon, replicas, wanted=len(replicas))
+        outdated = self._running.find_outdated(daemon, replicas)
+        kept, failed = self._running.replace(daemon, replicas, outdated, wanted=len(replicas))
 
         lacking = [node for node in nodes if node.name not in running]
         if text_at(owner.value, "metadata", "uid"):  # a stored DaemonSet says how many Pods it lacks
@@ -101,22 +127,37 @@ class NodeChooser:
         if owner.wanted == 0:
             return self._describe_running(template, running[0])
 
-        allowed = {node.name for node in self._find_candidates(template)}
-        may_stay = [replica for replica in running if replica.node.name in allowed]
-        kept, updated, _ = self._running.replace(template, may_stay, owner.wanted)
-        if kept and len(kept) == owner.wanted:
-            # With more Pods than it wants, a workload has its extra Pod already, or stops one first.
-            if updated and len(running) == owner.wanted and needs_extra_pod(owner):
-                return self._try_extra_pod(template)
-            return self._describe_running(template, kept[0])
-
         # A stored workload may have more Pods than the files show. Those need no room.
         needed = min(owner.wanted, len(running) + new_pod_count(template))
-        return self._place_new_pods(as_further_replica(template), needed - len(kept))
+        candidates = self._find_candidates(template)
+        outdated = self._running.find_outdated(template, running)
+        update = None
+        if outdated and needed == owner.wanted and needs_extra_pod(owner):
+            update = RollingUpdate(template, outdated, candidates, self._trials, self._room)
 
-    def _try_extra_pod(self, template: Subject) -> pb.PodOnNode:
-        """Try the first Pod of a rolling update beside the old ones. It needs that room only for a while."""
+        allowed = {node.name for node in candidates}
+        may_stay = [replica for replica in running if replica.node.name in allowed]
+        kept, _ = self._running.replace(template, may_stay, outdated, owner.wanted)
+        if kept and len(kept) == owner.wanted:
+            result = self._describe_running(template, kept[0])
+        else:
+            result = self._place_new_pods(as_further_replica(template), needed - len(kept))
+
+        # The steps of an update matter only if all replicas have room at its end.
+        if update is None or not _has_room_for_all(result):
+            return result
+        up_to_date = len(running) - len(outdated)
+        if needed > up_to_date and update.gets_stuck(needed - up_to_date):
+            return self._describe_stuck_update(template)
+        return result
+
+    def _describe_stuck_update(self, template: Subject) -> pb.PodOnNode:
+        """Return the result for a new Pod beside the old ones, with a warning about the update."""
         result = self._place_new_pods(template, count=0)
+        if has_room(result):
+            result.findings.append(make_room_warning(result, _ONLY_AFTER_UPDATE + _STUCK_UPDATE))
+            return result
+
         for finding in result.findings:
             if topic_of(finding) == FindingTopic.FIT:
                 finding.summary += _STUCK_UPDATE
@@ -213,7 +254,7 @@ def _explain_no_room(subject: Subject, nodes: Sequence[Node], results: Sequence[
 
 def _mark_not_selected(result: pb.PodOnNode, *, warns: bool) -> None:
     """Leave the fit unknown, because the Pod's Node may only be missing from the files. Its class and so on stay."""
-    gap = pb.Unknown(part="fit", input="node.metadata.labels", reason=_NOT_SELECTED)
+    gap = pb.Unknown(part="fit", input="pod.spec", reason=_NOT_SELECTED)
     result.ClearField("fit")
     result.fit.fits = pb.DECISION_UNKNOWN
     result.unknown.insert(0, gap)
@@ -223,6 +264,10 @@ def _mark_not_selected(result: pb.PodOnNode, *, warns: bool) -> None:
             result.findings.remove(finding)
     if warns:
         result.findings.append(doubt_finding(gap, result))
+
+
+def _has_room_for_all(result: pb.PodOnNode) -> bool:
+    return has_room(result) and all(finding.name != TOGETHER for finding in result.findings)
 
 
 def _is_definite(result: pb.PodOnNode) -> bool:

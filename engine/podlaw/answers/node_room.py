@@ -30,6 +30,13 @@ def replicas_in(free: str, requested: str, taken: Fraction | int = 0) -> int:
     return max((parse(free).exact - taken) // parse(requested).exact, 0)
 
 
+def make_room_warning(pod: pb.PodOnNode, text: str) -> pb.Finding:
+    """Return a warning that a Pod lacks room because of other new Pods."""
+    return pb.Finding(
+        name=TOGETHER, severity=pb.SEVERITY_WARNING, root="pod", object=pod.object, message=text, summary=text
+    )
+
+
 class SharedRoom:
     """What new Pods have taken so far, by node and resource."""
 
@@ -58,6 +65,18 @@ class SharedRoom:
             self._taken[pod.node_name, resource] += max(growth, Fraction(0))
         return True
 
+    def fits_old_pod(self, pod: pb.PodOnNode, old_requests: Mapping[str, str]) -> bool:
+        """Whether an earlier version of a Pod has room on the Pod's node."""
+        return has_room(pod) and all(
+            self._taken[pod.node_name, row.resource] + _old_amount(pod, row, old_requests) <= parse(row.free).exact
+            for row in pod.fit.resources
+        )
+
+    def count_old_pods(self, pod: pb.PodOnNode, old_requests: Mapping[str, str], change: int) -> None:
+        """Add earlier versions of a Pod to its node, or remove them if ``change`` is negative."""
+        for row in pod.fit.resources:
+            self._taken[pod.node_name, row.resource] += change * _old_amount(pod, row, old_requests)
+
     def shortage(self, pod: pb.PodOnNode, placed: int, count: int, nodes: int, *, is_pinned: bool) -> pb.Finding:
         """Return the warning about a Pod that fits on its own; ``is_pinned`` if its workload names the node."""
         lacking = ", ".join(row.resource for row in pod.fit.resources if not self._replicas(pod, row))
@@ -67,9 +86,13 @@ class SharedRoom:
             f"the Pod fits only on its own: with all new Pods, {which} would not fit; "
             f"node {pod.node_name} runs out of {lacking}{PINNED if is_pinned else packing if nodes > 1 else ''}"
         )
-        return pb.Finding(
-            name=TOGETHER, severity=pb.SEVERITY_WARNING, root="pod", object=pod.object, message=text, summary=text
-        )
+        return make_room_warning(pod, text)
 
     def _replicas(self, pod: pb.PodOnNode, row: pb.ResourceFit) -> int:
         return replicas_in(row.free, row.requested, self._taken[pod.node_name, row.resource])
+
+
+def _old_amount(pod: pb.PodOnNode, row: pb.ResourceFit, old_requests: Mapping[str, str]) -> Fraction:
+    if row.resource not in pod.requests:  # such as `pods`, of which every version takes the same
+        return parse(row.requested).exact
+    return parse(old_requests.get(row.resource, "0")).exact

@@ -57,10 +57,11 @@ class Trials:
             return ask_rules()  # only statistics can show that a template runs on this node
         return report.on_node(pod_key(pod.value), ask_rules, pod.value)
 
-    def try_after(self, template: Subject, node: Node, old_pod: Any) -> pb.PodOnNode:
-        """Try a template as a new Pod that arrives after one of the node's Pods has gone."""
+    def try_after(self, template: Subject, node: Node, *old_pods: Any) -> pb.PodOnNode:
+        """Try a template as a new Pod that arrives after some of the node's Pods have gone."""
         state = deepcopy(node.state)
-        del state.pods[node.pods.index(old_pod)]
+        for index in sorted(map(node.pods.index, old_pods), reverse=True):
+            del state.pods[index]
         new_pod = self._with_name(as_further_replica(template))
         return self._ask_about_pod(new_pod, state, assumes_usage=False)
 

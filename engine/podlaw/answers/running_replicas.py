@@ -33,8 +33,6 @@ class Replacements(NamedTuple):
     """The Pods whose places a template has taken, and what happened where it could not."""
 
     kept: list[Replica]
-    updated: list[Replica]
-    """Those of ``kept`` that give way to a Pod with other requests."""
     failed: list[pb.PodOnNode]
 
 
@@ -58,29 +56,28 @@ class RunningReplicas:
             return []
         return list(self._by_workload[subject.object_key].values())
 
-    def replace(self, template: Subject, replicas: list[Replica], wanted: int) -> Replacements:
-        """Try a template in the place of each of these Pods, until it has ``wanted`` places."""
-        result = Replacements(kept=[], updated=[], failed=[])
+    def find_outdated(self, template: Subject, replicas: list[Replica]) -> list[Replica]:
+        """Return those of some Pods that request something else than their template."""
         if not replicas:
-            return result
-        new_requests = _to_numbers(self._trials.try_on(template, replicas[0].node).requests)
+            return []
+        requests = _to_numbers(self._trials.try_on(template, replicas[0].node).requests)
+        return [one for one in replicas if _to_numbers(self._trials.find_requests(one.node, one.pod)) != requests]
 
+    def replace(self, template: Subject, replicas: list[Replica], outdated: list[Replica], wanted: int) -> Replacements:
+        """Try a template in the place of each of these Pods, until it has ``wanted`` places."""
+        result = Replacements(kept=[], failed=[])
         for replica in replicas:
             if len(result.kept) == wanted:
                 break
-            old_requests = self._trials.find_requests(replica.node, replica.pod)
-            is_changed = _to_numbers(old_requests) != new_requests
 
             # An unchanged Pod is not scheduled again, so it even stays on a Node that takes no new Pods.
-            if not is_changed and not _must_leave(replica, template):
+            if replica not in outdated and not _must_leave(replica, template):
                 result.kept.append(replica)
                 continue
 
             successor = self._trials.try_after(template, replica.node, replica.pod)
-            if self._room.take_over(successor, old_requests):
+            if self._room.take_over(successor, self._trials.find_requests(replica.node, replica.pod)):
                 result.kept.append(replica)
-                if is_changed:
-                    result.updated.append(replica)
             else:
                 result.failed.append(successor)
         return result
