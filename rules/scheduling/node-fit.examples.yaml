@@ -315,7 +315,15 @@ examples of:
       nodePods.0.status: {resources: {requests: {cpu: 1}}, allocatedResources: {cpu: 1}}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
-  - about: but not the allocated resources alone
+  - about: up to 1.35, the pod-level request in the spec counts
+    kubernetes: "1.35"
+    given:
+      container: {requests: {cpu: 800m}}
+      nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
+      otherPodLevel: {requests: {cpu: 500m}}
+      allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
+    concludes: {fits: false, fitReasons: [Insufficient cpu]}
+  - about: in 1.36, the allocated resources alone do not count
     kubernetes: "1.36"
     given:
       container: {requests: {cpu: 300m}}
