@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: growth
-version: 0.1.0
+version: 0.1.1
 about: >-
   A Pod does not reach its assumed usage at once. The kubelet acts as soon as a threshold is crossed, when the Pod may still
   rank behind its neighbours. Nothing says how fast it grows, so these definitions cover every pace.
@@ -18,15 +18,19 @@ define:
   doomedOnTheWay:
     about: The positions of the neighbours that can go before the growing Pod does, and of those that rank the same as the last.
     given: {forecast: Forecast}
+    is: neighboursUpTo(forecast, lastBefore(forecast, forecast.growingPlace))
+  neighboursUpTo:
+    about: The positions of the neighbours up to one of them, and of those that rank the same.
+    given: {forecast: Forecast, last: optional Ranked}
     is: >-
-      if forecast.lastOnTheWay is absent then []
-      else doomed(Forecast(gauge: forecast.gauge, places: forecast.neighbours, lastToGo: forecast.lastOnTheWay))
-  lastOnTheWay:
+      if last is absent then []
+      else doomed(Forecast(gauge: forecast.gauge, places: forecast.neighbours, lastToGo: last))
+  lastBefore:
     about: The last neighbour that can go before the growing Pod does.
-    given: {forecast: Forecast}
+    given: {forecast: Forecast, growing: optional Ranked}
     is: >-
-      if forecast.growingPlace is absent then absent
-      else item(forecast.neighbours, (count of isAhead in aheadInTurn(forecast, forecast.growingPlace) where isAhead) - 1)
+      if growing is absent then absent
+      else item(forecast.neighbours, (count of isAhead in aheadInTurn(forecast, growing) where isAhead) - 1)
   aheadInTurn:
     about: For each neighbour, whether it still ranks before the growing Pod when its turn comes.
     given: {forecast: Forecast, growing: Ranked}
@@ -70,9 +74,13 @@ define:
   maySpareGrowingPod:
     about: Whether enough can be freed on the way for the growing Pod to stay.
     given: {forecast: Forecast}
+    is: mayFreeEnough(forecast, forecast.doomedOnTheWay)
+  mayFreeEnough:
+    about: Whether evicting the neighbours at some positions can end the pressure.
+    given: {forecast: Forecast, positions: list of int64}
     is: >-
-      forecast.doomedOnTheWay is not empty
-      and forecast.reclaimable + (sum of place.footprint for place in forecast.neighbours where place.pod.position in forecast.doomedOnTheWay)
+      positions is not empty
+      and forecast.reclaimable + (sum of place.footprint for place in forecast.neighbours where place.pod.position in positions)
       >= forecast.gauge.toFreeAtAnyPace
   growthCaveat:
     about: A sentence for a Pod that goes at its assumed usage, but may stay if it gets there slowly. Otherwise absent.
