@@ -89,3 +89,12 @@ def test_finished_pods_that_fill_a_quota_are_counted(why, podlaw, tmp_path, phas
     ran = why(found, "-f", file) if is_live else podlaw("evaluate", "-f", file)
     assert ran.status == 1
     assert ("includes 2 finished Pods" in " ".join(ran.out.split())) == ("Failed" in phases) == ("delete" in ran.out)
+
+
+@pytest.mark.parametrize(("namespace", "is_counted"), [("default", True), ("other", False)])
+def test_finished_pods_count_only_in_their_namespace(replay, namespace, is_counted):
+    finished = builders.within(namespace, stored(builders.pod(name="run"), {"phase": "Succeeded"}))
+    quota = builders.within("default", builders.quota({"count/pods": "1"}, {"count/pods": "1"}))
+    ran = replay([finished, quota, stored(builders.deployment())], "-A")
+    assert "count/pods" in ran.out
+    assert ("includes 1 finished Pod" in ran.out) == is_counted

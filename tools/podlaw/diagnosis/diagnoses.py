@@ -221,7 +221,7 @@ def _count_finished_pods(unit: Documents, inventory: Inventory) -> None:
     """Record the number of finished Pods where a quota has ``count/pods``, which counts them too."""
     for namespace in {subject.namespace for subject in unit.subjects}:
         if any(at(quota.value, _POD_COUNT) for quota in unit.state.limits_in(namespace, QUOTA)):
-            pods = inventory.listing(PODS, namespace).items
+            pods = inventory.listing(PODS, namespace).where(("metadata", "namespace"), namespace)
             unit.state.finished_pods[namespace] = sum(map(has_ended, pods))
 
 
