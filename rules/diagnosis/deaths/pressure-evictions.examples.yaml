@@ -195,6 +195,25 @@ examples of:
   - about: nor under a pod-level request
     given: {message: 'The node was low on resource: memory. ', app: {}, spec: {resources: {requests: {memory: '1'}}}, allocatable: {memory: 1k}, measured: {replicas: [{usage: 2}], containers: [{name: app, memory: {workingSetBytes: 2}}]}}
     concludes: {proposals: null}
+  - about: the container used less than the node was short, and its volume may be empty
+    given:
+      message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 300, available: 100. Container app was using 199, request is 0. '
+      app: {volumeMounts: [{name: free, mountPath: /free}]}
+      volumes: [{name: free, emptyDir: {}}]
+    concludes:
+      checkSteps:
+      - measure the volume, give it that sizeLimit, and request as much ephemeral-storage.
+      - This may leave a replica waiting for a node.
+      - If its volumes hold little, free or enlarge the disk of the node instead.
+  - about: the container alone explains the shortage
+    given:
+      message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 300, available: 100. Container app was using 200, request is 0. '
+      app: {volumeMounts: [{name: free, mountPath: /free}]}
+      volumes: [{name: free, emptyDir: {}}]
+    concludes:
+      checkSteps:
+      - measure the volume, give it that sizeLimit, and request as much ephemeral-storage.
+      - This may leave a replica waiting for a node.
   - about: a single replica does not show what a volume holds
     given:
       message: 'The node was low on resource: ephemeral-storage. Container app was using 101, request is 100. '

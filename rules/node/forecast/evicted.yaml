@@ -17,6 +17,16 @@ rules:
   examples:
   - given: {at: 0s, settings: {evictionHard: {pid.available: "5"}}, measured: {rlimit: {maxpid: 9, curproc: 8}}, first: {}, second: {}}
     concludes: {}
+  - about: a tie behind the first place does not count
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "5"}}
+      measured: {rlimit: {maxpid: 9, curproc: 8}}
+      nodePods:
+      - {metadata: {name: a, uid: a}, spec: {priority: 0, containers: [{name: app}]}}
+      - {metadata: {name: b, uid: b}, spec: {priority: 1, containers: [{name: app}]}}
+      - {metadata: {name: c, uid: c}, spec: {priority: 1, containers: [{name: app}]}}
+    silent: true
   - about: a protected Pod is no rival
     given:
       at: 0s
