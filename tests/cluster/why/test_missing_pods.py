@@ -102,8 +102,9 @@ def test_an_injected_sidecar(namespace, twin):
 def test_a_count_of_jobs(namespace, twin):
     cron_job = workload("CronJob")
     for place, jobs in ((namespace, "1"), (twin, "9")):
-        place.quota({"count/jobs.batch": jobs})
+        # The Job comes first: a quota controller that has not seen it yet could reset the count.
         place.create(workload("Job", pod(name="earlier"), suspend=True), cron_job)
+        place.wait_for(place.quota({"count/jobs.batch": jobs}), '"used": {"count/jobs.batch": "1"}')
         place.patch(cron_job, {"status": {"lastScheduleTime": "2020-01-01T00:00:00Z"}}, "/status")
     namespace.event("FailedCreate")
     twin.pods(1)
