@@ -36,7 +36,7 @@ export function summary(objects, { errors = [], notChecked = [], suggestedNamesp
   const unchecked = notChecked.length + objects.filter((object) => stateOf(object) === "failed").length;
   if (unchecked) return `Not checked: ${unchecked} of ${counted(objects.length + notChecked.length, "object")}`;
   if (!objects.length) return "Nothing to evaluate yet";
-  if (suggestedNamespaces.length) return "Your limits were not applied to objects that name no namespace";
+  if (suggestedNamespaces.length) return "Your LimitRanges and quotas were not applied to objects that name no namespace";
   const admitted = `Kubernetes admits ${objects.length === 1 ? named(objects[0]) : `all ${objects.length} objects`}`;
   const evicted = objects.filter(({ verdict }) => isEvicted(verdict.onNode)).length;
   return evicted ? `${admitted}, but evicts ${objects.length === 1 ? "it" : counted(evicted, "Pod")}` : admitted;
