@@ -27,6 +27,8 @@ kinds:
         "box.weight in (if box.items > 0 then [1, 2] else [500m])",
         "box.items in (box.banned otherwise [1, 2])",
         "box.items in [1] + [2] + [3]",
+        "box.items in (box.banned otherwise [1, 7.5])",
+        "box.items in [6.5] + [size([box.items])]",
         "box.items in (if box.items = 0 then [3] else if box.items > 0 then [1] else [2])",
         "any pair in [[1, 2], [3, 4]] where box.items in pair",
     ],

@@ -10,6 +10,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 from decimal import Decimal
 from fractions import Fraction
+from functools import partial
 
 from podlaw.engine.checker.errors import all_of, article, fail
 from podlaw.engine.checker.scope import Scope
@@ -178,10 +179,11 @@ class CheckerBase(ABC):
             return left, right
 
         # A value such as `2`, `[1, 2]`, `[]` or `absent` takes the type of the other operand.
+        are_lists = left.type.of is not None
         if fits(left.type, right.type):
-            return coerce(left, right.type), right
+            return coerce(left, right.type, allows_any_number=are_lists), right
         if fits(right.type, left.type):
-            return left, coerce(right, left.type)
+            return left, coerce(right, left.type, allows_any_number=are_lists)
 
         message = f"`{left.tree}` is {article(left.type)}, but `{right.tree}` is {article(right.type)}"
         hint = _suggest_common_type(tree.word, left.type, right.type)
@@ -281,24 +283,30 @@ def _replace_innermost(type_: Type, element: Type) -> Type:
     return list_of(_replace_innermost(type_.of, element))
 
 
-def coerce(term: Term, wanted: Type) -> Term:
-    """Convert a literal, or an expression made of literals, to another numeric type."""
+def coerce(term: Term, wanted: Type, *, allows_any_number: bool = False) -> Term:
+    """Convert a literal, or an expression made of literals, to another numeric type.
+
+    With ``allows_any_number``, a literal that is no int64 keeps its value, and so equals none. Folders of earlier
+    releases may have such lists, as in `[size(xs)] + [0.5]`.
+    """
     is_absent = term.type == NOTHING or (term.operation == "constant" and term.optional)
     is_empty_list = term.type.of == NOTHING
     if term.type == wanted or is_absent or is_empty_list:  # there is no value to convert
         return replace(term, type=wanted)
     if term.operation == "constant" and term.type == NUMBER:
-        return Term("constant", wanted, False, term.tree, data=_parse_literal(term, wanted))
+        value = _parse_literal(term, wanted, allows_any_number=allows_any_number)
+        return Term("constant", wanted, False, term.tree, data=value)
 
+    convert = partial(coerce, allows_any_number=allows_any_number)
     if term.operation == "list" and wanted.of is not None:
-        parts = [coerce(element, wanted.of) for element in term.parts]
+        parts = [convert(element, wanted.of) for element in term.parts]
     else:
         # The operands of `+` and the branches of `if` have the type of the whole. A condition stays as it is.
-        parts = [coerce(part, wanted) if part.type == term.type else part for part in term.parts]
+        parts = [convert(part, wanted) if part.type == term.type else part for part in term.parts]
     return replace(term, type=wanted, parts=tuple(parts))
 
 
-def _parse_literal(term: Term, wanted: Type) -> object:
+def _parse_literal(term: Term, wanted: Type, *, allows_any_number: bool) -> object:
     text = str(term.data)
     if wanted == QUANTITY:
         return parse_quantity(text)
@@ -307,6 +315,8 @@ def _parse_literal(term: Term, wanted: Type) -> object:
     exact = Fraction(Decimal(text))
     if wanted == EXACT:
         return exact
-    if exact.denominator != 1 or not -(2**63) <= exact < 2**63:
-        raise fail(term.tree, f"`{text}` is not an int64", "write a whole number within 64 bits", written=text)
-    return int(exact)
+    if exact.denominator == 1 and -(2**63) <= exact < 2**63:
+        return int(exact)
+    if allows_any_number:
+        return exact
+    raise fail(term.tree, f"`{text}` is not an int64", "write a whole number within 64 bits", written=text)
