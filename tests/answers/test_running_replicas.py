@@ -111,3 +111,14 @@ def test_an_update_needs_room_at_each_step(policy, name):
 def test_the_pods_of_the_callers_node(policy, replicas, fits):
     (result,) = place(policy, workload("1500m", replicas), node=node_state(A, pods=[LARGE]))
     assert (result.object.name, result.fit.fits) == ("web", fits)
+
+
+def test_a_node_with_only_the_replica_is_not_taken_as_empty(policy):
+    assert not place(policy, A, LARGE, workload("1500m"))[-1].fit.is_node_empty
+    assert place(policy, A, workload("1500m"))[-1].fit.is_node_empty
+
+
+@pytest.mark.parametrize(("pods", "cost"), [([LARGE], "stops the only Pod first"), (PAIR, "stops one Pod first")])
+def test_the_advice_for_a_stuck_update_names_its_cost(policy, pods, cost):
+    (warning,) = place(policy, A, *pods, workload("900m", len(pods)))[-1].findings
+    assert warning.summary.endswith(cost)

@@ -29,7 +29,8 @@ def replica(name, node_name, cpu, owner=("ReplicaSet", "web-abc"), **spec):
     """Return a running Pod, by default one of the Deployment web."""
     manifest = pod(container(requests={"cpu": cpu}), name=name, nodeName=node_name, **spec)
     reference = {"apiVersion": "apps/v1", "kind": owner[0], "name": owner[1], "uid": "u", "controller": True}
-    manifest["metadata"] |= {"uid": name, "labels": {"pod-template-hash": "abc"}, "ownerReferences": [reference]}
+    labels = {"app": owner[1].removesuffix("-abc"), "pod-template-hash": "abc"}
+    manifest["metadata"] |= {"uid": name, "labels": labels, "ownerReferences": [reference]}
     return manifest | {"status": {"phase": "Running"}}
 
 

@@ -161,6 +161,13 @@ def test_claims_of_a_stateful_set(podlaw, tmp_path):
     assert named == {"data": "data-web-0", "archive": "archive-web-0", "tmp": None}
 
 
+@pytest.mark.parametrize("name", [["data"], {"data": 1}])
+def test_a_volume_name_of_the_wrong_type_beside_claims(podlaw, tmp_path, name):
+    template = TEMPLATE | {"spec": TEMPLATE["spec"] | {"volumes": [{"name": name, "emptyDir": {}}]}}
+    document = workload("StatefulSet", "apps/v1", volumeClaimTemplates=[claim_template("data")], template=template)
+    assert "volumes[1].name" in str(answered(podlaw, tmp_path, document, status=2))
+
+
 def test_claims_of_generic_ephemeral_volumes(podlaw, tmp_path):
     volumes = [
         {"name": "scratch", "ephemeral": {"volumeClaimTemplate": claim_template(amount="9Gi")}},

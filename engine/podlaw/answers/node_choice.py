@@ -26,10 +26,7 @@ from podlaw.v1 import policy_pb2 as pb
 
 _NOT_SELECTED: Final = "selects none of the Nodes; correct its nodeSelector or node affinity, or add its Node"
 _ONLY_AFTER_UPDATE: Final = "all new Pods fit only once the old ones are gone"
-_STUCK_UPDATE: Final = (
-    ". A rolling update gets stuck without room for an extra Pod. Make room, or set maxUnavailable: 1, "
-    "which stops a running Pod first"
-)
+_STUCK_UPDATE: Final = ". A rolling update gets stuck without room for an extra Pod"
 
 
 class NodeChooser:
@@ -148,19 +145,22 @@ class NodeChooser:
             return result
         up_to_date = len(running) - len(outdated)
         if needed > up_to_date and update.gets_stuck(needed - up_to_date):
-            return self._describe_stuck_update(template)
+            return self._describe_stuck_update(template, owner)
         return result
 
-    def _describe_stuck_update(self, template: Subject) -> pb.PodOnNode:
+    def _describe_stuck_update(self, template: Subject, owner: Owner) -> pb.PodOnNode:
         """Return the result for a new Pod beside the old ones, with a warning about the update."""
+        stopped = "the only Pod" if owner.wanted == 1 else "one Pod"
+        warning = f"{_STUCK_UPDATE}. Make room, or set maxUnavailable: 1, which stops {stopped} first"
+
         result = self._place_new_pods(template, count=0)
         if has_room(result):
-            result.findings.append(make_room_warning(result, _ONLY_AFTER_UPDATE + _STUCK_UPDATE))
+            result.findings.append(make_room_warning(result, _ONLY_AFTER_UPDATE + warning))
             return result
 
         for finding in result.findings:
             if topic_of(finding) == FindingTopic.FIT:
-                finding.summary += _STUCK_UPDATE
+                finding.summary += warning
         return result
 
     def _describe_running(self, template: Subject, replica: Replica) -> pb.PodOnNode:
@@ -173,6 +173,7 @@ class NodeChooser:
             return new_pod
         result = self._trials.try_as(template, replica.node, replica.pod)
         result.object.CopyFrom(new_pod.object)
+        result.fit.is_node_empty = False  # the replica shows that the node's Pods were given
         return result
 
     def _place_new_pods(self, subject: Subject, count: int, *, is_fixed: bool = False) -> pb.PodOnNode:

@@ -10,6 +10,7 @@ from podlaw.answers.node_eligibility import may_use
 from podlaw.answers.node_room import SharedRoom
 from podlaw.answers.node_trials import Trials
 from podlaw.answers.pod_identity import PodKey, bound_node, is_daemon, pod_key
+from podlaw.answers.template_changes import is_made_from
 from podlaw.engine.values.quantity import parse
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.names import workload_name
@@ -57,11 +58,15 @@ class RunningReplicas:
         return list(self._by_workload[subject.object_key].values())
 
     def find_outdated(self, template: Subject, replicas: list[Replica]) -> list[Replica]:
-        """Return those of some Pods that request something else than their template."""
+        """Return those of some Pods that differ from their template."""
         if not replicas:
             return []
         requests = _to_numbers(self._trials.try_on(template, replicas[0].node).requests)
-        return [one for one in replicas if _to_numbers(self._trials.find_requests(one.node, one.pod)) != requests]
+
+        def has_other_requests(replica: Replica) -> bool:
+            return _to_numbers(self._trials.find_requests(replica.node, replica.pod)) != requests
+
+        return [replica for replica in replicas if _is_edited(template, replica) or has_other_requests(replica)]
 
     def replace(self, template: Subject, replicas: list[Replica], outdated: list[Replica], wanted: int) -> Replacements:
         """Try a template in the place of each of these Pods, until it has ``wanted`` places."""
@@ -95,6 +100,13 @@ def _find_workloads(pod: Any) -> Iterator[_WorkloadKey]:
     yield workload.kind, namespace, workload.name
     for owner in items_at(pod, "metadata", "ownerReferences"):
         yield text_at(owner, "kind"), namespace, text_at(owner, "name")
+
+
+def _is_edited(template: Subject, replica: Replica) -> bool:
+    # A DaemonSet rewrites the affinity of its Pods. With the same requests, each new one fits where the old one was.
+    if template.owner is None or is_daemon(template):
+        return False
+    return not is_made_from(replica.pod, template.owner.template)
 
 
 def _must_leave(replica: Replica, template: Subject) -> bool:
