@@ -26,13 +26,14 @@ ENDS = {
         [deployment(), limit_range(default={"cpu": "1"}), quota({"pods": "9"}), ELSEWHERE],
         (
             "✓ 2 workloads would be admitted -v shows more QoS: 1 Burstable, 1 BestEffort. Checked against LimitRange "
-            "bounds and ResourceQuota compute; no limits were found for 1 object."
+            "bounds and ResourceQuota compute; no LimitRange or quota was found for 1 object."
         ),
     ),
     "only a quota": (
         [deployment(), quota({"pods": "9"}), ELSEWHERE],
         (
-            "Checked against ResourceQuota compute; no limits were found for 1 object. No LimitRange was found: to "
+            "Checked against ResourceQuota compute; no LimitRange or quota was found for 1 object. "
+            "No LimitRange was found: to "
             "check against those of your cluster, add their file to -f."
         ),
     ),

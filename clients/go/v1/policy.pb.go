@@ -4650,8 +4650,8 @@ type Verdict struct {
 	// SHA-256 in hexadecimal, to compare answers. Empty for the facet "decision"; else it does not depend on
 	// facets, trace and advice. It covers a JSON object,
 	// in UTF-8, with sorted keys and without blanks, with these keys: allowed, stage, code, findings (for each of them the
-	// list [name, "refused" or "warning", field, message]; without order/random, kubernetes/* and misspelt limits), values (the
-	// values by path), conclusions (by name; numbers and booleans as text), kubernetes, policyDigest.
+	// list [name, "refused" or "warning", field, message]; without order/random, kubernetes/* and misspellings in LimitRanges
+	// and quotas), values (the values by path), conclusions (by name; numbers and booleans as text), kubernetes, policyDigest.
 	Digest string `protobuf:"bytes,11,opt,name=digest,proto3" json:"digest,omitempty"`
 	// The names of the LimitRanges in the order of the request, which the verdict uses.
 	Order []string `protobuf:"bytes,18,rep,name=order,proto3" json:"order,omitempty"`
@@ -5218,7 +5218,7 @@ type Finding struct {
 	// findings, they are the least harmful such change, given enough quota, whatever the order of the LimitRanges.
 	// If any finding has the note "risk" in explanation.more, they can harm the workload: apply them only if a person agrees.
 	Changes []*Change `protobuf:"bytes,14,rep,name=changes,proto3" json:"changes,omitempty"`
-	// Why there is no fix, if the request asks for one: the requirements that contradict each other.
+	// If the request asks for a fix and podlaw finds none: the requirements that it could not meet.
 	NoFix string `protobuf:"bytes,15,opt,name=no_fix,json=noFix,proto3" json:"no_fix,omitempty"`
 	// The place of the field in its file. Only in answers about manifests.
 	Place *Place `protobuf:"bytes,16,opt,name=place,proto3" json:"place,omitempty"`
