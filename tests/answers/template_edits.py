@@ -9,6 +9,7 @@ APP = container(requests={"cpu": "1500m", "memory": "1Gi"}) | {
     "ports": [{"containerPort": 8080}],
     "readinessProbe": {"httpGet": {"port": 8080}},
     "stdin": True,
+    "volumeMounts": [{"name": "cache", "mountPath": "/cache"}],
 }
 WEB = deployment(APP, volumes=[{"name": "cache", "emptyDir": {"sizeLimit": "1Gi"}}], terminationGracePeriodSeconds=60)
 
@@ -29,6 +30,8 @@ UPDATES = {
     "limit": edit_container("resources", "limits", to={"memory": "2Gi"}),
     "probe": edit_container("readinessProbe", "httpGet", "port", to=8081),
     "switched off": edit_container("stdin", to=False),
+    "new false": edit_container("securityContext", to={"allowPrivilegeEscalation": False}),
+    "new zero": edit_template("spec", "securityContext", to={"runAsUser": 0}),
     "checksum": edit_template("metadata", "annotations", to={"checksum/config": "5d41"}),
     "label": edit_template("metadata", "labels", "track", to="stable"),
     "volume": edit_template("spec", "volumes", 0, "emptyDir", "sizeLimit", to="2Gi"),
@@ -42,6 +45,7 @@ NO_UPDATES = {
     "empty map": edit_template("spec", "nodeSelector", to={}),
     "empty text": edit_container("imagePullPolicy", to=""),
     "false": edit_template("spec", "hostNetwork", to=False),
+    "writable mount": edit_container("volumeMounts", 0, "readOnly", to=False),
     "zero": edit_container("readinessProbe", "initialDelaySeconds", to=0),
     "label of the Deployment": changed(WEB, ("metadata", "labels"), {"track": "stable"}),
 }

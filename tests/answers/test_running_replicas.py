@@ -33,6 +33,8 @@ def rolled(manifest, **settings):
 FITTING = {
     "unchanged": [A, LARGE, workload("1.5")],
     "stored": [A, LARGE, stored(workload("1500m"), 1)],
+    "autoscaled": [A, *PAIR, workload("800m", None)],
+    "autoscaled, and may stop one of four": [A, *FOUR, workload("500m", None)],
     "scaled to zero": [A, LARGE, workload("1500m", 0)],
     "its ReplicaSet": [A, LARGE, workload("1500m", name="web-abc", kind="ReplicaSet")],
     "one more, with a second Node": [A, B, LARGE, workload("1500m", 2)],
@@ -58,6 +60,8 @@ WAITING = {
     "its Pod is listed twice": [A, LARGE, LARGE, workload("1500m", 2)],
     "only one can grow": [A, *PAIR, recreated(workload("1001m", 2))],
     "an update has no room for its extra Pod": [A, LARGE, workload("1800m")],
+    "nor if it is autoscaled": [A, *PAIR, workload("700m", None)],
+    "autoscaled, and only one can grow": [A, *PAIR, recreated(workload("1001m", None))],
     "nor for a smaller one": [A, LARGE, workload("501m")],
     "nor with fewer replicas": [A, *PAIR, workload("1201m")],
     "an update may stop none of four": [A, *FOUR, rolled(workload("500m", 4), maxUnavailable=0)],
@@ -102,7 +106,7 @@ def test_an_update_needs_room_at_each_step(policy, name):
         return " ".join(finding.summary for finding in result.findings)
 
     too_large = workload(f"{most + 1}m", replicas)
-    assert "set maxUnavailable: 1" in warnings_about(too_large)
+    assert "set strategy.rollingUpdate.maxUnavailable: 1" in warnings_about(too_large)
     assert not warnings_about(rolled(too_large, maxUnavailable=1))
     assert not warnings_about(workload(f"{most}m", replicas))
 

@@ -16,7 +16,7 @@ from podlaw.answers.node_room import PINNED, TOGETHER, SharedRoom, make_room_war
 from podlaw.answers.node_trials import Trials, as_further_replica, make_unknown
 from podlaw.answers.pod_identity import bound_node, is_daemon
 from podlaw.answers.rolling_update import RollingUpdate
-from podlaw.answers.running_replicas import Replica, RunningReplicas
+from podlaw.answers.running_replicas import Replica, RunningReplicas, at_current_scale
 from podlaw.answers.update_strategy import needs_extra_pod
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.subjects import Owner, Subject
@@ -26,7 +26,10 @@ from podlaw.v1 import policy_pb2 as pb
 
 _NOT_SELECTED: Final = "selects none of the Nodes; correct its nodeSelector or node affinity, or add its Node"
 _ONLY_AFTER_UPDATE: Final = "all new Pods fit only once the old ones are gone"
-_STUCK_UPDATE: Final = ". A rolling update gets stuck without room for an extra Pod"
+_STUCK_UPDATE: Final = (
+    ". A rolling update gets stuck without room for an extra Pod. "
+    "Make room, or set strategy.rollingUpdate.maxUnavailable: 1, which stops {stopped} first"
+)
 
 
 class NodeChooser:
@@ -73,9 +76,11 @@ class NodeChooser:
 
     def _updates_in_steps(self, subject: Subject) -> bool:
         """Whether the Pods of later manifests can take room between two steps of an update."""
-        if subject.owner is None or subject.owner.wanted <= 1:
+        running = self._running.find(subject)
+        if subject.owner is None or not running:
             return False
-        return bool(self._running.find(subject)) and needs_extra_pod(subject.owner)
+        owner = at_current_scale(subject.owner, running)
+        return owner.wanted > 1 and needs_extra_pod(owner)
 
     def _place_daemons(self, answer: Answer, owner: Owner) -> pb.PodOnNode | None:
         """Put a Pod of a DaemonSet on each of its Nodes. Return the first without room, or else the first.
@@ -123,6 +128,7 @@ class NodeChooser:
             return self._place_new_pods(template, new_pod_count(template))
         if owner.wanted == 0:
             return self._describe_running(template, running[0])
+        owner = at_current_scale(owner, running)
 
         # A stored workload may have more Pods than the files show. Those need no room.
         needed = min(owner.wanted, len(running) + new_pod_count(template))
@@ -150,9 +156,7 @@ class NodeChooser:
 
     def _describe_stuck_update(self, template: Subject, owner: Owner) -> pb.PodOnNode:
         """Return the result for a new Pod beside the old ones, with a warning about the update."""
-        stopped = "the only Pod" if owner.wanted == 1 else "one Pod"
-        warning = f"{_STUCK_UPDATE}. Make room, or set maxUnavailable: 1, which stops {stopped} first"
-
+        warning = _STUCK_UPDATE.format(stopped="the only Pod" if owner.wanted == 1 else "one Pod")
         result = self._place_new_pods(template, count=0)
         if has_room(result):
             result.findings.append(make_room_warning(result, _ONLY_AFTER_UPDATE + warning))

@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
+from dataclasses import replace
 from fractions import Fraction
 from typing import Any, Final, NamedTuple
 
@@ -14,7 +15,7 @@ from podlaw.answers.template_changes import is_made_from
 from podlaw.engine.values.quantity import parse
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.names import workload_name
-from podlaw.manifests.subjects import POD, Subject
+from podlaw.manifests.subjects import POD, Owner, Subject
 from podlaw.v1 import policy_pb2 as pb
 
 _FINISHED: Final = ("Succeeded", "Failed")
@@ -88,6 +89,14 @@ class RunningReplicas:
         return result
 
 
+def at_current_scale(owner: Owner, running: list[Replica]) -> Owner:
+    """Return a workload that keeps its number of Pods if it names no replicas, as under an autoscaler."""
+    if owner.replicas is not None or owner.wanted == 0:
+        return owner
+    staying = [replica for replica in running if not _is_being_deleted(replica)]
+    return replace(owner, wanted=max(owner.wanted, len(staying)))
+
+
 def _runs_on(pod: Any, node: Node) -> bool:
     is_bound = bool(node.name) and bound_node(pod) == node.name
     return is_bound and text_at(pod, "status", "phase") not in _FINISHED
@@ -109,9 +118,13 @@ def _is_edited(template: Subject, replica: Replica) -> bool:
     return not is_made_from(replica.pod, template.owner.template)
 
 
+def _is_being_deleted(replica: Replica) -> bool:
+    return bool(at(replica.pod, ("metadata", "deletionTimestamp")))
+
+
 def _must_leave(replica: Replica, template: Subject) -> bool:
     """Whether a Pod is being deleted, or its template has lost a toleration that the Node requires."""
-    if at(replica.pod, ("metadata", "deletionTimestamp")):
+    if _is_being_deleted(replica):
         return True
     if is_daemon(template):  # its Pods always have more tolerations than their template
         return False

@@ -11,6 +11,11 @@ from podlaw.manifests.json_path import at
 
 _INHERITED: Final = (("metadata", "labels"), ("metadata", "annotations"), ("spec",))
 
+_OMITTED_IF_ZERO: Final = frozenset(
+    {"hostIPC", "hostNetwork", "hostPID", "hostPort", "initialDelaySeconds", "readOnly", "stdin", "stdinOnce", "tty"}
+)
+"""The API server stores no false or 0 for these fields, because they are no pointers in k8s.io/api/core/v1."""
+
 
 def is_made_from(pod: Any, template: Any) -> bool:
     """Whether a Pod has every value that a template sets."""
@@ -21,12 +26,17 @@ def _contains(stored: Any, written: Any) -> bool:
     if written in (None, "", [], {}):  # the field may have got a default
         return True
     if isinstance(written, dict):
-        return all(_contains(at(stored, (key,)), value) for key, value in written.items())
+        return all(_contains_field(stored, key, value) for key, value in written.items())
     if isinstance(written, list):
         return isinstance(stored, list) and _contains_items(stored, written)
-    if stored is None:  # the API server leaves out false and 0
+    return stored is not None and stored in (written, _as_stored_quantity(written))
+
+
+def _contains_field(stored: Any, key: str, written: Any) -> bool:
+    value = at(stored, (key,))
+    if value is None and key in _OMITTED_IF_ZERO:
         return not written
-    return stored in (written, _as_stored_quantity(written))
+    return _contains(value, written)
 
 
 def _contains_items(stored: list[Any], written: list[Any]) -> bool:
