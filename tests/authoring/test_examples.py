@@ -32,3 +32,26 @@ def test_a_failure_names_only_the_paths_that_differ():
     assert describe_difference("report", wanted, [wanted[0] | {"limit": 7}, "a"]) == (
         'report[0].limit is "7", not "6"; report[1] is "a", not (absent)'
     )
+
+
+def test_a_value_can_be_put_below_a_null():
+    """The search of `rules diff` does this to examples."""
+    inputs = {"spec": {"overhead": None, "containers": [None]}}
+    put(inputs, ("spec", "overhead", "cpu"), "1", {})
+    put(inputs, ("spec", "containers", "0", "image"), "app:1", {})
+    assert inputs == {"spec": {"overhead": {"cpu": "1"}, "containers": [{"image": "app:1"}]}}
+
+
+@pytest.mark.parametrize(
+    "line",
+    [
+        pytest.param("pod.spec.containers.0.image: {name: a}", id="a mapping over a text"),
+        pytest.param("pod.spec.containers.0.image.name: a", id="a key below a text"),
+        pytest.param("pod.spec.containers.image: a", id="a key in a list"),
+    ],
+)
+def test_a_key_that_does_not_fit_the_earlier_ones_is_a_problem_at_that_key(policy, line):
+    given, _ = read(f"container: {{image: a}}\n{line}".encode(), "a.yaml")
+    _, problem = given_inputs(policy.rules.tree.fact_schema, given)
+    assert "does not fit what is there already" in problem.message
+    assert problem.line == 2
