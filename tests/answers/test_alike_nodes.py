@@ -5,8 +5,8 @@ from unittest.mock import patch
 
 import pytest
 
-from podlaw.answers import alike_nodes
 from podlaw.answers.local_client import LocalClient
+from podlaw.answers.placing import alike_nodes
 from podlaw.manifests.json_path import changed
 from podlaw.v1 import policy_pb2 as pb
 from tests.answers.workers import agent, place, replica, worker

@@ -2,7 +2,7 @@
 
 import pytest
 
-from podlaw.answers.node_eligibility import runs_on
+from podlaw.answers.placing.node_eligibility import runs_on
 from podlaw.manifests.json_path import changed
 from podlaw.v1 import policy_pb2 as pb
 from tests.answers.workers import NO_ROOM, TAINT, agent, place, warnings_of, worker

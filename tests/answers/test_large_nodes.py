@@ -4,9 +4,9 @@ import json
 
 import pytest
 
-from podlaw.answers import known_nodes
 from podlaw.answers.local_client import LocalClient
 from podlaw.answers.pipeline import answers
+from podlaw.answers.placing import known_nodes
 from podlaw.manifests.subjects import Source
 from podlaw.repositories.reading import read_sources
 from podlaw.v1 import policy_pb2 as pb

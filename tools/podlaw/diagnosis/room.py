@@ -4,7 +4,7 @@ from collections.abc import Container, Iterator
 from typing import Any, Final, NamedTuple
 
 from podlaw.answers.answer import Ask
-from podlaw.answers.node_room import replicas_in
+from podlaw.answers.placing.node_room import replicas_in
 from podlaw.cluster.resources import NODES, PODS
 from podlaw.diagnosis.inventory import Inventory, name_of, uid_of
 from podlaw.diagnosis.questions import is_eligible, pressure_advice

@@ -9,7 +9,7 @@ from typing import Any
 from podlaw.answers.answer import Answer
 from podlaw.answers.local_client import LocalClient
 from podlaw.answers.pipeline import single_answers
-from podlaw.answers.placement import with_nodes
+from podlaw.answers.placing.placement import with_nodes
 from podlaw.conformance.whole_call import node_input
 from podlaw.engine import Policy
 from podlaw.manifests.contents import Documents

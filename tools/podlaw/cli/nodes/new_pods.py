@@ -11,7 +11,7 @@ from google.protobuf.json_format import MessageToDict
 
 from podlaw.answers.answer import Answer
 from podlaw.answers.input_names import InputNames
-from podlaw.answers.node_room import TOGETHER
+from podlaw.answers.placing.node_room import TOGETHER
 from podlaw.messages.findings import labelled
 from podlaw.messages.outcome import NOT_CHECKED_ON_NODE, UNUSABLE, doubt_on_node, unasked_doubt
 from podlaw.v1 import policy_pb2 as pb

@@ -1,6 +1,6 @@
 """Asks the shipped rules whether a workload can replace its Pods on full Nodes."""
 
-from podlaw.answers.shipped_questions import ask_whether
+from podlaw.answers.placing.shipped_questions import ask_whether
 from podlaw.manifests.subjects import Owner
 
 

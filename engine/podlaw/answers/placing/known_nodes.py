@@ -6,9 +6,9 @@ from dataclasses import dataclass, field
 from typing import Any, Final
 
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion
-from podlaw.answers.large_nodes import MAX_SINGLY, Residents
-from podlaw.answers.node_files import NodeFiles, first_node
-from podlaw.answers.pod_identity import PodKey, PodNames, bound_node, pod_key
+from podlaw.answers.placing.large_nodes import MAX_SINGLY, Residents
+from podlaw.answers.placing.node_files import NodeFiles, first_node
+from podlaw.answers.placing.pod_identity import PodKey, PodNames, bound_node, pod_key
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.decoder import decode, encode
 from podlaw.manifests.json_path import at, changed, steps_of, text_at

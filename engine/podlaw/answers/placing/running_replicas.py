@@ -6,12 +6,12 @@ from dataclasses import replace
 from fractions import Fraction
 from typing import Any, Final, NamedTuple
 
-from podlaw.answers.known_nodes import KnownNodes, Node
-from podlaw.answers.node_eligibility import may_use
-from podlaw.answers.node_room import SharedRoom
-from podlaw.answers.node_trials import Trials
-from podlaw.answers.pod_identity import PodKey, bound_node, is_daemon, pod_key
-from podlaw.answers.template_changes import is_made_from
+from podlaw.answers.placing.known_nodes import KnownNodes, Node
+from podlaw.answers.placing.node_eligibility import may_use
+from podlaw.answers.placing.node_room import SharedRoom
+from podlaw.answers.placing.node_trials import Trials
+from podlaw.answers.placing.pod_identity import PodKey, bound_node, is_daemon, pod_key
+from podlaw.answers.placing.template_changes import is_made_from
 from podlaw.engine.values.quantity import parse
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.names import workload_name

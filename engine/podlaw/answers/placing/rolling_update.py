@@ -4,10 +4,10 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from copy import deepcopy
 
-from podlaw.answers.known_nodes import Node
-from podlaw.answers.node_room import SharedRoom
-from podlaw.answers.node_trials import Trials
-from podlaw.answers.running_replicas import Replica
+from podlaw.answers.placing.known_nodes import Node
+from podlaw.answers.placing.node_room import SharedRoom
+from podlaw.answers.placing.node_trials import Trials
+from podlaw.answers.placing.running_replicas import Replica
 from podlaw.manifests.subjects import Subject
 from podlaw.v1 import policy_pb2 as pb
 

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator
 from typing import Final
 
 from podlaw.answers.answer import Answer
-from podlaw.answers.known_nodes import Node
+from podlaw.answers.placing.known_nodes import Node
 from podlaw.engine.policy import shipped_policy
 from podlaw.manifests.json_path import at, items_at
 from podlaw.v1 import policy_pb2 as pb
