@@ -4,7 +4,7 @@ from pathlib import Path
 
 from podlaw.authoring.checks import check
 from podlaw.authoring.example_policies import ExamplePolicies
-from podlaw.authoring.examples import examples_of, needs_later_version, run_example
+from podlaw.authoring.examples import examples_of, is_skipped, run_example
 from podlaw.authoring.mutants import Mutant, mutants, refused
 from podlaw.authoring.observer import Observer
 from podlaw.authoring.policy_tests import run_tests
@@ -39,7 +39,7 @@ def _find_failing_example(mutant: Mutant, tree: PolicyTree, changed: Policy) -> 
     minors = [minor for minor in tree.policy.minors if minor in mutant.minors]
     for minor in minors:
         for source, example in _select_examples(mutant, tree, minor):
-            if not example.kubernetes and needs_later_version(tree, example.given, minor):
+            if is_skipped(tree, example, minor):
                 continue
             if problems := run_example(policies, tree, source, example, minor):
                 return f"{problems[0].file}:{problems[0].line}"

@@ -1,12 +1,13 @@
 """Tests by policy authors: input objects and the expected answer, in files that begin with ``tests:``."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from itertools import chain
 from pathlib import Path
 from typing import Any
 
 from podlaw.authoring.examples import (
+    BOTH_KINDS_OF_VERSIONS,
     as_texts,
     describe_difference,
     found_at,
@@ -14,16 +15,18 @@ from podlaw.authoring.examples import (
     needs_later_version,
     same_messages,
 )
-from podlaw.engine.errors import EvaluationFault, PolicyError, Problem, RequestError, UnsupportedRequest
+from podlaw.engine.errors import EvaluationFault, Place, PolicyError, Problem, RequestError, UnsupportedRequest
 from podlaw.engine.house_defaults import ASSUMED
 from podlaw.engine.loading.parsed_files import is_test_file
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax import schema_errors
 from podlaw.engine.syntax.facts import FactSchema
+from podlaw.engine.syntax.minors import EMPTY_HINT
 from podlaw.engine.syntax.reader import Reader, nearest
 from podlaw.engine.syntax.rule_files import rule_files
 from podlaw.engine.syntax.yaml_nodes import Mapping as Keys
 from podlaw.engine.syntax.yaml_nodes import Node, plain_value, read
+from podlaw.engine.values.minors import covers
 from podlaw.engine.values.own_names import resolved
 from podlaw.engine.verdict import Request, Verdict
 
@@ -41,12 +44,15 @@ class TestResult:
 
 
 def run_tests(policy: Policy, folder: Path) -> Iterator[TestResult]:
-    """Run each test of a folder or file when its result is wanted, on the minor that it names or on every one.
+    """Run each test of a folder or file when its result is wanted, on each minor that it is for.
 
     :raises PolicyError: for test files that cannot be read.
     """
     suites = {name: node for name, node in read_folder(folder).items() if is_test_file(node)}
     problems = [problem for node in suites.values() for problem in schema_errors.problems(node, "tests")]
+    if problems:
+        raise PolicyError(problems)
+    problems = [problem for node in suites.values() for problem in _check_ranges(policy, node)]
     if problems:
         raise PolicyError(problems)
     return chain.from_iterable(_run_suite(policy, node) for node in suites.values())
@@ -72,18 +78,33 @@ def read_folder(folder: Path) -> dict[str, Node]:
     return trees
 
 
+def _read_cases(node: Node) -> Iterator[tuple[Mapping[str, Any], Keys, Place]]:
+    """Yield each test of a file that has passed the schema, with its ``given`` as written and its place."""
+    reader = Reader()
+    for case_node in reader.items(reader.mapping(node).get("cases")):
+        given = reader.mapping(reader.mapping(case_node).get("given"))
+        yield plain_value(case_node), given, case_node.place
+
+
+def _check_ranges(policy: Policy, node: Node) -> Iterator[Problem]:
+    """Yield a problem for each test whose ``since`` and ``until`` have no effect, or keep it from ever running."""
+    for case, given, place in _read_cases(node):
+        if "since" not in case and "until" not in case:
+            continue
+        if "kubernetes" in case:
+            yield place.problem(BOTH_KINDS_OF_VERSIONS, "keep one of them")
+        elif not _choose_minors(_choose_policy(policy, case.get("question")), case, given):
+            yield place.problem("the test runs on no version of Kubernetes", EMPTY_HINT)
+
+
 def _run_suite(policy: Policy, node: Node) -> Iterator[TestResult]:
     """Run the tests of one file, which has passed the schema."""
-    reader = Reader()
-    suite = plain_value(node)
-    case_nodes = reader.items(reader.mapping(node).get("cases"))
-    for case_node, case in zip(case_nodes, suite["cases"], strict=True):
+    suite_name = plain_value(node)["tests"]
+    for case, given, place in _read_cases(node):
         tested_policy = _choose_policy(policy, case.get("question"))
-        given = reader.mapping(reader.mapping(case_node).get("given"))
-        place = case_node.place
         for minor in _choose_minors(tested_policy, case, given):
             failure = _run_case(tested_policy, case, given, minor)
-            yield TestResult(suite["tests"], case["name"], minor, place.file, place.line, failure)
+            yield TestResult(suite_name, case["name"], minor, place.file, place.line, failure)
 
 
 def _choose_policy(policy: Policy, question: str | None) -> Policy:
@@ -94,10 +115,12 @@ def _choose_policy(policy: Policy, question: str | None) -> Policy:
     return policy
 
 
-def _choose_minors(policy: Policy, case: Mapping[str, Any], given: Keys) -> Iterable[str]:
+def _choose_minors(policy: Policy, case: Mapping[str, Any], given: Keys) -> list[str]:
     if "kubernetes" in case:
         return [case["kubernetes"]]
-    return (minor for minor in policy.minors if not needs_later_version(policy.rules.tree, given, minor))
+    since = case.get("since", "")
+    in_range = [minor for minor in policy.minors if covers(since, case.get("until", ""), minor)]
+    return [minor for minor in in_range if minor == since or not needs_later_version(policy.rules.tree, given, minor)]
 
 
 def _run_case(policy: Policy, case: Mapping[str, Any], given: Keys, minor: str) -> str:
