@@ -55,9 +55,10 @@ def test_in_the_shell(server, page):
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_with_a_freshly_generated_client(server, tmp_path, language):
     title, file, command = LANGUAGES[language]
-    page = (ROOT / "docs" / "service.md").read_text("utf-8")
+    page = (ROOT / "clients" / "README.md").read_text("utf-8")
     (setup,) = re.findall(rf"(?s)\nFor {title}, .*?```sh\n(.*?)```", page)
-    code, output = examples("service.md", language, server)[0]
+    page_of_call = "service.md" if language == "python" else "../clients/README.md"
+    code, output = examples(page_of_call, language, server)[0]
     shutil.copytree(ROOT / "proto", tmp_path / "proto")
     environment = ENVIRONMENT | {"PATH": install_programs(language, tmp_path), "PYTHONPATH": ""}
 
