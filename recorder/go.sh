@@ -5,6 +5,10 @@ cd "$(dirname "$0")"
 [ $# -gt 1 ] || { echo "usage: go.sh MINOR COMMAND [ARG...], for example: go.sh 1.35 vet ." >&2; exit 2; }
 minor=$1 command=$2
 shift 2
+[ -f "versions/$minor.mod" ] || { echo "go.sh: Kubernetes $minor is not pinned; run recorder/new_version.sh $minor PATCH" >&2; exit 2; }
+# A version that needs a newer Go names it. Go downloads it like a module.
+toolchain=$(awk '$1 == "toolchain" { print $2 }' "versions/$minor.mod")
+[ -z "$toolchain" ] || export GOTOOLCHAIN="$toolchain"
 work=${PODLAW_RECORDER:-${XDG_CACHE_HOME:-$HOME/.cache}/podlaw/recorder}/$minor
 mkdir -p "$work"
 
