@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: names
-version: 0.2.0
+version: 0.3.0
 about: The names that Kubernetes accepts. Each definition returns the error messages for one kind of name.
 
 internal: true
@@ -111,7 +111,15 @@ define:
   isInteger:
     about: Whether a resource can only be used in whole units.
     given: {name: text}
-    is: isCountable(name) or isExtended(name)
+    versions:
+    - {until: "1.38", is: isCountable(name) or isExtended(name)}
+    - {since: "1.38", is: isCountable(name) or isExtended(name) or name = "pids"}
+  isLimitOnly:
+    about: Whether a resource can have a limit, but no request. Both need a feature gate that is off by default.
+    given: {name: text}
+    versions:
+    - {until: "1.38", is: "false"}
+    - {since: "1.38", is: 'name in ["swap", "pids"]'}
   allowsOvercommit:
     about: Whether the limit can exceed the request.
     given: {name: text}

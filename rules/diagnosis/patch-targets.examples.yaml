@@ -51,3 +51,6 @@ examples of:
     concludes:
       patchEffect: The patch applies from the next run.
   - {about: a Deployment rolls out, given: {patched: {workload: {kind: Deployment}, pod: {status: {phase: Running}}}}, silent: true}
+  - about: from Kubernetes 1.38, a StatefulSet can replace all its Pods at once, ready or not
+    given: {patched.workload: {kind: StatefulSet, spec: {updateStrategy: {type: Recreate}}}}
+    concludes: {patchEffect: The patch stops all Pods before new ones start.}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: patch-targets
-version: 0.1.0
+version: 0.2.0
 about: Whether a patch of a workload lasts, and whether it reaches the running Pods.
 
 rules:
@@ -36,6 +36,7 @@ rules:
       else if patched.strategy = "OnDelete" or patched.kind in ["ReplicaSet", "ReplicationController"]
       then "The patch changes no running Pod: delete each, so that it is created again."
       else if patched.partition is present and patched.partition != 0 then message "The patch changes no Pod below the partition, {patched.partition}."
+      else if patched.strategy = "Recreate" then "The patch stops all Pods before new ones start."
       else if patched.kind = "StatefulSet" and patched.phase in ["Pending", "Running"]
       then "A StatefulSet may not replace a Pod that is not ready: if it stays, delete it after the patch."
       else if patched.kind = "Job" then "The template of a Job cannot be changed: create the Job again with it."

@@ -36,7 +36,7 @@ rules:
     concludes: {amountSources: [min, max, default, defaultRequest]}
 
 - name: request for a ratio
-  about: Kubernetes divides in float64, so the exact quotient can fail. The next amount passes.
+  about: Up to 1.37, Kubernetes divides in float64, so the exact quotient can fail. The next amount passes.
   source: limitranger.limitRequestRatioConstraint
   for each: {margin: "[0, 1]"}
   let:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: limit-range-names
-version: 0.2.1
+version: 0.3.0
 about: API validation of the names in a LimitRange, and of the lists that an item of each type may or must have.
 on: [CREATE, UPDATE, UPDATE/resize, UPDATE/status]
 
@@ -70,15 +70,26 @@ rules:
       if contains(resource, "/") then ""
       else item.path + " has the unknown resource " + quoted(resource)
       + resourceHint(resource, if item.type = "PersistentVolumeClaim" then ["storage"] else containerResourceNames)
-  when: itemNameErrors(item, resource) is not empty
-  deny: {field: "{item.path}.{list}[{resource}]", type: FieldValueInvalid, detail: "{error}"}
-  each: {error: "itemNameErrors(item, resource)"}
+  first:
+  - when: itemNameErrors(item, resource) is not empty and not isLimitOnly(resource)
+    deny: {field: "{item.path}.{list}[{resource}]", type: FieldValueInvalid, detail: "{error}"}
+    each: {error: "itemNameErrors(item, resource)"}
+  - when: isLimitOnly(resource)
+    since: "1.38"
+    deny:
+      field: "{item.path}.{list}[{resource}]"
+      type: FieldValueForbidden
+      detail: "{resource} may only be specified in pod and container limits, not in a LimitRange"
+    explain: {summary: 'message "{item.path} names {resource}, which a LimitRange cannot limit; remove it"'}
   examples:
   - given: {limitRange: {type: Pod, max: {storage: 1Gi}}}
     denies: [must be a standard resource for containers]
   - about: an item for claims can use any standard or qualified resource name
     given: {limitRange: {type: PersistentVolumeClaim, max: {storage: 1Gi, cpu: 1}}}
     silent: true
+  - since: "1.38"
+    given: {limitRange: {type: Pod, max: {pids: 1024}}}
+    denies: ["pids may only be specified in pod and container limits, not in a LimitRange"]
 
 - name: defaults of a Pod
   source: validation.ValidateLimitRange

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: remarks
-version: 0.1.0
+version: 0.2.0
 about: >-
   Where a node differs from what the spec of a Pod suggests - during a resize, after one, and because the kernel counts
   memory in pages. Pages are taken to have 4Ki.
@@ -58,7 +58,9 @@ rules:
     silent: true
 
 - name: volume after a resize
-  source: emptydir.calculateEmptyDirMemorySize
+  about: From 1.38, the kubelet resizes the volume too.
+  source: emptydir.calculateEmptyDirMemorySize, kuberuntime.computeVolumeResizeAction
+  until: "1.38"
   for each: {volume: 'pod.volumes where (volume.emptyDir.medium otherwise "") = "Memory"'}
   when: pod.mayBeResized and pod.memoryCap is present
   conclude:
@@ -74,6 +76,13 @@ rules:
       pod.status: {phase: Running}
     concludes:
       remarks: [{kind: keptAfterResize, part: volume ram, text: "if a resize changed the memory limit, volume ram keeps its old size until the Pod is replaced"}]
+  - kubernetes: "1.38"
+    given:
+      container: {requests: {cpu: 1, memory: 1Mi}, limits: {cpu: 1, memory: 1Mi}}
+      pod.spec.volumes: [{name: ram, emptyDir: {medium: Memory}}]
+      pod.metadata: {generation: 2}
+      pod.status: {phase: Running}
+    silent: true
   - {given: {container: {}, pod.spec.volumes: [{name: ram, emptyDir: {medium: Memory}}], pod.metadata: {generation: 2}, pod.status: {phase: Running}}, silent: true}
   - {given: {container: {limits: {memory: 1Mi}}, pod.spec.volumes: [{name: ram, emptyDir: {medium: Memory}}]}, silent: true}
 

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: patched-pod-defaulting
-version: 0.1.1
+version: 0.2.0
 about: >-
   After the patch of a mutating webhook, the API server decodes the Pod again: it sets the same defaults as at first,
   and rounds amounts. This follows the values that house rules set.
@@ -11,13 +11,14 @@ rules:
   for each:
     mutation: mutations
     container: pod.allContainers
-    resource: keys of container.limits
+    resource: keys of container.limits where not isLimitOnly(resource)
   copy: container.limits[resource]
   to: container.requests[resource]
   examples:
   - question: afterPatch
     given: {mutations: [house], container: {limits: {cpu: 600m, memory: 2Gi}, requests: {memory: 1Gi}}}
     fills: {container.requests.cpu: 600m}
+  - {since: "1.38", question: afterPatch, given: {mutations: [house], container: {limits: {swap: 1Gi}}}, silent: true}
 
 - name: patched pod-level huge page limit
   source: v1.defaultHugePagePodLimits

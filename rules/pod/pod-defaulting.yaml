@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: pod-defaulting
-version: 0.2.0
+version: 0.3.0
 about: >-
   When the API server decodes a Pod, it copies each limit without a request to the request. This happens before
   LimitRanger.
@@ -11,7 +11,7 @@ rules:
   source: v1.SetDefaults_Pod
   for each:
     container: pod.allContainers
-    resource: keys of container.limits
+    resource: keys of container.limits where not isLimitOnly(resource)
   when: container.requests[resource] is absent
   copy: container.limits[resource]
   to: container.requests[resource]
@@ -24,3 +24,5 @@ rules:
   - about: so a default request of a LimitRange has no effect
     given: {container: {limits: {cpu: 600m}}, limitRange: {defaultRequest: {cpu: 100m}}}
     fills: {container.requests.cpu: 600m}
+  - {until: "1.38", given: {container: {limits: {swap: 1Gi}}}, fills: {container.requests.swap: 1Gi}}
+  - {since: "1.38", given: {container: {limits: {swap: 1Gi, pids: 1024}}}, silent: true}

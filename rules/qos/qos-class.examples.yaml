@@ -18,8 +18,8 @@ examples of:
       container: {requests: {cpu: 1, memory: 1Gi}}
       "pod.spec.containers.1": {name: b, image: b, resources: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 2, memory: 2Gi}}}
     concludes: {qosClass: Burstable}
-  - {kubernetes: "1.37", given: {container: {requests: {cpu: 1}}, podLevel: {}}, concludes: {qosClass: Burstable}}
-  - kubernetes: "1.37"
+  - {since: "1.37", given: {container: {requests: {cpu: 1}}, podLevel: {}}, concludes: {qosClass: Burstable}}
+  - since: "1.37"
     given: {container: {}, podLevel: {requests: {cpu: 1, memory: 1}, limits: {cpu: 2, memory: 1}}}
     concludes: {qosClass: Burstable}
   - about: up to 1.36, the totals are compared, not the containers
@@ -46,13 +46,23 @@ examples of:
       container: {requests: {cpu: 2}, limits: {cpu: 1, memory: 1}}
       sidecar: {requests: {cpu: -1}, limits: {cpu: 1, memory: 1}}
     concludes: {qosClass: Guaranteed}
-  - kubernetes: "1.37"
+  - since: "1.37"
     given:
       container: {requests: {cpu: 2}, limits: {cpu: 1, memory: 1}}
       sidecar: {requests: {cpu: 1}, limits: {cpu: 2, memory: 1}}
     concludes: {qosClass: Burstable}
-  - {kubernetes: "1.37", given: {container: {requests: {cpu: -1}}}, concludes: {qosClass: Burstable}}
+  - {since: "1.37", given: {container: {requests: {cpu: -1}}}, concludes: {qosClass: Burstable}}
   - about: a limit of 0 is none, although the request equals it
     given: {container: {limits: {cpu: 0, memory: 1Gi}}}
     concludes: {qosClass: Burstable}
   - {given: {container: {requests: {cpu: 1m}}}, concludes: {qosClass: Burstable}}
+  - about: pod-level huge pages alone hide the containers
+    until: "1.38"
+    given: {container: {requests: {cpu: 1}}, podLevel: {limits: {hugepages-2Mi: 2Mi}}}
+    question: storedPod
+    concludes: {qosClass: BestEffort}
+  - about: from 1.38, only pod-level cpu and memory do
+    since: "1.38"
+    given: {container: {requests: {cpu: 1}}, podLevel: {limits: {hugepages-2Mi: 2Mi}}}
+    question: storedPod
+    concludes: {qosClass: Burstable}

@@ -82,3 +82,29 @@ examples of:
   - kubernetes: "1.34"
     given: {container: {limits: {memory: 1Gi}}, oldContainer: {limits: {memory: 2Gi}}}
     silent: true
+
+  size of a volume on disk:
+  - about: an unchanged size, and volumes that resize-remainder reports
+    given:
+      container: {}
+      oldContainer: {}
+      pod.spec.volumes: [{name: a, emptyDir: {sizeLimit: 1Gi}}, {name: b, emptyDir: {}}, {name: c, emptyDir: {sizeLimit: 1Gi}}, {name: d, secret: {}}]
+      oldPod.spec.volumes: [{name: a, emptyDir: {sizeLimit: 1024Mi}}, {name: other, emptyDir: {sizeLimit: 1Gi}}, {name: c, secret: {}},
+        {name: d, emptyDir: {sizeLimit: 1Gi}}]
+    silent: true
+  - about: sizes are not compared if a volume was removed
+    given:
+      container: {}
+      oldContainer: {}
+      pod.spec.volumes: [{name: a, emptyDir: {sizeLimit: 2Gi}}]
+      oldPod.spec.volumes: [{name: a, emptyDir: {sizeLimit: 1Gi}}, {name: b, emptyDir: {}}]
+    silent: true
+  - about: a size cannot be added or removed either
+    given:
+      container: {}
+      oldContainer: {}
+      pod.spec.volumes: [{name: a, emptyDir: {sizeLimit: 1Gi}}, {name: b, emptyDir: {}}, {name: c, emptyDir: {}}]
+      oldPod.spec.volumes: [{name: a, emptyDir: {}}, {name: b, emptyDir: {sizeLimit: 1Gi}}, {name: c, emptyDir: {}}]
+    denies:
+    - sizeLimit is only mutable for memory-backed emptyDir volumes
+    - sizeLimit is only mutable for memory-backed emptyDir volumes

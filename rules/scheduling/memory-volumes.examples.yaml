@@ -32,7 +32,7 @@ examples of:
       volume: {emptyDir: {medium: Memory}}
       allocatable: {memory: 15Gi}
     concludes: {emptyDirMemorySize: {scratch: 2Gi}}
-  - kubernetes: "1.37"
+  - since: "1.37"
     given:
       container: {limits: {memory: 1Gi}}
       sidecar: {limits: {memory: 1Gi}}
@@ -44,7 +44,7 @@ examples of:
     kubernetes: "1.36"
     given: {container: {limits: {memory: 3Gi}}, pod.status: {qosClass: Best}, volume: {emptyDir: {medium: Memory}}, allocatable: {memory: 15Gi}}
     concludes: {emptyDirMemorySize: {scratch: 15Gi}}
-  - kubernetes: "1.37"
+  - since: "1.37"
     given: {container: {limits: {memory: 3Gi}}, pod.status: {qosClass: Best}, volume: {emptyDir: {medium: Memory}}, allocatable: {memory: 15Gi}}
     concludes: {emptyDirMemorySize: {scratch: 3Gi}}
   - about: the memory limit of the Pod, if it is not above the allocatable memory; a request is not a limit

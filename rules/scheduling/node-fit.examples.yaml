@@ -152,7 +152,7 @@ examples of:
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
   - about: from 1.37, the largest total counts, here 600m or 900m
-    kubernetes: "1.37"
+    since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 500m}}}, {name: b, image: a, resources: {requests: {cpu: 100m}}}]
@@ -175,14 +175,14 @@ examples of:
       nodePods.0.status: {containerStatuses: [{name: a, resources: {requests: {cpu: 400m}}, allocatedResources: {cpu: 1}}]}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
-  - kubernetes: "1.37"
+  - since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
       nodePods.0.status: {containerStatuses: [{name: a, resources: {requests: {cpu: 1}}, allocatedResources: {cpu: 400m}}]}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
-  - kubernetes: "1.37"
+  - since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}, limits: {cpu: 1}}}]
@@ -197,7 +197,7 @@ examples of:
       nodePods.0.status: {containerStatuses: [{name: a, resources: {requests: {cpu: 1}}, allocatedResources: {cpu: 1}}, {name: a, resources: {requests: {cpu: 200m}}, allocatedResources: {cpu: 200m}}]}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
-  - kubernetes: "1.37"
+  - since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
@@ -227,7 +227,7 @@ examples of:
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
   - about: from 1.37, the status of a plain init container counts too
-    kubernetes: "1.37"
+    since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
@@ -235,7 +235,7 @@ examples of:
       nodePods.0.status: {initContainerStatuses: [{name: i, resources: {requests: {cpu: 50m}}, allocatedResources: {cpu: 1}}]}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
-  - kubernetes: "1.37"
+  - since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
@@ -252,14 +252,14 @@ examples of:
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
   - about: from 1.37, pod-level resources in the status replace those of the containers
-    kubernetes: "1.37"
+    since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
       nodePods.0.status: {resources: {requests: {cpu: 1}}, allocatedResources: {cpu: 200m}}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
-  - kubernetes: "1.37"
+  - since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
@@ -267,7 +267,7 @@ examples of:
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
   - about: but only if the status has both lists
-    kubernetes: "1.37"
+    since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
@@ -275,7 +275,7 @@ examples of:
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
   - about: an infeasible resize and containers without a status are left out of all totals
-    kubernetes: "1.37"
+    since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 1}}}, {name: b, image: a, resources: {requests: {cpu: 1}}}]
@@ -291,7 +291,7 @@ examples of:
       nodePods.0.status: {resources: {requests: {cpu: 1}}, allocatedResources: {cpu: 200m}}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
-  - kubernetes: "1.37"
+  - since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
@@ -340,6 +340,15 @@ examples of:
       nodePods.0.status: {allocatedResources: {cpu: 1}}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
+  - about: from 1.38, they do
+    since: "1.38"
+    given:
+      container: {requests: {cpu: 300m}}
+      nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
+      otherPodLevel: {requests: {cpu: 500m}}
+      nodePods.0.status: {allocatedResources: {cpu: 1}}
+      allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
+    concludes: {fits: false, fitReasons: [Insufficient cpu]}
   - about: in 1.36, only for resources with a pod-level request; from 1.37, for all
     kubernetes: "1.36"
     given:
@@ -349,7 +358,7 @@ examples of:
       nodePods.0.status: {resources: {requests: {cpu: 500m, memory: 1Gi}}}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
-  - kubernetes: "1.37"
+  - since: "1.37"
     given:
       container: {requests: {memory: 1536Mi}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m, memory: 256Mi}}}]
@@ -366,7 +375,7 @@ examples of:
       nodePods.0.status: {resources: {requests: {cpu: 100m}}, conditions: [{type: PodResizePending, reason: Infeasible}]}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
-  - kubernetes: "1.37"
+  - since: "1.37"
     given:
       container: {requests: {memory: 2Gi}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {memory: 256Mi}}}]
@@ -375,7 +384,7 @@ examples of:
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
   - about: the allocated resources if the status has them, otherwise the requests
-    kubernetes: "1.37"
+    since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}, {name: b, image: a, resources: {requests: {cpu: 500m}}}]
@@ -383,7 +392,7 @@ examples of:
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
   - about: the actual resources if the status has them, otherwise the allocated ones
-    kubernetes: "1.37"
+    since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}, {name: b, image: a, resources: {requests: {cpu: 100m}}}]
@@ -391,7 +400,7 @@ examples of:
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
   - about: the allocated resources of an init container, even if it does not run
-    kubernetes: "1.37"
+    since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
@@ -399,7 +408,7 @@ examples of:
       nodePods.0.status: {initContainerStatuses: [{name: i, allocatedResources: {cpu: 1}}]}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
-  - kubernetes: "1.37"
+  - since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
@@ -424,7 +433,7 @@ examples of:
       nodePods.0.status: {resources: {requests: {cpu: 100m}}}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
-  - kubernetes: "1.37"
+  - since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
@@ -432,7 +441,7 @@ examples of:
       nodePods.0.status: {}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
-  - kubernetes: "1.37"
+  - since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
@@ -441,7 +450,7 @@ examples of:
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
   - about: from 1.37, actual pod-level huge pages count even without a request
-    kubernetes: "1.37"
+    since: "1.37"
     given:
       container: {requests: {hugepages-2Mi: 4Mi}}
       nodePods.0.spec.containers: [{name: a, image: a}]
@@ -467,7 +476,7 @@ examples of:
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient memory]}
   - about: allocated and actual resources of different containers are not mixed
-    kubernetes: "1.37"
+    since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 50m}}}]
@@ -475,7 +484,7 @@ examples of:
       nodePods.0.status: {initContainerStatuses: [{name: s, resources: {requests: {cpu: 500m}}, allocatedResources: {cpu: 100m}}, {name: i, resources: {requests: {cpu: 50m}}, allocatedResources: {cpu: 600m}}]}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
-  - kubernetes: "1.37"
+  - since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 50m}}}]
@@ -483,6 +492,34 @@ examples of:
       nodePods.0.status: {initContainerStatuses: [{name: s, resources: {requests: {cpu: 50m}}, allocatedResources: {cpu: 600m}}, {name: i, resources: {requests: {cpu: 500m}}, allocatedResources: {cpu: 100m}}]}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
+  - about: the status includes the overhead, and 1.37 adds it again
+    kubernetes: "1.37"
+    given:
+      container: {requests: {cpu: 450m}}
+      nodePods.0.spec: {overhead: {cpu: 250m}, containers: [{name: a, image: a, resources: {requests: {cpu: 500m}}}]}
+      nodePods.0.status: {resources: {requests: {cpu: 750m}}, allocatedResources: {cpu: 750m}}
+      allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
+    concludes: {fits: false, fitReasons: [Insufficient cpu]}
+  - about: from 1.38, it counts once
+    since: "1.38"
+    given:
+      container: {requests: {cpu: 450m}}
+      nodePods.0.spec: {overhead: {cpu: 250m}, containers: [{name: a, image: a, resources: {requests: {cpu: 500m}}}]}
+      nodePods.0.status: {resources: {requests: {cpu: 750m}}, allocatedResources: {cpu: 750m}}
+      allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
+    silent: true
+  - about: but it does count
+    since: "1.38"
+    given:
+      container: {requests: {cpu: 451m}}
+      nodePods.0.spec: {overhead: {cpu: 250m}, containers: [{name: a, image: a, resources: {requests: {cpu: 500m}}}]}
+      nodePods.0.status: {resources: {requests: {cpu: 750m}}, allocatedResources: {cpu: 750m}}
+      allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
+    concludes: {fits: false, fitReasons: [Insufficient cpu]}
+  - about: a request beyond int64 does not overflow
+    since: "1.38"
+    given: {container: {requests: {memory: 100E}}, allocatable: {pods: 9, cpu: 1, memory: 2Gi}}
+    concludes: {fits: false, fitReasons: [Insufficient memory]}
 
   what the node has room for:
   - about: the compared numbers, without resources that the scheduler does not know

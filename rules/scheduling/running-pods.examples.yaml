@@ -18,7 +18,7 @@ examples of:
       nodePods.0.spec.containers: [{name: a, resources: {limits: {hugepages-2Mi: 400u}}}, {name: b, resources: {limits: {hugepages-2Mi: 400u}}}]
       otherPodLevel: {requests: {cpu: 1}}
     fills: {otherPodLevel.limits.hugepages-2Mi: 1m}
-  - kubernetes: "1.37"
+  - since: "1.37"
     given:
       nodePods.0.spec.containers: [{name: a, resources: {limits: {hugepages-2Mi: 400u}}}, {name: b, resources: {limits: {hugepages-2Mi: 400u}}}]
       otherPodLevel: {requests: {cpu: 1}}
@@ -33,7 +33,7 @@ examples of:
     kubernetes: "1.36"
     given: {other: {requests: {cpu: 1, memory: 1Gi}}, otherPodLevel: {requests: {cpu: 2}}}
     silent: true
-  - kubernetes: "1.37"
+  - since: "1.37"
     given: {other: {requests: {cpu: 1, memory: 1Gi}}, otherPodLevel: {requests: {cpu: 2}}}
     fills: {otherPodLevel.requests.memory: 1Gi}
   - about: up to 1.36, amounts are added before rounding
@@ -42,7 +42,7 @@ examples of:
       nodePods.0.spec.containers: [{name: a, resources: {requests: {cpu: 400u}}}, {name: b, resources: {requests: {cpu: 400u}}}]
       otherPodLevel: {limits: {memory: 1Gi}}
     fills: {otherPodLevel.requests.cpu: 1m}
-  - kubernetes: "1.37"
+  - since: "1.37"
     given:
       nodePods.0.spec.containers: [{name: a, resources: {requests: {cpu: 400u}}}, {name: b, resources: {requests: {cpu: 400u}}}]
       otherPodLevel: {limits: {memory: 1Gi}}

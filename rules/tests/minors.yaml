@@ -25,7 +25,7 @@ cases:
   given: {container: {limits: {cpu: 1, memory: 1Gi}}, podLevel: {}}
   expect: {concludes: {qosClass: BestEffort}}
 - name: an empty block of pod-level resources hides nothing, since 1.37 (C5, C6)
-  kubernetes: "1.37"
+  since: "1.37"
   given: {container: {limits: {cpu: 1, memory: 1Gi}}, podLevel: {}}
   expect: {concludes: {qosClass: Guaranteed}}
 - name: the client's class is believed, up to 1.36 (A5)
@@ -33,7 +33,7 @@ cases:
   given: {container: {}, pod.status: {qosClass: Guaranteed}}
   expect: {concludes: {qosClass: Guaranteed}}
 - name: the client's class is ignored, since 1.37 (A5)
-  kubernetes: "1.37"
+  since: "1.37"
   given: {container: {}, pod.status: {qosClass: Guaranteed}}
   expect: {concludes: {qosClass: BestEffort}}
 - name: requests without limits are not guaranteed (C5)

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: resource-requirements
-version: 0.3.2
+version: 0.4.0
 about: >-
   API validation of requests and limits of all containers, of the Pod, and of its overhead. All errors are reported.
 on: [CREATE, UPDATE, UPDATE/resize]
@@ -25,6 +25,13 @@ rules:
   - when: list.level = "container" and containerResourceNameErrors(resource) is not empty
     deny: {field: "{list.field}[{resource}]", type: FieldValueInvalid, detail: "{error}"}
     each: {error: containerResourceNameErrors(resource)}
+  - when: list.field = "spec.resources.limits" and resource = "pids"
+    since: "1.38"
+    deny: {field: "{list.field}[{resource}]", type: FieldValueForbidden, detail: requires the PerPodPIDLimit feature gate}
+    explain: {summary: '"a limit on pids needs the feature gate PerPodPIDLimit, which is off by default"'}
+  - when: list.field = "spec.resources.requests" and resource = "pids"
+    since: "1.38"
+    deny: {field: "{list.field}[{resource}]", type: FieldValueForbidden, detail: "pids may only be specified in limits, not requests"}
   - when: list.level = "pod" and resourceNameErrors(resource) is not empty
     deny: {field: "{list.field}[{resource}]", type: FieldValueInvalid, detail: "{error}"}
     each: {error: resourceNameErrors(resource)}
@@ -44,8 +51,17 @@ rules:
     denies: ['supported values: "cpu", "hugepages-", "memory"']
   - given: {container: {limits: {cpu: 1}}}
     silent: true
-  - given: {container: {}, podLevel: {requests: {gpus: 1}}}
-    denies: [must be a standard resource type or fully qualified]
+  - given: {container: {}, podLevel: {requests: {gpus: 1}, limits: {gpus: 1}}}
+    denies: [must be a standard resource type or fully qualified, must be a standard resource type or fully qualified]
+  - since: "1.38"
+    given: {container: {}, podLevel: {limits: {pids: 1024}}}
+    denies: [requires the PerPodPIDLimit feature gate]
+  - since: "1.38"
+    given: {container: {}, podLevel: {requests: {pids: 1024}}}
+    denies: ["pids may only be specified in limits, not requests"]
+  - until: "1.38"
+    given: {container: {}, podLevel: {requests: {pids: 1024}, limits: {pids: 1024}}}
+    denies: [must be a standard resource type or fully qualified, must be a standard resource type or fully qualified]
 
 - name: negative amount
   source: validation.ValidateResourceQuantityValue
@@ -91,6 +107,9 @@ rules:
     denies: [must be an integer, must be an integer]
   - given: {container: {limits: {example.com/gpu: 2}}}
     silent: true
+  - {given: {container: {requests: {pods: 500m, cpu: 500m}}}, denies: [must be an integer]}
+  - {since: "1.38", given: {container: {limits: {pids: 500m}}}, denies: [must be an integer]}
+  - {until: "1.38", given: {container: {limits: {pids: 500m}}}, silent: true}
 
 - name: indivisible huge pages
   source: validation.validateResourceQuantityHugePageValue
@@ -194,7 +213,7 @@ rules:
 
 - name: request within limit
   source: validation.validateResourceRequirements
-  for each: {requirements: pod.requirements, resource: keys of requirements.requests}
+  for each: {requirements: pod.requirements, resource: keys of requirements.requests where not isLimitOnly(resource)}
   let:
     request: requirements.requests[resource]
     limit: requirements.limits[resource]
@@ -228,6 +247,7 @@ rules:
     silent: true
   - given: {container: {requests: {example.com/gpu: 1}, limits: {example.com/gpu: 2}}}
     denies: [must be equal to example.com/gpu limit of 2]
+  - {since: "1.38", given: {container: {requests: {swap: 2Gi}, limits: {swap: 1Gi}}}, silent: true}
 
 - name: request without limit
   source: validation.validateResourceRequirements

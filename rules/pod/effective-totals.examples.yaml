@@ -1,0 +1,10 @@
+examples of:
+  totals:
+  - about: the limits are added up even if one container has none
+    until: "1.38"
+    given: {container: {limits: {memory: 1Gi}}, sidecar: {}}
+    concludes: {podLimits: {memory: 1Gi}}
+  - about: swap is no part of the total
+    since: "1.38"
+    given: {container: {limits: {cpu: 1, swap: 1Gi}}}
+    concludes: {podLimits: {cpu: 1}}
