@@ -15,6 +15,7 @@ from podlaw.authoring.examples import (
     needs_later_version,
     same_messages,
 )
+from podlaw.authoring.unknown_names import unknown_conclusion, unknown_inputs, unknown_place
 from podlaw.engine.errors import EvaluationFault, Place, PolicyError, Problem, RequestError, UnsupportedRequest
 from podlaw.engine.house_defaults import ASSUMED
 from podlaw.engine.loading.parsed_files import is_test_file
@@ -29,6 +30,7 @@ from podlaw.engine.syntax.yaml_nodes import Node, plain_value, read
 from podlaw.engine.values.minors import covers
 from podlaw.engine.values.own_names import resolved
 from podlaw.engine.verdict import Request, Verdict
+from podlaw.manifests.kinds import Kinds, kinds_of
 
 
 @dataclass(frozen=True, slots=True)
@@ -103,7 +105,7 @@ def _run_suite(policy: Policy, node: Node) -> Iterator[TestResult]:
     for case, given, place in _read_cases(node):
         tested_policy = _choose_policy(policy, case.get("question"))
         for minor in _choose_minors(tested_policy, case, given):
-            failure = _run_case(tested_policy, case, given, minor)
+            failure = _run_case(tested_policy, kinds_of(policy), case, given, minor)
             yield TestResult(suite_name, case["name"], minor, place.file, place.line, failure)
 
 
@@ -123,7 +125,7 @@ def _choose_minors(policy: Policy, case: Mapping[str, Any], given: Keys) -> list
     return [minor for minor in in_range if minor == since or not needs_later_version(policy.rules.tree, given, minor)]
 
 
-def _run_case(policy: Policy, case: Mapping[str, Any], given: Keys, minor: str) -> str:
+def _run_case(policy: Policy, kinds: Kinds, case: Mapping[str, Any], given: Keys, minor: str) -> str:
     """Return why a test fails on a minor version, "" if it passes."""
     question = case.get("question", "")
     known_questions = policy.outline.questions()
@@ -135,6 +137,8 @@ def _run_case(policy: Policy, case: Mapping[str, Any], given: Keys, minor: str) 
     inputs, problem = given_inputs(fact_schema, given)
     if problem is not None:
         return problem.message
+    if unknown := list(_find_unknown_names(policy, kinds, case, inputs)):
+        return "; ".join(unknown)
 
     operation, _, subresource = case.get("on", policy.operations[0]).partition("/")
     try:
@@ -142,6 +146,16 @@ def _run_case(policy: Policy, case: Mapping[str, Any], given: Keys, minor: str) 
     except (RequestError, EvaluationFault, UnsupportedRequest) as error:
         return f"cannot be evaluated: {error}"
     return "; ".join(_compare_verdict(fact_schema, verdict, case["expect"]))
+
+
+def _find_unknown_names(
+    policy: Policy, kinds: Kinds, case: Mapping[str, Any], inputs: Mapping[str, Any]
+) -> Iterator[str]:
+    tree = policy.rules.tree
+    yield from unknown_inputs(tree.fact_schema, kinds, inputs, case["expect"])
+    for name in case["expect"].get("concludes", {}):
+        if message := unknown_conclusion(tree, case.get("question", ""), name):
+            yield message
 
 
 def _compare_verdict(fact_schema: FactSchema, verdict: Verdict, expected: Mapping[str, Any]) -> Iterator[str]:
@@ -158,10 +172,16 @@ def _compare_verdict(fact_schema: FactSchema, verdict: Verdict, expected: Mappin
 
     for place, amount in expected.get("values", {}).items():
         value = found_at(fact_schema, verdict, place)
-        if value != as_texts(amount):
-            yield f"{place} is {value}, not {amount}"
+        if value is None and (unknown := unknown_place(fact_schema, place)):
+            yield unknown
+        elif value != (None if amount is None else as_texts(amount)):
+            yield f"{place} is {_show(value)}, not {_show(amount)}"
 
     for name, wanted in expected.get("concludes", {}).items():
         value = verdict.conclusions.get(resolved(name, verdict.conclusions))
         if difference := describe_difference(name, wanted, value):
             yield difference
+
+
+def _show(value: Any) -> str:
+    return "absent" if value is None else str(value)
