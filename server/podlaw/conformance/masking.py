@@ -191,6 +191,11 @@ def _is_lost(name: str, value: Any) -> bool:
     return are_masks == {True}
 
 
+def has_mask(value: Any) -> bool:
+    """Whether a value is a mask, or contains one."""
+    return any(_mask_flags(value))
+
+
 def _mask_flags(value: Any) -> Iterator[bool]:
     """Yield for each value that could be a mask whether it is one."""
     if isinstance(value, dict | list):

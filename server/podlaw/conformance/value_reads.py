@@ -1,0 +1,105 @@
+"""Finds the fields whose values a folder's rules use, as opposed to only their presence, size or keys."""
+
+from collections import defaultdict
+from collections.abc import Callable, Mapping
+from dataclasses import dataclass, field
+
+from podlaw.engine.checker.base import CheckedDefinition
+from podlaw.engine.checker.checked_rules import CheckedRule
+from podlaw.engine.checker.reachability import named
+from podlaw.engine.checker.terms import Term
+from podlaw.engine.syntax.expression_tree import expressions
+
+Keys = frozenset[str] | None
+"""Some texts, such as keys of a map; None stands for any."""
+
+_NO_KEYS: Keys = frozenset()
+
+
+@dataclass(slots=True)
+class Use:
+    """What rules take from a field. If they ask only for its shape, they need neither its value nor any entry."""
+
+    needs_whole_value: bool = False
+    entries: set[str] = field(default_factory=set)
+
+
+class ValueReads:
+    """Collects the uses of fields by one rule, with the definitions that it applies."""
+
+    def __init__(self, definitions: Mapping[str, CheckedDefinition | None], counts: Callable[[Term], bool]) -> None:
+        """Only those reads are collected for which ``counts`` is true."""
+        self.uses: dict[tuple[str, str], Use] = defaultdict(Use)
+        """By kind and field."""
+        self._definitions = definitions
+        self._counts = counts
+        self._visited: set[tuple[object, ...]] = set()
+
+    def visit_rule(self, rule: CheckedRule) -> None:
+        """Add the uses in a rule. The values of ``let`` are reached through their variables."""
+        texts = {binding.slot: _list_texts(binding.source) for binding in rule.shape.bindings}
+        for term in expressions((rule.shape.bindings, rule.cases), Term):
+            self._visit(term, texts)
+
+    def _visit(self, term: Term, texts: Mapping[str, Keys], wanted: Keys = None) -> None:
+        """``texts`` has what each variable can be, and ``wanted`` the entries that are needed of the term's value."""
+        term = named(term)
+        match term.operation:
+            case "field":
+                self._note(term, wanted)
+                self._visit(term.parts[0], texts)
+            case "index":
+                collection, key = term.parts
+                self._visit(collection, texts, _NO_KEYS if wanted == _NO_KEYS else _possible_texts(key, texts))
+                self._visit(key, texts)
+            case "compare" if term.data == "in" and term.parts[1].type.entry:
+                self._visit(term.parts[0], texts)
+                self._visit(term.parts[1], texts, _NO_KEYS)
+            case "apply":
+                self._visit_definition(term, texts, wanted)
+            case _:
+                inner_texts = {**texts, **{loop.name: _list_texts(loop.source) for loop in term.loops}}
+                for part in term.below():
+                    self._visit(part, inner_texts, _NO_KEYS if _asks_for_shape(term) else None)
+
+    def _visit_definition(self, term: Term, texts: Mapping[str, Keys], wanted: Keys) -> None:
+        for argument in term.parts:
+            self._visit(argument, texts)
+
+        definition = self._definitions[term.data]
+        arguments = tuple(_possible_texts(argument, texts) for argument in term.parts)
+        visit = term.data, arguments, wanted
+        if definition is not None and visit not in self._visited:
+            self._visited.add(visit)
+            self._visit(definition.body, dict(zip(definition.slots, arguments, strict=True)), wanted)
+
+    def _note(self, term: Term, wanted: Keys) -> None:
+        if not self._counts(term):
+            return
+        use = self.uses[term.data]
+        if wanted is None:
+            use.needs_whole_value = True
+        else:
+            use.entries |= wanted
+
+
+def _asks_for_shape(term: Term) -> bool:
+    """Whether a term depends only on the presence, the keys or the number of elements of its operands."""
+    if term.operation == "call" and term.data == "size":
+        return True
+    return term.operation in ("test", "keys")
+
+
+def _possible_texts(term: Term, texts: Mapping[str, Keys]) -> Keys:
+    term = named(term)
+    if term.operation == "constant" and isinstance(term.data, str):
+        return frozenset([term.data])
+    return texts.get(term.data) if term.operation == "variable" else None
+
+
+def _list_texts(source: Term) -> Keys:
+    """Return the elements of a list of constant texts, None for any other term."""
+    source = named(source)
+    if source.operation != "list" or any(part.operation != "constant" for part in source.parts):
+        return None
+    return frozenset(str(part.data) for part in source.parts)
