@@ -56,13 +56,40 @@ export function groups({ kind: kindOfObject, verdict: { values, findings, checks
   }
   for (const one of checks)
     amount(one.explanation.at, one.explanation.subject, one.explanation.observed).passed.push(one);
+  if (kindOfObject === "Pod") for (const { amounts } of found.values()) shareBrokenBounds([...amounts.values()]);
+  markPartsOfRejectedTotals(found);
   return [...found.values()].map(({ name, amounts }) => ({ name, amounts: [...amounts.values()].sort(byResource) }));
 }
 
-/** Returns the sign of an amount. It has none if a rejection names no amount, and so may be about this one. */
-export function signOf({ refusals }, { reason, verdict: { findings } }) {
+/** Kubernetes reports a `min` or `max` for the request or the limit only, so this compares the other with it. */
+function shareBrokenBounds(amounts) {
+  const reported = amounts.flatMap((amount) => amount.refusals.filter(isMinOrMax).map((finding) => [amount, finding]));
+  for (const [{ resource, list }, finding] of reported) {
+    const other = amounts.find((one) => one.resource === resource && one.list !== list);
+    const { atLeast, atMost } = finding.explanation;
+    const value = number(other?.value ?? "");
+    if (value < number(atLeast) || value > number(atMost)) other.refusals.push(finding);
+  }
+}
+
+function isMinOrMax({ explanation: { limitRange, bound, atLeast, atMost, more } }) {
+  const isRatio = more?.topic === "ratio" || (atMost && number(atMost) !== number(bound)); // old rules name no topic
+  return Boolean(limitRange) && Boolean(atLeast || atMost) && !isRatio;
+}
+
+function markPartsOfRejectedTotals(groupsByHolder) {
+  const totals = [...(groupsByHolder.get("")?.amounts.values() ?? [])];
+  const rejected = new Set(totals.filter((total) => total.refusals.length).map((total) => total.resource));
+  for (const { amounts } of groupsByHolder.values()) {
+    for (const amount of amounts.values()) amount.isInRejectedTotal = rejected.has(amount.resource);
+  }
+}
+
+/** Returns the sign of an amount. It has none if a rejection names a total or no amount, and so may be about this one. */
+export function signOf({ refusals, isInRejectedTotal }, { reason, verdict: { findings } }) {
   if (refusals.length) return "✗ ";
   if (reason) return "? ";
+  if (isInRejectedTotal) return "";
   return findings.some((one) => isRefusal(one) && !LIST.test(one.explanation?.at ?? "")) ? "" : "✓ ";
 }
 

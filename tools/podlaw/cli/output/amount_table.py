@@ -9,6 +9,7 @@ import textwrap
 from collections import defaultdict
 from collections.abc import Container, Iterator, Sequence
 from dataclasses import dataclass, field
+from itertools import product
 from typing import Final
 
 from podlaw.answers.advice import size_of
@@ -44,6 +45,7 @@ class _Amount:
     origin: pb.Origin | None = None
     failed: list[pb.Finding] = field(default_factory=list)
     passed: list[pb.Check] = field(default_factory=list)
+    is_in_rejected_total: bool = False
 
     @property
     def name(self) -> str:
@@ -70,6 +72,9 @@ def amount_tables(
     tables.add_values(verdict, stored_defaults)
     tables.add_results(answer, verdict)
     tables.fill_totals(verdict.conclusions)
+    tables.mark_parts_of_rejected_totals()
+    if answer.subject.kind == POD:  # bounds do not apply to the limit of a claim
+        tables.share_broken_bounds()
 
     has_other_cause = any(not _PATH.fullmatch(finding.explanation.at) for finding in answer.refusals)
     for title, amounts in tables.in_order():
@@ -117,6 +122,22 @@ class _Tables:
         for amount in self._amounts.get("", {}).values():
             amount.value = totals[amount.side].get(amount.resource, "")
 
+    def mark_parts_of_rejected_totals(self) -> None:
+        """Mark the amounts of each resource whose total is rejected: any of them can be at fault."""
+        rejected = {total.resource for total in self._amounts.get("", {}).values() if total.failed}
+        for amounts in self._amounts.values():
+            for amount in amounts.values():
+                amount.is_in_rejected_total = amount.resource in rejected
+
+    def share_broken_bounds(self) -> None:
+        """Compare a request with the bounds that its limit breaks, and the reverse: Kubernetes stops at the first."""
+        for amounts in self._amounts.values():
+            reported = [(amount, finding) for amount in amounts.values() for finding in amount.failed]
+            for (rejected, finding), other in product(reported, amounts.values()):
+                is_twin = other.resource == rejected.resource and other is not rejected
+                if is_twin and other.value and _breaks_min_or_max(other.value, finding):
+                    other.failed.append(finding)
+
     def in_order(self) -> Iterator[tuple[str, list[_Amount]]]:
         """Yield the title and the amounts of each table. Totals come last, and a request precedes its limit."""
         for holder in sorted(self._amounts, key=lambda holder: not holder):
@@ -131,6 +152,16 @@ class _Tables:
         holder = match["holder"] or ""
         self._titles.setdefault(holder, _container_title(holder, subject))
         return self._amounts[holder].setdefault(path, _Amount(match["resource"], match["list"]))
+
+
+def _breaks_min_or_max(value: str, finding: pb.Finding) -> bool:
+    """Whether a finding is about the `min` or `max` of a LimitRange, and a value is beyond that."""
+    bound = finding.explanation
+    if not bound.limit_range or topic_of(finding) == FindingTopic.RATIO:
+        return False
+    if bound.at_least and size_of(value) < size_of(bound.at_least):
+        return True
+    return bool(bound.at_most) and size_of(value) > size_of(bound.at_most)
 
 
 def _container_title(holder: str, subject: str) -> str:
@@ -157,6 +188,8 @@ def _choose_sign(amount: _Amount, answer: Answer, style: Style, *, has_other_cau
         return style.sign("refused")
     if answer.gap:
         return style.sign("error")
+    if amount.is_in_rejected_total:
+        return ""
     if has_other_cause and not amount.passed:
         return ""  # a rejection that names no amount may still be about this one
     return style.sign("admitted")
@@ -172,7 +205,7 @@ def _row_lines(row: str, sign: str, result: str, style: Style) -> Iterator[str]:
         beside = ""
         below = textwrap.wrap(result, style.width - indent)
 
-    yield f"{row}{sign} {beside}".rstrip()
+    yield f"{row}{sign or ' '} {beside}".rstrip()
     for line in below:
         yield " " * indent + line
 
