@@ -56,7 +56,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--ray", metavar="ADDRESS", type=options.text, help="use a Ray cluster: its address, or `auto`")
     options.config(parser)
     options.user(parser)
-    options.strict(parser)
+    options.strict(parser, "also fail on warnings, and on what is not checked")
     options.output(parser, "text", "jsonl", "html")
 
 
