@@ -70,3 +70,15 @@ tests:
   - {expr: *down, eval_time: 8m, exp_samples: [{value: 1}]}
   - {expr: *down, eval_time: 15m}
   - {expr: *down, eval_time: 24m, exp_samples: [{value: 1}]}
+
+- name: both webhook Pods run but are not ready, until one is; a short start and the service do not count
+  interval: 1m
+  input_series:
+  - {series: 'podlaw_ready{namespace="policy", app="podlaw-webhook", pod="a"}', values: 0x1 1x4 0x20}
+  - {series: 'podlaw_ready{namespace="policy", app="podlaw-webhook", pod="b"}', values: 0x1 1x4 0x7 1x12}
+  - {series: 'podlaw_ready{namespace="policy", app="podlaw", pod="c"}', values: 1x27}
+  promql_expr_test:
+  - {expr: *firing, eval_time: 1m}
+  - {expr: *firing, eval_time: 3m}
+  - {expr: *firing, eval_time: 12m, exp_samples: [{labels: '{alertname="PodlawWebhookNotReady"}', value: 1}]}
+  - {expr: *firing, eval_time: 20m}

@@ -22,9 +22,11 @@ def test_it_follows_the_cluster_and_its_own_certificate(tmp_path):
         cluster.is_refusing = True
         with asked(tmp_path, cluster.kubeconfig) as webhook:
             assert webhook.send("GET", "/readyz")[0] == 503
+            assert b"podlaw_ready 0.0" in webhook.send("GET", "/metrics")[1]
             assert "warnings" not in webhook.first(REVIEWS["Deployment web"])
             cluster.is_refusing = False
             wait_until(lambda: webhook.send("GET", "/readyz")[0] == 200)
+            assert b"podlaw_ready 1.0" in webhook.send("GET", "/metrics")[1]
             assert len(webhook.warnings("Deployment web")) == 2
             cluster.delete(limits)
             wait_until(lambda: webhook.warnings("Deployment web") == [])

@@ -1,3 +1,9 @@
+{{- define "podlaw.whileUnavailable" }}
+          {{- if eq .Values.webhook.failurePolicy "Fail" }}
+          The API server rejects new Pods under deny. To admit them unchecked, run
+          `kubectl delete validatingwebhookconfiguration,mutatingwebhookconfiguration {{ .Release.Name }} --ignore-not-found`.
+          {{- end }}
+{{- end }}
 {{- if .Values.alerts.enabled }}
 {{- $name := .Release.Name }}
 {{- $own := printf `namespace="%s", app=~"%s|%s-webhook"` .Release.Namespace $name $name }}
@@ -45,10 +51,17 @@ spec:
         summary: No Pod of the webhook is up.
         description: >-
           Find out why with `kubectl describe pods -n {{ .Release.Namespace }} -l app={{ $name }}-webhook`.
-          {{- if eq .Values.webhook.failurePolicy "Fail" }}
-          The API server rejects new Pods under deny. To admit them unchecked, run
-          `kubectl delete validatingwebhookconfiguration,mutatingwebhookconfiguration {{ $name }} --ignore-not-found`.
-          {{- end }}
+          {{- template "podlaw.whileUnavailable" . }}
+    - alert: PodlawWebhookNotReady
+      expr: max by (namespace) (podlaw_ready{namespace="{{ .Release.Namespace }}", app="{{ $name }}-webhook"}) == 0
+      for: 2m
+      labels: {severity: critical}
+      annotations:
+        summary: The webhook runs, but none of its Pods is ready, so the API server cannot call it.
+        description: >-
+          Usually it cannot read from the API server.
+          Find out why with `kubectl logs -n {{ .Release.Namespace }} -l app={{ $name }}-webhook`.
+          {{- template "podlaw.whileUnavailable" . }}
     - alert: PodlawReviewsUnchecked
       expr: >-
         sum by (namespace) (increase(podlaw_reviews_total{ {{- $own }}, result="unchecked"}[10m])) > 0
