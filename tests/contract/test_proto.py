@@ -1,5 +1,6 @@
 """The contract is well formed, breaks nothing that was released, and what is generated from it is fresh."""
 
+import json
 import re
 import shutil
 import subprocess
@@ -10,6 +11,7 @@ import pytest
 from google.protobuf.descriptor_pb2 import FileDescriptorProto, FileDescriptorSet
 
 from podlaw.core.v1 import core_pb2
+from podlaw.server.calls import Limits
 from podlaw.v1 import policy_pb2
 
 ROOT = Path(__file__).parents[2]
@@ -64,6 +66,21 @@ def test_generated_code_is_fresh():
         generated = FileDescriptorProto()
         module.DESCRIPTOR.CopyToProto(generated)
         assert contract(generated) == built[generated.name], "run `make proto`"
+
+
+def test_the_folder_has_the_messages_in_the_details_of_errors():
+    built = FileDescriptorSet.FromString(run(BUF, "build", PROTO, "-o", "-").stdout)
+    declared = {f"{file.package}.{message.name}" for file in built.file for message in file.message_type}
+    sent = re.findall(r"error_details_pb2\.(\w+)", (ROOT / "engine/podlaw/messages/status.py").read_text())
+    assert sent
+    assert {f"google.rpc.{name}" for name in sent} <= declared
+
+
+@pytest.mark.parametrize("folder", ["proto/podlaw/v1", "clients/go/v1"])
+def test_the_service_config_allows_the_longest_deadline_of_a_server(folder):
+    """A gRPC client takes the shorter of this timeout and the deadline of a call."""
+    (method_config,) = json.loads((ROOT / folder / "service_config.json").read_text())["methodConfig"]
+    assert float(method_config["timeout"].removesuffix("s")) >= Limits().max_seconds
 
 
 @pytest.mark.long

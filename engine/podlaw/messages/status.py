@@ -6,6 +6,7 @@ from google.protobuf.message import DecodeError
 from google.rpc import code_pb2, error_details_pb2, status_pb2
 
 from podlaw.engine import Cancelled, EvaluationFault, RequestError, UnsupportedRequest
+from podlaw.engine.errors import WrongOperation
 from podlaw.manifests.reasons import INVALID
 
 DOMAIN: Final = "podlaw"
@@ -72,6 +73,8 @@ def status_of(error: Exception, request_id: str) -> status_pb2.Status:
     match error:
         case RequestError():
             return _bad_request(error)
+        case WrongOperation():
+            return _status(code_pb2.UNIMPLEMENTED, str(error), "NOT_SUPPORTED")
         case UnsupportedRequest():
             return _status(code_pb2.UNIMPLEMENTED, f"not supported yet: {error}", "NOT_SUPPORTED")
         case BusyError():
