@@ -8,18 +8,19 @@ import pytest
 from podlaw.engine.loading.loader import load
 from tests import builders
 from tests.places import RULES
+from tests.versions import NEWEST, NEXT
 
 
 @pytest.fixture
 def rules(tmp_path):
     copy = shutil.copytree(RULES, tmp_path / "rules")
     manifest = copy / "policy.yaml"
-    manifest.write_text(manifest.read_text("utf-8").replace('"1.37"]', '"1.37", "1.38"]', 1), "utf-8")
+    manifest.write_text(manifest.read_text("utf-8").replace(f'"{NEWEST}"]', f'"{NEWEST}", "{NEXT}"]', 1), "utf-8")
     return copy
 
 
 def test_the_subpolicies_about_kubernetes_have_the_new_version(rules):
-    assert {name for name, part in load(rules).parts.items() if "1.38" in part.policy.minors} == {"node", "namespace"}
+    assert {name for name, part in load(rules).parts.items() if NEXT in part.policy.minors} == {"node", "namespace"}
 
 
 @pytest.mark.long
@@ -31,25 +32,25 @@ def test_it_gives_the_answers_of_the_previous_version(podlaw, rules, tmp_path):
     (tmp_path / "all.json").write_text(json.dumps({"kind": "List", "items": items}))
     old, new = (
         podlaw("evaluate", "--rules", rules, "--kubernetes", minor, "-f", tmp_path / "all.json")
-        for minor in ("1.37", "1.38")
+        for minor in (NEWEST, NEXT)
     )
     assert old.status == 1
     assert "not checked" not in old.out
-    assert (new.status, new.out.replace("1.38", "1.37")) == (old.status, old.out)
+    assert (new.status, new.out.replace(NEXT, NEWEST)) == (old.status, old.out)
 
 
 @pytest.mark.long
 def test_a_changed_rule_answers_for_the_new_version_only(podlaw, rules, tmp_path):
     file = rules / "limit-range" / "limit-range.yaml"
-    changed = '- name: maximum\n  since: "1.38"\n  when: limit is absent\n  deny: a new message\n'
+    changed = f'- name: maximum\n  since: "{NEXT}"\n  when: limit is absent\n  deny: a new message\n'
     file.write_text(
-        file.read_text("utf-8").replace("- name: maximum\n", f'{changed}- name: maximum\n  until: "1.38"\n')
+        file.read_text("utf-8").replace("- name: maximum\n", f'{changed}- name: maximum\n  until: "{NEXT}"\n')
     )
     items = [builders.pod(), builders.limit_range(type="Pod", max={"cpu": "2"})]
     (tmp_path / "all.json").write_text(json.dumps({"kind": "List", "items": items}))
     old, new = (
         podlaw("evaluate", "--rules", rules, "--kubernetes", minor, "-f", tmp_path / "all.json", "-o", "json").out
-        for minor in ("1.37", "1.38")
+        for minor in (NEWEST, NEXT)
     )
     assert "No limit is specified" in old
     assert "a new message" not in old

@@ -15,6 +15,7 @@ from podlaw.engine.syntax import types
 from podlaw.engine.syntax.folder_layout import rule_file_of, stem_of
 from podlaw.engine.syntax.internal_words import is_shown
 from podlaw.engine.syntax.schema_errors import schema_named
+from podlaw.engine.values.minors import in_order
 from podlaw.engine.values.own_names import unqualified
 
 _Schema = dict[str, Any]
@@ -184,7 +185,7 @@ class _Completer:
 
         choices = _list_choices(schema)
         if title == "a minor":
-            choices += sorted(self._tree.policy.minors)
+            choices += in_order(self._tree.policy.minors)
         for choice in choices:
             yield Word(choice, Role.VALUE)
 

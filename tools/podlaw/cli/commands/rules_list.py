@@ -9,6 +9,7 @@ from typing import Final
 from podlaw.cli.rules_folder import rules_folder
 from podlaw.engine import Policy
 from podlaw.engine.inspection import compiled_digest
+from podlaw.engine.values.minors import in_order
 
 _DIGEST_SHOWN: Final = 12
 
@@ -34,7 +35,8 @@ def _print_table(policy: Policy) -> None:
     rows = [("rule set", "version", "rules", "digest", "kubernetes")]
     for rule_set in policy.describe():
         digest = rule_set.digest[:_DIGEST_SHOWN]
-        rows.append((rule_set.name, rule_set.version, str(rule_set.rules), digest, " ".join(rule_set.minors)))
+        minors = " ".join(in_order(rule_set.minors))
+        rows.append((rule_set.name, rule_set.version, str(rule_set.rules), digest, minors))
 
     widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
     for row in rows:
@@ -42,5 +44,5 @@ def _print_table(policy: Policy) -> None:
         sys.stdout.write("  ".join(cells).rstrip() + "\n")
 
     sys.stdout.write(f"policy {policy.version} {policy.digest}\n")
-    for minor in policy.minors:
+    for minor in in_order(policy.minors):
         sys.stdout.write(f"compiled for Kubernetes {minor} {compiled_digest(policy, minor)}\n")
