@@ -3,6 +3,7 @@
 import io
 import json
 import shutil
+from dataclasses import replace
 
 import pytest
 
@@ -13,6 +14,7 @@ from podlaw.cli.output.style import Style
 from podlaw.conformance.format import Case
 from podlaw.conformance.replaying import compared
 from podlaw.engine import Policy, Request
+from tests.builders import container, pod
 from tests.places import ROOT
 
 REQUEST = Request({"pod": {"metadata": {"name": "web"}, "spec": {"containers": [{"name": "a"}, {"name": "b"}]}}})
@@ -41,6 +43,13 @@ def test_rules_diff_sees_what_upgrade_sees(tmp_path, change, text):
     of_diff = [shown for _, shown in difference(old, new, REQUEST, answers).new.texts]
     assert are_alike(*answers) == (not change)
     assert [text in shown for shown in of_upgrade] == [text in shown for shown in of_diff] == [True] * len(change)
+
+
+def test_a_rule_that_draws_several_conclusions_is_named_as_the_cause(policy):
+    """Its firings are equal, because they have no values."""
+    request = Request({"pod": pod(container(limits={"cpu": "1"}), container(name="log"))}, trace=True)
+    old, new = (policy.evaluate(replace(request, kubernetes=minor)) for minor in ("1.37", "1.38"))
+    assert compare(old, new).cause.finding == "effective-totals/totals"
 
 
 def replayed(recorded, answered):

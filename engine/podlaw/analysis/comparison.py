@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Literal, NamedTuple, TypeVar
 
 from podlaw.engine.values.minors import number
-from podlaw.engine.verdict import Finding, RuleReference, Verdict
+from podlaw.engine.verdict import Finding, Firing, RuleReference, Verdict
 
 _Item = TypeVar("_Item")
 Kind = Literal["outcome", "rejection", "value", "conclusion", "warning", "patch"]
@@ -61,7 +61,8 @@ def compare(before: Verdict, after: Verdict) -> VerdictComparison:
 
     # Patches repeat the values, so they are listed only if nothing else differs.
     without_patches = [change for change in changes if change.kind != "patch"]
-    return VerdictComparison(tuple(without_patches or changes), _find_cause(before, after))
+    cause = _find_cause(before, after) or _find_concluding_rule(changes, (*after.trace, *before.trace))
+    return VerdictComparison(tuple(without_patches or changes), cause)
 
 
 def differing(
@@ -188,3 +189,12 @@ def _find_cause(before: Verdict, after: Verdict) -> RuleReference | None:
 
     suspects = versioned_and_rejecting or versioned or rules
     return suspects[0] if suspects else None
+
+
+def _find_concluding_rule(changes: Iterable[ChangedStatement], trace: Iterable[Firing]) -> RuleReference | None:
+    """Return the first rule that draws a changed conclusion: of one that draws several, the trace has no values."""
+    changed_names = {change.name for change in changes if change.kind == "conclusion"}
+    for firing in trace:
+        if changed_names.intersection(target.partition("[")[0] for target in firing.target.split(", ")):
+            return firing.rule
+    return None
