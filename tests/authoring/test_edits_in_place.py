@@ -67,7 +67,7 @@ def test_commands_name_the_edit(podlaw, edited):
 @pytest.mark.usefixtures("edited")
 def test_check_leads_to_the_guide(podlaw, monkeypatch):
     for slow in ("problems_of", "hints_about"):
-        monkeypatch.setattr(f"podlaw.cli.commands.check.{slow}", lambda _: [])
+        monkeypatch.setattr(f"podlaw.cli.commands.check.{slow}", lambda *_: [])
     ran = podlaw("rules", "check")
     assert (ran.status, "docs/change-a-rule.md" in ran.out) == (0, True)
 

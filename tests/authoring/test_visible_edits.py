@@ -65,7 +65,7 @@ def test_the_webhook_still_enforces_the_changed_rule_of_a_copy(copy):
 
 @pytest.mark.slowest
 def test_an_edited_copy_needs_a_version_and_takes_over_no_caller(podlaw, policy, tmp_path, monkeypatch):
-    monkeypatch.setattr("podlaw.cli.commands.check.problems_of", lambda _: [])  # all examples take half a minute
+    monkeypatch.setattr("podlaw.cli.commands.check.problems_of", lambda *_: [])  # all examples take half a minute
     folder = shutil.copytree(RULES, tmp_path / "rules")
     ran = podlaw("rules", "check", folder)
     assert ("raise its version" in ran.out, ran.err) == (False, "")

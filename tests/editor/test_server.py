@@ -8,6 +8,7 @@ import pytest
 from lsprotocol import types
 from pytest_lsp import ClientServerConfig, client_capabilities
 
+from tests.authoring import outdated_folder
 from tests.editor.house import FILES, MISTAKES, marked, write_house
 from tests.places import RULES
 
@@ -90,6 +91,18 @@ def test_a_failing_example_shows_on_saving_and_a_closed_file_counts_as_saved(tmp
             editor.type("memory.yaml", FILES["memory.yaml"])
             editor.client.text_document_did_close(types.DidCloseTextDocumentParams(editor.document("sizes.yaml")))
             await editor.shows("memory.yaml", None)
+
+    asyncio.run(session())
+
+
+@pytest.mark.slowest
+def test_an_example_that_only_a_new_version_fails_is_a_warning(tmp_path):
+    async def session():
+        async with editor_of(outdated_folder.write(tmp_path / "house")) as editor:
+            editor.open("own.yaml", outdated_folder.RULE_SET)
+            editor.client.text_document_did_save(types.DidSaveTextDocumentParams(editor.document("own.yaml")))
+            (shown,) = await editor.shows("own.yaml", 'write `until: "1.38"`')
+            assert shown.severity == types.DiagnosticSeverity.Warning
 
     asyncio.run(session())
 

@@ -1,5 +1,6 @@
 """Mutation testing: runs each mutant against the rules' own examples and tests."""
 
+from collections.abc import Container
 from pathlib import Path
 
 from podlaw.authoring.checks import check
@@ -8,13 +9,15 @@ from podlaw.authoring.examples import examples_of, is_skipped, run_example
 from podlaw.authoring.mutants import Mutant, mutants, refused
 from podlaw.authoring.observer import Observer
 from podlaw.authoring.policy_tests import run_tests
-from podlaw.engine.errors import PolicyError
+from podlaw.engine.errors import Place, PolicyError, Problem
 from podlaw.engine.inspection import policy_of
 from podlaw.engine.loading.loader import load
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.effects import Leave
+from podlaw.engine.syntax.minors import FIRST_ADDED_ABOVE
 from podlaw.engine.syntax.rule_tree import Example, Source
+from podlaw.engine.values.minors import covers
 
 
 def _select_examples(mutant: Mutant, tree: PolicyTree, minor: str) -> list[tuple[Source, Example]]:
@@ -30,7 +33,7 @@ def _select_examples(mutant: Mutant, tree: PolicyTree, minor: str) -> list[tuple
     return affected + others if leaves_note else affected
 
 
-def _find_failing_example(mutant: Mutant, tree: PolicyTree, changed: Policy) -> str:
+def _find_failing_example(mutant: Mutant, tree: PolicyTree, changed: Policy, outdated: Container[Place]) -> str:
     """Return the place of the first example of one policy or subpolicy that fails after a change, or ""."""
     if not any(rule_set in tree.rule_sets for rule_set, _ in mutant.concerns):
         return ""
@@ -41,6 +44,8 @@ def _find_failing_example(mutant: Mutant, tree: PolicyTree, changed: Policy) -> 
         for source, example in _select_examples(mutant, tree, minor):
             if is_skipped(tree, example, minor):
                 continue
+            if example.place in outdated and covers(FIRST_ADDED_ABOVE, "", minor):
+                continue  # it fails without a change, too
             if problems := run_example(policies, tree, source, example, minor):
                 return f"{problems[0].file}:{problems[0].line}"
     return ""
@@ -58,9 +63,11 @@ class Mutation:
         self.observer = Observer()
         self.policy = Policy.load(folder, self.observer)
         self.tree = load(folder)
-        problems = check(self.policy)
+        warnings: list[Problem] = []
+        problems = check(self.policy, warn=warnings.append)
         if problems:
             raise PolicyError(problems)
+        self._outdated_examples = {Place(warning.file, warning.line, warning.column) for warning in warnings}
         self.mutants = mutants(self.tree)
 
     def changed(self, mutant: Mutant) -> Policy:
@@ -85,10 +92,10 @@ class Mutation:
         """
         tree = self.of(mutant)
         changed = policy.parts[mutant.part] if mutant.part else policy
-        if place := _find_failing_example(mutant, tree, changed):
+        if place := _find_failing_example(mutant, tree, changed, self._outdated_examples):
             return place
         for name, part in tree.parts.items():  # a subpolicy may share the changed definition
-            if place := _find_failing_example(mutant, part, changed.parts[name]):
+            if place := _find_failing_example(mutant, part, changed.parts[name], self._outdated_examples):
                 return place
         return ""
 

@@ -1,7 +1,7 @@
 """Tests by policy authors: input objects and the expected answer, in files that begin with ``tests:``."""
 
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from itertools import chain
 from pathlib import Path
 from typing import Any
@@ -15,6 +15,7 @@ from podlaw.authoring.examples import (
     needs_later_version,
     same_messages,
 )
+from podlaw.authoring.new_versions import advise_range, is_only_outdated
 from podlaw.authoring.unknown_names import unknown_conclusion, unknown_inputs, unknown_place
 from podlaw.engine.errors import EvaluationFault, Place, PolicyError, Problem, RequestError, UnsupportedRequest
 from podlaw.engine.house_defaults import ASSUMED
@@ -27,7 +28,7 @@ from podlaw.engine.syntax.reader import Reader, nearest
 from podlaw.engine.syntax.rule_files import rule_files
 from podlaw.engine.syntax.yaml_nodes import Mapping as Keys
 from podlaw.engine.syntax.yaml_nodes import Node, plain_value, read
-from podlaw.engine.values.minors import covers
+from podlaw.engine.values.minors import covers, in_order
 from podlaw.engine.values.own_names import resolved
 from podlaw.engine.verdict import Request, Verdict
 from podlaw.manifests.kinds import Kinds, kinds_of
@@ -43,6 +44,8 @@ class TestResult:
     file: str
     line: int
     failure: str
+    warning: str = ""
+    """Stands in for the failure if the test may be older than this version."""
 
 
 def run_tests(policy: Policy, folder: Path) -> Iterator[TestResult]:
@@ -104,9 +107,16 @@ def _run_suite(policy: Policy, node: Node) -> Iterator[TestResult]:
     suite_name = plain_value(node)["tests"]
     for case, given, place in _read_cases(node):
         tested_policy = _choose_policy(policy, case.get("question"))
-        for minor in _choose_minors(tested_policy, case, given):
+        minors = in_order(_choose_minors(tested_policy, case, given))
+        first_failing = ""
+        for minor in minors:
             failure = _run_case(tested_policy, kinds_of(policy), case, given, minor)
-            yield TestResult(suite_name, case["name"], minor, place.file, place.line, failure)
+            result = TestResult(suite_name, case["name"], minor, place.file, place.line, failure)
+            if failure and not first_failing:
+                first_failing = minor
+            if failure and is_only_outdated(policy.rules.tree, first_failing, minors):
+                result = replace(result, failure="", warning=f"{failure} ({advise_range(first_failing, 'test')})")
+            yield result
 
 
 def _choose_policy(policy: Policy, question: str | None) -> Policy:

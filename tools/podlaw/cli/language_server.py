@@ -336,7 +336,8 @@ def _run_full_check(files: RuleFiles) -> _Findings:
     try:
         with closing(Policy.from_files(files)) as policy:
             hints = dict.fromkeys(hints_about(policy), types.DiagnosticSeverity.Information)
-            errors = dict.fromkeys(problems_of(policy), types.DiagnosticSeverity.Error)
-            return hints | errors
+            warnings: list[Problem] = []
+            errors = dict.fromkeys(problems_of(policy, warnings.append), types.DiagnosticSeverity.Error)
+            return hints | dict.fromkeys(warnings, types.DiagnosticSeverity.Warning) | errors
     except PolicyError as error:
         return dict.fromkeys(error.problems, types.DiagnosticSeverity.Error)
