@@ -20,6 +20,7 @@ from podlaw.conformance.program import Program
 from podlaw.installation import installed_version
 from tests.places import CASES, ROOT, RULES
 from tests.recorded import recorded
+from tests.versions import MINORS
 
 FILE = CASES / "profiles.jsonl"
 EXAMPLE = ROOT / "examples" / "profiles.js"
@@ -66,10 +67,10 @@ def test_the_report_starts_with_what_it_proves(podlaw, with_realistic, tmp_path)
         "corpus": f"podlaw {installed_version()}",
         "digest": f"sha256:{hashlib.sha256((CASES / 'SHA256SUMS').read_bytes()).hexdigest()}",
         "profile": "qos",
-        "kubernetes": "1.33, 1.34, 1.35, 1.36, 1.37",
+        "kubernetes": ", ".join(MINORS),
         "cases": f"{count} of {count} ran",
         "target": f"podlaw {installed_version()}",
-        "result": "conforms to qos for Kubernetes 1.33, 1.34, 1.35, 1.36, 1.37",
+        "result": f"conforms to qos for Kubernetes {', '.join(MINORS)}",
     }
     assert ran.status == 0
     assert list(heading(ran).items()) == list(expected.items())

@@ -11,6 +11,7 @@ from tests import builders
 from tests.builders import GI
 from tests.server.conftest import DEADLINE
 from tests.server.on_node import DEFAULTS, LIMITS, NODE, pod, rank, sent, summary, unknown
+from tests.versions import MINORS
 
 del NODE["status"]["allocatable"]  # then it is the capacity
 
@@ -176,7 +177,7 @@ def test_a_logged_decision_replays(stub, policy, question, facet):
     assert expectation(case, [facet], policy.evaluate) == {facet: case["expect"][facet]}
 
 
-@pytest.mark.parametrize("minor", ["1.34", "1.36", "1.37"])
+@pytest.mark.parametrize("minor", MINORS[MINORS.index("1.34") :])
 def test_the_kubelet_reads_the_pod_with_pod_level_requests_from_limit_ranges(ask, minor):
     """Up to 1.36, they appear only when the API server decodes the stored Pod."""
     subject = pod("c", spec={"resources": {"limits": {"cpu": "4"}}})
