@@ -9,7 +9,7 @@ from typing import Any, Final, NamedTuple
 
 from podlaw.engine.values.wording import closest
 from podlaw.manifests.json_path import path_text, text_at
-from podlaw.manifests.misspellings import Misspelling
+from podlaw.manifests.misspellings import UNKNOWN_FIELD, Misspelling
 from podlaw.manifests.variables import VARIABLE
 
 EVERYWHERE: Final = "*"
@@ -51,7 +51,11 @@ def misspelt_limit(title: str, namespace: str, misspellings: Iterable[Misspellin
     gap = None
     for misspelling in misspellings:
         path = misspelling.path
-        reason = f"{title} may not apply as intended: correct {path_text(path)[:100]}"
+        if misspelling.name == UNKNOWN_FIELD:
+            mistake = f"the field `{path_text(path)[:100]}` is not known here"
+        else:
+            mistake = f"its {path_text(path)} is wrong"
+        reason = f"{title} may not apply as intended: {mistake}"
         if closest(str(path[-1]), ("namespace", "metadata"), 0.8):
             return Gap(EVERYWHERE, reason)  # it may be meant for any namespace
         if path[0] not in ("metadata", "status"):

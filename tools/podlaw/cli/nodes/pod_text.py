@@ -138,7 +138,8 @@ def storage_lines(pod: pb.PodOnNode) -> Iterator[str]:
 def _term_lines(terms: Sequence[pb.StorageTerm]) -> Iterator[str]:
     for term in terms:
         reason = term.reason if term.is_counted else f"not counted, {term.reason}"
-        yield f"    {term.part}: {size(term.amount)} ({reason})"
+        repeats_name = term.part.startswith(reason.removeprefix("a "))  # as "logs" does for "logs of app"
+        yield f"    {term.part}: {size(term.amount)}" + ("" if repeats_name else f" ({reason})")
 
 
 def new_pod_lines(new_pod: NewPod, style: Style) -> Iterator[str]:
