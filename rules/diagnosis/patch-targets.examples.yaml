@@ -46,6 +46,10 @@ examples of:
     given: {patched.workload: {kind: Job}}
     concludes:
       patchEffect: 'The template of a Job cannot be changed: create the Job again with it.'
+  - about: a JobSet
+    given: {patched.workload: {kind: JobSet}}
+    concludes:
+      patchEffect: 'The template of a JobSet cannot be changed: create the JobSet again with it.'
   - about: a CronJob
     given: {patched.workload: {kind: CronJob}}
     concludes:

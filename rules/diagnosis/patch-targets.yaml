@@ -39,7 +39,8 @@ rules:
       else if patched.strategy = "Recreate" then "The patch stops all Pods before new ones start."
       else if patched.kind = "StatefulSet" and patched.phase in ["Pending", "Running"]
       then "A StatefulSet may not replace a Pod that is not ready: if it stays, delete it after the patch."
-      else if patched.kind = "Job" then "The template of a Job cannot be changed: create the Job again with it."
+      else if patched.kind in ["Job", "JobSet"]
+      then message "The template of a {patched.kind} cannot be changed: create the {patched.kind} again with it."
       else if patched.kind = "CronJob" then "The patch applies from the next run."
       else absent
   when: effect is present
@@ -50,3 +51,23 @@ rules:
     concludes:
       patchEffect: 'The Deployment is paused: the patch changes no Pod until `kubectl rollout resume`.'
   - {about: it replaces an evicted one, given: {patched: {workload: {kind: StatefulSet}, pod: {status: {phase: Failed}}}}, silent: true}
+
+- name: immutable field
+  about: The new object would not adopt the Pods of one with another selector, so there is no safe way to change that.
+  source: validation.ValidateStatefulSetUpdate, validatePodTemplateUpdate
+  first:
+  - when: patched.field = "spec.volumeClaimTemplates"
+    conclude:
+      recreation: '"first delete the StatefulSet with `kubectl delete --cascade=orphan`, which keeps its Pods and claims"'
+  - when: patched.field in ["spec.template", "spec.replicatedJobs"]
+    conclude:
+      recreation: message "first delete the {patched.kind}, which then starts anew"
+  examples:
+  - given: {patched: {field: spec.volumeClaimTemplates, workload: {kind: StatefulSet}}}
+    concludes:
+      recreation: first delete the StatefulSet with `kubectl delete --cascade=orphan`, which keeps its Pods and claims
+  - given: {patched: {field: spec.template, workload: {kind: Job}}}
+    concludes: {recreation: 'first delete the Job, which then starts anew'}
+  - given: {patched: {field: spec.replicatedJobs, workload: {kind: JobSet}}}
+    concludes: {recreation: 'first delete the JobSet, which then starts anew'}
+  - {given: {patched: {field: spec.selector, workload: {kind: StatefulSet}}}, silent: true}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/policy.schema.json
 policy: diagnosis
-version: 0.4.0
+version: 0.5.0
 about: What the statuses and events of a cluster mean. `podlaw why` uses these rules, and `evaluate` for saved Pods and for placing Pods on Nodes.
 internal: true
 # Its rules are the same for all Kubernetes versions.
@@ -35,6 +35,16 @@ questions:
   about: Whether an update needs room for an extra Pod.
   stages: [updateStrategy]
   needs: [plannedUpdate]
+- question: raisedRequest
+  internal: true
+  about: Whether the update after a patch with a higher request has room.
+  stages: [updateStrategy, raisedRequest]
+  needs: [plannedUpdate]
+- question: backOff
+  internal: true
+  about: How to make a controller try again.
+  stages: [backOff]
+  needs: [backingOff]
 - question: patchTarget
   internal: true
   about: Whether a patch of a workload lasts, and reaches its Pods.
@@ -52,6 +62,8 @@ stages:
 - {stage: nodeEligibility, about: The filters of the scheduler that read labels and taints., rulesets: [node-eligibility]}
 - {stage: updateObstacle, about: How controllers wait during an update., rulesets: [update-obstacles]}
 - {stage: updateStrategy, about: Whether an old Pod stops before a new one starts., rulesets: [update-strategy]}
+- {stage: raisedRequest, about: What an update with larger Pods needs of the nodes., rulesets: [raised-requests]}
+- {stage: backOff, about: What ends the wait of a controller after a rejection., rulesets: [back-offs]}
 - {stage: patchTarget, about: What else writes to a workload and when its controller replaces Pods., rulesets: [patch-targets]}
 - {stage: cause, about: What can have caused a kill., rulesets: [kill-causes]}
 - stage: words

@@ -12,6 +12,7 @@ inputs:
 
 conclusions:
   meantAmount: {type: text, about: The amount that the author meant.}
+  wholeAmounts: {type: list of text, internal: true, about: "What to write for a fraction of a byte: the next whole Mi above and below."}
   harm: {type: int64, about: The weight of a change. The search multiplies it by the depth of the cut; 0 is harmless.}
   remedy:
     type: text
@@ -26,6 +27,7 @@ conclusions:
   alternatives: {type: list of text, about: The changes that together make the cuts unnecessary.}
   limitChanges: {type: list of LimitChange, about: The fields of LimitRanges that the alternatives change.}
   quotaNeeds: {type: list of text, about: The changes of ResourceQuotas that all replicas need.}
+  howToApply: {type: text, internal: true, about: What it takes to apply changes to a field that is immutable.}
   objections: {type: list of text, about: Why an edit is left to people.}
   buildsOnSlip: {type: boolean, about: "Whether the changes follow a slip that they leave as it is, so that nobody should make them."}
   homes:
@@ -85,6 +87,8 @@ kinds:
       charges: {type: list of Charge, path: conclusions.quotaAmounts, about: What the changed object needs of quotas.}
       ranges: {type: list of LimitRange, path: inputs.limitRanges, about: The LimitRanges.}
       quotas: {type: list of Quota, path: inputs.resourceQuotas, about: The ResourceQuotas.}
+      kind: {type: text, path: inputs.owner.kind, internal: true, about: The kind of its workload.}
+      uid: {type: text, path: inputs.owner.metadata.uid, internal: true, about: "The UID of its workload, if that is stored."}
       replicas: {type: optional int64, path: inputs.owner.spec.replicas, about: The replicas of its workload.}
       parallelism: {type: optional int64, path: inputs.owner.spec.parallelism, about: The parallel Pods of its Job.}
       completions: {type: optional int64, path: inputs.owner.spec.completions, about: The completions of its Job.}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: fix-advice
-version: 0.6.0
+version: 0.7.0
 about: A cut comes with its risk and with a way to avoid it. A fix holds for all replicas, or names the quota that they need.
 
 internal: true
@@ -113,7 +113,8 @@ rules:
       max of quantity(other.observed) otherwise 0 for other in fix.rejections
       where other.name + other.resource + other.scope = finding.name + finding.resource + finding.scope
     field: if finding.isRatio then "maxLimitRequestRatio" else "max"
-    amount: (if finding.isRatio then text(value(largest)) else text(largest)) otherwise ""
+    amount: (if finding.isRatio then text(value(largest)) else toType(finding.resource, largest otherwise 0)) otherwise ""
+    request: toType(finding.resource, quantity(finding.observed) otherwise 0)
     advice: message "raise {field}.{finding.resource} {finding.scope}in LimitRange {finding.limitRange} to {amount}"
   when: finding.observed is not empty and largest is present and any cut in fix.cuts where cut.resource = finding.resource
   first:
@@ -121,7 +122,7 @@ rules:
     conclude: {alternatives: advice, limitChanges: "limitChange(advice, finding, field, amount)"}
     keep: each
   - when: finding.name = "resource-requirements/request-within-limit"
-    conclude: {alternatives: 'message "set limits.{finding.resource} to {finding.observed}"'}
+    conclude: {alternatives: 'message "set limits.{finding.resource} to {request}"'}
     keep: each
   examples:
   - given:
@@ -149,6 +150,15 @@ rules:
         rejections: [{name: limit-range/maximum, limitRange: a, item: "1", resource: cpu, observed: "3"}]
     concludes:
       limitChanges: [{advice: raise max.cpu in LimitRange a to 3, limitRange: a, field: "spec.limits[1].max[cpu]", amount: "3"}]
+  - about: 1.1Gi is no whole number of bytes
+    given:
+      fix:
+        changes: [{side: limits, resource: memory, direction: lower, old: 1.1Gi}]
+        rejections:
+        - {name: resource-requirements/request-within-limit, resource: memory, observed: 1181116006400m}
+        - {name: limit-range/maximum, limitRange: a, resource: memory, observed: 1181116006400m}
+    concludes:
+      alternatives: [set limits.memory to 1127Mi, raise max.memory in LimitRange a to 1127Mi]
 
 - name: same default
   about: Without a default, a higher maximum becomes the limit and the request of every container that sets none.
@@ -252,7 +262,7 @@ rules:
     hard: needed + quota.hard[charge.resource] - charge.left
     shown: if endsWith(text(charge.requested), "i") then binaryQuantity(value(hard)) else hard
   when: shown is present and needed > charge.left and (quota.hard[charge.resource] otherwise needed) != 0
-  conclude: {quotaNeeds: 'message "raise {charge.resource} of ResourceQuota {quota.name} to {shown}"'}
+  conclude: {quotaNeeds: 'message "raise {charge.resource} of ResourceQuota {quota.name} to {toType(charge.resource, shown)}"'}
   keep: each
   examples:
   - given:
@@ -296,6 +306,40 @@ rules:
         conclusions: {quotaAmounts: [{quota: a, resource: memory, requested: 1Gi, left: 0}]}
         inputs: {owner: {spec: {jobTemplate: {spec: {parallelism: 2}}}}, resourceQuotas: [{metadata: {name: a}, status: {hard: {memory: 1Gi}}}]}
     concludes: {quotaNeeds: [raise memory of ResourceQuota a to 3Gi]}
+
+- name: immutable field
+  about: A StatefulSet is stored although its claims are rejected, so one in a file may well exist. A Job in a file is usually new.
+  source: validation.ValidateStatefulSetUpdate, validatePodTemplateUpdate
+  first:
+  - when: fix.kind = "StatefulSet" and any edit in fix.changes where edit.resource = "storage"
+    conclude:
+      howToApply: >-
+        "the claim templates of a StatefulSet cannot be changed. If it exists, delete it with `kubectl delete --cascade=orphan`,
+        which keeps its Pods and claims as they are, and create it again"
+  - when: fix.kind in ["Job", "JobSet"] and fix.uid is not empty
+    conclude:
+      howToApply: message "the template of a {fix.kind} cannot be changed, so it has to be deleted and created again, and starts anew"
+  examples:
+  - given: {fix: {changes: [{resource: storage, direction: raise}], inputs: {owner: {kind: StatefulSet}}}}
+    concludes:
+      howToApply: >-
+        the claim templates of a StatefulSet cannot be changed. If it exists, delete it with `kubectl delete --cascade=orphan`, which
+        keeps its Pods and claims as they are, and create it again
+  - about: its Pods can change
+    given: {fix: {changes: [{resource: memory, direction: raise}], inputs: {owner: {kind: StatefulSet, metadata: {uid: a}}}}}
+    silent: true
+  - about: a claim by itself
+    given: {fix: {changes: [{resource: storage, direction: raise}]}}
+    silent: true
+  - given: {fix: {inputs: {owner: {kind: Job, metadata: {uid: a}}}}}
+    concludes:
+      howToApply: the template of a Job cannot be changed, so it has to be deleted and created again, and starts anew
+  - given: {fix: {inputs: {owner: {kind: JobSet, metadata: {uid: a}}}}}
+    concludes:
+      howToApply: the template of a JobSet cannot be changed, so it has to be deleted and created again, and starts anew
+  - about: a new Job
+    given: {fix: {inputs: {owner: {kind: Job}}}}
+    silent: true
 
 define:
   limitChange:

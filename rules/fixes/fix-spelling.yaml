@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: fix-spelling
-version: 0.1.0
+version: 0.2.0
 about: A misspelt amount is mended to what was meant. If that is not clear, there is no fix.
 
 internal: true
@@ -69,3 +69,35 @@ rules:
     silent: true
   - given: {written: {resource: cpu, number: "2", quantity: 2}}
     silent: true
+
+- name: fraction of a byte
+  about: Kubernetes warns about such an amount. Most tenths of a Gi are one.
+  source: pod.warningsForPodSpecAndMeta, persistentvolumeclaim.GetWarningsForPersistentVolumeClaimSpec
+  when: written.quantity is present and hasPartOfByte(written.resource, written.quantity)
+  conclude: {wholeAmounts: '[text(nextMebibyte(written.quantity)), text(nextMebibyte(written.quantity) - 1Mi)]'}
+  examples:
+  - given: {written: {resource: memory, quantity: 1.1Gi}}
+    concludes: {wholeAmounts: [1127Mi, 1126Mi]}
+  - given: {written: {resource: storage, quantity: 1048576001m}}
+    concludes: {wholeAmounts: [2Mi, 1Mi]}
+  - given: {written: {resource: memory, quantity: 1.5Gi}}
+    silent: true
+  - given: {written: {resource: example.com/gpu, quantity: 1.1Gi}}
+    silent: true
+  - about: a mistaken suffix, for which 1Mi would be a guess
+    given: {written: {resource: memory, quantity: 512m}}
+    silent: true
+
+define:
+  hasPartOfByte:
+    about: Whether an amount of a resource or of a key of a quota is above 1Mi, but no whole number of bytes.
+    given: {resource: text, size: quantity}
+    is: matches(resource, ".*(memory|storage)") and not isWhole(size) and size > 1Mi
+  nextMebibyte:
+    about: An amount, rounded up to whole Mi.
+    given: {size: quantity}
+    is: 1Mi * roundUp(amount(size) / amount(1Mi) otherwise 0)
+  toType:
+    about: An amount as advice names it.
+    given: {resource: text, size: quantity}
+    is: text(if hasPartOfByte(resource, size) then nextMebibyte(size) else size)

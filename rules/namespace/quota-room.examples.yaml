@@ -80,7 +80,10 @@ examples of:
   replicas:
   - about: a long number of bytes is rounded up
     given: {hard: {memory: 2Gi}, template: {copies: 3, quotaUsage: {q/memory: 1000000001}}, spec: {strategy: {type: Recreate}}}
-    warns: ["ResourceQuota q allows 2 of 3 replicas. Raise memory of quota q to 2.8Gi, or run 2 replicas"]
+    warns: ["ResourceQuota q allows 2 of 3 replicas. Raise memory of quota q to 2862Mi, or run 2 replicas"]
+  - about: so is a fraction of a byte
+    given: {hard: {memory: 3Gi}, template: {copies: 3, quotaUsage: {q/memory: 1.1Gi}}, spec: {strategy: {type: Recreate}}}
+    warns: ["ResourceQuota q allows 2 of 3 replicas. Raise memory of quota q to 3380Mi, or run 2 replicas"]
   - given: {hard: {cpu: 1}, template: {copies: 2}}
     warns: ["ResourceQuota q allows 1 of 2 replicas. Raise cpu of quota q to 3 (with updates and scaling)"]
   - given: {hard: {cpu: 2, pods: 1}, object: {kind: StatefulSet}, template: {copies: 3, quotaUsage: {q/cpu: 1, q/pods: 1}}}
@@ -100,7 +103,7 @@ examples of:
     warns:
     - >-
       ResourceQuota q allows 1000 of 1001 replicas. Raise cpu of quota q to 2002 (with updates and scaling), or run 500
-      replicas
+      replicas so that an update has room
 
   together:
   - about: a Pod before all workloads is safe

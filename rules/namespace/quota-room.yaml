@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quota-room
-version: 0.5.0
+version: 0.6.0
 about: Whether the ResourceQuotas allow all replicas, and all objects together.
 for each: {object: objects, demand: demands where demand.object = object}
 explain:
@@ -62,7 +62,10 @@ rules:
   explain: {shortage: cause, topic: '"replicas"'}
   examples:
   - given: {hard: {cpu: 5}, template: {copies: 6}}
-    warns: ["ResourceQuota q allows 5 of 6 replicas. Raise cpu of quota q to 8 (with updates and scaling), or run 4 replicas"]
+    warns:
+    - >-
+      ResourceQuota q allows 5 of 6 replicas. Raise cpu of quota q to 8 (with updates and scaling), or run 4 replicas so that an update
+      has room
   - given: {hard: {cpu: 3}, template: {copies: 3}}
     silent: true
 
@@ -240,7 +243,7 @@ define:
     about: That table. It has all keys that the namespace exceeds, so that its findings can share it.
     given: {short: list of text, need: quantities}
     is: >-
-      if not hasTable(short) then absent else "quota,key,now,needed with updates and scaling;"
+      if not hasTable(short) then absent else "quota,key,now,needed at peak;"
       + join(list of message "{quotaOf(key)},{resourceOf(key)},{amountOf(hard, key)},{toWrite(total, key)}"
       for total in [larger(need, peakNeed)] for key in exceededBy(hard, total), ";")
   besideTable:
@@ -248,11 +251,13 @@ define:
     given: {short: list of text, opening: text, ending: text}
     is: if hasTable(short) then opening + "the quota as in the table" + ending else absent
   toWrite:
-    about: An amount for a quota. The sum of decimal and binary units is a long number of bytes, so it is rounded up.
+    about: >-
+      An amount for a quota. The sum of decimal and binary units is a long number of bytes, and 1.1Gi one of thousandths, so these are
+      rounded up to whole Mi.
     given: {need: quantities, key: text}
     is: >-
-      if matches(resourceOf(key) + " " + text(amountOf(need, key)), ".*(memory|storage) [0-9]{7,}")
-      then message "{amountOf(need, key) as bytes rounded up}" else text(amountOf(need, key))
+      if matches(resourceOf(key) + " " + text(amountOf(need, key)), ".*(memory|storage) [0-9]{7,}m?")
+      then text(1Mi * roundUp(amount(amountOf(need, key)) / amount(1Mi) otherwise 0)) else text(amountOf(need, key))
   defaultsIn:
     about: The defaults that count under a key. That of an init container that is not a sidecar counts only if it sets the amount of the Pod.
     given: {template: Template, key: text}
@@ -301,7 +306,7 @@ define:
     about: The advice to run fewer replicas, if that is enough and they can still be updated.
     given: {demand: Demand}
     is: >-
-      join(list of ", or run " + numberOf(number, "replica")
-      for number in [updatable(demand.object, roomIn(demand.perReplica, restNeed, demand.replicas))]
+      join(list of ", or run " + numberOf(number, "replica") + (if number < room then " so that an update has room" else "")
+      for room in [roomIn(demand.perReplica, restNeed, demand.replicas)] for number in [updatable(demand.object, room)]
       where number > 0 and number < demand.replicas and demand.object.autoscaler is absent
       and demand.object.kind in ["Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"], "")

@@ -59,3 +59,27 @@ def test_a_preview_counts_running_pods_with_their_new_defaults(podlaw, file, har
 def test_the_container_that_makes_a_pod_too_large_is_named(podlaw, file, app, setup, named):
     large = pod(container(requests={"cpu": app}), initContainers=[container("setup", requests={"cpu": setup})])
     assert f"(container {named} requests 90)" in words(podlaw("evaluate", "-f", file(node(), large)))
+
+
+def test_the_table_for_two_quotas_fits_the_screen(podlaw, file):
+    app = container(limits={"cpu": "1", "ephemeral-storage": "10Gi"})
+    quotas = quota({"limits.cpu": "2"}), quota({"requests.ephemeral-storage": "20480Mi"}, name="scratch-storage")
+    lines = podlaw("evaluate", "-f", file(*quotas, deployment(app, replicas=3))).out.splitlines()
+    (header,) = (line for line in lines if line.split()[:3] == ["quota", "key", "now"])
+    assert len(header) <= 80
+
+
+@pytest.mark.parametrize(
+    ("strategy", "advice"),
+    [("RollingUpdate", "run 1 replica so that an update has room"), ("Recreate", "run 2 replicas")],
+)
+def test_fewer_replicas_than_fit_have_their_reason(podlaw, file, strategy, advice):
+    web = changed(deployment(replicas=3), ("spec", "strategy"), {"type": strategy})
+    ran = podlaw("evaluate", "-o", "json", "-f", file(quota({"pods": "2"}), web))
+    (finding,) = json.loads(ran.out)["pods"][0]["verdict"]["findings"]
+    assert finding["summary"].endswith(advice)
+
+
+def test_an_unknown_field_of_a_limit_range_is_named_as_such(podlaw, file):
+    text = words(podlaw("evaluate", "-f", file(limit_range() | {"limits": []}, pod())))
+    assert "LimitRange bounds may not apply as intended: the field `limits` is not known here" in text

@@ -13,9 +13,9 @@ CONFIGURATION = {"apiVersion": "kubelet.config.k8s.io/v1beta1", "kind": "Kubelet
 
 @pytest.fixture
 def screen(podlaw, tmp_path):
-    def run(command, *objects):
+    def run(command, *objects, nodes=(NODE,)):
         file = tmp_path / "objects.yaml"
-        file.write_text(yaml.dump_all([*objects, NODE]))
+        file.write_text(yaml.dump_all([*objects, *nodes]))
         return " ".join(podlaw(command, "-f", file).out.split())
 
     return run
@@ -52,3 +52,37 @@ def test_a_volume_does_not_hide_a_full_disk(screen, empty_dir, usage, may_be_the
     app = container() | {"volumeMounts": [{"name": "data", "mountPath": "/data"}]}
     saved = evicted_pod(message, app, volumes=[{"name": "data", "emptyDir": empty_dir}])
     assert ("enlarge the disk" in screen("evaluate", saved)) == may_be_the_disk
+
+
+@pytest.mark.parametrize("nodes", [(), (NODE,)], ids=["alone", "with a Node"])
+@pytest.mark.parametrize(("limit", "is_too_small"), [("299Mi", True), ("300Mi", False)])
+def test_explain_uses_the_log_settings_among_the_files(screen, nodes, limit, is_too_small):
+    text = screen("explain", pod(container(limits={"ephemeral-storage": limit})), CONFIGURATION, nodes=nodes)
+    assert ("with this kubelet, logs can grow to 300Mi" in text) == is_too_small
+
+
+def test_explain_keeps_the_budget_if_the_configuration_is_wrong(screen):
+    wrong = CONFIGURATION | {"containerLogMaxFiles": "many"}
+    text = screen("explain", pod(container(limits={"ephemeral-storage": "1Gi"})), wrong, nodes=())
+    assert "The kubelet's configuration is not used" in text
+    assert "Storage budget 1Gi" in text
+
+
+def test_explain_names_a_volume_in_memory_without_a_node(screen):
+    shared_memory = pod(volumes=[{"name": "shm", "emptyDir": {"medium": "Memory", "sizeLimit": "1Gi"}}])
+    text = screen("explain", shared_memory, nodes=())
+    assert "Volume shm is in memory, and holds at most 1Gi. Its files count as memory of the container" in text
+    assert screen("explain", shared_memory).count("Volume shm") == 1
+
+
+def test_a_large_budget_needs_a_persistent_volume_rather_than_smaller_logs(screen):
+    message = "Pod ephemeral local storage usage exceeds the total limit of containers 10Gi. "
+    text = screen("evaluate", evicted_pod(message, container(limits={"ephemeral-storage": "10Gi"})))
+    assert "move large files to a persistent volume" in text
+    assert "Logs grow" not in text
+
+
+def test_a_persistent_volume_with_an_image_creates_no_pods(screen):
+    csi = {"driver": "rbd.csi.ceph.com", "volumeHandle": "archive", "volumeAttributes": {"imageName": "archive"}}
+    text = screen("evaluate", manifest("PersistentVolume", "archive", spec={"csi": csi}), pod())
+    assert "not checked" not in text

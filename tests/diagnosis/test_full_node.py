@@ -41,7 +41,8 @@ def test_replicas_that_fill_the_node_together_get_requests(why, name, workload, 
     """Each used 261Mi of memory, or slightly more than 36Gi of the disk."""
     out = why(name, f"deploy/{workload}")
     assert f"Largest users now: Deployment default/{workload} " in out
-    assert f"waiting for a node. container app: requests.{amount} To apply the fix" in out
+    assert f"waiting for a node. container app: requests.{amount}" in out
+    assert "To apply the fix" in out
 
 
 def unmeasured(**resources):
@@ -58,7 +59,8 @@ def unmeasured(**resources):
 
 def test_without_a_usage_in_the_message_the_container_that_uses_the_memory_gets_the_request(replay):
     out = replay(unmeasured(), "deploy/worker", "-n", "default", kubelet="replicas-memory", now=SOON_AFTER).out
-    assert "waiting for a node. container app: requests.memory: 272Mi To apply the fix" in out
+    assert "waiting for a node. container app: requests.memory: 272Mi" in out
+    assert "To apply the fix" in out
 
 
 @pytest.mark.parametrize("amount", ["64Mi", "65Mi", "272Mi"])

@@ -21,6 +21,7 @@ RISK: Final = "risk"
 _CAUSE: Final = "houseValues"
 _ALTERNATIVE: Final = "alternative"
 _ALTERNATIVE_RISK: Final = "alternativeRisk"
+_HOW_TO_APPLY: Final = "howToApply"
 
 # A note about a quota can have a table. The keys of its parts have these suffixes, as in `quotaNeededTable`.
 TABLE: Final = "Table"
@@ -58,6 +59,7 @@ def add_notes(finding: pb.Finding, fix: "Fix") -> None:
         _ALTERNATIVE_RISK: "; ".join(fix.alternative_risks),
         ALTERNATIVE_QUOTA_NEEDED: ", and ".join(fix.alternative_quota_needs),
         QUOTA_NEEDED: ", and ".join(fix.quota_needs),
+        _HOW_TO_APPLY: fix.how_to_apply,
     }
     finding.explanation.more.update({key: text for key, text in notes.items() if text})
     for step in fix.steps:
@@ -97,6 +99,7 @@ def fix_advice(changes: str, findings: Iterable[pb.Finding]) -> list[Advice]:
         _quota_advice(notes, ALTERNATIVE_QUOTA_NEEDED),
         _changes_advice(notes, changes),
         Advice("Risk", notes.get(RISK, "")),
+        Advice("Note", notes.get(_HOW_TO_APPLY, "")),
         _quota_advice(notes, QUOTA_NEEDED),
     )
     return [line for line in lines if line.text]

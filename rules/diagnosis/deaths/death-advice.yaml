@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: death-advice
-version: 0.4.0
+version: 0.5.0
 about: Whether a death still matters, whether its advice applies to the current template, and what all ways to die share.
 
 rules:
@@ -221,7 +221,7 @@ define:
     is: >-
       Proposal(purpose: purpose, holder: "container " + container.name, field: side + "." + resource,
       at: join(list of message "{other.path}.resources.{side}[{resource}]" for other in container.inTemplate, ""),
-      old: declared(container, side, resource), new: new,
+      old: declared(container, side, resource), new: if side = "limits" then wholeAbove(new) else new,
       current: item(list of declared(other, side, resource) for other in container.inTemplate
       where declared(other, side, resource) is present, 0))
   proposeForPod:
@@ -235,7 +235,7 @@ define:
     about: The proposal to raise the sizeLimit of a volume.
     given: {purpose: text, volume: PodVolume, new: quantity}
     is: >-
-      Proposal(purpose: purpose, holder: "volume " + volume.name, field: "sizeLimit", old: volume.emptyDir.sizeLimit, new: new,
+      Proposal(purpose: purpose, holder: "volume " + volume.name, field: "sizeLimit", old: volume.emptyDir.sizeLimit, new: wholeAbove(new),
       at: join(list of other.path + ".emptyDir.sizeLimit" for other in death.template.volumes where other.name = volume.name, ""),
       current: item(list of other.sizeOrZero for other in death.template.volumes where other.name = volume.name and other.isSized, 0))
   isInPlace:

@@ -10,7 +10,7 @@ examples of:
       causeOfDeath: volume-size
       explanation: [The Pod wrote more to emptyDir data than its sizeLimit of 5M. The kubelet does not report how much.]
       fixSteps:
-      - write less there, or try twice the size.
+      - write less there, use a persistent volume instead, or try twice the size.
       - The volume also counts against the Pod's storage budget of 1Gi, which has to grow by as much.
       probes: []
       proposals:
@@ -51,8 +51,26 @@ examples of:
       volumes: [{name: data, emptyDir: {sizeLimit: 5M, medium: Memory}}]
     concludes:
       probes: null
+  - about: twice 1.1Gi is no whole number of bytes
+    given:
+      message: 'Usage of EmptyDir volume "data" exceeds the limit "1181116006400m". '
+      volumes: [{name: data, emptyDir: {sizeLimit: 1.1Gi}}]
+      resources: {limits: {ephemeral-storage: 2Gi}}
+      death.storage: {budget: 2Gi}
+    concludes:
+      proposals:
+      - {purpose: trial, holder: volume data, field: sizeLimit, at: '', old: 1181116006400m, new: 2253Mi}
+      - {purpose: trial, holder: container app, field: limits.ephemeral-storage, at: '', old: 2Gi, new: 3175Mi}
 
   budget of the Pod:
+  - about: the logs of two containers can take a quarter of the budget
+    given: {message: 'Pod ephemeral local storage usage exceeds the total limit of containers 400Mi. ', app: {}, second: {}}
+    concludes:
+      fixSteps:
+      - >-
+        write less, move large files to a persistent volume, or try a larger budget: the kubelet does not report how much the Pod used.
+        Logs grow to 50Mi for each container before rotation deletes any, by default (the kubelet's containerLogMaxSize and
+        containerLogMaxFiles).
   - about: a request above the budget says what the container needs
     given: {message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. ', resources: {requests: {ephemeral-storage: 7Mi}}}
     concludes:
@@ -79,7 +97,8 @@ examples of:
     concludes:
       fixSteps:
       - >-
-        write less, or try a larger budget: the kubelet does not report how much the Pod used. Logs grow to 50Mi for each container before
+        write less, move large files to a persistent volume, or try a larger budget: the kubelet does not report how much the Pod used.
+        Logs grow to 50Mi for each container before
         rotation deletes any, by default (the kubelet's containerLogMaxSize and containerLogMaxFiles).
       proposals: [{purpose: trial, holder: container app, field: limits.ephemeral-storage, at: '', old: 6Mi, new: 106Mi}]
       probes: [{container: app, command: [du, -sh, /data]}]
@@ -94,6 +113,10 @@ examples of:
       proposals: [{purpose: trial, holder: container app, field: limits.ephemeral-storage, at: '', new: 106Mi}]
 
   limit of a container:
+  - about: logs take less than a quarter of the limit
+    given: {message: 'Container app exceeded its local ephemeral storage limit "201Mi". ', app: {}}
+    concludes:
+      fixSteps: ['log less, write files such as those in /tmp to an emptyDir or a persistent volume, or try a higher limit.']
   - given:
       message: 'Container app exceeded its local ephemeral storage limit "5Mi". '
       resources: {limits: {ephemeral-storage: 5Mi}}
@@ -113,6 +136,7 @@ examples of:
     concludes:
       fixSteps:
       - >-
-        log less, write files such as those in /tmp to a volume, or try a higher limit. Logs grow to 2Mi for each container before
+        log less, write files such as those in /tmp to an emptyDir or a persistent volume, or try a higher limit.
+        Logs grow to 2Mi for each container before
         rotation deletes any (the kubelet's containerLogMaxSize and containerLogMaxFiles).
       proposals: [{purpose: trial, holder: container app, field: limits.ephemeral-storage, at: '', old: 5Mi, new: 10Mi}]

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: storage-evictions
-version: 0.3.0
+version: 0.4.0
 about: Why one of the three checks of local storage evicted a Pod, and what prevents it. Their messages name no usage.
 let:
   quotedPart: item(split(death.words, "\""), 1) otherwise ""
@@ -34,7 +34,7 @@ rules:
         [(if writers is empty then "The Pod" else "Container " + writers)
         + message " wrote more to emptyDir {quotedPart} than its sizeLimit of {limit}. The kubelet does not report how much."]
       fixSteps: >-
-        ["write less there, or try twice the size."]
+        ["write less there, " + (if isInMemory then "" else "use a persistent volume instead, ") + "or try twice the size."]
         + (if isInBudget then [message "The volume also counts against the Pod's storage budget of {orZero(death.budget)}, which has to grow by as much."] else [])
       proposals: >-
         (list of proposeSize("trial", volume, size * 2) for volume in volumes)
@@ -51,7 +51,7 @@ rules:
     concludes:
       causeOfDeath: volume-size
       explanation: [Container app wrote more to emptyDir data than its sizeLimit of 5Mi. The kubelet does not report how much.]
-      fixSteps: ['write less there, or try twice the size.']
+      fixSteps: ['write less there, use a persistent volume instead, or try twice the size.']
       proposals:
       - {purpose: trial, holder: volume data, field: sizeLimit, at: 'template.spec.volumes[1].emptyDir.sizeLimit', old: 5Mi, current: 5Mi, new: 10Mi}
       probes: [{container: app, command: [du, -sh, /data]}, {container: second, command: [du, -sh, /d]}]
@@ -85,7 +85,8 @@ rules:
       else " Containers without a limit use it, but add nothing to it: " + join(list of container.name for container in unlimited, ", ") + ".")]
     fixSteps: >-
       if needed is present then ["raise the budget by what the manifest says its volumes and containers need."]
-      else ["write less, or try a larger budget: the kubelet does not report how much the Pod used. " + logWords]
+      else ["write less, move large files to a persistent volume, or try a larger budget: the kubelet does not report how much
+      the Pod used." + remarkOnLogs(budget, size(running))]
     # A new limit exceeds the old budget. Otherwise the check of that container would evict the Pod at the same usage.
     proposals: >-
       list of propose(if needed is absent then "trial" else "need", container, "limits", "ephemeral-storage",
@@ -129,7 +130,8 @@ rules:
       [message "The logs and the writable layer of container {name} grew beyond its ephemeral-storage limit of {quotedPart}{source}.
       Volumes do not count for this check, and the kubelet does not report how much it was."]
     fixSteps: >-
-      ["log less, write files such as those in /tmp to a volume, or try a higher limit. " + logWords]
+      ["log less, write files such as those in /tmp to an emptyDir or a persistent volume, or try a higher limit."
+      + remarkOnLogs(limit, 1)]
     proposals: >-
       list of propose("trial", container, "limits", "ephemeral-storage", limit + larger(limit, logBound)) for container in found
   examples:
@@ -147,7 +149,8 @@ rules:
         bounds). Volumes do not count for this check, and the kubelet does not report how much it was.
       fixSteps:
       - >-
-        log less, write files such as those in /tmp to a volume, or try a higher limit. Logs grow to 50Mi for each container before
+        log less, write files such as those in /tmp to an emptyDir or a persistent volume, or try a higher limit.
+        Logs grow to 50Mi for each container before
         rotation deletes any, by default (the kubelet's containerLogMaxSize and containerLogMaxFiles).
       proposals: [{purpose: trial, holder: container app, field: limits.ephemeral-storage, at: '', old: 5Mi, new: 55Mi}]
   - given: {message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. '}
@@ -158,8 +161,10 @@ define:
   logBound:
     about: How large the logs of one container can grow before the kubelet deletes the oldest file.
     is: (death.logSize otherwise 10Mi) * (death.logFiles otherwise 5)
-  logWords:
-    about: The same as a sentence.
+  remarkOnLogs:
+    about: The same as a further sentence. Empty if the logs of the containers take less than a quarter of their limit.
+    given: {limit: quantity, containerCount: int64}
     is: >-
-      message "Logs grow to {logBound} for each container before rotation deletes any"
+      if logBound * containerCount * 4 < limit then ""
+      else message " Logs grow to {logBound} for each container before rotation deletes any"
       + (if death.logSize is present then "" else ", by default") + " (the kubelet's containerLogMaxSize and containerLogMaxFiles)."

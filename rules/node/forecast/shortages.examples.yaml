@@ -720,7 +720,7 @@ examples of:
         outsidePods: {name: outside Pods, usage: 262, parts: []}
         advice:
         - >-
-          In its manifest, let Pod api request the 249 bytes of memory that it uses, and likewise the other Pods above their requests. This may leave a replica waiting
+          In its manifest, let Pod api request the 1Ki of memory that it uses, and likewise the other Pods above their requests. This may leave a replica waiting
           for a node.
   - about: another order may not count requests
     question: outlook
@@ -795,7 +795,7 @@ examples of:
          available: 99, capacity: 999, threshold: 100, isAssumed: false, pods: [{name: web, pod: web, usage: 900, parts: [], isNeeded: true}],
          summary: "allocatableMemory.available is 99 bytes of 999 bytes, below the hard threshold of 100 bytes. Pods are evicted to free 1 byte.",
          outsidePods: {name: outside Pods, usage: 50, parts: []},
-         advice: ["In its manifest, let Pod web request the 900 bytes of memory that it uses, and likewise the other Pods above their requests. This may leave a replica waiting for a node."]}
+         advice: ["In its manifest, let Pod web request the 1Ki of memory that it uses, and likewise the other Pods above their requests. This may leave a replica waiting for a node."]}
   - about: a Pod within its request is not blamed
     question: outlook
     given:

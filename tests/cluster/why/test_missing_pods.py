@@ -72,8 +72,8 @@ def test_a_stuck_update(namespace, memory, needed):
     namespace.wait_for(old, "ReplicaFailure")
     text = namespace.failure("deploy/web")
     assert all(part in text for part in ("exceeded quota", needed))
-    assert not any(part in text for part in ("Fix", "kubectl"))
-    (progress,) = namespace.answer("deploy/web")["notes"]
+    assert not any(part in text for part in ("Fix", "kubectl patch"))
+    progress, _back_off = namespace.answer("deploy/web")["notes"]
     assert amounts_in(progress) == ["0", "2"]  # new and old Pods
     assert namespace.run("why", "-f", namespace.file(old))[0] == 0  # a rollback needs no new Pod
     namespace.patch(quota, {"spec": {"hard": {"limits.memory": needed}}})

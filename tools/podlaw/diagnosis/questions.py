@@ -12,10 +12,12 @@ import msgspec
 
 from podlaw.cluster.errors import ClusterError
 from podlaw.diagnosis.conclusions import (
+    BackOff,
     DeathConclusions,
     FailureState,
     NodeEligibility,
     PatchTarget,
+    RaisedRequest,
     ReportMeaning,
     UpdateObstacle,
 )
@@ -30,6 +32,7 @@ INPUTS: Final = (
     "candidateNode",
     "unfinishedUpdate",
     "plannedUpdate",
+    "backingOff",
     "patched",
     "death",
 )
@@ -70,6 +73,22 @@ def failure_hint(reason: str, value: Any) -> str:
 def patch_target(workload: Any, pod: Any = None) -> PatchTarget:
     """Return what a user should know before patching a workload."""
     return _ask("patchTarget", PatchTarget, patched={"workload": workload, "pod": pod})
+
+
+def recreation_for(workload: Any, field: str) -> str:
+    """Return how to change an immutable field of a workload, "" if the rules know no safe way."""
+    return _ask("patchTarget", PatchTarget, patched={"workload": workload, "field": field}).recreation
+
+
+def room_warning(workload: Any, replicas: int, capacity: int | None) -> str:
+    """Return why an update may have no room if the nodes hold ``capacity`` of its new Pods; "" if it has room."""
+    update = {"workload": workload, "replicas": replicas, "capacity": capacity}
+    return _ask("raisedRequest", RaisedRequest, plannedUpdate=update).room_warning
+
+
+def retries_by_restart(workload: Any) -> bool:
+    """Whether a restart is the way to end the back-off of a workload's controller. Otherwise an annotation is."""
+    return _ask("backOff", BackOff, backingOff=workload).retry_by == "restart"
 
 
 def is_eligible(pod: Any, node: Any) -> bool:

@@ -1,6 +1,6 @@
 """Asks the rules how much room the nodes of a cluster have for a Pod."""
 
-from collections.abc import Container, Iterator
+from collections.abc import Container, Iterator, Sequence
 from typing import Any, Final, NamedTuple
 
 from podlaw.answers.answer import Ask
@@ -113,6 +113,27 @@ class NodeRoom:
                 return []
             shortages_per_node.append(shortages)
         return min(shortages_per_node, key=_distance_from_fitting)
+
+    @property
+    def is_known(self) -> bool:
+        """Whether the nodes and all their Pods can be read."""
+        return bool(self._inventory.listing(NODES).items) and not self._inventory.listing(PODS).error
+
+    def count_in_place_of(self, old_pods: Sequence[Any], new: Any, enough: int) -> int:
+        """Return how many copies of a new Pod the nodes hold once the old Pods are gone, but at most ``enough``."""
+        old_uids = set(map(uid_of, old_pods))
+        old_nodes = set(map(_node_name, old_pods))
+        count = 0
+        for node in self._inventory.listing(NODES).items:
+            # The nodes of the old Pods always count: a taint for pressure goes away when that pressure ends.
+            if name_of(node) not in old_nodes and not _may_use(new, node):
+                continue
+            neighbours = [other for other in self._pods_on(node) if uid_of(other) not in old_uids]
+            fits = self._evaluate_fit(new, node, neighbours)
+            count += min((replicas_in(fit.free, fit.requested) for fit in fits), default=0)
+            if count >= enough:
+                return enough
+        return count
 
     def _total_requests(self, pod: Any, any_node: Any) -> dict[str, str]:
         """Return what a Pod requests in total, by resource. The rules report that with its fit on any node."""

@@ -13,6 +13,7 @@ from podlaw.cluster.errors import UnreadableError
 from podlaw.cluster.resources import CLASS_RESOURCES, LIMIT_RANGES, QUOTAS
 from podlaw.diagnosis.inventory import Inventory, name_of
 from podlaw.diagnosis.merging import applied, last_applied
+from podlaw.diagnosis.questions import recreation_for
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.json_path import at, steps_of, text_at
@@ -131,7 +132,9 @@ def immutable_change(merged: Subject, stored: Any) -> str:
         return ""
     for path in kind.entry.get("immutable", ()):
         if at(merged.value, steps_of(path)) != at(stored, steps_of(path)):
-            return f"the file changes {path}, which is normally immutable: try `kubectl apply --dry-run=server`"
+            reason = f"the file changes {path}, which is normally immutable: try `kubectl apply --dry-run=server`"
+            recreation = recreation_for({"kind": merged.kind}, path)
+            return f"{reason}. If that fails, {recreation}" if recreation else reason
     return ""
 
 

@@ -17,6 +17,7 @@ from typing import Final, NamedTuple
 from podlaw.analysis.fixes.candidates import MAX_OWNERS, dictated, options
 from podlaw.analysis.fixes.shallow_cuts import shallowest
 from podlaw.analysis.fixes.trials import Amount, Amounts, Group, Trials, direction, holder_of, resource_of, side_of
+from podlaw.analysis.fixes.whole_amounts import in_whole_amounts
 from podlaw.engine.values.functions import quantity_of
 from podlaw.engine.values.quantity import parse
 from podlaw.engine.verdict import Finding
@@ -90,8 +91,8 @@ class Search:
 
         changes = self._drop_redundant(changes)
         if self._lacks_bound:
-            return shallowest(self._trials, changes)
-        return changes
+            changes = shallowest(self._trials, changes)
+        return None if changes is None else in_whole_amounts(self._trials, changes)
 
     def _solve_group_by_group(self) -> Amounts | None:
         changes = dictated(self._trials)

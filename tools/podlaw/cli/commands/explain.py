@@ -20,6 +20,8 @@ from podlaw.cli.output.pod_totals import default_lines, storage_lines, stored_de
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.unchecked import notice_lines, unchecked_lines
 from podlaw.manifests.contents import Documents
+from podlaw.manifests.decoder import encode
+from podlaw.manifests.kubelet_files import CONFIGURATION
 from podlaw.manifests.names import counted
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, POD
 from podlaw.messages.findings import contradiction, labelled
@@ -51,14 +53,21 @@ def _text_lines(
         for answer in answered:
             yield from explanation(answer, style, has_doubt=bool(advice))
     else:
+        kubelet_configs = {part.unit: _find_kubelet_config(part) for part in documents.parts}
         with client_for(options) as client:
             for answer in answered:
-                yield from _overview(answer, client.ask, style, has_doubt=bool(advice))
+                kubelet_config = kubelet_configs.get(answer.unit, "")
+                yield from _overview(answer, client.ask, style, kubelet_config, has_doubt=bool(advice))
 
     yield from notice_lines("warning", input_warnings(documents), style, detail=1)
     yield from unchecked_lines((), documents, style, detail=1)
     for note in (*documents.notes, advice):
         yield from style.paragraph(note, 0, 2)
+
+
+def _find_kubelet_config(unit: Documents) -> str:
+    """Return the first configuration of a kubelet among the objects as JSON, "" if there is none."""
+    return next((encode(item.value).decode() for item in unit.state.objects if item.kind == CONFIGURATION), "")
 
 
 def _heading(answer: Answer, style: Style, *, has_doubt: bool) -> str:
@@ -69,7 +78,7 @@ def _heading(answer: Answer, style: Style, *, has_doubt: bool) -> str:
     return style.heading(sign, answer.label, answer.subject.place)
 
 
-def _overview(answer: Answer, ask: Ask, style: Style, *, has_doubt: bool) -> Iterator[str]:
+def _overview(answer: Answer, ask: Ask, style: Style, kubelet_config: str, *, has_doubt: bool) -> Iterator[str]:
     """Yield how an object gets its amounts, its class and the verdict."""
     verdict = answer.verdict or pb.Verdict()
     kind = answer.subject.kind
@@ -83,7 +92,7 @@ def _overview(answer: Answer, ask: Ask, style: Style, *, has_doubt: bool) -> Ite
         yield from default_lines(answer, verdict, ask, style)
 
     if verdict.conclusions.qos_class:
-        yield from _whole_pod_lines(answer, verdict, ask, style)
+        yield from _whole_pod_lines(answer, verdict, ask, style, kubelet_config)
     for _, room in _quota_room_lines(answer):
         yield from style.paragraph(f"ResourceQuota {room}", 2, 2)
 
@@ -91,10 +100,10 @@ def _overview(answer: Answer, ask: Ask, style: Style, *, has_doubt: bool) -> Ite
     yield ""
 
 
-def _whole_pod_lines(answer: Answer, verdict: pb.Verdict, ask: Ask, style: Style) -> Iterator[str]:
+def _whole_pod_lines(answer: Answer, verdict: pb.Verdict, ask: Ask, style: Style, kubelet_config: str) -> Iterator[str]:
     """Yield the totals, the storage and the QoS class of a Pod."""
     yield from total_lines(answer, verdict, style)
-    yield from storage_lines(verdict, ask, style)
+    yield from storage_lines(verdict, ask, style, kubelet_config)
     yield from volume_lines(verdict.on_node, style)
 
     qos = f"QoS class {verdict.conclusions.qos_class}"

@@ -1,8 +1,8 @@
 """What `explain` says beyond single amounts: totals, the storage budget, and the defaults of a LimitRange."""
 
 import json
-from collections.abc import Iterator
-from typing import Final
+from collections.abc import Iterator, Mapping
+from typing import Any, Final
 
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion
 from podlaw.cli.output.style import Style
@@ -16,6 +16,7 @@ from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
 _BUDGET_QUESTION: Final = "localStorageBudget"
+_VOLUME_NOTES: Final = "memoryVolumeNotes"
 _DEFAULTS_QUESTION: Final = "defaultsInForce"
 _BARE_POD: Final = {"metadata": {"name": "pod"}, "spec": {"containers": [{"name": "app", "image": "app"}]}}
 
@@ -36,13 +37,26 @@ def total_lines(answer: Answer, verdict: pb.Verdict, style: Style) -> Iterator[s
             yield from style.paragraph(f"{side}: {amounts(by_resource)}", 4, 2)
 
 
-def storage_lines(verdict: pb.Verdict, ask: Ask, style: Style) -> Iterator[str]:
-    """Yield the limit on local storage of a Pod, its parts, and what counts against it."""
+def storage_lines(verdict: pb.Verdict, ask: Ask, style: Style, kubelet_config: str = "") -> Iterator[str]:
+    """Yield the limit on local storage of a Pod with what counts against it, and its volumes in memory."""
     request = pb.EvaluateRequest(kubernetes=verdict.kubernetes, pod=verdict.pod, question=_BUDGET_QUESTION)
+    if kubelet_config:
+        request.node.kubelet_config = kubelet_config
     try:
         conclusions = ask(request).verdict.conclusions.more
-    except RefusedQuestion:  # an old copy of the rules lacks the question
+    except RefusedQuestion as error:  # an old copy of the rules lacks the question, or the configuration is wrong
+        if kubelet_config:
+            yield from style.paragraph(f"The kubelet's configuration is not used: {error}", 2, 2)
+            yield from storage_lines(verdict, ask, style)
         return
+
+    yield from _budget_lines(conclusions, style)
+    if _VOLUME_NOTES in conclusions and not verdict.on_node.memory_volumes:  # a Node gives the exact sizes
+        for note in json.loads(conclusions[_VOLUME_NOTES].json):
+            yield from style.paragraph(note, 2, 2)
+
+
+def _budget_lines(conclusions: Mapping[str, Any], style: Style) -> Iterator[str]:
     storage = pb.LocalStorage()
     if _BUDGET_QUESTION in conclusions:
         fill_message(storage, json.loads(conclusions[_BUDGET_QUESTION].json))

@@ -28,3 +28,16 @@ def measuring_commands(advice: Advice, namespace: str, options: str) -> Iterator
 def rejection_commands(diagnosis: Diagnosis, options: str) -> list[str]:
     """Return the patch that makes the cluster admit a workload, unless a tool would undo it."""
     return [] if diagnosis.is_managed else list(fix_commands(diagnosis.answer, options))
+
+
+def retry_commands(diagnosis: Diagnosis, options: str) -> list[str]:
+    """Return the command that ends the back-off of a workload's controller, if it is in one."""
+    retry = diagnosis.retry
+    if retry is None:
+        return []
+    workload = quoted(f"{retry.kind.lower()}/{retry.name}")
+    target = f"{workload} -n {quoted(diagnosis.answer.subject.namespace)}{options}"
+    if retry.is_restart:
+        return [f"kubectl rollout restart {target}"]
+    # With the time as its value, the annotation changes on every use.
+    return [f'kubectl annotate {target} --overwrite retried-at="$(date +%s)"']

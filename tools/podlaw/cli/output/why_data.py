@@ -6,7 +6,7 @@ from typing import Any, Final
 
 from podlaw.answers.answer import Outcome
 from podlaw.cli.output.data import answers_data
-from podlaw.cli.output.why_commands import measuring_commands, patch_commands, rejection_commands
+from podlaw.cli.output.why_commands import measuring_commands, patch_commands, rejection_commands, retry_commands
 from podlaw.diagnosis.advice import Advice
 from podlaw.diagnosis.diagnoses import Diagnosis
 from podlaw.diagnosis.symptoms import Symptom
@@ -30,6 +30,7 @@ def _diagnosis_data(diagnosis: Diagnosis, cluster_options: str) -> dict[str, Any
         "symptoms": [_symptom_data(symptom, namespace, cluster_options) for symptom in diagnosis.symptoms],
         "notes": diagnosis.notes,
         "commands": rejection_commands(diagnosis, cluster_options),
+        "retry": retry_commands(diagnosis, cluster_options),
     }
     is_failing = diagnosis.is_failing and diagnosis.answer.outcome is not Outcome.REJECTED
     return data | _FAILING if is_failing else data
