@@ -23,6 +23,11 @@ EMBEDDED: Final = frozenset(
 )
 """Embedded messages: in JSON, their fields are in the outer object."""
 
+_VOLUME: Final = "podlaw.core.v1.Volume"
+_VOLUME_SOURCE: Final = "volume_source"
+_OMITTED_SOURCE: Final = f"{UNKNOWN} source"
+"""The key that tells a volume whose source was not sent from one that has none."""
+
 _QUANTITY: Final = "podlaw.core.v1.Quantity"
 _TIME: Final = "podlaw.core.v1.Time"
 _ZERO: Final = "0"
@@ -47,6 +52,9 @@ def to_json(message: Message) -> dict[str, Any]:
             fields.update(embedded)
         elif (converted := _get_reader(field)(value)) is not None:
             fields[field.json_name] = converted
+    if message.DESCRIPTOR.full_name == _VOLUME and not message.HasField(_VOLUME_SOURCE):
+        # Kubernetes always writes this message, even if it is empty. A client leaves it out if it cannot express it.
+        fields[_OMITTED_SOURCE] = True
     if len(UnknownFieldSet(message)):
         fields[UNKNOWN] = _serialize_unknown(message)
     return fields
@@ -173,7 +181,10 @@ def _write_embedded(message: Message, field: Any, value: dict[str, Any]) -> None
     }
     if _unknown_key(field) in value:
         embedded[UNKNOWN] = value[_unknown_key(field)]
-    if embedded:
+    has_no_source = field.name == _VOLUME_SOURCE and all(value[key] is None for key in value.keys() - {"name"})
+    if has_no_source:
+        getattr(message, field.name).SetInParent()
+    elif embedded:
         write(getattr(message, field.name), embedded)
 
 

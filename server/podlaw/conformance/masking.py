@@ -13,7 +13,7 @@ from typing import Any, Final
 from podlaw.engine import Policy
 from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.types import TEXT, Type
-from podlaw.manifests.json_path import changed, text_at
+from podlaw.manifests.json_path import changed, items_at, text_at
 
 _Fact = tuple[int, tuple[str, ...], Type]
 """The index of the schema that declares a fact, the keys that lead to it from the current place, and its type."""
@@ -172,6 +172,16 @@ def _unmask_old(old: Any, new: Any) -> Any:
         return [*map(_unmask_old, old, new), *old[len(new) :]]
     is_only_old_masked = set(_mask_flags(old)) == {True} and set(_mask_flags(new)) == {False}
     return new if is_only_old_masked else old
+
+
+def with_volume_sources(inputs: dict[str, Any]) -> dict[str, Any]:
+    """Mark the volumes of a node's Pods whose sources a log has left out, so that they do not count as emptyDirs."""
+    for pod_index, pod in enumerate(items_at(inputs, "nodePods")):
+        for index, volume in enumerate(items_at(pod, "spec", "volumes")):
+            if isinstance(volume, dict) and volume.keys() == {"name"}:
+                path = ("nodePods", pod_index, "spec", "volumes", index, "source")
+                inputs = changed(inputs, path, "masked 0")
+    return inputs
 
 
 def without_masks(value: Any) -> Any:

@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import lru_cache
 from typing import Any, Final, NamedTuple
 
-from podlaw.engine.runtime.field_readers import is_text, is_text_map
+from podlaw.engine.runtime.field_readers import has_only, is_text, is_text_map
 
 
 class Members(NamedTuple):
@@ -22,6 +22,8 @@ class Members(NamedTuple):
 
     parts: Mapping[str, "Part"]
     names: bool = False
+    only: tuple[str, ...] = ()
+    """If there are any, it also matters whether the object has a value under any other key."""
 
 
 class Elements(NamedTuple):
@@ -46,6 +48,9 @@ _MAX_DEPTH: Final = 18
 _NOT_EMPTY: Final = {"\0": None}
 """Stands for an object of which all members were left out: rules can tell it from an empty one."""
 
+_OTHER_KEY: Final = "\0"
+"""Stands for the keys besides ``Members.only``, which may have been left out."""
+
 
 def merge_parts(part: Part, other: Part) -> Part:
     """Return a part that covers two others."""
@@ -53,7 +58,11 @@ def merge_parts(part: Part, other: Part) -> Part:
         members = {**part.parts, **other.parts}
         for name in part.parts.keys() & other.parts.keys():
             members[name] = merge_parts(part.parts[name], other.parts[name])
-        return Members(members, names=part.names or other.names)
+        names = part.names or other.names
+        only = part.only or other.only
+        if only and (names or other.only not in ((), only)):
+            return WHOLE  # one stand-in for the other keys cannot serve both
+        return Members(members, names, only)
     if isinstance(part, Elements) and isinstance(other, Elements):
         return Elements(merge_parts(part.part, other.part))
     return part if part is other else WHOLE
@@ -85,9 +94,10 @@ def compile_projection(part: Part) -> Projection:
 
 @lru_cache(64)
 def _compile(source: str) -> Projection:
-    names: dict[str, Projection] = {"is_text": is_text, "is_text_map": is_text_map}
+    names: dict[str, Any] = {"has_only": has_only, "is_text": is_text, "is_text_map": is_text_map}
     exec(compile(source, "<projection>", "exec"), names)  # noqa: S102 - texts are quoted
-    return names["project"]
+    project: Projection = names["project"]
+    return project
 
 
 def _write_value(part: Part, depth: int) -> Iterator[str]:
@@ -109,6 +119,8 @@ def _write_value(part: Part, depth: int) -> Iterator[str]:
         else:
             yield f" {kept} = {{}}"
         yield from _indent(_write_members(part, depth))
+        if part.only:
+            yield f" if not has_only({value}, {part.only!r}): {kept}[{_OTHER_KEY!r}] = True"
         yield f" {value} = {kept} or {_NOT_EMPTY!r}"
 
 
