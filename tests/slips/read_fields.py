@@ -34,6 +34,7 @@ _NOT_WRITTEN = (
     *("podlaw", "stored", "templates", "unknownUsage"),
     # Only programs write these.
     *("status", "metadata.managedFields", "metadata.resourceVersion", "metadata.finalizers", "metadata.continue"),
+    *("metadata.creationTimestamp", "metadata.deletionTimestamp"),
     # These are in custom resources, or in objects that only a cluster sends.
     *("spec.targetRef", "spec.sourceRef", "spec.matchConstraints"),
     # Kubernetes has no such fields. Their facts are declared for another place, where it has them.
