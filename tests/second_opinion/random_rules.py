@@ -213,6 +213,21 @@ def rule(dice, loops, scope):
     return body | {"first": [{"when": when, **effect(dice, inner)} for when, inner in cases]}
 
 
+def definition(dice, type_):
+    """Return a definition about an item, whose named values use each other, and are used in branches and loops."""
+    scope = {"reuse": 0.7, "I": ["it"]}
+    lets = {}
+    for number in range(dice.randint(1, 4)):
+        let_type = dice.choice([type_, "B", "?q", "?t", "?i", *"TQNMWL"])
+        lets[f"step{number}"] = expression(dice, let_type, scope, dice.randint(1, 2))
+        scope = knowing(scope, let_type, f"step{number}")
+
+    scope["reuse"] = 0.5
+    when, scope_if_true = condition(dice, scope)
+    body = f"if {when} then {expression(dice, type_, scope_if_true)} else {expression(dice, type_, scope)}"
+    return {"given": {"it": "Item"}, "let": lets, "is": body}
+
+
 def rules(dice, count):
     empty = {}, {"reuse": dice.choice([0.4, 0.7, 0.95])}
     no_loops = {}, knowing(empty[1], "I", "lid")

@@ -10,7 +10,7 @@ from podlaw.engine import PolicyError, Request
 from podlaw.engine.codegen import expressions
 from tests.language.small import load
 from tests.second_opinion.policy import second_opinion
-from tests.second_opinion.random_rules import DEFINITIONS, FACTS, inputs, rules
+from tests.second_opinion.random_rules import DEFINITIONS, FACTS, definition, inputs, rules
 
 RULES = 6
 FIRST_LINE = 5
@@ -59,3 +59,28 @@ def test_random_rules(tmp_path, monkeypatch, seeds):
     valid, findings = map(sum, zip(*(compare(tmp_path, seed) for seed in seeds), strict=True))
     assert valid > len(seeds) * RULES / 2
     assert findings > valid
+
+
+def compare_definition(folder, seed):
+    """Return whether the checker accepts a random definition."""
+    dice = random.Random(seed)  # noqa: S311 - the same definition each time
+    definitions = DEFINITIONS | {"random": definition(dice, dice.choice("TQNB"))}
+    rule = {"name": "shown", "for each": {"item": "box.items"}, "warn": "{text(item.random)}"}
+    try:
+        policy = load(folder, FACTS, f"define: {json.dumps(definitions)}\nrules: [{json.dumps(rule)}]")
+    except PolicyError:
+        return False
+
+    interpreted = second_opinion(policy.rules.tree)
+    for size in (1, 2, 3, 4, 4):
+        request = Request(inputs(dice, size))
+        assert result(policy.evaluate(request)) == result(interpreted.evaluate(request)), (seed, request)
+    policy.close()
+    return True
+
+
+@pytest.mark.parametrize("seeds", [range(10), pytest.param(MANY, marks=pytest.mark.long)], ids=["few", "many"])
+def test_random_definitions_with_named_values(tmp_path, monkeypatch, seeds):
+    monkeypatch.setattr(expressions, "SHORT_LIST", 3)
+    valid = sum(compare_definition(tmp_path, seed) for seed in seeds)
+    assert valid > len(seeds) / 2

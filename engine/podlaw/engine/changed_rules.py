@@ -64,7 +64,8 @@ def _find_unreliable_keys(tree: PolicyTree, rule: Rule) -> Iterator[str]:
 
     named_expressions = list(rule.lets)
     for rule_set in tree.visible_rule_sets:
-        named_expressions += [(definition.name, definition.body) for definition in rule_set.definitions]
+        for definition in rule_set.definitions:
+            named_expressions += [(definition.name, expression) for expression in definition.trees]
 
     def words_behind(word: str) -> set[str]:
         return words_in(*(expression for name, expression in named_expressions if name == word))

@@ -166,7 +166,8 @@ class _Mutator:
                 yield replace(variation, becomes=(with_case(rule, shifted_case),)), minors
 
     def _mutate_rule_contents(self, rule_set: RuleSet) -> Iterator[Mutant]:
-        for variations in self._group_by_edit(rule_set):
+        by_rule = {index: of_rule(rule, self._neighbours) for index, rule in enumerate(rule_set.rules)}
+        for variations in _group_by_edit(by_rule):
             rules = list(rule_set.rules)
             for index, variation in variations.items():
                 rules[index] = variation.becomes
@@ -178,20 +179,6 @@ class _Mutator:
             first_variation = next(iter(variations.values()))
             yield self._make_mutant(mutated, first_variation, subject, concerns, self._find_active_minors(*affected))
 
-    def _group_by_edit(self, rule_set: RuleSet) -> Iterable[dict[int, Variation]]:
-        """Return the variations that each edit causes, by the index of their rule.
-
-        An edit at the top of a file changes all the rules that share this text.
-        """
-        groups: dict[tuple[_Edit, int], dict[int, Variation]] = defaultdict(dict)
-        for index, rule in enumerate(rule_set.rules):
-            repetitions: Counter[_Edit] = Counter()
-            for variation in of_rule(rule, self._neighbours):
-                edit = _Edit(variation.kind, variation.place, variation.change)
-                groups[edit, repetitions[edit]][index] = variation
-                repetitions[edit] += 1
-        return groups.values()
-
     def _mutate_rule_versions(self, rule_set: RuleSet) -> Iterator[Mutant]:
         for name in dict.fromkeys(rule.name for rule in rule_set.rules):
             versions = [rule for rule in rule_set.rules if rule.name == name]
@@ -200,20 +187,35 @@ class _Mutator:
                 yield self._make_mutant(mutated, variation, name, frozenset({(rule_set.name, name)}), minors)
 
     def _mutate_definitions(self, rule_set: RuleSet) -> Iterator[Mutant]:
-        for index, definition in enumerate(rule_set.definitions):
-            concerns = self._users.get(definition.name)
-            if not concerns:
-                continue  # at most explanations use it, and they decide nothing
-            minors = self._find_active_minors(definition)
-            for variation in of_definition(definition, self._neighbours):
-                mutated = replace(rule_set, definitions=splice(rule_set.definitions, index, variation.becomes))
-                yield self._make_mutant(mutated, variation, definition.name, concerns, minors)
+        names = dict.fromkeys(definition.name for definition in rule_set.definitions)
+        for name in names:
+            yield from self._mutate_definition_contents(rule_set, name)
 
-        for name in dict.fromkeys(definition.name for definition in rule_set.definitions):
+        for name in names:
             versions = [definition for definition in rule_set.definitions if definition.name == name]
             for variation, minors in self._shift_bounds(rule_set.definitions, versions):
                 mutated = replace(rule_set, definitions=variation.becomes)
                 yield self._make_mutant(mutated, variation, name, self._users.get(name, frozenset()), minors)
+
+    def _mutate_definition_contents(self, rule_set: RuleSet, name: str) -> Iterator[Mutant]:
+        concerns = self._users.get(name)
+        if not concerns:
+            return  # at most explanations use it, and they decide nothing
+
+        by_version = {
+            index: of_definition(definition, self._neighbours)
+            for index, definition in enumerate(rule_set.definitions)
+            if definition.name == name
+        }
+        for variations in _group_by_edit(by_version):
+            definitions = list(rule_set.definitions)
+            for index, variation in variations.items():
+                definitions[index] = variation.becomes
+            mutated = replace(rule_set, definitions=tuple(definitions))
+
+            minors = self._find_active_minors(*(rule_set.definitions[index] for index in variations))
+            first_variation = next(iter(variations.values()))
+            yield self._make_mutant(mutated, first_variation, name, concerns, minors)
 
     def _mutate_tables(self, rule_set: RuleSet) -> Iterator[Mutant]:
         for index, table in enumerate(rule_set.tables):
@@ -286,6 +288,21 @@ class _Mutator:
         return _map_to_adjacent([*self._minors, LATER])[minor]
 
 
+def _group_by_edit(variations_by_index: Mapping[int, Iterable[Variation]]) -> Iterable[dict[int, Variation]]:
+    """Return the variations that each edit causes, by the index of their rule or definition.
+
+    An edit at the top of a file changes all the rules that share this text, and one beside ``versions`` all versions.
+    """
+    groups: dict[tuple[_Edit, int], dict[int, Variation]] = defaultdict(dict)
+    for index, variations in variations_by_index.items():
+        repetitions: Counter[_Edit] = Counter()
+        for variation in variations:
+            edit = _Edit(variation.kind, variation.place, variation.change)
+            groups[edit, repetitions[edit]][index] = variation
+            repetitions[edit] += 1
+    return groups.values()
+
+
 def _move_bound(item: Ranged, bound: str, new_bound: str) -> Ranged:
     since = new_bound if item.since == bound else item.since
     until = new_bound if item.until == bound else item.until
@@ -349,7 +366,7 @@ def users(tree: PolicyTree) -> Mapping[str, frozenset[RuleName]]:
     words_by_definition: dict[str, set[str]] = defaultdict(set)
     for rule_set in tree.visible_rule_sets:
         for definition in rule_set.definitions:
-            words_by_definition[definition.name].update(words_of((definition.body,)))
+            words_by_definition[definition.name].update(words_of(definition.trees))
 
     rules_by_word: dict[str, set[RuleName]] = defaultdict(set)
     for rule_set in tree.rule_sets.values():

@@ -52,20 +52,14 @@ class Variation:
 
 def of_rule(rule: Rule, neighbours: Neighbours) -> Iterator[Variation]:
     """Yield the variations of a rule, except for its version range."""
-    # The named values are varied separately, to skip those that only explanations use.
-    without_lets = replace(rule, lets=())
-    for variation in _vary(without_lets, neighbours):
-        changed_rule = replace(variation.becomes, lets=rule.lets)
-        yield replace(variation, becomes=changed_rule)
-
-    yield from _vary_lets(rule, neighbours)
+    yield from _vary_with_lets(rule, neighbours)
     if len(rule.cases) > 1:
         yield from _vary_cases(rule)
 
 
 def of_definition(definition: Definition, neighbours: Neighbours) -> Iterator[Variation]:
     """Yield the variations of a definition."""
-    return _vary(definition, neighbours)
+    return _vary_with_lets(definition, neighbours)
 
 
 def of_value(value: Any) -> Iterator[Any]:
@@ -87,8 +81,8 @@ def with_case(rule: Rule, case: Case[Tree]) -> Rule:
     return replace(rule, cases=cases)
 
 
-def needed_lets(rule: Rule) -> set[str]:
-    """Return the named values that affect what a rule does, not those that only explanations use."""
+def needed_lets(rule: Rule | Definition) -> set[str]:
+    """Return the named values that affect a result, not those that only explanations or other versions use."""
     lets = dict(rule.lets)
 
     def find_lets(roots: Iterable[Tree]) -> set[str]:
@@ -104,14 +98,17 @@ def trees(node: object) -> list[Tree]:
     return expressions(node, Tree, LEFT_ALONE)
 
 
-def _vary_lets(rule: Rule, neighbours: Neighbours) -> Iterator[Variation]:
-    needed = needed_lets(rule)
-    for index, (name, expression) in enumerate(rule.lets):
+def _vary_with_lets(owner: Rule | Definition, neighbours: Neighbours) -> Iterator[Variation]:
+    # The named values are varied separately, to skip those that affect no result.
+    for variation in _vary(replace(owner, lets=()), neighbours):
+        yield replace(variation, becomes=replace(variation.becomes, lets=owner.lets))
+
+    needed = needed_lets(owner)
+    for index, (name, expression) in enumerate(owner.lets):
         if name in needed:
             for variation in _vary(expression, neighbours):
-                lets = splice(rule.lets, index, (name, variation.becomes))
-                changed_rule = replace(rule, lets=lets)
-                yield replace(variation, becomes=changed_rule)
+                lets = splice(owner.lets, index, (name, variation.becomes))
+                yield replace(variation, becomes=replace(owner, lets=lets))
 
 
 def _vary_cases(rule: Rule) -> Iterator[Variation]:

@@ -1,9 +1,10 @@
 """Walks through a rule's terms to find something out about their values, such as their units."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from typing import Generic, TypeVar
 
+from podlaw.engine.checker.base import CheckedDefinition
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.terms import Term
 
@@ -38,6 +39,13 @@ class TermWalker(ABC, Generic[Result]):
         for let in rule.lets:
             known[let.slot] = self.of(let.term, known)
         return known
+
+    def of_definition(self, definition: CheckedDefinition, arguments: Iterable[Result]) -> Result:
+        """Visit the `let` and the body of a definition, and return the result for its value."""
+        known = dict(zip(definition.slots, arguments, strict=True))
+        for let in definition.lets:
+            known[let.slot] = self.of(let.term, known)
+        return self.of(definition.body, known)
 
     def of(self, term: Term, known: Mapping[str, Result]) -> Result:
         """Visit a term and all in it, and return the result for its value."""

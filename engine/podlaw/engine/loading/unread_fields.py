@@ -63,7 +63,7 @@ def _list_scopes(rule_sets: Collection[RuleSet], files: set[str]) -> Iterator[tu
                 yield rule, _variables_of(rule)
         for definition in rule_set.definitions:
             if definition.place.file in files:
-                yield definition, {name for name, _ in definition.given}
+                yield definition, {name for name, _ in (*definition.given, *definition.lets)}
 
 
 def _variables_of(*rules: Rule) -> set[str]:

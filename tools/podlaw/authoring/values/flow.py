@@ -173,7 +173,7 @@ class Flow(TermWalker[Value]):
         if definition is None:
             return self.uses
 
-        result = self.of(definition.body, {slot: Value() for slot in definition.slots})
+        result = self.of_definition(definition, [Value() for _ in definition.slots])
         if value_set := self._sets.of(name):
             # If the definition has a declared set, even its fallbacks must be in it.
             texts = tuple(replace(written, is_fallback=False) for written in result.all_texts())
@@ -338,7 +338,7 @@ class Flow(TermWalker[Value]):
         relevant_arguments = [value for value, part in zip(arguments, term.parts, strict=True) if not part.type.kind]
         key = (name, *relevant_arguments)
         if key not in self._definition_results:
-            result = self.of(definition.body, dict(zip(definition.slots, arguments, strict=True)))
+            result = self.of_definition(definition, arguments)
             if value_set := self._sets.of(name):
                 result = _make_declared_value(term.type, value_set, result.unit)
             self._definition_results[key] = result

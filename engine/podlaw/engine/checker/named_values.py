@@ -1,0 +1,68 @@
+"""Rewrites definitions without their named values, for the code generator and the cache key."""
+
+from collections import Counter
+from collections.abc import Container, Iterator
+from dataclasses import replace
+
+from podlaw.engine.checker.base import CheckedDefinition
+from podlaw.engine.checker.terms import Term
+from podlaw.engine.syntax.expression_tree import Loop
+
+_PLAIN_READS = frozenset(("constant", "variable", "field"))
+
+
+def keep_repeated_names(definition: CheckedDefinition) -> CheckedDefinition:
+    """Return a definition with only the named values that save work. The others are written out where they are used."""
+    if not definition.lets:
+        return definition
+
+    uses = Counter(_list_uses(definition.body))
+    kept = []
+    for let in reversed(definition.lets):  # a value can only use those before it
+        if not uses[let.slot]:
+            continue
+        uses.update(_list_uses(let.term))
+        is_plain_read = all(part.operation in _PLAIN_READS for part in let.term.all())
+        if uses[let.slot] > 1 and not is_plain_read:
+            kept.append(let)
+
+    slots = {let.slot for let in kept}
+    lets = tuple(replace(let, term=write_out(let.term, slots)) for let in reversed(kept))
+    return replace(definition, body=write_out(definition.body, slots), lets=lets)
+
+
+def _list_uses(term: Term, *, is_in_loop: bool = False) -> Iterator[str]:
+    """Yield the slot of each named value that a term uses; twice if a loop can repeat that use."""
+    if term.definition is not None:
+        yield term.data
+        if is_in_loop:
+            yield term.data
+    for part in term.below():
+        is_repeated = bool(term.loops) and part is not term.loops[0].source
+        yield from _list_uses(part, is_in_loop=is_in_loop or is_repeated)
+
+
+def write_out(term: Term, kept_slots: Container[str] = ()) -> Term:
+    """Return a term with the value of each name in its place, except for the names that are kept."""
+    if term.definition is not None:
+        value = write_out(term.definition, kept_slots)
+        if term.data in kept_slots:
+            return replace(term, definition=value)
+        # The place of use can know more: that the value is present, or the type of `[]`.
+        return replace(value, type=term.type, optional=term.optional)
+
+    def write_out_clause(clause: Term | None) -> Term | None:
+        return None if clause is None else write_out(clause, kept_slots)
+
+    parts = tuple(write_out(part, kept_slots) for part in term.parts)
+    loops = tuple(
+        Loop(
+            loop.name,
+            write_out(loop.source, kept_slots),
+            loop.running,
+            write_out_clause(loop.running_of),
+            write_out_clause(loop.running_where),
+        )
+        for loop in term.loops
+    )
+    return replace(term, parts=parts, loops=loops, where=write_out_clause(term.where))
