@@ -75,7 +75,6 @@ rules:
     deny: {field: "{item.path}.{list}[{resource}]", type: FieldValueInvalid, detail: "{error}"}
     each: {error: "itemNameErrors(item, resource)"}
   - when: isLimitOnly(resource)
-    since: "1.38"
     deny:
       field: "{item.path}.{list}[{resource}]"
       type: FieldValueForbidden

@@ -8,3 +8,6 @@ examples of:
     since: "1.38"
     given: {container: {limits: {cpu: 1, swap: 1Gi}}}
     concludes: {podLimits: {cpu: 1}}
+  - about: LimitRanger takes each pod-level amount from its own list
+    given: {container: {}, podLevel: {requests: {cpu: 1}, limits: {cpu: 2}}}
+    concludes: {limitRangerPodRequests: {cpu: 1}, limitRangerPodLimits: {cpu: 2}}

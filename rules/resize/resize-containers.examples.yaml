@@ -35,6 +35,10 @@ examples of:
       container: {requests: {cpu: 1, example.com/gpu: 1}, limits: {example.com/gpu: 1}}
       oldContainer: {requests: {cpu: 1, example.com/gpu: 1}}
     denies: [only cpu and memory resources are mutable]
+  - about: from 1.38, resize-remainder reports it
+    kubernetes: "1.38"
+    given: {container: {limits: {example.com/gpu: 2}}, oldContainer: {limits: {example.com/gpu: 1}}}
+    silent: true
 
   init container:
   - about: before 1.34, new device claims are dropped
@@ -55,6 +59,13 @@ examples of:
       pod.spec.initContainers: [{name: a, image: b, resources: {claims: [{name: gpu}]}}]
       oldPod.spec.initContainers: [{name: a, image: b, resources: {claims: [{name: gpu}]}}]
     silent: true
+  - kubernetes: "1.37"
+    given: {container: {}, oldContainer: {}, sidecar: {limits: {example.com/gpu: 2}}, oldSidecar: {limits: {example.com/gpu: 1}}}
+    denies: ["only cpu and memory resources for init or sidecar containers are mutable"]
+  - about: from 1.38, resize-remainder reports it
+    kubernetes: "1.38"
+    given: {container: {}, oldContainer: {}, sidecar: {limits: {example.com/gpu: 2}}, oldSidecar: {limits: {example.com/gpu: 1}}}
+    silent: true
 
   init container that would have to start again:
   - about: up to 1.35, it cannot be resized at all
@@ -66,6 +77,22 @@ examples of:
       - {name: a, image: b, resources: {requests: {cpu: 2}}, resizePolicy: [{resourceName: cpu, restartPolicy: RestartContainer}]}
       oldPod.spec.initContainers:
       - {name: a, image: b, resources: {requests: {cpu: 1}}, resizePolicy: [{resourceName: cpu, restartPolicy: RestartContainer}]}
+    silent: true
+  - about: a new resize policy alone counts as a resize
+    until: "1.38"
+    given:
+      container: {}
+      oldContainer: {}
+      pod.spec.initContainers: [{name: a, image: b, resizePolicy: [{resourceName: cpu, restartPolicy: RestartContainer}]}]
+      oldPod.spec.initContainers: [{name: a, image: b}]
+    denies: ["non-sidecar init containers with a resize policy of RestartContainer cannot be resized"]
+  - about: from 1.38, it does not
+    since: "1.38"
+    given:
+      container: {}
+      oldContainer: {}
+      pod.spec.initContainers: [{name: a, image: b, resizePolicy: [{resourceName: cpu, restartPolicy: RestartContainer}]}]
+      oldPod.spec.initContainers: [{name: a, image: b}]
     silent: true
   lower memory limit without a restart:
   - given: {container: {limits: {memory: 1Gi}}, oldContainer: {limits: {memory: 1Gi}}}
@@ -88,9 +115,10 @@ examples of:
     given:
       container: {}
       oldContainer: {}
-      pod.spec.volumes: [{name: a, emptyDir: {sizeLimit: 1Gi}}, {name: b, emptyDir: {}}, {name: c, emptyDir: {sizeLimit: 1Gi}}, {name: d, secret: {}}]
-      oldPod.spec.volumes: [{name: a, emptyDir: {sizeLimit: 1024Mi}}, {name: other, emptyDir: {sizeLimit: 1Gi}}, {name: c, secret: {}},
-        {name: d, emptyDir: {sizeLimit: 1Gi}}]
+      pod.spec.volumes: [{name: a, emptyDir: {sizeLimit: 1Gi}}, {name: b, emptyDir: {}}, {name: c, emptyDir: {sizeLimit: 1Gi}},
+        {name: d, secret: {secretName: s}}]
+      oldPod.spec.volumes: [{name: a, emptyDir: {sizeLimit: 1024Mi}}, {name: other, emptyDir: {sizeLimit: 1Gi}},
+        {name: c, secret: {secretName: s}}, {name: d, emptyDir: {sizeLimit: 1Gi}}]
     silent: true
   - about: sizes are not compared if a volume was removed
     given:
@@ -108,3 +136,12 @@ examples of:
     denies:
     - sizeLimit is only mutable for memory-backed emptyDir volumes
     - sizeLimit is only mutable for memory-backed emptyDir volumes
+  - about: 1.37 restores no volume if a container was added, but does not check their sizes
+    kubernetes: "1.37"
+    given:
+      container: {}
+      oldContainer: {}
+      sidecar: {}
+      pod.spec.volumes: [{name: a, emptyDir: {sizeLimit: 2Gi}}]
+      oldPod.spec.volumes: [{name: a, emptyDir: {sizeLimit: 1Gi}}]
+    silent: true

@@ -520,6 +520,44 @@ examples of:
     since: "1.38"
     given: {container: {requests: {memory: 100E}}, allocatable: {pods: 9, cpu: 1, memory: 2Gi}}
     concludes: {fits: false, fitReasons: [Insufficient memory]}
+  - about: up to 1.37, it does
+    until: "1.38"
+    given: {container: {requests: {memory: 100E}}, allocatable: {pods: 9, cpu: 1, memory: 2Gi}}
+    silent: true
+  - about: so does the total of the other Pods
+    until: "1.38"
+    given:
+      container: {requests: {memory: 1Gi}}
+      other: {requests: {memory: 5E}}
+      nodePods.1: {metadata: {name: second}, spec: {containers: [{name: a, image: a, resources: {requests: {memory: 5E}}}]}}
+      allocatable: {pods: 9, cpu: 1, memory: 2Gi}
+    silent: true
+  - since: "1.38"
+    given:
+      container: {requests: {memory: 1Gi}}
+      other: {requests: {memory: 5E}}
+      nodePods.1: {metadata: {name: second}, spec: {containers: [{name: a, image: a, resources: {requests: {memory: 5E}}}]}}
+      allocatable: {pods: 9, cpu: 1, memory: 2Gi}
+    concludes: {fits: false, fitReasons: [Insufficient memory]}
+  - about: a Pod without a cpu request frees nothing
+    given: {container: {requests: {cpu: 1001m}}, other: {}, allocatable: {pods: 9, cpu: 1, memory: 2Gi}}
+    concludes: {fits: false, fitReasons: [Insufficient cpu]}
+  - about: only the overhead is subtracted from the status
+    since: "1.38"
+    given:
+      container: {requests: {cpu: 251m}}
+      nodePods.0.spec: {overhead: {cpu: 250m}, containers: [{name: a, image: a}]}
+      nodePods.0.status: {resources: {requests: {cpu: 750m}}, allocatedResources: {cpu: 750m}}
+      allocatable: {pods: 9, cpu: 1, memory: 2Gi}
+    concludes: {fits: false, fitReasons: [Insufficient cpu]}
+  - about: a status below the overhead counts as 0
+    since: "1.38"
+    given:
+      container: {requests: {cpu: 751m}}
+      nodePods.0.spec: {overhead: {cpu: 250m}, containers: [{name: a, image: a}]}
+      nodePods.0.status: {resources: {requests: {cpu: 100m}}, allocatedResources: {cpu: 100m}}
+      allocatable: {pods: 9, cpu: 1, memory: 2Gi}
+    concludes: {fits: false, fitReasons: [Insufficient cpu]}
 
   what the node has room for:
   - about: the compared numbers, without resources that the scheduler does not know

@@ -33,3 +33,10 @@ cases:
   on: UPDATE/resize
   given: {container: {requests: {cpu: 2}}, oldContainer: {}, podLevel: {}}
   expect: {denies: [Pod QOS Class may not change as a result of resizing]}
+- name: from 1.38, a change of another resource is reported only if nothing else is wrong
+  since: "1.38"
+  on: UPDATE/resize
+  given:
+    container: {requests: {memory: 1Gi}, limits: {ephemeral-storage: 2Gi}}
+    oldContainer: {requests: {cpu: 1, memory: 1Gi}, limits: {ephemeral-storage: 1Gi}}
+  expect: {allowed: false, denies: [resource requests cannot be removed]}

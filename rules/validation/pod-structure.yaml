@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: pod-structure
-version: 0.4.0
+version: 0.5.0
 about: API validation of fields around the resources of a Pod, such as names and images.
 on: [CREATE, UPDATE, UPDATE/resize]
 
@@ -183,6 +183,23 @@ rules:
     denies: ["must be between 1 and 2147483647, inclusive"]
   - given: {container: {}, pod.spec.activeDeadlineSeconds: 1}
     silent: true
+
+- name: empty name of a RuntimeClass
+  about: Up to 1.37, the RuntimeClass plugin rejects such a Pod first, because it finds no class. Leave the field out.
+  source: validation.ValidateRuntimeClassName
+  since: "1.38"
+  when: pod.runtimeClassName is present and pod.runtimeClassName is empty
+  deny: {field: spec.runtimeClassName, type: FieldValueInvalid, detail: "{subdomainRule}"}
+  explain: {summary: '"spec.runtimeClassName is empty; name a RuntimeClass, or leave the field out"'}
+  examples:
+  - given: {container: {}, pod.spec: {runtimeClassName: ""}}
+    denies:
+    - >-
+      a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and
+      end with an alphanumeric character (e.g. 'example.com', regex used for validation is
+      '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')
+  - {given: {container: {}, pod.spec: {runtimeClassName: kata}}, silent: true}
+  - {kubernetes: "1.37", given: {container: {}, pod.spec: {runtimeClassName: ""}}, silent: true}
 
 internal: true
 define:

@@ -31,6 +31,5 @@ internal: true
 define:
   hugeResources:
     about: The resources of a list with an amount above 9P.
-    since: "1.38"
     given: {list: Amounts}
     is: list of name for name in keys of list.quantities where plain(amount(list.quantities[name])) > exact(maxMilliValue)
