@@ -71,6 +71,15 @@ def added_fields(old: FactSchema, new: FactSchema) -> dict[str, list[str]]:
     return added
 
 
+def mark_added(schema: FactSchema, added: Collection[tuple[str, str]]) -> FactSchema:
+    """Return a schema in which some fields, each given by its kind and name, are marked as added."""
+    kinds = dict(schema.kinds)
+    for kind, name in added:
+        fields = kinds[kind].fields
+        kinds[kind] = replace(kinds[kind], fields={**fields, name: replace(fields[name], is_added=True)})
+    return replace(schema, kinds=kinds)
+
+
 def with_added_fields(
     rule_set: RuleSet, schema: FactSchema, added: Mapping[str, Collection[str]], folder: str
 ) -> RuleSet:

@@ -1,0 +1,120 @@
+"""Finds all facts that hold one amount of an object; ``checker/shared_places.py`` lists the fields to look for."""
+
+import re
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Any, NamedTuple
+
+from podlaw.engine.runtime.fact_reader import RecordReader
+from podlaw.engine.runtime.facts import Record
+from podlaw.engine.runtime.json_compare import without_field
+from podlaw.engine.syntax.types import QUANTITIES, QUANTITY
+from podlaw.engine.values.quantity import Quantity
+
+_SEPARATORS = re.compile(r"[.\[\]]+")
+
+Steps = tuple[str, ...]
+
+
+class Holder(NamedTuple):
+    """A field of a fact that is a single amount, or one entry of a resource list."""
+
+    owner: Record
+    field: str
+    key: str | None
+
+    @property
+    def amount(self) -> Quantity | None:
+        """The current amount, if there is one."""
+        return amount_of(*self)
+
+
+def amount_of(owner: Record, field: str, key: str | None) -> Quantity | None:
+    """Return the amount in a field of a fact: with a key, an entry of a resource list."""
+    content = getattr(owner, owner.attributes[field])
+    amount: Quantity | None = content if key is None else content.get(key)
+    return amount
+
+
+class SharedPlace:
+    """The place of an effect's target in its object."""
+
+    def __init__(
+        self, reader: RecordReader, inputs: Mapping[str, Any], target: Holder, fields: Sequence[tuple[str, str]]
+    ) -> None:
+        """``fields`` are the kinds and names of those that may share the place, the main one first."""
+        self._reader = reader
+        self._target = target
+        self._fields = fields
+        self._object = _find_object(inputs, target.owner)
+
+        path = reader.fact_schema.kinds[target.owner.kind].fields[target.field].path
+        key = () if target.key is None else (target.key,)
+        self._steps = (*_split(target.owner.path), *path, *key)
+
+    def create_facts(self) -> bool:
+        """Create the optional facts around the amount. Return False if this Kubernetes version drops one of them."""
+        for fact, steps in self._walk(self._object, self._steps):
+            for attribute, path in fact.nested:
+                name = attribute.removeprefix("f_")
+                is_missing = getattr(fact, attribute) is None and (fact.kind, name) in self._fields
+                if is_missing and _leads_into(path, steps) and not self._reader.created(fact, name):
+                    return False
+        return True
+
+    def holders(self) -> list[Holder]:
+        """Return the holders of the amount, the main one first."""
+        facts = self._walk(self._object, self._steps)
+        found = [holder for fact, steps in facts for holder in self._holders_in(fact, steps)]
+        if self._target not in found:  # it belongs to a fact that a rule has made
+            return [self._target]
+        return sorted(found, key=lambda holder: self._fields.index((holder.owner.kind, holder.field)))
+
+    def remove_from_sources(self) -> None:
+        """Remove a single amount from the JSON of each fact around it, or the returned object would still have it."""
+        for fact, steps in self._walk(self._object, self._steps):
+            fact.source = without_field(fact.source, steps)
+
+    def _holders_in(self, fact: Record, steps: Steps) -> Iterator[Holder]:
+        for kind, name in self._fields:
+            if kind != fact.kind:
+                continue
+            field = self._reader.fact_schema.kinds[kind].fields[name]
+            if field.type == QUANTITY and field.path == steps:
+                yield Holder(fact, name, None)
+            elif field.type == QUANTITIES and field.path == steps[:-1]:
+                yield Holder(fact, name, steps[-1])
+
+    def _walk(self, fact: Record | None, steps: Steps) -> Iterator[tuple[Record, Steps]]:
+        """Yield each fact that contains the place, with the steps from there."""
+        if fact is None:
+            return
+        yield fact, steps
+        for attribute, path in fact.nested:
+            if not _leads_into(path, steps):
+                continue
+            remaining = steps[len(path) :]
+            inner = getattr(fact, attribute)
+            if isinstance(inner, list | tuple):
+                inner, remaining = _find_element(inner, remaining[0]), remaining[1:]
+            yield from self._walk(inner, remaining)
+
+
+def _leads_into(path: Steps, steps: Steps) -> bool:
+    return len(path) < len(steps) and path == steps[: len(path)]
+
+
+def _find_object(inputs: Mapping[str, Any], fact: Record) -> Record | None:
+    """Return the whole object that a fact belongs to, None for a fact that a rule has made."""
+    if not fact.root:
+        return None
+    name, *index = _split(fact.root)
+    whole: Record | None = _find_element(inputs[name], index[0]) if index else inputs[name]
+    return whole
+
+
+def _find_element(facts: Sequence[Record], index: str) -> Record | None:
+    return facts[int(index)] if index.isdigit() and int(index) < len(facts) else None
+
+
+def _split(path: str) -> list[str]:
+    return [step for step in _SEPARATORS.split(path) if step]
