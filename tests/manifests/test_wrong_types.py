@@ -89,12 +89,18 @@ def test_the_error_names_the_file_with_the_mistake(evaluate, value, error):
     assert ran.status == 2
 
 
-@pytest.mark.parametrize("value", [namespace(monitored=True), within(4711, deployment())], ids=["label", "namespace"])
-def test_an_audit_reports_a_wrong_type(podlaw, tmp_path, value):
+@pytest.mark.parametrize(
+    ("value", "status"),
+    [
+        pytest.param(namespace(monitored=True), 2, id="error"),
+        pytest.param(within(4711, deployment()), 1, id="rejection"),
+    ],
+)
+def test_an_audit_reports_a_wrong_type(podlaw, tmp_path, value, status):
     (tmp_path / "all.yaml").write_text(yaml.safe_dump_all([pod(), value]))
     ran = podlaw("audit", "--processes", "1", "-f", tmp_path / "all.yaml")
     assert "must be a string" in ran.out + ran.err
-    assert ran.status == 2
+    assert ran.status == status
 
 
 def test_a_diff_says_why_it_fails(evaluate):
