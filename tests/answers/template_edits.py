@@ -47,5 +47,17 @@ NO_UPDATES = {
     "false": edit_template("spec", "hostNetwork", to=False),
     "writable mount": edit_container("volumeMounts", 0, "readOnly", to=False),
     "zero": edit_container("readinessProbe", "initialDelaySeconds", to=0),
+    "zero for a default": edit_container("readinessProbe", "timeoutSeconds", to=0),
+    "written default": edit_container("imagePullPolicy", to="IfNotPresent"),
     "label of the Deployment": changed(WEB, ("metadata", "labels"), {"track": "stable"}),
 }
+REMOVALS = {
+    "all variables": edit_container("env", to=None),
+    "one variable": edit_container("env", to=APP["env"][:1]),
+    "order of variables": edit_container("env", to=APP["env"][::-1]),
+    "ports": edit_container("ports", to=None),
+    "whole probe": edit_container("readinessProbe", to=None),
+    "memory request": edit_container("resources", "requests", "memory", to=None),
+    "back to a default": edit_template("spec", "terminationGracePeriodSeconds", to=None),
+}
+"""The updates that only the ReplicaSet shows."""

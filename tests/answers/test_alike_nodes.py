@@ -25,12 +25,6 @@ def test_more_nodes_cost_no_more_requests(policy):
     assert count_requests(policy, "abcd") == count_requests(policy, "a")
 
 
-def test_other_rules_are_asked_about_each_node(policy):
-    with patch.object(alike_nodes, "shipped_policy") as shipped:
-        shipped.return_value.digest = "that of other rules"
-        assert count_requests(policy, "abcd") == count_requests(policy, "a") + 3
-
-
 @pytest.mark.parametrize("others", [[worker("b", "800m")], [UNDER_PRESSURE], [worker("b"), replica("web", "b", "2")]])
 def test_a_node_that_differs_gets_its_own_answer(policy, others):
     result = place(policy, agent(), worker("a"), *others)[0]

@@ -3,7 +3,7 @@
 import pytest
 
 from podlaw.manifests.json_path import changed
-from tests.answers.template_edits import NO_UPDATES, UPDATES, WEB
+from tests.answers.template_edits import NO_UPDATES, REMOVALS, UPDATES, WEB
 from tests.answers.workers import NO_ROOM, place, warnings_of, worker
 from tests.builders import manifest
 from tests.cluster.control_plane import control_plane
@@ -11,7 +11,7 @@ from tests.serving import wait_until
 
 pytestmark = pytest.mark.cluster
 
-EDITS = UPDATES | NO_UPDATES
+EDITS = UPDATES | REMOVALS | NO_UPDATES
 
 
 @pytest.fixture(scope="module")
@@ -35,10 +35,14 @@ def test_an_edit_beside_the_real_pod(cluster, policy, name):
     wait_until(lambda: cluster.items(running))
     (pod,) = cluster.items(running)
     pod = {"apiVersion": "v1", "kind": "Pod"} | changed(pod, ("spec", "nodeName"), "a")
+    (replica_set,) = cluster.items(f"{apps}/replicasets")
+    replica_set |= {"apiVersion": "apps/v1", "kind": "ReplicaSet"}
 
     assert cluster.call("PUT", f"{apps}/deployments/web", after)[0] == 200
     wait_until(lambda: is_observed(*cluster.items(f"{apps}/deployments")))
     has_new_revision = len(cluster.items(f"{apps}/replicasets")) > 1
 
-    assert has_new_revision == (name in UPDATES)
-    assert has_new_revision == bool(warnings_of(place(policy, worker("a"), pod, after)[-1]) & NO_ROOM)
+    assert has_new_revision == (name not in NO_UPDATES)
+    assert has_new_revision == bool(warnings_of(place(policy, worker("a"), pod, replica_set, after)[-1]) & NO_ROOM)
+    if name not in REMOVALS:
+        assert has_new_revision == bool(warnings_of(place(policy, worker("a"), pod, after)[-1]) & NO_ROOM)

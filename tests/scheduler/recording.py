@@ -1,26 +1,23 @@
 """Records what a real scheduler and real controllers do with situations, on Nodes without a kubelet.
 
-Situations share a control plane. A label on their Nodes and a selector in their Pods keep them apart, and are left
-out of the recording. Each step waits for the state that ends it, so a slow machine only takes longer.
+Each step waits for the state that ends it, so a slow machine only takes longer.
 """
 
 import time
-from collections import defaultdict
 from collections.abc import Sequence
 from copy import deepcopy
-from http import HTTPStatus
 from pathlib import Path
 from typing import Any, NamedTuple
 
 from tests.cluster.api_server import api_server, running
-from tests.cluster.control_plane import ControlPlane, client_options, connect
-from tests.scheduler.generator import CLASSES, TAINT_OF_TROUBLE, Situation, pod_spec
+from tests.cluster.control_plane import client_options, connect
+from tests.scheduler.generator import CLASSES, TAINT_OF_TROUBLE, Situation
+from tests.scheduler.objects import LABEL, call, confine, create, list_by_situation
 from tests.serving import wait_until
 
 _PER_CONTROL_PLANE = 150
 """How many situations run together. The work of the controllers grows with the square of this number."""
 
-_LABEL = "situation"
 _CONTROLLER_OPTIONS = [
     "--controllers=daemonset,deployment,replicaset,nodelifecycle",
     # No kubelet sends heartbeats, but the Nodes must keep their conditions.
@@ -54,7 +51,7 @@ def record(situations: Sequence[Situation], folder: Path) -> list[Recording]:
 def _record_together(situations, folder):
     with api_server(folder) as server, connect(server) as cluster:
         for manifest in CLASSES.values():
-            _create(cluster, manifest)
+            create(cluster, manifest)
         for situation in situations:
             _set_up(cluster, situation)
 
@@ -74,29 +71,29 @@ def _start(cluster, program, options, folder):
 
 
 def _set_up(cluster, situation):
-    _create(cluster, {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": situation.name}})
+    create(cluster, {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": situation.name}})
     for node in deepcopy(situation.nodes):
-        node["metadata"]["labels"][_LABEL] = situation.name
-        _create(cluster, node)
+        node["metadata"]["labels"][LABEL] = situation.name
+        create(cluster, node)
 
     for pod in situation.residents:
-        _create(cluster, _confine(pod))
+        create(cluster, confine(pod))
         name = pod["metadata"]["name"]
         path = f"/api/v1/namespaces/{situation.name}/pods/{name}"
         phase = "Succeeded" if name.startswith("finished") else "Running"
-        _call(cluster, "PATCH", f"{path}/status", {"status": {"phase": phase}})
+        call(cluster, "PATCH", f"{path}/status", {"status": {"phase": phase}})
         if name.startswith("terminating"):
-            _call(cluster, "DELETE", path)  # only a kubelet would complete this
+            call(cluster, "DELETE", path)  # only a kubelet would complete this
 
 
 def _schedule(cluster, situations):
     _create_in_turns(cluster, [situation.waiting for situation in situations])
-    nodes, before = _list_by_situation(cluster, "v1", "Node"), _list_by_situation(cluster, "v1", "Pod")
+    nodes, before = list_by_situation(cluster, "v1", "Node"), list_by_situation(cluster, "v1", "Pod")
 
     _create_in_turns(cluster, [situation.new for situation in situations])
-    after = _list_by_situation(cluster, "v1", "Pod")
-    daemon_sets = _list_by_situation(cluster, "apps/v1", "DaemonSet")
-    deployments = _list_by_situation(cluster, "apps/v1", "Deployment")
+    after = list_by_situation(cluster, "v1", "Pod")
+    daemon_sets = list_by_situation(cluster, "apps/v1", "DaemonSet")
+    deployments = list_by_situation(cluster, "apps/v1", "Deployment")
 
     recordings = []
     for situation in situations:
@@ -111,7 +108,7 @@ def _create_in_turns(cluster, queues):
     for turn in range(max(map(len, queues))):
         for queue in queues:
             if turn < len(queue):
-                _create(cluster, _confine(queue[turn]))
+                create(cluster, confine(queue[turn]))
         _wait_for(_is_settled, cluster)
 
 
@@ -167,36 +164,3 @@ def _is_decided(pod, nodes_with_victims):
         return nominated in nodes_with_victims
     # After an error, such as a timeout, the reason is a different one, and the scheduler tries again.
     return any(condition.get("reason") == "Unschedulable" for condition in pod["status"].get("conditions", []))
-
-
-def _confine(manifest):
-    """Return a Pod or workload that selects only the Nodes of its situation."""
-    confined = deepcopy(manifest)
-    pod_spec(confined).setdefault("nodeSelector", {})[_LABEL] = manifest["metadata"]["namespace"]
-    return confined
-
-
-def _list_by_situation(cluster, api_version, kind):
-    by_situation = defaultdict(list)
-    for item in cluster.items(_collection(api_version, kind)):
-        del item["metadata"]["managedFields"]
-        labels = item["metadata"]["labels"] if kind == "Node" else pod_spec(item)["nodeSelector"]
-        by_situation[labels.pop(_LABEL)].append({"apiVersion": api_version, "kind": kind, **item})
-    return by_situation
-
-
-def _create(cluster, manifest):
-    path = _collection(manifest["apiVersion"], manifest["kind"], manifest["metadata"].get("namespace"))
-    _call(cluster, "POST", path, manifest)
-
-
-def _collection(api_version, kind, namespace=None):
-    group = "/api/v1" if api_version == "v1" else f"/apis/{api_version}"
-    scope = f"/namespaces/{namespace}" if namespace else ""
-    plural = kind.lower() + ("es" if kind.endswith("s") else "s")
-    return f"{group}{scope}/{plural}"
-
-
-def _call(cluster: ControlPlane, method, path, body=None):
-    status, answer = cluster.call(method, path, body)
-    assert HTTPStatus.OK <= status < HTTPStatus.MULTIPLE_CHOICES, answer

@@ -5,6 +5,7 @@ from typing import Any, Final, NamedTuple
 
 from podlaw.answers.answer import Ask
 from podlaw.answers.placing.node_room import replicas_in
+from podlaw.answers.placing.shortcuts import find_shortcuts
 from podlaw.cluster.resources import NODES, PODS
 from podlaw.diagnosis.inventory import Inventory, name_of, uid_of
 from podlaw.diagnosis.questions import is_eligible, pressure_advice
@@ -57,6 +58,7 @@ class NodeRoom:
         self._ask = ask
         self._kubernetes = kubernetes
         self._are_empty = are_empty
+        self._policy_digest = ""
         self._cached_fits: dict[tuple[str, ...], list[pb.ResourceFit]] = {}
 
     def causes(self, pod: Any) -> Iterator[str]:
@@ -145,14 +147,15 @@ class NodeRoom:
             ignored_uid = uid_of(pod)  # a Pod that is on the node does not compete with itself
 
         # Pods that request the same resources share one evaluation of the node, whatever their amounts.
-        key = (name_of(node), ignored_uid, *requests)
-        if key not in self._cached_fits:
+        key = (name_of(node), ignored_uid, _node_name(pod), *requests)
+        is_shared = key in self._cached_fits and find_shortcuts(self._ask, self._policy_digest).may_share_fits
+        if not is_shared:
             neighbours = [other for other in self._pods_on(node) if uid_of(other) != ignored_uid]
             self._cached_fits[key] = self._evaluate_fit(pod, node, neighbours)
 
         shortages = []
         for fit in self._cached_fits[key]:
-            requested = requests[fit.resource]
+            requested = requests[fit.resource] if is_shared else fit.requested
             if not replicas_in(fit.free, requested):  # not even one such Pod fits
                 note = _largest_container_note(pod, fit.resource)
                 shortages.append(Shortage(name_of(node), fit.resource, requested, fit.free, fit.allocatable, note))
@@ -171,6 +174,7 @@ class NodeRoom:
 
         settings = pb.EvaluateRequest(kubernetes=self._kubernetes, node=state, facets=[WHOLE_VERDICT])
         response = self._ask(request_with({"pod": {**pod, "status": {}}}, settings))
+        self._policy_digest = response.verdict.policy_digest
         return list(response.verdict.on_node.fit.resources)
 
 

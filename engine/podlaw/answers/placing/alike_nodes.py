@@ -3,9 +3,7 @@
 from collections.abc import Callable, Iterable, Iterator
 from typing import Final
 
-from podlaw.answers.answer import Answer
 from podlaw.answers.placing.known_nodes import Node
-from podlaw.engine.policy import shipped_policy
 from podlaw.manifests.json_path import at, items_at
 from podlaw.v1 import policy_pb2 as pb
 
@@ -21,13 +19,14 @@ FIELDS_OF_FIT: Final = (
 """What the shipped rules read of a Node, besides its name and its conditions."""
 
 
-def find_fits(answer: Answer, nodes: Iterable[Node], try_on: Callable[[Node], pb.PodOnNode]) -> Iterator[pb.PodOnNode]:
-    """Yield the fit of an answer's Pod on each node. The results have only ``node_name`` and ``fit``."""
-    can_share = _is_from_shipped_rules(answer)  # house rules can read any field of a Node
+def find_fits(
+    nodes: Iterable[Node], try_on: Callable[[Node], pb.PodOnNode], *, may_share: bool
+) -> Iterator[pb.PodOnNode]:
+    """Yield the fit of a Pod on each node. The results have only ``node_name`` and ``fit``."""
     shared: dict[str, pb.PodOnNode] = {}
 
     for node in nodes:
-        if can_share and _is_empty(node):
+        if may_share and _is_empty(node):
             key = _describe(node)
             # An unknown fit may come from a damaged field that the other Nodes do not have.
             if key not in shared or shared[key].fit.fits == pb.DECISION_UNKNOWN:
@@ -36,11 +35,6 @@ def find_fits(answer: Answer, nodes: Iterable[Node], try_on: Callable[[Node], pb
         else:
             result = try_on(node)
         yield pb.PodOnNode(node_name=node.name, fit=result.fit)
-
-
-def _is_from_shipped_rules(answer: Answer) -> bool:
-    policy = shipped_policy()
-    return policy is not None and answer.verdict is not None and answer.verdict.policy_digest == policy.digest
 
 
 def _is_empty(node: Node) -> bool:

@@ -9,6 +9,7 @@ from podlaw.answers.answer import Answer, Ask, RefusedQuestion
 from podlaw.answers.placing.large_nodes import MAX_SINGLY, Residents
 from podlaw.answers.placing.node_files import NodeFiles, first_node
 from podlaw.answers.placing.pod_identity import PodKey, PodNames, bound_node, pod_key
+from podlaw.answers.placing.shortcuts import shortcuts_for
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.decoder import decode, encode
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
@@ -52,6 +53,8 @@ class KnownNodes:
     running_pods: set[PodKey] = field(default_factory=set)
     seen_findings: set[bytes] = field(default_factory=set)
     """The findings about those files that some Pod has reported."""
+    stored_templates: dict[str, Any] = field(default_factory=dict)
+    """The templates of the ReplicaSets in the files, by the UIDs that their Pods name."""
 
 
 class NodeCollector:
@@ -62,6 +65,7 @@ class NodeCollector:
         self._ask = ask
         self._settings = settings
         self._names = PodNames(answer.subject for answer in pods)
+        self._pods = pods
 
         self._pods_by_node: dict[str, list[Answer]] = defaultdict(list)
         for answer in pods:
@@ -72,6 +76,9 @@ class NodeCollector:
     def collect(self, files: NodeFiles, given: pb.NodeState, report: pb.NodeReport) -> KnownNodes:
         """Return the Nodes in the files, or else the ``given`` node. Fill in ``report`` for the first measured one."""
         nodes = KnownNodes(are_in_files=bool(files.nodes), has_files=bool(files.nodes or files.summaries))
+        for subject in self._unit.state.objects:
+            if subject.kind == "ReplicaSet" and (uid := text_at(subject.value, "metadata", "uid")):
+                nodes.stored_templates[uid] = at(subject.value, ("spec", "template"))
 
         manifests = {node.name: node.value for node in files.nodes}
         for name, manifest in manifests.items():
@@ -107,8 +114,15 @@ class NodeCollector:
 
         if state.summary or state.metrics:
             self._add_measured_pods(state, candidates, report)
-        if len(state.pods) > MAX_SINGLY and (residents := ask_for_report(self._ask, self._settings, state)):
-            node.residents = Residents(residents)
+        if len(state.pods) > MAX_SINGLY:
+            node.residents = self._ask_about_residents(state)
+
+    def _ask_about_residents(self, state: pb.NodeState) -> Residents | None:
+        """Return one report for all Pods of a node, unless the rules need to be asked about each."""
+        if not shortcuts_for(self._pods, self._ask).may_share_fits:
+            return None
+        report = ask_for_report(self._ask, self._settings, state)
+        return Residents(report) if report else None
 
     def _add_measured_pods(
         self, state: pb.NodeState, candidates: Sequence[Answer], first_report: pb.NodeReport

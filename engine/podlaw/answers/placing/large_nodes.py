@@ -18,7 +18,14 @@ from podlaw.v1 import policy_pb2 as pb
 MAX_SINGLY: Final = 110
 """Up to this many Pods on a node, the kubelet's default, each is asked about. That also gives its usage thresholds."""
 
-_FIELDS_OF_FIT: Final = (("spec", "runtimeClassName"), ("spec", "nodeName"), ("status", "phase"))
+_FIELDS_OF_FIT: Final = (
+    ("spec", "nodeName"),
+    ("spec", "priority"),
+    ("spec", "priorityClassName"),
+    ("spec", "runtimeClassName"),
+    ("spec", "tolerations"),
+    ("status", "phase"),
+)
 _NO_THRESHOLDS: Final = f"has more than {MAX_SINGLY} Pods: ask about this Pod alone"
 
 
@@ -64,7 +71,8 @@ def _fit_group(pod: pb.PodOnNode, value: Any) -> Hashable:
     """Return what Pods must share to have the same fit, apart from its amounts."""
     resources = frozenset(name for name, amount in pod.requests.items() if parse(amount).sign)
     fields = tuple(str(at(value, path)) for path in _FIELDS_OF_FIT)
-    return resources, fields, pod.qos.qos_class, frozenset(gap.part for gap in pod.unknown)
+    is_stored = bool(at(value, ("metadata", "uid")))
+    return resources, fields, is_stored, pod.qos.qos_class, frozenset(gap.part for gap in pod.unknown)
 
 
 def _copy_fit(source: pb.PodOnNode, pod: pb.PodOnNode) -> None:

@@ -1,7 +1,8 @@
 """Adds up what new Pods take on nodes. The rules say what each requests, and what is free without the others."""
 
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Iterable, Iterator, Mapping
+from contextlib import contextmanager
 from fractions import Fraction
 from typing import Final
 
@@ -12,6 +13,8 @@ from podlaw.messages.outcome import has_room
 from podlaw.v1 import policy_pb2 as pb
 
 TOGETHER: Final = "node-room/together"
+PODS: Final = "pods"
+"""The resource of which each Pod takes 1."""
 PINNED: Final = (
     ". With spec.nodeName there is no scheduler: the kubelet fails each Pod that does not fit, and its controller "
     "makes another. Use a nodeSelector instead"
@@ -28,6 +31,16 @@ def new_pod_count(subject: Subject) -> int:
 def replicas_in(free: str, requested: str, taken: Fraction | int = 0) -> int:
     """Return how many Pods with a request have room in what the rules call free, after some of it is taken."""
     return max((parse(free).exact - taken) // parse(requested).exact, 0)
+
+
+def to_numbers(requests: Mapping[str, str]) -> dict[str, Fraction]:
+    """Return what a Pod with these requests takes on a node."""
+    return {PODS: Fraction(1)} | {resource: parse(amount).exact for resource, amount in requests.items()}
+
+
+def requested_in(result: pb.PodOnNode) -> dict[str, Fraction]:
+    """Return the amounts that the rules have compared with the room on a node."""
+    return {row.resource: parse(row.requested).exact for row in result.fit.resources}
 
 
 def make_room_warning(pod: pb.PodOnNode, text: str) -> pb.Finding:
@@ -53,29 +66,29 @@ class SharedRoom:
             self._taken[pod.node_name, row.resource] += placed * parse(row.requested).exact
         return placed
 
-    def take_over(self, pod: pb.PodOnNode, old_requests: Mapping[str, str]) -> bool:
-        """Put a Pod in the place of an old one that it was tried without, and return whether it has room.
+    def taken(self, node_name: str, resource: str) -> Fraction:
+        """Return how much of a resource the new Pods have taken on a node."""
+        return self._taken.get((node_name, resource), Fraction(0))
 
-        Later Pods are still tried beside the old one, so this one takes only what it requests beyond that.
+    @contextmanager
+    def replacing(self, old_pods: Iterable[tuple[str, Mapping[str, str]]]) -> Iterator[None]:
+        """Let the Pods of a block replace old ones that they were tried without, given by their nodes and requests.
+
+        Later Pods are still tried beside the old ones, so these take only what they request beyond that.
         """
-        if not has_room(pod) or not all(self._replicas(pod, row) for row in pod.fit.resources):
-            return False
-        for resource, amount in pod.requests.items():
-            growth = parse(amount).exact - parse(old_requests.get(resource, "0")).exact
-            self._taken[pod.node_name, resource] += max(growth, Fraction(0))
-        return True
+        before = dict(self._taken)
+        yield
+        for node_name, requests in old_pods:
+            for resource, amount in to_numbers(requests).items():
+                key = node_name, resource
+                self._taken[key] = max(self._taken[key] - amount, before.get(key, Fraction(0)))
 
-    def fits_old_pod(self, pod: pb.PodOnNode, old_requests: Mapping[str, str]) -> bool:
-        """Whether an earlier version of a Pod has room on the Pod's node."""
-        return has_room(pod) and all(
-            self._taken[pod.node_name, row.resource] + _old_amount(pod, row, old_requests) <= parse(row.free).exact
-            for row in pod.fit.resources
-        )
-
-    def count_old_pods(self, pod: pb.PodOnNode, old_requests: Mapping[str, str], change: int) -> None:
-        """Add earlier versions of a Pod to its node, or remove them if ``change`` is negative."""
-        for row in pod.fit.resources:
-            self._taken[pod.node_name, row.resource] += change * _old_amount(pod, row, old_requests)
+    @contextmanager
+    def trying(self) -> Iterator[None]:
+        """Give back what the Pods of a block take."""
+        before = self._taken.copy()
+        yield
+        self._taken = before
 
     def shortage(self, pod: pb.PodOnNode, placed: int, count: int, nodes: int, *, is_pinned: bool) -> pb.Finding:
         """Return the warning about a Pod that fits on its own; ``is_pinned`` if its workload names the node."""
@@ -90,9 +103,3 @@ class SharedRoom:
 
     def _replicas(self, pod: pb.PodOnNode, row: pb.ResourceFit) -> int:
         return replicas_in(row.free, row.requested, self._taken[pod.node_name, row.resource])
-
-
-def _old_amount(pod: pb.PodOnNode, row: pb.ResourceFit, old_requests: Mapping[str, str]) -> Fraction:
-    if row.resource not in pod.requests:  # such as `pods`, of which every version takes the same
-        return parse(row.requested).exact
-    return parse(old_requests.get(row.resource, "0")).exact

@@ -1,22 +1,22 @@
-"""Lets the replicas of a workload take the places of its running Pods, so that they do not count twice."""
+"""Finds the running Pods of a workload, and those of them that its template would replace."""
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from fractions import Fraction
+from functools import cache
 from typing import Any, Final, NamedTuple
 
+from podlaw.answers.placing.admitted_template import AdmittedTemplate, admit_like, find_added_containers
 from podlaw.answers.placing.known_nodes import KnownNodes, Node
 from podlaw.answers.placing.node_eligibility import may_use
-from podlaw.answers.placing.node_room import SharedRoom
+from podlaw.answers.placing.node_room import to_numbers
 from podlaw.answers.placing.node_trials import Trials
 from podlaw.answers.placing.pod_identity import PodKey, bound_node, is_daemon, pod_key
-from podlaw.answers.placing.template_changes import is_made_from
-from podlaw.engine.values.quantity import parse
+from podlaw.answers.placing.template_changes import differs_beyond_admission, is_made_from, is_same_template
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.names import workload_name
 from podlaw.manifests.subjects import POD, Owner, Subject
-from podlaw.v1 import policy_pb2 as pb
 
 _FINISHED: Final = ("Succeeded", "Failed")
 
@@ -30,20 +30,18 @@ class Replica(NamedTuple):
     pod: Any
     node: Node
 
-
-class Replacements(NamedTuple):
-    """The Pods whose places a template has taken, and what happened where it could not."""
-
-    kept: list[Replica]
-    failed: list[pb.PodOnNode]
+    @property
+    def is_being_deleted(self) -> bool:
+        """Whether the Pod goes away, whatever its template says."""
+        return bool(at(self.pod, ("metadata", "deletionTimestamp")))
 
 
 class RunningReplicas:
     """The Pods on the nodes, by their workloads."""
 
-    def __init__(self, nodes: KnownNodes, trials: Trials, room: SharedRoom) -> None:
+    def __init__(self, nodes: KnownNodes, trials: Trials) -> None:
         self._trials = trials
-        self._room = room
+        self._stored_templates = nodes.stored_templates
 
         self._by_workload: dict[_WorkloadKey, dict[PodKey, Replica]] = defaultdict(dict)
         for node in nodes.by_name.values():
@@ -58,42 +56,57 @@ class RunningReplicas:
             return []
         return list(self._by_workload[subject.object_key].values())
 
-    def find_outdated(self, template: Subject, replicas: list[Replica]) -> list[Replica]:
-        """Return those of some Pods that differ from their template."""
-        if not replicas:
+    def find_outdated(self, template: Subject, replicas: Sequence[Replica]) -> list[Replica]:
+        """Return those of some Pods that were made from another template."""
+        owner = template.owner
+        if not replicas or owner is None:
             return []
-        requests = _to_numbers(self._trials.try_on(template, replicas[0].node).requests)
 
-        def has_other_requests(replica: Replica) -> bool:
-            return _to_numbers(self._trials.find_requests(replica.node, replica.pod)) != requests
+        @cache
+        def find_new_requests() -> dict[str, Fraction]:
+            admitted = self.predict_admission(template, replicas).likely
+            return to_numbers(self._trials.try_on(admitted, replicas[0].node).requests)
 
-        return [replica for replica in replicas if _is_edited(template, replica) or has_other_requests(replica)]
+        def is_outdated(replica: Replica) -> bool:
+            if stored := self._find_stored_template(replica):
+                return not is_same_template(stored, owner.template)
+            # A DaemonSet rewrites the affinity and tolerations of its Pods. If they do not grow, each keeps its room.
+            if not is_daemon(template) and _shows_edit(replica, template, owner):
+                return True
+            old_requests = to_numbers(self._trials.find_requests(replica.node, replica.pod))
+            return any(amount > old_requests.get(resource, 0) for resource, amount in find_new_requests().items())
 
-    def replace(self, template: Subject, replicas: list[Replica], outdated: list[Replica], wanted: int) -> Replacements:
-        """Try a template in the place of each of these Pods, until it has ``wanted`` places."""
-        result = Replacements(kept=[], failed=[])
-        for replica in replicas:
-            if len(result.kept) == wanted:
-                break
+        return list(filter(is_outdated, replicas))
 
-            # An unchanged Pod is not scheduled again, so it even stays on a Node that takes no new Pods.
-            if replica not in outdated and not _must_leave(replica, template):
-                result.kept.append(replica)
-                continue
+    def predict_admission(self, template: Subject, replicas: Sequence[Replica]) -> AdmittedTemplate:
+        """Return a template with what admission has done to the newest of its Pods."""
+        if not replicas:
+            return AdmittedTemplate(template, template)
+        newest = max(replicas, key=lambda replica: text_at(replica.pod, "metadata", "creationTimestamp"))
+        stored = self._find_stored_template(newest)
+        return admit_like(template, newest.pod, stored, has_limit_ranges=self._trials.has_limit_ranges(template))
 
-            successor = self._trials.try_after(template, replica.node, replica.pod)
-            if self._room.take_over(successor, self._trials.find_requests(replica.node, replica.pod)):
-                result.kept.append(replica)
-            else:
-                result.failed.append(successor)
-        return result
+    def needs_replica_set(self, owner: Owner, outdated: Sequence[Replica]) -> bool:
+        """Whether a Deployment's Pods differ from its template in a way that only their ReplicaSet can explain."""
+        if owner.kind != "Deployment":
+            return False
+        pods = [replica.pod for replica in outdated if not self._find_stored_template(replica)]
+        return any(
+            find_added_containers(pod, owner.template) or not differs_beyond_admission(pod, owner.template)
+            for pod in pods
+        )
+
+    def _find_stored_template(self, replica: Replica) -> Any:
+        """Return the template of a Pod's ReplicaSet; None if that is not in the files."""
+        uids = (text_at(reference, "uid") for reference in items_at(replica.pod, "metadata", "ownerReferences"))
+        return next(filter(None, map(self._stored_templates.get, uids)), None)
 
 
 def at_current_scale(owner: Owner, running: list[Replica]) -> Owner:
     """Return a workload that keeps its number of Pods if it names no replicas, as under an autoscaler."""
     if owner.replicas is not None or owner.wanted == 0:
         return owner
-    staying = [replica for replica in running if not _is_being_deleted(replica)]
+    staying = [replica for replica in running if not replica.is_being_deleted]
     return replace(owner, wanted=max(owner.wanted, len(staying)))
 
 
@@ -111,26 +124,9 @@ def _find_workloads(pod: Any) -> Iterator[_WorkloadKey]:
         yield text_at(owner, "kind"), namespace, text_at(owner, "name")
 
 
-def _is_edited(template: Subject, replica: Replica) -> bool:
-    # A DaemonSet rewrites the affinity of its Pods. With the same requests, each new one fits where the old one was.
-    if template.owner is None or is_daemon(template):
-        return False
-    return not is_made_from(replica.pod, template.owner.template)
-
-
-def _is_being_deleted(replica: Replica) -> bool:
-    return bool(at(replica.pod, ("metadata", "deletionTimestamp")))
-
-
-def _must_leave(replica: Replica, template: Subject) -> bool:
-    """Whether a Pod is being deleted, or its template has lost a toleration that the Node requires."""
-    if _is_being_deleted(replica):
+def _shows_edit(replica: Replica, template: Subject, owner: Owner) -> bool:
+    """Whether a Pod lacks a value of its template, or the template lacks a toleration that the Node requires."""
+    if not is_made_from(replica.pod, owner.template):
         return True
-    if is_daemon(template):  # its Pods always have more tolerations than their template
-        return False
     node = replica.node.manifest
     return not may_use(template.value, node) and may_use(replica.pod, node)
-
-
-def _to_numbers(requests: Mapping[str, str]) -> dict[str, Fraction]:
-    return {resource: parse(amount).exact for resource, amount in requests.items()}

@@ -1,10 +1,26 @@
-"""Asks the shipped rules whether a workload can replace its Pods on full Nodes."""
+"""Asks the shipped rules in which steps a workload replaces its Pods."""
 
-from podlaw.answers.placing.shipped_questions import ask_whether
+from typing import NamedTuple
+
+from podlaw.answers.placing.shipped_questions import ask_shipped_rules
 from podlaw.manifests.subjects import Owner
+
+
+class Strategy(NamedTuple):
+    """How many Pods more than its replicas a workload may have during an update, and how many fewer may run."""
+
+    max_surge: int
+    max_unavailable: int
+
+
+def find_strategy(owner: Owner) -> Strategy:
+    """Return the strategy of a workload. If it has none, or a malformed one, all old Pods may stop at once."""
+    update = {"workload": owner.manifest, "replicas": owner.wanted}
+    conclusions = ask_shipped_rules("updateStrategy", {"plannedUpdate": update})
+    return Strategy(conclusions.get("extraPods", 0), conclusions.get("unavailablePods", owner.wanted))
 
 
 def needs_extra_pod(owner: Owner) -> bool:
     """Whether an update is known to stop no old Pod until a new one runs."""
-    update = {"workload": owner.manifest, "replicas": owner.wanted}
-    return ask_whether("updateStrategy", "needsExtraPod", {"plannedUpdate": update}, if_unknown=False)
+    strategy = find_strategy(owner)
+    return strategy.max_surge > 0 and strategy.max_unavailable == 0

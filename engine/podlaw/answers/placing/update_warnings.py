@@ -1,0 +1,62 @@
+"""Words the warnings about updates."""
+
+from typing import Final
+
+from podlaw.answers.placing.node_room import TOGETHER
+from podlaw.answers.placing.rolling_update import Ending, RollingUpdate
+from podlaw.answers.placing.update_strategy import Strategy
+from podlaw.manifests.subjects import Owner
+from podlaw.messages.topics import FindingTopic, topic_of
+from podlaw.v1 import policy_pb2 as pb
+
+ONLY_AFTER_UPDATE: Final = "all new Pods fit only once the old ones are gone"
+IF_NOT_LOWERED: Final = (
+    "the update may get stuck: its new Pods have room only if their requests are lowered, as those of the running "
+    "ones were. Make room, or lower the requests in the template"
+)
+ON_RESUMING: Final = "The Deployment is paused, so this holds once it is resumed"
+ADD_REPLICA_SETS: Final = (
+    "Its Pods differ from the template, by an edit or by a webhook: adding the ReplicaSets to the input settles which"
+)
+
+
+def describe_ending(ending: Ending, update: RollingUpdate, owner: Owner, strategy: Strategy) -> str:
+    """Say that an update gets stuck or may, and what to do."""
+    if ending is Ending.MAY_GET_STUCK:
+        cause = "A rolling update may get stuck, depending on which old Pod stops first"
+    elif strategy.max_unavailable:
+        cause = "A rolling update gets stuck, because the old Pods that stop first free too little room"
+    else:
+        cause = "A rolling update gets stuck without room for an extra Pod"
+
+    if owner.kind != "Deployment":
+        return f"{cause}. Make room"
+    return f"{cause}. Make room, or {_propose_strategy(update, owner.wanted, strategy)}"
+
+
+def _propose_strategy(update: RollingUpdate, replicas: int, strategy: Strategy) -> str:
+    """Propose the lowest setting with which the update is sure to finish. One that is too low only stops Pods."""
+
+    def finishes(count: int) -> bool:
+        return update.find_ending(strategy._replace(max_unavailable=count)) is Ending.FINISHES
+
+    count = next(filter(finishes, range(strategy.max_unavailable + 1, replicas)), replicas)
+    if count < replicas:
+        cost = "one Pod first" if count == 1 else f"{count} Pods first"
+    else:
+        stopped = "the only Pod" if count == 1 else f"all {count} Pods"
+        cost = f"{stopped} first, so that none serves until a new one is ready"
+    return f"set strategy.rollingUpdate.maxUnavailable: {count}, which stops {cost}"
+
+
+def find_room_warnings(result: pb.PodOnNode) -> list[pb.Finding]:
+    """Return the findings which say that a Pod lacks room."""
+    return [finding for finding in result.findings if finding.name == TOGETHER or topic_of(finding) == FindingTopic.FIT]
+
+
+def add_sentence(result: pb.PodOnNode, sentence: str) -> None:
+    """Add a sentence to each warning about a lack of room."""
+    for finding in find_room_warnings(result):
+        finding.summary += f". {sentence}"
+        if finding.name == TOGETHER:  # the message of the others is the scheduler's
+            finding.message = finding.summary

@@ -1,0 +1,48 @@
+"""Finds out what the house rules of a folder can do in one part of an evaluation."""
+
+from collections.abc import Iterator, Set
+from enum import Enum, auto
+
+from podlaw.engine.checker.dependencies import words_in
+from podlaw.engine.loading.policy_tree import PolicyTree
+from podlaw.engine.policy import Policy
+from podlaw.engine.syntax.effects import Deny
+from podlaw.engine.syntax.facts import reached
+from podlaw.engine.syntax.rule_tree import Rule
+
+
+class Reach(Enum):
+    """The most that some rules can do."""
+
+    NOTHING = auto()
+    FINDINGS = auto()
+    ANYTHING = auto()
+
+
+def find_house_reach(policy: Policy, *, stage: str, subpolicy: str, inputs: Set[str]) -> Reach:
+    """Return the reach of the house rules that are in a stage, are in a subpolicy, or read one of some inputs."""
+    if policy.rules.simulations:
+        return Reach.ANYTHING
+
+    tree = policy.rules.tree
+    rules = list(_find_house_rules(tree, stage, inputs))
+    if part := tree.parts.get(subpolicy):
+        rules += filter(part.is_house, part.rules())
+
+    if not rules:
+        return Reach.NOTHING
+    only_report = all(isinstance(case.effect, Deny) for rule in rules for case in rule.cases)
+    return Reach.FINDINGS if only_report else Reach.ANYTHING
+
+
+def _find_house_rules(tree: PolicyTree, stage_name: str, inputs: Set[str]) -> Iterator[Rule]:
+    definitions = [definition for rule_set in tree.visible_rule_sets for definition in rule_set.definitions]
+
+    def words_behind(word: str) -> set[str]:
+        return words_in(*(definition.body for definition in definitions if definition.name == word))
+
+    for stage in tree.policy.stages:
+        rule_sets = [tree.rule_sets[name] for name in stage.rule_sets if name in tree.rule_sets]
+        for rule in filter(tree.is_house, (rule for rule_set in rule_sets for rule in rule_set.rules)):
+            if stage.name == stage_name or inputs & reached(words_in(rule), words_behind):
+                yield rule

@@ -1,0 +1,52 @@
+"""House rules that treat Pods with the label ``kind: batch`` differently, each in another way."""
+
+from podlaw.engine import Policy
+from tests.rule_folders import write
+
+_IS_BATCH = '(pod.labels["kind"] otherwise "") = "batch"'
+_BATCH_POD = "container: {requests: {cpu: 1}}, pod.metadata.labels: {kind: batch}"
+
+ADMISSION = f"""
+stage: warnings
+rules:
+- name: batch
+  when: {_IS_BATCH} and pod.name = "nightly"
+  warn: it runs at night
+  examples:
+  - {{given: {{container: {{}}, pod.metadata: {{name: nightly, labels: {{kind: batch}}}}}}, warns: [it runs at night]}}
+"""
+WARNING = f"""
+stage: fit
+rules:
+- name: wrong pool
+  when: {_IS_BATCH} and node.nodeName != "spot"
+  warn: it belongs on a spot node
+  examples:
+  - {{question: fit, given: {{{_BATCH_POD}, node: {{}}}}, warns: [it belongs on a spot node]}}
+"""
+OVERWRITE = f"""
+stage: fit
+rules:
+- name: discount
+  for each: {{container: pod.containers}}
+  when: {_IS_BATCH} and node.nodeName = "spot"
+  overwrite: container.requests["cpu"]
+  with: 100m
+  examples:
+  - {{question: fit, given: {{{_BATCH_POD}, node.metadata.name: spot}}, fills: {{container.requests.cpu: 100m}}}}
+"""
+SIMULATION = f"""
+replace:
+  isFinished:
+    about: Batch Pods hold no room against others.
+    given: {{pod: Pod}}
+    is: pod.phase in ["Succeeded", "Failed"] or {_IS_BATCH}
+"""
+
+
+def load_house_rules(folder, rules):
+    texts = {
+        "policy.yaml": "policy: house\nversion: 1.0.0\nextends: kubernetes-resources\n",
+        "batch.yaml": "ruleset: batch\nversion: 1.0.0" + rules,
+    }
+    return Policy.load(write(folder, texts))
