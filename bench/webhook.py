@@ -1,6 +1,6 @@
 """Measures how long a real API server takes to create Deployments, with and without the webhook.
 
-    PODLAW_API_SERVER=$(recorder/api_server.sh 1.35) python -m bench.webhook [--calls N] [--objects N]
+    PODLAW_API_SERVER=$(scripts/kubernetes_programs.sh) python -m bench.webhook [--calls N] [--objects N]
 
 It also creates objects while the webhook is killed and started again and again, and counts what was stored.
 """

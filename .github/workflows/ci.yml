@@ -23,7 +23,7 @@ jobs:
         python-version: "3.11"
     - uses: actions/setup-go@v6
       with:
-        go-version: "1.26"
+        go-version: "1.26" # for Kubernetes 1.38, recorder/go.sh sets GOTOOLCHAIN=go1.27.3, which Go downloads
         cache-dependency-path: recorder/versions/*.sum
     - uses: mamba-org/setup-micromamba@v2
       with:

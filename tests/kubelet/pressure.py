@@ -42,6 +42,19 @@ def press(signal, shortage):
     return f"{more}; [ $more -le 0 ] || fallocate -l ${{more}}M $(mktemp {_BALLAST[signal]}.XXXXXX)"
 
 
+def evict(guest, signal, count):
+    """Keep up the pressure until so many Pods are evicted."""
+
+    def is_over():
+        guest.shell(press(signal, 200))
+        return len(evicted(guest)) == count
+
+    try:
+        guest.wait(f"{count} Pods are evicted", is_over)
+    finally:
+        guest.shell(f"rm {_BALLAST[signal]}.*")
+
+
 def evicted(guest):
     """Return the names and messages of the evicted Pods, in the order of their events."""
     pods = {one["metadata"]["uid"]: one for one in guest.pods().values() if one["status"].get("reason") == "Evicted"}

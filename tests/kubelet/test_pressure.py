@@ -6,7 +6,7 @@ from tests.kubelet.comparing import assert_evictions
 from tests.kubelet.following import advice_for, advised, replace
 from tests.kubelet.guest import NODE
 from tests.kubelet.pods import container, has_died, hold, pod, write
-from tests.kubelet.pressure import _BALLAST, DISK, MEMORY, evicted, press, settled
+from tests.kubelet.pressure import DISK, MEMORY, evict, evicted, settled
 from tests.kubelet.resizing import resize, resize_state
 
 pytestmark = [pytest.mark.kubelet, pytest.mark.long]
@@ -15,15 +15,7 @@ pytestmark = [pytest.mark.kubelet, pytest.mark.long]
 def evict_all(guest, policy, signal, least):
     """Keep up the pressure until only the critical Pod is left, and compare order and messages."""
     before = settled(guest, signal, least)
-
-    def is_over():
-        guest.shell(press(signal, 200))
-        return len(evicted(guest)) == len(least) - 1
-
-    try:
-        guest.wait("all Pods but the critical one are evicted", is_over)
-    finally:
-        guest.shell(f"rm {_BALLAST[signal]}.*")
+    evict(guest, signal, count=len(least) - 1)
     assert not has_died(guest.pods()["critical"])
     assert_evictions(policy, before, signal, evicted(guest))
 
