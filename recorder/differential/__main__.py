@@ -12,12 +12,12 @@ from typing import Final
 
 from recorder.differential.asking import Both
 from recorder.differential.differences import Difference, reduced_differences
-from recorder.differential.generator import MINORS
 from recorder.differential.podlaw import denying_rules
 from recorder.differential.recorders import RecorderError, build
 from recorder.differential.reporting import report
 from recorder.differential.running import Run, compared
 from recorder.differential.tally import Tally
+from recorder.minors import MINORS
 
 _COUNT: Final = 10_000
 _ENDLESS: Final = 10**9

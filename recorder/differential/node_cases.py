@@ -3,7 +3,7 @@
 from collections.abc import Callable, Sequence
 from typing import Final
 
-from recorder.differential import kubelets, texts, usage
+from recorder.differential import kubelets, pod_level, texts, usage
 from recorder.differential.amounts import UNUSUAL, size, written
 from recorder.differential.draw import Draw, Object
 from recorder.differential.nodes import node
@@ -22,14 +22,17 @@ def _stored(draw: Draw, number: int = 0) -> Object:
     draw.oddity, draw.stored = 0, True
     one = pod(draw)
     one["metadata"]["name"] = f"{texts.label(draw)[:50]}-{number}"
+    if draw.chance(0.15):
+        pod_level.add_resources(draw, one["spec"])
     fill_in(draw, one)
     spec = one["spec"]
     for container in (*spec["containers"], *spec.get("initContainers", ())):
         if draw.chance(0.3):
             amount = size(draw, "ephemeral-storage")
             draw.limits["ephemeral-storage"].append(amount)
-            limits = container["resources"].get("limits") or {}
-            container["resources"]["limits"] = {**limits, "ephemeral-storage": written(draw, amount)}
+            for field in ("limits", "requests") if draw.chance(0.5) else ("limits",):
+                held = container["resources"].get(field) or {}
+                container["resources"][field] = {**held, "ephemeral-storage": written(draw, amount)}
     spec["priority"] = draw.choice(_PRIORITIES)
     if draw.chance(0.05):
         spec["priorityClassName"] = draw.choice(("system-node-critical", "system-cluster-critical"))

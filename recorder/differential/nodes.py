@@ -1,6 +1,6 @@
 """Generates nodes with about as much room as a Pod requests, and the Pods that run there."""
 
-from recorder.differential import texts
+from recorder.differential import pod_level, texts
 from recorder.differential.amounts import near, size, usual, written
 from recorder.differential.draw import Draw, Object
 from recorder.differential.pods import pod
@@ -30,11 +30,28 @@ def node(draw: Draw) -> Object:
 
 def running(draw: Draw) -> list[Object]:
     """Return Pods that already run on a node."""
-    found: list[Object] = []
-    for number in range(draw.choice((0, 0, 1, 2))):
-        one = pod(draw)
-        one["metadata"]["name"] = f"{texts.label(draw)[:50]}-{number}"
-        fill_in(draw, one)
-        one["status"] = status(draw, one)
-        found.append(one)
-    return found
+    return [_started(draw, pod(draw), number) for number in range(draw.choice((0, 0, 1, 2)))]
+
+
+def beside_sandboxed_pod(draw: Draw) -> tuple[Object, list[Object]]:
+    """Return a node, and on it a Pod with an overhead and totals in its status. That overhead often decides the fit."""
+    own = Draw(str(draw.random()))
+    own.oddity, own.stored = 0, True
+    neighbour = pod(own)
+    pod_level.add_overhead(own, neighbour["spec"])
+    if own.chance(0.3):
+        pod_level.add_resources(own, neighbour["spec"])
+    allocated = pod_level.report_totals(own, _started(own, neighbour, 0)["status"])
+    made = node(draw)
+    room = made["status"].get("allocatable", {})
+    for resource, taken in allocated.items():
+        margin = own.overhead.get(resource, 0) * draw.choice((-1, 0, 0, 1))
+        room[resource] = written(draw, near(draw, sum(draw.requests[resource]) + taken + margin))
+    return made, [neighbour]
+
+
+def _started(draw: Draw, one: Object, number: int) -> Object:
+    one["metadata"]["name"] = f"{texts.label(draw)[:50]}-{number}"
+    fill_in(draw, one)
+    one["status"] = status(draw, one)
+    return one

@@ -1,12 +1,13 @@
-"""Finds Kubernetes' validation errors about anything but resources, which podlaw does not check.
+"""Finds what is not compared: some inputs, and Kubernetes' validation errors about anything but resources.
 
-They are counted, but not compared. The generator writes valid fields, so there are few.
+podlaw does not check those, so they are only counted. The generator writes valid fields, so there are few.
 """
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Final
 
+from podlaw.engine.values.quantity import QuantityError, parse
 from podlaw.manifests.json_path import at
 
 OUT_OF_SCOPE: Final[tuple[tuple[str, str], ...]] = (
@@ -17,9 +18,37 @@ OUT_OF_SCOPE: Final[tuple[tuple[str, str], ...]] = (
 """Pairs of patterns: for the whole field, with ``[]`` for each index or key, and for the start of the detail."""
 
 _KEY: Final = re.compile(r"\[[^\]]*\]")
+_MAX_AMOUNT: Final = parse("9P")
+_STATISTICS: Final = frozenset({"summary", "summaryAfterReclaim", "steps"})
 
 
-def needs_feature_gate(minor: str, given: Mapping[str, Any]) -> bool:
+def is_comparable(minor: str, given: Mapping[str, Any]) -> bool:
+    """Whether podlaw claims to answer an input as this version does. See docs/differences.md."""
+    if _needs_feature_gate(minor, given):
+        return False
+    if minor < "1.38":
+        return True
+    objects = [value for name, value in given.items() if name not in _STATISTICS]
+    return not any(_is_huge(value) for value in _scalars(objects))
+
+
+def _scalars(value: Any) -> Iterator[Any]:
+    if isinstance(value, Mapping | list):
+        for inner in value.values() if isinstance(value, Mapping) else value:
+            yield from _scalars(inner)
+    else:
+        yield value
+
+
+def _is_huge(value: Any) -> bool:
+    """Whether a value is a quantity above 9 P, with or without its sign."""
+    try:
+        return parse(str(value).removeprefix("-")) > _MAX_AMOUNT
+    except QuantityError:
+        return False
+
+
+def _needs_feature_gate(minor: str, given: Mapping[str, Any]) -> bool:
     """Whether an input can only come from a cluster that has switched on a feature which its version leaves off."""
     paths = (
         ("oldPod", "spec", "resources"),

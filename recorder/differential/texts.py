@@ -37,7 +37,10 @@ EXTENDED: Final = (
     *("nvidia.com/gpu", "amd.com/gpu", "example.com/dongle", "smarter-devices/fuse", "intel.com/qat_generic"),
     *("vpc.amazonaws.com/pod-eni", "r.r/r", "a.b-c.example/X_1.y"),
 )
+LIMITS_ONLY: Final = ("swap", "pids")
+"""Resources that 1.38 knows, but whose feature gates are off."""
 MISNAMED: Final = (
+    *LIMITS_ONLY,
     *("gpu", "gpus", "Memory", "CPU", "mem", "cpus", "storage", "pods", "requests.cpu", "limits.memory", "services"),
     *(
         "kubernetes.io/batman",

@@ -4,7 +4,7 @@ import copy
 from collections.abc import Callable
 from typing import Final
 
-from recorder.differential import resources, texts
+from recorder.differential import pod_level, resources, texts, volumes
 from recorder.differential.amounts import as_stored, size, written
 from recorder.differential.draw import Draw, Object
 from recorder.differential.pods import container as new_container
@@ -19,18 +19,13 @@ def updated(draw: Draw, subresource: str) -> tuple[Object, Object]:
     draw.stored = True
     old = pod(draw)
     old["spec"].pop("ephemeralContainers", None)
-    if subresource == "resize" and draw.chance(0.06):
-        old["spec"]["resources"] = resources.of_pod(draw)
+    resizes_volumes = subresource == "resize" and draw.chance(0.2)
+    if resizes_volumes:
+        volumes.add_empty_dirs(draw, old["spec"])
+    if subresource == "resize":
+        _add_to_whole_pod(draw, old["spec"])
     filled = not old["metadata"].get("name") or draw.chance(0.7)
-    if filled:
-        fill_in(draw, old)
-    if filled or subresource or draw.chance(0.5):
-        old["status"] = status(draw, old)
-    if draw.chance(0.04):
-        old["metadata"] |= {"deletionTimestamp": "2025-11-03T10:00:00Z", "deletionGracePeriodSeconds": 30}
-    if filled and draw.odd(0.3):
-        old["metadata"].setdefault("annotations", {})["kubernetes.io/config.mirror"] = "8c1f"
-    old = as_stored(old)
+    old = _stored(draw, old, subresource, filled=filled)
     new = copy.deepcopy(old)
     draw.stored = False
     if subresource == "resize" and draw.chance(0.1):
@@ -43,7 +38,31 @@ def updated(draw: Draw, subresource: str) -> tuple[Object, Object]:
         leave_out_defaults(draw, new)
     for edit in _edits(draw, subresource):
         edit(draw, new)
+    if resizes_volumes:
+        volumes.resize(draw, new["spec"])
     return old, new
+
+
+def _add_to_whole_pod(draw: Draw, spec: Object) -> None:
+    if draw.chance(0.12):
+        pod_level.add_resources(draw, spec)
+    if draw.chance(0.15):
+        pod_level.add_overhead(draw, spec)
+
+
+def _stored(draw: Draw, old: Object, subresource: str, *, filled: bool) -> Object:
+    if filled:
+        fill_in(draw, old)
+    if filled or subresource or draw.chance(0.5):
+        old["status"] = status(draw, old)
+        if draw.chance(0.3):
+            pod_level.report_totals(draw, old["status"])
+    if draw.chance(0.04):
+        old["metadata"] |= {"deletionTimestamp": "2025-11-03T10:00:00Z", "deletionGracePeriodSeconds": 30}
+    if filled and draw.odd(0.3):
+        old["metadata"].setdefault("annotations", {})["kubernetes.io/config.mirror"] = "8c1f"
+    stored: Object = as_stored(old)
+    return stored
 
 
 def _edits(draw: Draw, subresource: str) -> list[Edit]:

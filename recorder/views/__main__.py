@@ -8,8 +8,8 @@ from functools import partial
 
 from podlaw.api import load_rules
 from recorder.chain import ask
-from recorder.differential.generator import MINORS
 from recorder.differential.recorders import RecorderError, Recorders, build
+from recorder.minors import MINORS
 from recorder.views.kubelet import Kubelet
 from recorder.views.sample import MINOR
 from recorder.views.tally import compare
