@@ -19,7 +19,9 @@ function containers(spec) {
     name: c.name, init: field !== "containers", sidecar: c.restartPolicy === "Always", path: `spec.${field}[${i}]`})));
   return all.map(c => ({...c, requests: {...c.limits, ...c.requests}}));
 }
-function violations(item, {requests, limits}) {
+const isAbove = (l, q, ratio, kubernetes) =>
+  kubernetes >= "1.38" ? BigInt(l.n) * 1000n > BigInt(ratio) * BigInt(q.n) : l.n / q.n * 1000 > ratio;
+function violations(item, {requests, limits}, kubernetes) {
   const each = (bounds, start, ending) => Object.entries(bounds).flatMap(([r, bound]) =>
     [ending(requests[r], limits[r], bound.n)].filter(Boolean).map(end => `${start(r)} per ${item.type} is ${print(bound)}${end}`));
   const but = (side, amount, isWrong) => isWrong && `, but ${side} is ${print(amount)}`;
@@ -29,9 +31,9 @@ function violations(item, {requests, limits}) {
     ? ".  No limit is specified" : but("limit", l, l?.n > max) || but("request", q, q?.n > max)),
   ...each(item.ratio, r => `${r} max limit to request ratio`, (q, l, ratio) =>
     !q?.n ? ", but no request is specified or request is 0" : !l?.n ? ", but no limit is specified or limit is 0"
-      : l.n / q.n * 1000 > ratio && `, but provided ratio is ${(l.n / q.n).toFixed(6)}`)];
+      : isAbove(l, q, ratio, kubernetes) && `, but provided ratio is ${(l.n / q.n).toFixed(6)}`)];
 }
-function admission({pod, persistentVolumeClaim: claim, limitRanges}) {
+function admission({pod, persistentVolumeClaim: claim, limitRanges}, kubernetes) {
   const ranges = limitRanges.map(range => range.spec.limits.map(i => ({type: i.type, min: map(i.min, parse), max: map(i.max, parse),
     ratio: map(i.maxLimitRequestRatio, parse), limits: map({...i.max, ...i.default}, parse),
     requests: map({...i.min, ...i.max, ...i.default, ...i.defaultRequest}, parse)})));
@@ -51,7 +53,7 @@ function admission({pod, persistentVolumeClaim: claim, limitRanges}) {
   const ofPod = side => ({...totals(side), ...whole?.[side]});
   const checked = claim ? {PersistentVolumeClaim: [lists(claim.spec.resources)]}
     : {Container: all, Pod: [{requests: ofPod("requests"), limits: ofPod("limits")}]};
-  const byRange = ranges.map(items => items.flatMap(item => (checked[item.type] ?? []).flatMap(one => violations(item, one))));
+  const byRange = ranges.map(items => items.flatMap(item => (checked[item.type] ?? []).flatMap(one => violations(item, one, kubernetes))));
   const errors = invalid.length ? invalid : byRange.find(some => some.length) ?? [];
   const named = init => Object.fromEntries(all.filter(c => c.init === init).map(c => [c.name, lists(c, print)]));
   return {allowed: !errors.length, stage: invalid.length ? "validation" : errors.length ? "limitRanger" : "", errors,
@@ -60,9 +62,10 @@ function admission({pod, persistentVolumeClaim: claim, limitRanges}) {
 function qosClass({pod: {spec}}, kubernetes) {
   const all = containers(spec), own = lists(spec.resources), both = ["cpu", "memory"], isNew = kubernetes >= "1.37";
   const hasLimit = both.some(r => own.limits[r]), hasAmount = hasLimit || both.some(r => own.requests[r]);
+  const least = kubernetes >= "1.38" ? 1 : 0;
   for (const r of (isNew ? hasAmount : hasLimit) ? both : []) {
     own.requests[r] ??= total(all, "requests", r) ?? own.limits[r];
-    if (isNew && all.every(c => c.limits[r])) own.limits[r] ??= larger(own.requests[r], total(all, "limits", r));
+    if (isNew && all.every(c => c.limits[r]?.n >= least)) own.limits[r] ??= larger(own.requests[r], total(all, "limits", r));
   }
   const pairs = ((isNew ? hasAmount : spec.resources) ? [own] : all).flatMap(c => both.map(r => [c.requests[r]?.n, c.limits[r]?.n]));
   return !pairs.flat().some(Boolean) ? "BestEffort" : pairs.every(([q, l]) => l > 0 && q === l) ? "Guaranteed" : "Burstable";

@@ -72,6 +72,8 @@ def excesses(given, minor):
         return
     measured = {one["name"]: one for one in entry.get("volume", ())}
     for volume in spec.get("volumes", ()):
+        if minor >= "1.38" and at(volume, "emptyDir", "medium") == "Memory":
+            continue
         limit = amount(volume, "emptyDir", "sizeLimit")
         if 0 < size(limit) < figure(measured, volume["name"], "usedBytes"):
             yield "emptyDir", f'Usage of EmptyDir volume "{volume["name"]}" exceeds the limit "{printed(limit)}". '
@@ -91,7 +93,7 @@ def excesses(given, minor):
 def is_local(volume):
     if "emptyDir" in volume:
         return not volume["emptyDir"].get("medium")
-    return "hostPath" in volume or "configMap" in volume
+    return "hostPath" in volume or "configMap" in volume or "gitRepo" in volume
 
 
 def on_disk(spec, entry, disks, file_system, field):
@@ -117,9 +119,8 @@ def rank(pod, given, minor):
         resource, usage = STORAGE, on_disk(spec, entry, given.get("diskInfo"), source, field)
     else:
         resource, usage = "memory", figure(entry, "memory", "workingSetBytes")
-    if minor >= "1.34" and any(spec.get("resources", {}).values()):
-        terms = amount(spec, "resources", "requests", resource)
-    else:
+    terms = amount(spec, "resources", "requests", resource)
+    if minor < "1.34" or not (terms if minor >= "1.38" else any(spec.get("resources", {}).values())):
         terms = total(spec, "requests", resource, knows_sidecars=minor >= "1.34")
     request = size(with_overhead(terms, spec, resource))
     return True, usage <= (request if measure == "available" else 0), priority, request - usage

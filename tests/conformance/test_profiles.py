@@ -83,13 +83,14 @@ def test_the_report_starts_with_what_it_proves(podlaw, with_realistic, tmp_path)
 
 def test_one_version_can_conform(replay, cases):
     found = heading(replay("--profile", "eviction", "--kubernetes", "1.35"))
-    assert found["cases"] == f"{len(cases['eviction']) // 5} of {len(cases['eviction'])} ran"
+    ran = sum(case.kubernetes == "1.35" for case in cases["eviction"])
+    assert found["cases"] == f"{ran} of {len(cases['eviction'])} ran"
     assert found["result"] == "conforms to eviction for Kubernetes 1.35"
 
 
 def test_a_list_of_versions_can_conform(replay, cases):
     found = heading(replay("--profile", "qos", "--kubernetes", "1.35, 1.34"))
-    assert found["cases"] == f"{len(cases['qos']) * 2 // 5} of {len(cases['qos'])} ran"
+    assert found["cases"] == f"{len(cases['qos']) * 2 // len(MINORS)} of {len(cases['qos'])} ran"
     assert found["selection"] == "--kubernetes 1.35,1.34"
     assert found["result"] == "conforms to qos for Kubernetes 1.34, 1.35"
 
@@ -153,12 +154,13 @@ def test_the_digest_covers_content_but_not_compression(tmp_path):
 
 @pytest.mark.long
 @pytest.mark.parametrize("name", SINGLE)
-def test_every_version_has_every_written_case(policy, with_realistic, name):
+def test_later_versions_keep_every_written_case(with_realistic, name):
     minors = defaultdict(set)
     for case in with_realistic[name]:
         minors[case.id.partition("@")[0]].add(case.kubernetes)
         assert sorted(case.expect) == sorted(PROFILES[name].facets_of(case))
-    assert {frozenset(found) for found in minors.values()} == {frozenset(policy.minors)}
+    assert [case for case, found in minors.items() if sorted(found) != MINORS[-len(found) :]] == []
+    assert set().union(*minors.values()) == set(MINORS)
 
 
 @pytest.mark.long
@@ -205,6 +207,7 @@ BUGS = {
     "no max check of a request": ("limit-range", ' || but("request", q, q?.n > max)', ""),
     "a limit of 0 in a ratio": ("limit-range", ": !l?.n ?", ": !l ?"),
     "an exact ratio": ("limit-range", "l.n / q.n * 1000 > ratio", "l.n * 1000 > ratio * q.n"),
+    "a rounded ratio in 1.38": ("limit-range", 'kubernetes >= "1.38" ? BigInt', "false ? BigInt"),
     "max itself is too much": ("limit-range", "l?.n > max", "l?.n >= max"),
     "min itself is too little": ("limit-range", "q.n < min", "q.n <= min"),
     "min comes before max as a default": ("limit-range", "...i.min, ...i.max,", "...i.max, ...i.min,"),
@@ -222,6 +225,7 @@ BUGS = {
     "pod-level resources in 1.33": ("qos", '< "1.34"', '< "1.33"'),
     "the rule of 1.36 in 1.37": ("qos", "(isNew ? hasAmount : spec.resources)", "spec.resources"),
     "the rule of 1.37 in 1.36": ("qos", '>= "1.37"', '>= "1.36"'),
+    "a limit of 0 is enough in 1.38": ("qos", '"1.38" ? 1 : 0', '"1.38" ? 0 : 0'),
     "a limit does not become the request": ("qos", "{...c.limits, ...c.requests}", "c.requests"),
     "init containers do not count": ("qos", "[own] : all)", "[own] : all.filter(c => !c.init))"),
 }

@@ -78,6 +78,23 @@ def test_a_planted_bug_fails_in_every_version(cases, tmp_path, bug):
     assert all(result.differing for result in found.values()), "the program must answer wrongly, not crash"
 
 
+@pytest.mark.parametrize(
+    ("profile", "right", "wrong"),
+    [
+        pytest.param("eviction", ' or "gitRepo" in volume', "", id="a gitRepo does not count"),
+        pytest.param("eviction", 'terms if minor >= "1.38"', "terms if False", id="pod-level resources hide requests"),
+        pytest.param("local-storage", '== "Memory"', "is False", id="a volume in memory is checked"),
+    ],
+)
+def test_a_planted_bug_fails_from_1_38_on(tmp_path, profile, right, wrong):
+    file = PROGRAMS[profile][1]
+    assert file.read_text().count(right) == 1
+    (tmp_path / file.name).write_text(file.read_text().replace(right, wrong))
+    found = failures(profile, tmp_path / file.name, recorded([CASES / "profiles.jsonl"], 1))
+    assert min(found) == "1.38"
+    assert found["1.38"].differing, "the program must answer wrongly, not crash"
+
+
 def paths(value, path=""):
     if isinstance(value, list):
         return {found for item in value for found in paths(item, path)}

@@ -170,6 +170,12 @@ def _disks() -> Iterator[Named]:
     kinds = [_running(kind, used={"layer": number, kind: 100}) for number, kind in enumerate(_VOLUMES, 1)]
     for signal in (_BYTES, _INODES):
         yield f"kinds-of-volumes/{signal}", _node(signal, *kinds)
+    small = _running("small", used={"layer": 50})
+    clone = _running("clone", used={"layer": 1}, volumes=[{"name": "sources", "gitRepo": {"repository": "shop.git"}}])
+    clone.statistics["volume"] = [{"name": "sources", "usedBytes": 100 * MI, "inodesUsed": 100}]
+    yield "git-repo", _node(_BYTES, small, clone)
+    within = _running("within", "ephemeral-storage=1Gi", used={"layer": 100}, resources=resources("cpu=1"))
+    yield "request-beside-pod-level-resources", _node(_BYTES, within, small)
 
 
 def _protection() -> Iterator[Named]:

@@ -40,6 +40,9 @@ _REALISTIC: Final = {
 }
 """By profile: its further random inputs, their number in each version, and the resources that containers can gain."""
 
+_FIRST_VERSION: Final = {"disks/git-repo": "1.38", "disks/request-beside-pod-level-resources": "1.38"}
+"""Inputs that came later. The cases of a released version stay as they are, so that conforming programs still do."""
+
 _ATTEMPTS: Final = 200
 
 
@@ -80,11 +83,11 @@ def _case(profile: str, name: str, given: Object, kubernetes: Kubernetes, minor:
 
 def _plain(profile: str, inputs: Inputs, kubernetes: Kubernetes, minor: str) -> list[Named]:
     (prefix,) = PROFILES[profile].facets_by_prefix
-    return [*_written(inputs, kubernetes), *_drawn(inputs, kubernetes, prefix + minor, "random")]
+    return [*_written(inputs, kubernetes, minor), *_drawn(inputs, kubernetes, prefix + minor, "random")]
 
 
-def _written(inputs: Inputs, kubernetes: Kubernetes) -> list[Named]:
-    written = list(inputs.written())
+def _written(inputs: Inputs, kubernetes: Kubernetes, minor: str) -> list[Named]:
+    written = [(name, given) for name, given in inputs.written() if minor >= _FIRST_VERSION.get(name, minor)]
     if outside := [name for name, given in written if not inputs.is_ordinary(kubernetes, given)]:
         raise RecorderError(f"these inputs are outside their profile: {', '.join(outside)}")
     return written
