@@ -202,6 +202,7 @@ kinds:
       rejection: {type: text, path: rejection, about: The name of the finding that rejects it. Empty if it is admitted.}
       defaults: {type: list of Default, path: defaults, about: The amounts that LimitRanges have filled in.}
       errors: {type: list of Error, path: errors, internal: true, about: Why it would be rejected without LimitRanges.}
+      skippedRanges: {type: list of text, path: skippedLimitRanges, internal: true, about: The LimitRanges that do not apply to it.}
   Default:
     about: An amount that a container has from a LimitRange.
     fields:

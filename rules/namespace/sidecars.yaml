@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: sidecars
-version: 0.2.2
+version: 0.2.3
 about: Webhooks add containers that no manifest shows. Their resources depend on the installation.
 
 rules:
@@ -14,7 +14,7 @@ rules:
   let:
     key: first name in keys of pod.quotaUsage where matches(resourceOf(name), "(requests[.]|limits[.])?(cpu|memory)")
     range: >-
-      first candidate in limitRanges where (any bounds in candidate.items
+      first candidate in pod.appliedRanges where (any bounds in candidate.items
       where bounds.type in ["Container", "Pod"] and bounds.minimums + bounds.maximums + bounds.ratios is not empty)
     risk: >-
       if key is present then message "ResourceQuota {quotaOf(key)} may reject the Pod"

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: unknown-usage
-version: 0.3.1
+version: 0.3.2
 about: Objects whose quota usage depends on Pods or containers that no manifest shows. They count as not checked.
 for each: {object: objects}
 
@@ -24,7 +24,7 @@ rules:
   let:
     key: first name in keys of pod.quotaUsage where matches(resourceOf(name), "(requests[.]|limits[.])?(cpu|memory)")
     range: >-
-      first candidate in limitRanges where (any bounds in candidate.items
+      first candidate in pod.appliedRanges where (any bounds in candidate.items
       where bounds.type = "Pod" or "cpu" in bounds.minimums or bounds.ratios is not empty)
   first:
   - when: key is present
@@ -43,11 +43,15 @@ rules:
   source: KubeRay, common.DefaultWorkerPodTemplate, common.BuildAutoscalerContainer
   for each: {object: objects where object.kind = "RayCluster", range: limitRanges}
   let:
-    hasWorkers: size(object.templates) > 1
+    # The first template is that of the head.
+    skipsHead: any pod in object.templates where pod.position = 0 and range not in pod.appliedRanges
+    limitsWorkers: any pod in object.templates where pod.position > 0 and range in pod.appliedRanges
   first:
-  - when: object.rayScales and (any bounds in range.items where bounds.type = "Pod" or excludes(bounds, 500m, 512Mi))
+  - when: >-
+      object.rayScales and not skipsHead
+      and (any bounds in range.items where bounds.type = "Pod" or excludes(bounds, 500m, 512Mi))
     warn: "KubeRay adds the container autoscaler, with 500m cpu and 512Mi, which LimitRange {range.name} may reject"
-  - when: hasWorkers and (any bounds in range.items where bounds.type = "Container" and excludes(bounds, 200m, 256Mi))
+  - when: limitsWorkers and (any bounds in range.items where bounds.type = "Container" and excludes(bounds, 200m, 256Mi))
     warn: "KubeRay adds the init container wait-gcs-ready, with 200m cpu and 256Mi, which LimitRange {range.name} may reject"
   explain: {notChecked: '"containers"'}
   examples:
@@ -56,6 +60,19 @@ rules:
       limitRanges.0.spec: {limits: [{type: Container, max: {memory: 511Mi}}]}
     warns: ["KubeRay adds the container autoscaler, with 500m cpu and 512Mi, which LimitRange bounds may reject"]
   - given: {object: {templates: [{}, {}]}, limitRanges.0.spec: {limits: [{type: Container, min: {cpu: 1}}]}}
+    silent: true
+  - about: a LimitRange that applies only to the workers
+    given:
+      object:
+        kind: RayCluster
+        byKind: {RayCluster: {spec: {enableInTreeAutoscaling: true}}}
+        templates: [{skippedLimitRanges: [bounds]}, {}]
+      limitRanges.0.spec: {limits: [{type: Container, min: {cpu: 1}}]}
+    warns: ["KubeRay adds the init container wait-gcs-ready, with 200m cpu and 256Mi, which LimitRange bounds may reject"]
+  - about: one that applies only to the head
+    given:
+      object: {kind: RayCluster, templates: [{}, {skippedLimitRanges: [bounds]}]}
+      limitRanges.0.spec: {limits: [{type: Container, min: {cpu: 1}}]}
     silent: true
 
 - name: deployer
@@ -86,6 +103,10 @@ rules:
 
 internal: true
 define:
+  appliedRanges:
+    about: The LimitRanges that apply to a Pod.
+    given: {pod: Template}
+    is: list of range for range in limitRanges where range.name not in pod.skippedRanges
   excludes:
     about: Whether an amount of cpu or one of memory is outside of bounds.
     given: {bounds: LimitRangeItem, cpu: quantity, memory: quantity}

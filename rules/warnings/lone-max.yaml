@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: lone-max
-version: 0.2.0
+version: 0.2.1
 about: A max without defaults becomes the default limit and the default request, so containers reserve all of it.
 on: [CREATE]
 
@@ -83,6 +83,7 @@ rules:
   let:
     consequence: >-
       if "limit-range-injection" in changedRuleSets or "house defaults" in changedRuleSets then ""
+      else if replacedIn(appliesTo(range, pod)) is present then ""
       else message ": each container that declares no {resource} reserves {item.max[resource]}"
   when: isLoneMax(range, item, resource)
   warn: the max of {resource} is also the default request{consequence}

@@ -7,8 +7,10 @@ import pytest
 
 from podlaw.manifests.json_path import changed
 from tests import builders
+from tests.authoring.test_limit_range_selector import MANIFEST, SELECTOR
 from tests.diagnosis.crashes import STATUS, crashed, edited, symptoms, without
 from tests.kubelet.replay import CAPTURED, capture, objects
+from tests.rule_folders import write
 
 
 def advice(replay, found, *words, **more):
@@ -324,3 +326,12 @@ def test_a_saved_pod_is_explained_without_a_cluster(podlaw, tmp_path, command, n
 def test_a_saved_pod_without_a_death(podlaw, tmp_path, status):
     (tmp_path / "saved.json").write_text(json.dumps(builders.pod() | {"status": status}))
     assert "its status says" not in podlaw("evaluate", "-f", tmp_path / "saved.json").out
+
+
+def test_a_limit_range_for_other_pods_does_not_cap_the_trial_limit(replay, tmp_path):
+    folder = write(tmp_path / "selector", {"policy.yaml": MANIFEST, "selector.yaml": SELECTOR})
+    own = next(value for value in KILLED if value["kind"] == "LimitRange")
+    metadata = {"name": "batch", "namespace": "slow", "labels": {"only-tier": "batch"}}
+    other = own | {"metadata": metadata, "spec": {"limits": [{"type": "Container", "max": {"memory": "100Mi"}}]}}
+    given = advice(replay, [*KILLED, other], "-n", "slow", "--rules", str(folder))
+    assert changes(given)["container app", "limits.memory"] == "128Mi"

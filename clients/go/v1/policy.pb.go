@@ -840,9 +840,11 @@ type EvaluatedTemplate struct {
 	// The findings that reject it without LimitRanges.
 	Errors []*Finding `protobuf:"bytes,7,rep,name=errors,proto3" json:"errors,omitempty"`
 	// The amounts that a LimitRange has filled in.
-	Defaults      []*Value `protobuf:"bytes,8,rep,name=defaults,proto3" json:"defaults,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	Defaults []*Value `protobuf:"bytes,8,rep,name=defaults,proto3" json:"defaults,omitempty"`
+	// The conclusion skippedLimitRanges: the names of the LimitRanges that do not apply to it.
+	SkippedLimitRanges []string `protobuf:"bytes,9,rep,name=skipped_limit_ranges,json=skippedLimitRanges,proto3" json:"skipped_limit_ranges,omitempty"`
+	unknownFields      protoimpl.UnknownFields
+	sizeCache          protoimpl.SizeCache
 }
 
 func (x *EvaluatedTemplate) Reset() {
@@ -927,6 +929,13 @@ func (x *EvaluatedTemplate) GetErrors() []*Finding {
 func (x *EvaluatedTemplate) GetDefaults() []*Value {
 	if x != nil {
 		return x.Defaults
+	}
+	return nil
+}
+
+func (x *EvaluatedTemplate) GetSkippedLimitRanges() []string {
+	if x != nil {
+		return x.SkippedLimitRanges
 	}
 	return nil
 }
@@ -6652,7 +6661,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x06object\x18\x01 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x06object\x12:\n" +
 	"\ttemplates\x18\x02 \x03(\v2\x1c.podlaw.v1.EvaluatedTemplateR\ttemplates\x122\n" +
 	"\x06stored\x18\x03 \x01(\v2\x1a.podlaw.v1.NamespaceObjectR\x06stored\x12#\n" +
-	"\runknown_usage\x18\x04 \x01(\bR\funknownUsage\"\x82\x05\n" +
+	"\runknown_usage\x18\x04 \x01(\bR\funknownUsage\"\xb4\x05\n" +
 	"\x11EvaluatedTemplate\x123\n" +
 	"\x06object\x18\x01 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x06object\x12\x16\n" +
 	"\x06copies\x18\x02 \x01(\rR\x06copies\x12P\n" +
@@ -6663,7 +6672,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"quotaUsage\x12\x1c\n" +
 	"\trejection\x18\x06 \x01(\tR\trejection\x12*\n" +
 	"\x06errors\x18\a \x03(\v2\x12.podlaw.v1.FindingR\x06errors\x12,\n" +
-	"\bdefaults\x18\b \x03(\v2\x10.podlaw.v1.ValueR\bdefaults\x1a>\n" +
+	"\bdefaults\x18\b \x03(\v2\x10.podlaw.v1.ValueR\bdefaults\x120\n" +
+	"\x14skipped_limit_ranges\x18\t \x03(\tR\x12skippedLimitRanges\x1a>\n" +
 	"\x10PodRequestsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a<\n" +

@@ -10,7 +10,7 @@ from podlaw.manifests.state import NAMESPACE, ClusterState
 from podlaw.manifests.subjects import LIMIT_RANGE, POD, QUOTA, Subject
 from podlaw.manifests.variables import with_marked_placeholders
 from podlaw.messages.namespace_inputs import QUESTION
-from podlaw.messages.outcome import rejections_among
+from podlaw.messages.outcome import rejections_among, skipped_ranges
 from podlaw.v1 import policy_pb2 as pb
 
 AMOUNTS: Final = "quotaAmounts"
@@ -42,6 +42,7 @@ def evaluated_template(subject: Subject, verdict: pb.Verdict, alone: pb.Verdict 
         rejection=rejections[0].name if rejections and not subject.counts_anyway else "",
         errors=rejections_among(alone.findings) if alone is not None else (),
         defaults=(value for value in verdict.values if amounts and value.origin.source.startswith("limitRanges")),
+        skipped_limit_ranges=skipped_ranges(verdict),
     )
 
 

@@ -65,6 +65,7 @@ def _read_template(sent: pb.EvaluatedTemplate, path: str, errors: list[FieldViol
         "podLimits": dict(sent.pod_limits),
         "quotaUsage": dict(sent.quota_usage),
         "rejection": sent.rejection,
+        "skippedLimitRanges": sent.skipped_limit_ranges[:],
         "defaults": [
             {
                 "path": value.path,

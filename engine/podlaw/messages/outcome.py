@@ -7,7 +7,7 @@ the caller must be told about, because it concerns whether the Pod fits or is ev
 from collections.abc import Callable, Iterable
 from typing import Final, NamedTuple
 
-from podlaw.engine.verdict import Verdict
+from podlaw.engine.verdict import SKIPPED_RANGES, Verdict
 from podlaw.manifests.state import NOT_CHECKED
 from podlaw.v1 import policy_pb2 as pb
 
@@ -28,6 +28,13 @@ class Outcome(NamedTuple):
 
 _ADMITTED: Final = Outcome(pb.ADMISSION_ADMITTED)
 _REJECTED: Final = Outcome(pb.ADMISSION_REJECTED)
+
+
+def skipped_ranges(verdict: pb.Verdict | None) -> list[str]:
+    """Return the names of the LimitRanges that do not apply to the Pod."""
+    if verdict is None or SKIPPED_RANGES not in verdict.conclusions.more:
+        return []
+    return verdict.conclusions.more[SKIPPED_RANGES].items[:]
 
 
 def is_rejected(verdict: pb.Verdict | Verdict) -> bool:

@@ -145,7 +145,7 @@ class Conditions:
         warnings = list(old.warnings)
         if new is not None:
             warnings += [finding for finding in new.findings if finding.severity == pb.SEVERITY_WARNING]
-        for limit_range in old.limit_ranges:
+        for limit_range in old.applied_ranges:
             warnings += self._limit_range_warnings.get(limit_range.place, ())
 
         return {

@@ -187,7 +187,7 @@ class UncheckedUsers:
     def _clusters_without_limits(self, answer: Answer) -> set[str]:
         """Return the clusters that get an object but not all of its LimitRanges, and so may not need the fix."""
         clusters: set[str] = set()
-        for limit_range in answer.limit_ranges:
+        for limit_range in answer.applied_ranges:
             if limited := self._limit_range_clusters[limit_range.place]:
                 clusters |= self._unit_clusters.get(answer.unit, set()) - limited
         return clusters

@@ -19,7 +19,7 @@ from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.types import QUANTITIES, Type
 from podlaw.engine.values.functions import quantity_of
 from podlaw.engine.values.quantity import Quantity
-from podlaw.engine.verdict import Finding, Request, Verdict
+from podlaw.engine.verdict import SKIPPED_RANGES, Finding, Request, Verdict
 from podlaw.manifests.json_path import Steps, at, changed, path_text
 
 DESIRED: Final = "spec"
@@ -69,9 +69,9 @@ class Trials:
         # The stored object is the input that an update needs beside the judged one.
         stored_names = (declared.name for declared in schema.inputs.values() if declared.needed_beside == judged)
         self.stored = request.inputs.get(next(stored_names, ""))
+        self._original_verdict = verdict
         self.known = self._collect_known_amounts(schema)
 
-        self._original_verdict = verdict
         self._verdicts: dict[frozenset[tuple[Amount, str]], Verdict] = {frozenset(): verdict}
         self.mended: Amounts = {}
         self.guessed: set[Amount] = set()
@@ -178,10 +178,15 @@ class Trials:
         for name, declared in schema.inputs.items():
             if name == self._judged:
                 continue
-            value = self.request.inputs.get(name)
+            value = self._list_applied_ranges() if name == "limitRanges" else self.request.inputs.get(name)
             for steps, _ in _find_lists(schema, declared.type, value, ()):
                 if steps[-1] in recommended_fields or value is self.stored:
                     yield from _entries(value, steps)
+
+    def _list_applied_ranges(self) -> list[Any]:
+        skipped = self._original_verdict.conclusions.get(SKIPPED_RANGES, ())
+        limit_ranges = self.request.inputs.get("limitRanges") or ()
+        return [limit_range for limit_range in limit_ranges if at(limit_range, ("metadata", "name")) not in skipped]
 
 
 def path_of(amount: Amount) -> str:

@@ -228,7 +228,7 @@ def section(title: str, lines: Lines, style: Style) -> Iterator[str]:
 
 
 def _limit_range_lines(answer: Answer) -> Lines:
-    for limit_range in answer.limit_ranges:
+    for limit_range in answer.applied_ranges:
         if limit_range is not answer.subject:
             yield 0, f"{limit_range.name}  {limit_range.place}"
 

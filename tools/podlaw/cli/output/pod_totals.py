@@ -11,7 +11,7 @@ from podlaw.manifests.names import amounts
 from podlaw.manifests.subjects import POD, Subject, container_names
 from podlaw.messages.findings import labelled
 from podlaw.messages.node_report import fill_message
-from podlaw.messages.outcome import rejections_among
+from podlaw.messages.outcome import rejections_among, skipped_ranges
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
@@ -90,6 +90,8 @@ def default_lines(answer: Answer, verdict: pb.Verdict, ask: Ask, style: Style) -
         pod_verdict = ask(request_with(inputs, pb.EvaluateRequest(kubernetes=verdict.kubernetes))).verdict
     except RefusedQuestion:
         return
+    if skipped_ranges(pod_verdict):
+        return  # it is for other Pods than the one that was tried
 
     # What house rules add or reject does not come from the LimitRange.
     defaults: dict[str, dict[str, str]] = {}
