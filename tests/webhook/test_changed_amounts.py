@@ -11,6 +11,7 @@ from podlaw.engine import Policy
 from podlaw.webhook.messages import read_review
 from podlaw.webhook.reviewer import Reviewer
 from tests import builders
+from tests.rule_folders import write
 from tests.serving import DEADLINE
 from tests.webhook.asking import changed
 from tests.webhook.in_process import Calls, View
@@ -73,3 +74,32 @@ def test_explain_names_the_rule_that_removed_an_amount(podlaw, house, tmp_path):
     (tmp_path / "pod.json").write_text(json.dumps(pod))
     shown = podlaw("explain", "-f", tmp_path / "pod.json", "--rules", house).out
     assert "Removed by house rule house-no-cpu-limits/removed: cpu limit of app, 1" in shown
+
+
+POD_LEVEL = """ruleset: pod-level
+version: 1.0.0
+stage: houseDefaults
+rules:
+- name: memory limit
+  when: pod.effectiveLimits["memory"] is absent
+  fill: pod.resources.limits["memory"]
+  with: 1Gi
+  examples:
+  - given: {container: {}}
+    since: "1.34"
+    fills: {podLevel.limits.memory: 1Gi}
+"""
+
+
+@pytest.mark.long
+def test_a_default_creates_the_pod_level_resources(podlaw, tmp_path):
+    manifest = "policy: house\nversion: 1.0.0\nextends: kubernetes-resources\n"
+    manifest += "stages: [{stage: houseDefaults, after: injection}]\n"
+    folder = write(tmp_path / "house", {"policy.yaml": manifest, "pod-level.yaml": POD_LEVEL})
+    assert podlaw("rules", "check", folder).status == 0
+
+    review = changed("Pod bare", spec=spec(requests={"memory": "512Mi"}))
+    reviewer = Reviewer(WithController(), Calls(Policy.load(folder)), DEADLINE)
+    patch = asyncio.run(reviewer.defaults(read_review(json.dumps(review).encode()))).patch
+    patched = jsonpatch.apply_patch(review["request"]["object"], patch)
+    assert patched["spec"]["resources"]["limits"] == {"memory": "1Gi"}
