@@ -64,6 +64,7 @@ class Trials:
         schema = policy.outline.fact_schema
         lists = _find_lists(schema, schema.inputs[judged].type, self.object, ())
         self.lists = [steps for steps, is_reported in lists if is_reported and steps[0] == DESIRED]
+        self.lists += [steps for steps in _find_house_lists(schema, judged, verdict) if steps not in self.lists]
         self._holders = {path_text(steps[:-1]): steps[:-1] for steps in self.lists}
 
         # The stored object is the input that an update needs beside the judged one.
@@ -240,6 +241,17 @@ def _entries(value: Any, steps: Steps) -> list[tuple[str, str]]:
     if not isinstance(amounts, Mapping):
         return []
     return [(resource, text_at(value, (steps, resource))) for resource in amounts]
+
+
+def _find_house_lists(fact_schema: FactSchema, judged: str, verdict: Verdict) -> list[Steps]:
+    """Return the lists in and beside which a house rule has set an amount. It may have created ``spec.resources``."""
+    paths = {value.path.rpartition("[")[0] for value in verdict.values if value.origin.rule and value.origin.rule.house}
+    if not paths:
+        return []
+    found = _find_lists(fact_schema, fact_schema.inputs[judged].type, verdict.objects[judged], ())
+    lists = [steps for steps, is_reported in found if is_reported and steps[0] == DESIRED]
+    holders = {steps[:-1] for steps in lists if path_text(steps) in paths}
+    return [steps for steps in lists if steps[:-1] in holders]
 
 
 def _find_lists(fact_schema: FactSchema, type_: Type, value: Any, steps: Steps) -> Iterator[tuple[Steps, bool]]:
