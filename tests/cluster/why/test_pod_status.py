@@ -64,7 +64,7 @@ def test_evicted(namespace):
 
 @pytest.mark.parametrize(("reason", "cpu"), [("Deferred", "1500m"), ("Infeasible", "3")])
 def test_a_pending_resize(cluster, namespace, reason, cpu):
-    cluster.apply(node(reason.lower(), "2", pool=reason))
+    cluster.apply(node(reason.lower(), "4", pool=reason))
     web = pod(container(requests={"cpu": "500m"}), **in_pool(reason))
     namespace.create(web, pod(container(requests={"cpu": "1"}), name="other", **in_pool(reason)))
     namespace.pods(2)
@@ -72,6 +72,9 @@ def test_a_pending_resize(cluster, namespace, reason, cpu):
     status = STATUS | {"resources": {"requests": {"cpu": "500m"}}, "state": {"running": {}}}
     namespace.patch(web, {"status": {"containerStatuses": [status]}}, "/status")
     namespace.patch(web, pod(container(requests={"cpu": cpu})), "/resize")
+    # The node shrinks only now: from 1.36, the API server rejects a resize above what it has.
+    shrunk = {"status": node(reason.lower(), "2")["status"]}
+    assert cluster.call("PATCH", f"/api/v1/nodes/{reason.lower()}/status", shrunk)[0] == 200
     pending = {"type": "PodResizePending", "status": "True", "reason": reason}
     namespace.patch(web, {"status": {"conditions": [pending]}}, "/status")
     (symptom,) = namespace.answer("pod/web")["symptoms"]
