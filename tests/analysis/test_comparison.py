@@ -42,7 +42,10 @@ def test_rules_diff_sees_what_upgrade_sees(tmp_path, change, text):
     of_upgrade = [entry.after for entry in compare(old.evaluate(REQUEST), new.evaluate(REQUEST)).changes if entry.after]
     of_diff = [shown for _, shown in difference(old, new, REQUEST, answers).new.texts]
     assert are_alike(*answers) == (not change)
-    assert [text in shown for shown in of_upgrade] == [text in shown for shown in of_diff] == [True] * len(change)
+    assert len(of_upgrade) == len(change)
+    assert len(of_diff) == len(change)
+    for shown in (*of_upgrade, *of_diff):
+        assert text in shown
 
 
 def test_a_rule_that_draws_several_conclusions_is_named_as_the_cause(policy):

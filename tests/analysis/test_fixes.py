@@ -108,7 +108,9 @@ def test_recorded_refusals_have_a_fix_or_a_reason(policy, part):
         request = Request(inputs, case["kubernetes"])
         fix = find_fix(policy, request, policy.evaluate(request))
         assert bool(fix.changes) != bool(fix.conflict), case["id"]
-        assert all(".resources." in change.path and change.before != change.after for change in fix.changes)
+        for change in fix.changes:
+            assert ".resources." in change.path
+            assert change.before != change.after
         fixed += bool(fix.changes)
     assert fixed
 

@@ -29,7 +29,10 @@ def test_the_order_that_was_assumed_is_told(policy):
 def test_of_two_defaults_the_first_is_filled_in(policy):
     """Admission J5: an earlier range's value counts as present for a later one."""
     orders, may_matter = tried(policy, POD, bounds("a", default={"cpu": "1"}), bounds("b", default={"cpu": "2"}))
-    assert (orders.tried, orders.possible, orders.depends, may_matter) == (2, 2, True, True)
+    assert orders.tried == 2
+    assert orders.possible == 2
+    assert orders.depends is True
+    assert may_matter
     found = {outcome.order: {v.list: v.value for v in outcome.verdict.values} for outcome in orders.outcomes}
     assert found == {("a", "b"): {"requests": "1", "limits": "1"}, ("b", "a"): {"requests": "2", "limits": "2"}}
 
@@ -61,7 +64,9 @@ def test_values_of_one_order_meet_the_first_refusal_of_another(policy):
 
 def test_ranges_that_agree_leave_one_answer(policy):
     orders, may_matter = tried(policy, limited(cpu="1"), bounds("a", max={"cpu": "2"}), bounds("b", min={"cpu": "1m"}))
-    assert (orders.tried == orders.possible, orders.depends, may_matter) == (True, False, False)
+    assert orders.tried == orders.possible
+    assert orders.depends is False
+    assert not may_matter
     assert [outcome.orders for outcome in orders.outcomes] == [2]
 
 
@@ -75,4 +80,6 @@ def test_how_many_are_tried(policy, number, orders_tried, possible):
 
 def test_a_request_without_ranges_has_one_order(policy):
     orders = try_orders(policy, Request({"pod": POD}))
-    assert (orders.tried == orders.possible, orders.depends, len(orders.outcomes)) == (True, False, 1)
+    assert orders.tried == orders.possible
+    assert orders.depends is False
+    assert len(orders.outcomes) == 1

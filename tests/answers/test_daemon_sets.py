@@ -82,4 +82,5 @@ def test_the_tolerations_that_the_controller_adds(policy, name, effect, is_toler
 @pytest.mark.parametrize(("workload", "step"), [(agent(), "end the pressure"), (WEB, "or use another node")])
 def test_a_daemon_set_is_not_sent_away_from_pressure(policy, workload, step):
     full = changed(worker("a"), ("status", "conditions"), [{"type": "DiskPressure", "status": "True"}])
-    assert any(finding.summary.endswith(step) for finding in only_pod(policy, workload, full).findings)
+    summaries = [finding.summary for finding in only_pod(policy, workload, full).findings]
+    assert any(summary.endswith(step) for summary in summaries), summaries

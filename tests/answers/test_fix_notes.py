@@ -98,7 +98,9 @@ def test_a_wider_limit_range_must_be_valid(policy, least, is_proposed):
         {"pod": pod(container(requests={"cpu": "500m"}, limits={"cpu": "2200m"})), "limitRanges": [bounds]}
     )
     fix = find_fix(policy, request, policy.evaluate(request))
-    assert ("raise maxLimitRequestRatio.cpu in LimitRange bounds to 5" in fix.alternatives) == is_proposed
+    assert ("raise maxLimitRequestRatio.cpu in LimitRange bounds to 5" in fix.alternatives) == is_proposed, (
+        fix.alternatives
+    )
 
 
 @pytest.mark.parametrize(

@@ -31,17 +31,21 @@ def evaluate(podlaw, tmp_path):
 )
 def test_the_type_of_a_field(evaluate, field, text):
     status, shown = evaluate(f"{deployment()}  {field}\n")
-    assert (status, text in shown, shown.startswith("✗")) == (int(bool(text)), True, bool(text)), shown
+    assert text in shown
+    assert shown.startswith("✗") == bool(text), shown
+    assert status == int(bool(text)), shown
 
 
 @pytest.mark.parametrize(("version", "sign"), [("apps/v1beta2", "✗"), ("apps/v2", "?")])
 def test_a_wrong_api_version_is_no_admission(evaluate, version, sign):
     _, shown = evaluate(deployment().replace("apps/v1", version))
-    assert (f"{sign} Deployment" in shown, "would be admitted" in shown) == (True, False)
+    assert f"{sign} Deployment" in shown
+    assert "would be admitted" not in shown
 
 
 @pytest.mark.parametrize(("options", "status"), [({"resources": {"limits": {"cpu": 4}}}, 1), ({"version": "v2"}, 0)])
 def test_a_setting_that_is_not_applied(evaluate, options, status):
     cluster = {"apiVersion": "ray.io/v1", "kind": "RayCluster", "metadata": {"name": "r"}}
     ran, shown = evaluate(json.dumps(cluster | {"spec": RAY | {"autoscalerOptions": options}}))
-    assert (ran, "does not apply spec.autoscalerOptions.resources" in shown) == (status, bool(status))
+    assert ran == status
+    assert ("does not apply spec.autoscalerOptions.resources" in shown) == bool(status), shown

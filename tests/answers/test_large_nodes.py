@@ -70,7 +70,7 @@ def test_the_answers_are_those_of_single_requests(policy, monkeypatch, cpu):
 def test_pinned_replicas_name_their_field(policy, memory, spec):
     (answer,), _ = evaluated(policy, deployment(container(requests={"memory": memory}), replicas=2, **spec), node())
     (warning,) = answer.warnings
-    assert ("spec.nodeName" in warning.summary) == bool(spec)
+    assert ("spec.nodeName" in warning.summary) == bool(spec), warning.summary
 
 
 @pytest.mark.parametrize(("wanted", "sizes"), [("3000Mi", "2790Mi of 3814Mi"), ("3Gi", "2.7Gi of 3.7Gi")])

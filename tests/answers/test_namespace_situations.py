@@ -17,4 +17,5 @@ def test_podlaw_foresees_what_happens(podlaw, case):
     results = json.loads(ran.out)["runs"][0]["results"]
     levels = {result["level"] for result in results if re.search(rf"\b{case['object']}\b", result["message"]["text"])}
     outcome = "refused" if "error" in levels else "warning" if "warning" in levels else "quiet"
-    assert (outcome, ran.status) == (case["expect"], int(case["expect"] == "refused")), case["truth"]
+    assert outcome == case["expect"], case["truth"]
+    assert ran.status == int(case["expect"] == "refused"), case["truth"]

@@ -27,7 +27,8 @@ SITUATIONS = ROOT / "tests/situations/namespaces"
 def test_the_audit_and_the_service_have_the_finding(podlaw, policy, situation, finding):
     file = SITUATIONS / f"{situation}.yaml"
     audit = podlaw("audit", "--strict", "-o", "jsonl", "-f", file)
-    assert (audit.status, audit.out.count(finding)) == (1, 1)
+    assert audit.out.count(finding) == 1
+    assert audit.status == 1
     assert "✓" not in podlaw("audit", "-f", file).out
     assert podlaw("audit", "--strict", "-f", SITUATIONS / f"{situation}-control.yaml").status == 0
     request = pb.EvaluateManifestsRequest(files=[{"name": "a.yaml", "text": file.read_text()}], compare_with="1.34")
@@ -38,7 +39,8 @@ def test_the_audit_and_the_service_have_the_finding(podlaw, policy, situation, f
 @pytest.mark.parametrize("invalid", [named("LimitRange", "a", {"limits": [{"type": "Containr"}]}), quota({"cpus": 1})])
 def test_the_audit_rejects_invalid_limits(run, invalid):
     ran = run("audit", invalid, deployment({}))
-    assert (ran.status, "✓" in ran.out) == (1, False)
+    assert "✓" not in ran.out
+    assert ran.status == 1
     assert f"{invalid['kind']} default/" in ran.out
 
 
@@ -76,7 +78,9 @@ def test_the_audit_sees_a_quota_below_its_usage(run):
 )
 def test_apply_validates_a_template_without_defaults(run, resources, default, is_stored):
     ran = run("evaluate", defaults(default), deployment(resources))
-    assert (ran.status, "will accept" in ran.out, "itself rejects" in ran.out) == (1, is_stored, not is_stored)
+    assert ("will accept" in ran.out) == is_stored, ran.out
+    assert ("itself rejects" in ran.out) == (not is_stored), ran.out
+    assert ran.status == 1
 
 
 def test_apply_accepts_the_other_workloads_if_it_rejects_a_service(run):
@@ -125,7 +129,8 @@ def test_the_needs_stand_beside_the_quota(podlaw):
     """2 to 10 Pods of 400m, and a quarter more during an update."""
     lines = podlaw("quota", "-f", SITUATIONS / "autoscaler.yaml").out.splitlines()
     assert lines[2].split() == ["requests.cpu", "800m", "1200m", "4", "5200m", "2", "short"]
-    assert all(line in (ROOT / "docs/quotas.md").read_text() for line in lines[:3])
+    for line in lines[:3]:
+        assert line in (ROOT / "docs/quotas.md").read_text()
 
 
 @pytest.mark.parametrize(
@@ -175,5 +180,6 @@ def test_a_daemon_set_needs_the_number_of_nodes(run):
 @pytest.mark.parametrize("broken", [quota({"memory": "4GB"}), named("Deployment", "api", {}, "apps/v1")])
 def test_no_quota_is_printed_after_an_error(run, broken):
     ran = run("quota -o yaml", broken, deployment({}))
-    assert (ran.status, ran.out) == (2, "")
+    assert ran.out == ""
+    assert ran.status == 2
     assert "all.yaml:1" in ran.err

@@ -66,7 +66,8 @@ def outputs(podlaw, rules, formats):
 def test_rejections_about_a_namespace(podlaw, tmp_path):
     rules, messages = generated(tmp_path, "namespace", ["apply"], "deny")
     for name, ran in outputs(podlaw, rules, FORMATS):
-        assert (name, ran.status, said(ran.out)) == (name, 1, messages)
+        assert said(ran.out) == messages, name
+        assert ran.status == 1, name
     assert said(str(api.evaluate_manifests(OBJECTS, rules=rules))) == messages
     assert {effect.places for _, effect in effects_of(Policy.load(rules))} == {("files", "service", "audit")}
 
@@ -80,7 +81,8 @@ def test_all_stages(podlaw, policy, tmp_path, part, effect):
     names = [stage.name for stage in stages if stage.code or effect == "warn"]
     rules, messages = generated(tmp_path, part, names, effect)
     for name, ran in outputs(podlaw, rules, FORMATS):
-        assert (name, ran.status, said(ran.out)) == (name, 1, messages)
+        assert said(ran.out) == messages, name
+        assert ran.status == 1, name
     assert said(str(api.evaluate_manifests(OBJECTS, rules=rules))) == messages
     assert said(podlaw("audit", "-f", tmp_path / "all.yaml", "--rules", rules, "-o", "jsonl").out) == messages
 

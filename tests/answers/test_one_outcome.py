@@ -141,7 +141,9 @@ def assert_checked(podlaw, path, is_checked, commands=STRICT):
     for command in commands:
         plain, strict = (podlaw(*command.split(), "-f", path, *more) for more in ([], ["--strict"]))
         is_named = any(words in (plain.out + plain.err).lower() for words in ("not checked", "not counted"))
-        assert (plain.status, strict.status, is_named) == (0, int(not is_checked), not is_checked), (command, plain)
+        assert is_named == (not is_checked), (command, plain)
+        assert plain.status == 0, (command, plain)
+        assert strict.status == int(not is_checked), (command, plain)
 
 
 def pod_outcomes(podlaw, path):
@@ -184,7 +186,8 @@ def test_broken_limits_of_another_namespace(podlaw, tmp_path):
 @pytest.mark.parametrize("name", ["variable namespace", "variable namespace of the Pod"])
 def test_limits_that_may_apply_are_not_called_unused(podlaw, tmp_path, name):
     text = podlaw("evaluate", "-f", saved(tmp_path, *UNCHECKED[name])).out
-    assert ("applies to nothing" in text, "✓" in text) == (False, False)
+    assert "applies to nothing" not in text
+    assert "✓" not in text
 
 
 def test_a_misspelt_limit_gets_no_tick(podlaw, tmp_path):
@@ -257,7 +260,8 @@ def test_a_misspelt_limit_in_a_request(server, policy, limit, outcome):
 def test_the_library_does_not_take_lost_limits_for_none(policy, limits):
     with pytest.raises(api.RequestError):
         api.evaluate(WEB, limits, rules=policy)
-    assert all(api.evaluate(WEB, none, rules=policy).allowed for none in (None, [], page("")))
+    for none in (None, [], page("")):
+        assert api.evaluate(WEB, none, rules=policy).allowed
 
 
 @pytest.mark.parametrize("start", ["", "---\n"])
@@ -266,7 +270,8 @@ def test_warnings_fail_a_strict_run(podlaw, tmp_path, start, old, new):
     (tmp_path / "web.yaml").write_text(start + json.dumps(WEB).replace(old, new))
     for command in ("evaluate", "audit"):
         ran = podlaw(command, "--strict", "-f", tmp_path / "web.yaml")
-        assert (ran.status, ran.out[0]) == (1, "!")
+        assert ran.out[0] == "!"
+        assert ran.status == 1
 
 
 @pytest.mark.parametrize("text", [f"---\n{json.dumps(WEB)}\n---\nkind: [Pod", "apiVersion: v1\nkind: Service"])
@@ -288,7 +293,8 @@ def test_unreadable_quotas_give_no_tick(podlaw, tmp_path):
     with fake_cluster(tmp_path, workload(pod("1"))) as cluster:
         cluster.forbidden = ("resourcequotas",)
         ran = podlaw("why", "sts", "-n", "shop", "--kubeconfig", cluster.kubeconfig)
-    assert (ran.status, "✓" in ran.out) == (2, False)
+    assert "✓" not in ran.out
+    assert ran.status == 2
     assert "not checked: the ResourceQuotas" in ran.out
 
 

@@ -160,7 +160,7 @@ def test_objects_that_fit_only_alone(evaluate, cpu, is_enough):
     ran = evaluate(QUOTA + "---\n".join([first, second]))
     assert ran.status == 0
     text = "All objects together need"
-    assert (text in " ".join(ran.out.split())) is not is_enough
+    assert (text in " ".join(ran.out.split())) is not is_enough, ran.out
 
 
 def test_claims_of_a_stateful_set_that_fit_only_alone(evaluate):

@@ -119,7 +119,8 @@ CASES = [
 @pytest.mark.parametrize(("finding", "objects", "wrong", "right"), CASES)
 def test_only_the_near_miss_passes(run, finding, objects, wrong, right):
     ran = run("evaluate --strict -v", *objects(wrong))
-    assert (ran.status, finding in ran.out) == (1, True), ran.out
+    assert finding in ran.out
+    assert ran.status == 1, ran.out
     ran = run("evaluate --strict", *objects(right))
     assert ran.status == 0, ran.out
 
@@ -151,19 +152,22 @@ def test_pods_wait_for_a_rejected_claim(run, limit, kind):
 def test_a_claim_outlives_a_rejected_update(run):
     user = deployment({}, **template(volumes=[{"name": "data", "persistentVolumeClaim": {"claimName": "a"}}]))
     ran = run("evaluate -v", quota({"requests.storage": "1Gi"}), user, claim("a", "1Gi"), claim("a", "2Gi"))
-    assert (ran.status, "references/rejected-claim" in ran.out) == (1, False), ran.out
+    assert "references/rejected-claim" not in ran.out
+    assert ran.status == 1, ran.out
 
 
 def test_no_volume_of_one_byte_is_advised(run):
     ran = run("evaluate", claim("a", 0))
-    assert (ran.status, "Fix" in ran.out) == (1, False), ran.out
+    assert "Fix" not in ran.out
+    assert ran.status == 1, ran.out
     minimum = named("LimitRange", "a", {"limits": [{"type": "PersistentVolumeClaim", "min": {"storage": "1Gi"}}]})
     assert "Fix: requests.storage: 1Gi" in run("evaluate", minimum, claim("a", "0Gi")).out
 
 
 def test_an_audit_says_that_files_do_not_get_its_namespace(run):
     ran = run("audit --strict -n dev", WEB)
-    assert (ran.status, "--namespace" in ran.out) == (1, True), ran.out
+    assert "--namespace" in ran.out
+    assert ran.status == 1, ran.out
     assert run("audit --strict", WEB).status == 0
 
 
@@ -184,7 +188,9 @@ def test_apply_rejects_invalid_settings(run):
 def test_apply_compares_pod_level_requests_with_the_written_ones(run, kind, field, is_stored):
     spec = template({field: {"cpu": 2}}, resources=ONE_CPU)
     ran = run("evaluate", named(kind, "a", spec if kind == "Job" else {"jobTemplate": {"spec": spec}}, "batch/v1"))
-    assert (ran.status, "will accept" in ran.out, "itself rejects" in ran.out) == (1, is_stored, not is_stored)
+    assert ("will accept" in ran.out) == is_stored, ran.out
+    assert ("itself rejects" in ran.out) == (not is_stored), ran.out
+    assert ran.status == 1
 
 
 def test_each_release_of_a_helm_dry_run_has_its_namespace(podlaw, tmp_path):
@@ -200,11 +206,13 @@ def test_a_warning_about_copies_of_an_object_is_shown_once(run):
     lone = named("LimitRange", "", {"limits": [{"type": "Container", "max": {"cpu": 1}}]})
     copies = [lone | {"metadata": {"name": "bounds", "namespace": name}} for name in "abc"]
     out = run("evaluate", *copies).out
-    assert (out.count("also the default"), "and 2 more" in out) == (1, True)
+    assert out.count("also the default") == 1
+    assert "and 2 more" in out
     assert run("evaluate -v", *copies).out.count("also the default") == 3
 
 
 def test_the_printed_quota_has_room_for_the_history_of_a_release(run):
     managed = WEB | {"metadata": {"name": "a", "labels": {"app.kubernetes.io/managed-by": "Helm"}}}
     ran = run("quota -o yaml", quota({"secrets": 3}), managed, named("Secret", "a", {}))
-    assert (yaml.safe_load(ran.out)["spec"]["hard"], ran.err) == ({"secrets": "11"}, "")
+    assert yaml.safe_load(ran.out)["spec"]["hard"] == {"secrets": "11"}
+    assert ran.err == ""

@@ -41,7 +41,9 @@ def test_the_examples_print_what_the_page_shows(capsys, monkeypatch):
 )
 def test_a_pod_in_any_form(pod):
     verdict = evaluate(pod, kubernetes="1.36")
-    assert (verdict.allowed, verdict.conclusions.qos_class, verdict.kubernetes) == (True, "Guaranteed", "1.36")
+    assert verdict.allowed is True
+    assert verdict.conclusions.qos_class == "Guaranteed"
+    assert verdict.kubernetes == "1.36"
     assert json.loads(verdict.pod.manifest)["spec"]["containers"][0]["resources"]["requests"]["cpu"] == "500m"
 
 
@@ -57,7 +59,8 @@ def test_a_pod_in_any_form(pod):
 )
 def test_limit_ranges_in_any_form(limit_ranges):
     verdict = evaluate(POD, limit_ranges)
-    assert (verdict.allowed, verdict.findings[0].message) == (False, MESSAGE)
+    assert verdict.allowed is False
+    assert verdict.findings[0].message == MESSAGE
 
 
 @pytest.mark.parametrize(

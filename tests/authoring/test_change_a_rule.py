@@ -47,7 +47,8 @@ def test_the_steps_work_in_their_order(podlaw, tmp_path, monkeypatch, capsys):
 
     edit(tmp_path / "my-qos" / "class.yaml", "!=", "<")
     ran = podlaw("rules", "check", "my-qos", "--locked")
-    assert (ran.status, ran.out.count("raise its version above 1.0.0")) == (1, 2)
+    assert ran.out.count("raise its version above 1.0.0") == 2
+    assert ran.status == 1
 
 
 @pytest.mark.long

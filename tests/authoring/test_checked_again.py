@@ -109,7 +109,8 @@ def test_a_change_is_noticed(folder, evaluated, change):
         evaluated.clear()
         found = problems(folder, FULL.replace(old, new))
         assert found
-        assert all(f"rule `{name}`" in "".join(found) for name in again - {"worn"})
+        for name in again - {"worn"}:
+            assert f"rule `{name}`" in "".join(found)
         assert {name for name, _ in evaluated} <= again
     assert problems(folder) == []
 
@@ -118,7 +119,7 @@ def test_a_changed_fact_is_noticed(folder, evaluated):
     assert problems(folder) == []
     evaluated.clear()
     found = problems(folder, facts=FACTS.replace("path: used", "path: taken"))
-    assert any("rule `full` should deny" in one for one in found)
+    assert any("rule `full` should deny" in one for one in found), found
     assert {name for name, _ in evaluated} == {"worn", "full", "state"}
 
 

@@ -69,19 +69,23 @@ def test_check_leads_to_the_guide(podlaw, monkeypatch):
     for slow in ("problems_of", "hints_about"):
         monkeypatch.setattr(f"podlaw.cli.commands.check.{slow}", lambda *_: [])
     ran = podlaw("rules", "check")
-    assert (ran.status, "docs/change-a-rule.md" in ran.out) == (0, True)
+    assert "docs/change-a-rule.md" in ran.out
+    assert ran.status == 0
 
 
 @pytest.mark.long
 def test_diff_needs_the_original(podlaw, edited):
     ran = podlaw("rules", "diff", "shipped", edited)
-    assert (ran.status, ran.out, "git archive" in ran.err) == (2, "", True)
+    assert ran.out == ""
+    assert "git archive" in ran.err
+    assert ran.status == 2
 
 
 @pytest.mark.long
 def test_diff_says_that_both_sides_are_one_folder(podlaw):
     ran = podlaw("rules", "diff", "shipped", RULES)
-    assert (ran.status, "same folder" in ran.err) == (0, True)
+    assert "same folder" in ran.err
+    assert ran.status == 0
 
 
 IN_ADMISSION = "limit-range/limit-range-injection.yaml", "item.default[", "item.defualt["
@@ -118,7 +122,8 @@ def test_a_typo_leads_to_its_line(podlaw, edited, monkeypatch, typo, command):
     with fake_cluster(edited.parent, namespace("shop"), limit_range("shop", DEFAULT), deployment("web")) as cluster:
         monkeypatch.setenv("KUBECONFIG", str(cluster.kubeconfig))
         ran = podlaw(*command.split())
-    assert (ran.status, f"{path}:{line}:" in ran.err) == (2, True), ran
+    assert f"{path}:{line}:" in ran.err
+    assert ran.status == 2
 
 
 def test_problems_reach_the_parent_of_a_worker_process():

@@ -80,7 +80,10 @@ def test_examples_run_however_the_file_is_saved(tmp_path, name, saved):
     folder = write(tmp_path / "small", FOLDER)
     for text, count in ((HOLDS, 0), (FAILS, 1)):
         (folder / name).write_bytes(saved(text))
-        assert ["should have no effect" in problem.message for problem in problems(folder)] == [True] * count
+        found = problems(folder)
+        assert len(found) == count
+        for problem in found:
+            assert "should have no effect" in problem.message
 
 
 def test_both_suffixes_count_also_in_a_config_map(tmp_path):

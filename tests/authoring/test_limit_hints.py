@@ -69,20 +69,23 @@ def test_only_the_mistakes_get_a_hint(tmp_path):
 def test_following_the_hints_rejects_the_quota_instead_of_the_pod(tmp_path):
     folder = write_rules(tmp_path / "house", {"cap": ("houseRules", QUOTAS, f"{HARD} > 9", "deny")})
     wrong = Policy.load(folder)
-    assert (admits_a_quota(wrong, cpu="10"), admits_a_pod_under(wrong, cpu="10")) == (True, False)
+    assert admits_a_quota(wrong, cpu="10") is True
+    assert admits_a_pod_under(wrong, cpu="10") is False
 
     stage, field = map(advised_text, limit_hints(wrong))
     edit(folder / "cap.yaml", '"stage": "houseRules"', stage)
     edit(folder / "cap.yaml", "hard", field)
     right = Policy.load(folder)
-    assert (admits_a_quota(right, cpu="10"), admits_a_pod_under(right, cpu="10")) == (False, True)
+    assert admits_a_quota(right, cpu="10") is False
+    assert admits_a_pod_under(right, cpu="10") is True
 
 
 def test_the_example_of_the_manual(podlaw, tmp_path):
     (text,) = re.findall(r"    ruleset: quota-size\n(?:    .*\n)+", (ROOT / "docs/house-rules.md").read_text("utf-8"))
     folder = write(tmp_path / "house", {"policy.yaml": MANIFEST, "quota.yaml": textwrap.dedent(text)})
     ran = podlaw("rules", "check", folder)
-    assert (ran.status, "hint" in ran.out) == (0, False), ran.out
+    assert "hint" not in ran.out
+    assert ran.status == 0, ran.out
 
     policy = Policy.load(folder)
     assert [admits_a_quota(policy, memory=amount) for amount in ("512Gi", "513Gi")] == [True, False]

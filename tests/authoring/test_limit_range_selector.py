@@ -101,7 +101,7 @@ def test_a_limit_range_alone_is_not_said_to_give_nothing(run, selector):
 @pytest.mark.parametrize(("tier", "is_named"), [("batch", True), ("web", False)])
 def test_an_injected_sidecar_is_at_risk_only_in_the_tier(run, selector, tier, is_named):
     ran = run("evaluate", selector, [BATCH, deployment(tier, annotations={"linkerd.io/inject": "enabled"})])
-    assert ("LimitRange batch may reject" in ran.out) == is_named
+    assert ("LimitRange batch may reject" in ran.out) == is_named, ran.out
 
 
 def test_an_autoscaler_keeps_within_the_bounds_of_the_tier(run, selector):

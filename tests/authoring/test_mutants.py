@@ -150,7 +150,9 @@ def test_every_mutant_of_the_shipped_rules_has_a_name_of_its_own(policy):
     found = mutants(policy.rules.tree)
     assert len({mutant.key for mutant in found}) == len(found) > 1000
     assert {mutant.kind for mutant in found} >= {"rule", "case", "order", "comparison", "constant", "amount", "minor"}
-    assert all(mutant.minors and mutant.concerns for mutant in found)
+    for mutant in found:
+        assert mutant.minors
+        assert mutant.concerns
 
     of_shared = next(mutant for mutant in found if mutant.subject == "classReason" and mutant.kind == "comparison")
     request = Request({"pod": {"spec": {"containers": [{"name": "app"}]}}}, question="totals")

@@ -53,7 +53,8 @@ def test_a_changed_rule_is_named_and_is_no_house_rule(podlaw, copy, tmp_path):
     replaced = "limit-range/maximum (not applied on UPDATE/resize)"
     for folder, names in ((copy, "limit-range, oom-score"), (house, replaced)):
         ran = podlaw("evaluate", "--rules", folder, "-f", *files)
-        assert (ran.status, "house rule" in ran.out) == (1, False)
+        assert "house rule" not in ran.out
+        assert ran.status == 1
         assert ran.err.endswith(f"changes Kubernetes' rules: {names}\n")
 
 
@@ -68,14 +69,17 @@ def test_an_edited_copy_needs_a_version_and_takes_over_no_caller(podlaw, policy,
     monkeypatch.setattr("podlaw.cli.commands.check.problems_of", lambda *_: [])  # all examples take half a minute
     folder = shutil.copytree(RULES, tmp_path / "rules")
     ran = podlaw("rules", "check", folder)
-    assert ("raise its version" in ran.out, ran.err) == (False, "")
+    assert "raise its version" not in ran.out
+    assert ran.err == ""
 
     edit(folder / "node/oom-score.yaml", "1000 * memory", "500 * memory")
     ran = podlaw("rules", "check", folder)
-    assert (ran.status, f"the policy has changed: raise its version above {policy.version}" in ran.out) == (0, True)
+    assert f"the policy has changed: raise its version above {policy.version}" in ran.out
+    assert ran.status == 0
     edit(folder / "policy.yaml", f"version: {policy.version}", "version: 90.0.0")
     ran = podlaw("rules", "check", folder, "--lock")
-    assert (ran.status, "rule set oom-score has changed" in ran.out) == (1, True)
+    assert "rule set oom-score has changed" in ran.out
+    assert ran.status == 1
     edit(folder / "node/oom-score.yaml", "\nversion: ", "\nversion: 9")
     assert podlaw("rules", "check", folder, "--lock").status == 0
 
@@ -102,9 +106,10 @@ def test_diff_compares_what_happens_on_the_node(podlaw, tmp_path, monkeypatch, n
     monkeypatch.setattr("podlaw.cli.commands.rules_diff.counterexamples", lambda *_: ())  # they are tested elsewhere
     house = write(tmp_path / "house", {"policy.yaml": MANIFEST % "1.0.0", "node/a.yaml": PROTECTED % name})
     command = "rules", "diff", "shipped", house, "-f", "examples/node-state"
-    assert ("no difference found" not in podlaw(*command).out) is differing
+    out = podlaw(*command).out
+    assert ("no difference found" not in out) is differing, out
     paths = {one["path"] for one in json.loads(podlaw(*command, "-o", "json").out)["onNode"]}
-    assert ("protected" in paths) is differing
+    assert ("protected" in paths) is differing, paths
 
 
 def test_diff_does_not_list_the_neighbours_of_a_replaced_rule(policy):

@@ -55,14 +55,17 @@ def test_podlaw_knows_all_arguments():
         assert str(options.decision_log) == "-"
         assert str(options.rules) in [mount["mountPath"] for mount in spec["containers"][0]["volumeMounts"]]
         assert spec["terminationGracePeriodSeconds"] > options.delay + options.grace + 20
-    assert (webhook.default_mode, webhook.ignore_looser_labels, webhook.waiting) == ("deny", True, 7)
+    assert webhook.default_mode == "deny"
+    assert webhook.ignore_looser_labels is True
+    assert webhook.waiting == 7
 
 
 def test_the_settings_that_providers_need():
     marks = {"podLabels": {"mesh": "false"}, "podAnnotations": {"example.com/note": "a: {{ b }}"}}
     objects = rendered(webhook={"port": 9443, "hostNetwork": True}, **marks)
     service, webhook = pod_specs(objects)
-    assert (service.get("hostNetwork"), webhook["hostNetwork"]) == (None, True)
+    assert service.get("hostNetwork") is None
+    assert webhook["hostNetwork"] is True
     assert "--listen=0.0.0.0:9443" in webhook["containers"][0]["args"]
     assert webhook["containers"][0]["ports"] == [{"name": "https", "containerPort": 9443}]
     assert {"port": 9443} in of_kind(objects, "NetworkPolicy")[1]["spec"]["ingress"][0]["ports"]
@@ -77,7 +80,8 @@ def test_rule_files_arrive_unchanged_and_a_change_replaces_the_pods():
     (config_map,) = of_kind(objects, "ConfigMap")
     assert [volume_files(spec, config_map) for spec in pod_specs(objects)] == [FILES, FILES]
     changed = rendered(rules={"files": FILES | {"policy.lock": "{ }"}})
-    assert all(old != new for old, new in zip(pod_specs(objects), pod_specs(changed), strict=True))
+    for old, new in zip(pod_specs(objects), pod_specs(changed), strict=True):
+        assert old != new
 
 
 @pytest.mark.parametrize(

@@ -78,7 +78,8 @@ def test_a_warning_for_several_lists_other_amounts(podlaw, tmp_path):
     text = words(podlaw("evaluate", "-f", tmp_path / "all.yaml"))
     assert "Deployment shop/a and 1 more" in text
     assert f"Also Deployment shop/b in {tmp_path}" in text
-    assert (text.count("a scales to 15 replicas"), text.count("b scales to 12 replicas")) == (1, 1)
+    assert text.count("a scales to 15 replicas") == 1
+    assert text.count("b scales to 12 replicas") == 1
 
 
 def test_autoscalers_that_only_together_outgrow_the_quota_get_one_warning(podlaw, tmp_path):
@@ -107,7 +108,8 @@ def test_skipped_files_have_a_plural(podlaw, tmp_path):
 def test_the_closing_line_says_if_pods_will_be_missing(podlaw, tmp_path, objects, counts):
     (tmp_path / "all.yaml").write_text(yaml.dump_all([*objects, quota({"pods": "2"})]))
     text = words(podlaw("evaluate", "-f", tmp_path / "all.yaml"))
-    assert (counts in text, "--strict fails" in text) == (True, "short" in counts), text
+    assert counts in text
+    assert ("--strict fails" in text) == ("short" in counts), text
 
 
 def test_the_table_of_one_quota_fits_a_terminal(podlaw, tmp_path):
@@ -116,14 +118,17 @@ def test_the_table_of_one_quota_fits_a_terminal(podlaw, tmp_path):
     (tmp_path / "all.yaml").write_text(yaml.dump_all([deployment(large, replicas=2), budget]))
     lines = podlaw("evaluate", "-f", tmp_path / "all.yaml").out.splitlines()
     rows = [line for line in lines if "Gi" in line or "needed" in line]
-    assert (rows[0].split()[:2], len(rows), max(map(len, rows)) <= 80) == (["quota", "petstore-quota"], 3, True)
+    assert rows[0].split()[:2] == ["quota", "petstore-quota"]
+    assert len(rows) == 3
+    assert max(map(len, rows)) <= 80
 
 
 def test_one_cause_without_amounts_is_told_once(podlaw, tmp_path):
     old = [deployment(name=name) | {"apiVersion": "extensions/v1beta1"} for name in "abc"]
     (tmp_path / "all.yaml").write_text(yaml.dump_all(old))
     text = words(podlaw("evaluate", "-f", tmp_path / "all.yaml"))
-    assert (text.count("was removed"), "The same for Deployment shop/b, Deployment shop/c" in text) == (1, True)
+    assert text.count("was removed") == 1
+    assert "The same for Deployment shop/b, Deployment shop/c" in text
 
 
 @pytest.mark.parametrize(
@@ -137,7 +142,9 @@ def test_one_cause_without_amounts_is_told_once(podlaw, tmp_path):
 def test_a_slip_in_a_default_gets_one_warning(podlaw, tmp_path, item, text):
     (tmp_path / "all.yaml").write_text(yaml.dump_all([deployment(), deployment(name="b"), limit_range(**item)]))
     ran = podlaw("evaluate", "--strict", "-f", tmp_path / "all.yaml")
-    assert (ran.status, words(ran).count(text or "no such words")) == ((1, 1) if text else (0, 0)), ran.out
+    if text:
+        assert words(ran).count(text) == 1
+    assert ran.status == (1 if text else 0), ran.out
 
 
 @pytest.mark.parametrize("invalid", [limit_range(min={"cpu": "2"}, max={"cpu": "1"}), quota({"cpu": "-1"})])
@@ -145,7 +152,8 @@ def test_a_slip_in_a_default_gets_one_warning(podlaw, tmp_path, item, text):
 def test_invalid_limits_are_rejected_whatever_surrounds_them(podlaw, tmp_path, invalid, other):
     (tmp_path / "all.yaml").write_text(yaml.dump_all([invalid, other]))
     ran = podlaw("evaluate", "-f", tmp_path / "all.yaml")
-    assert (ran.status, f"✗ 1 {invalid['kind']} rejected" in words(ran)) == (1, True)
+    assert f"✗ 1 {invalid['kind']} rejected" in words(ran)
+    assert ran.status == 1
 
 
 def test_claims_beyond_a_quota_are_told_with_their_amounts_and_not_again(podlaw, tmp_path):
@@ -156,14 +164,16 @@ def test_claims_beyond_a_quota_are_told_with_their_amounts_and_not_again(podlaw,
     )
     text = words(podlaw("evaluate", "-f", tmp_path / "all.yaml"))
     assert "Also PersistentVolumeClaim shop/c: requests.storage 5Gi" in text
-    assert ("!" in text, "-v shows 2 minor warnings" in text) == (False, True), text
+    assert "!" not in text
+    assert "-v shows 2 minor warnings" in text
     assert "together need 25Gi" in words(podlaw("evaluate", "-v", "-f", tmp_path / "all.yaml"))
 
 
 def test_an_unchecked_stateful_set_is_listed_as_it_is_counted(podlaw, tmp_path):
     (tmp_path / "all.yaml").write_text(yaml.dump_all([STATEFUL, limit_range(max={"memory": "${M}"})]))
     text = words(podlaw("evaluate", "-f", tmp_path / "all.yaml"))
-    assert ("? 1 not checked" in text, "and 2 more" in text) == (True, False)
+    assert "? 1 not checked" in text
+    assert "and 2 more" not in text
 
 
 def test_a_shortage_is_listed_before_other_warnings(podlaw, tmp_path):

@@ -40,7 +40,9 @@ def test_a_silent_kubelet_beside_one_that_answers(podlaw, cluster, is_isolated):
     }
     ran = podlaw("audit", "--context", "fake", "--nodes", "-o", "jsonl")
     assert "1 node without statistics: the kubelet of node a does not answer" in ran.err
-    assert (ran.status, "Node a" in ran.out, "Node b" in ran.out) == (1, True, False)
+    assert "Node a" in ran.out
+    assert "Node b" not in ran.out
+    assert ran.status == 1
     assert any("over" in json.loads(line).values() for line in ran.out.splitlines()) is is_isolated
 
 
@@ -50,7 +52,9 @@ def test_an_address_that_ray_cannot_use(podlaw, scheme, reason):
         head.bind(("127.0.0.1", 0))
         address = f"127.0.0.1:{head.getsockname()[1]}"
         ran = podlaw("audit", "-f", "examples/ratio-nine.yaml", "--ray", scheme + address)
-        assert (ran.status, reason in ran.err, "`ray job submit`" in ran.err) == (2, True, True)
+        assert reason in ran.err
+        assert "`ray job submit`" in ran.err
+        assert ran.status == 2
         head.listen()
         check_address(address)
 
@@ -58,7 +62,9 @@ def test_an_address_that_ray_cannot_use(podlaw, scheme, reason):
 def test_house_rules_are_not_the_words_of_kubernetes(podlaw, cluster):
     out = podlaw("why", "-n", "shop", "--rules", "examples/house").out
     of_kubernetes, _, of_house = out.partition("Kubernetes says")[2].partition("House rules say")
-    assert ("500m" in of_kubernetes, "latest" in of_kubernetes, "latest" in of_house) == (True, False, True)
+    assert "500m" in of_kubernetes
+    assert "latest" not in of_kubernetes
+    assert "latest" in of_house
     cluster.delete(limit_range("shop", DEFAULT))
     assert "Kubernetes says" not in podlaw("why", "-n", "shop", "--rules", "examples/house").out
 
@@ -78,4 +84,6 @@ def test_an_audit_lists_what_it_cannot_read(podlaw, cluster, missing):
     cluster.kubelets = {f"/api/v1/nodes/a/proxy/{path}": body for path, body in answers.items() if path != missing}
     cluster.forbidden = (missing,) if missing else ()
     ran = podlaw("audit", "--context", "fake", "--nodes", "--strict")
-    assert (ran.status, "✓" in ran.out, missing in ran.out) == (int(bool(missing)), not missing, True)
+    assert ("✓" in ran.out) == (not missing), ran.out
+    assert missing in ran.out
+    assert ran.status == int(bool(missing))

@@ -37,7 +37,8 @@ def printed(podlaw, tmp_path):
     def evaluate(form):
         (tmp_path / "all.yaml").write_text(MANIFESTS)
         ran = podlaw("evaluate", "-o", form, "-f", tmp_path / "all.yaml")
-        assert (ran.status, ran.err) == (1, "")
+        assert ran.err == ""
+        assert ran.status == 1
         return ran.out.replace(f"{tmp_path}/", "")
 
     return evaluate
@@ -69,7 +70,8 @@ def test_sarif(printed):
 def test_junit(printed):
     tests = list(ET.fromstring(printed("junit")).iter("testcase"))  # noqa: S314 - it is our own text
     assert [test.get("name") for test in tests] == ["LimitRange default/wrong", "Deployment default/web"]
-    assert all(test.find("failure") is not None for test in tests)
+    for test in tests:
+        assert test.find("failure") is not None
 
 
 UNREADABLE = """\

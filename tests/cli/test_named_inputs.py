@@ -32,7 +32,8 @@ def test_a_named_file_without_objects(podlaw, app, command, content):
     file = app.with_name("limits.yaml")
     file.write_text(content)
     ran = podlaw(*command.split(), app, file)
-    assert (ran.status, ran.err) == (2, f"podlaw: {file}: {CONTENTS[content]}\n")
+    assert ran.err == f"podlaw: {file}: {CONTENTS[content]}\n"
+    assert ran.status == 2
 
 
 @pytest.mark.parametrize("command", ["evaluate", "audit"])
@@ -76,7 +77,8 @@ def test_a_file_of_the_settings(podlaw, app, command, key, content, text):  # no
     app.with_name("podlaw.yaml").write_text(f"{key}: [cluster.yaml]\n")
     app.with_name("cluster.yaml").write_text(content)
     ran = podlaw(command, "--config", app.with_name("podlaw.yaml"), "-f", app)
-    assert (ran.status, ran.err) == (2, f"podlaw: {app.with_name('cluster.yaml')}: {text}\n")
+    assert ran.err == f"podlaw: {app.with_name('cluster.yaml')}: {text}\n"
+    assert ran.status == 2
 
 
 def file_options(parent):

@@ -45,17 +45,19 @@ def test_one_screen_from_cause_to_next_step(node, capture, start):
     ran = node(capture)
     lines = ran.out.splitlines()
     assert words(ran).startswith(start)
-    assert ran.out.split("\n\n")[-1].startswith("Next: ") == ("crosses no" not in start)
+    assert ran.out.split("\n\n")[-1].startswith("Next: ") == ("crosses no" not in start), ran.out
     assert "podlaw why" not in words(ran)
     assert len(lines) <= SCREEN
     assert max(map(len, lines)) <= PIPED_WIDTH
-    assert ("oom_score_adj" in ran.out, "assumed" in ran.out.lower()) == (False, False)
+    assert "oom_score_adj" not in ran.out
+    assert "assumed" not in ran.out.lower()
 
 
 def test_no_pod_stays_during_a_grace_period(node):
     ran = node("soft", "-v")
     assert "evicted unless it ends within the grace period of 50s" in words(ran)
-    assert ("stays" in ran.out, "oom_score_adj" in ran.out) == (False, True)
+    assert "stays" not in ran.out
+    assert "oom_score_adj" in ran.out
 
 
 def full_disk():
@@ -76,7 +78,8 @@ def test_disk_pressure_names_the_volume_and_what_is_outside_pods(node):
     assert "8.8Gi outside Pods" in text
     assert "1. default/far-over 10Gi - 0 likely evicted 2. default/b 50Mi 10Mi 0 at risk" in text
     assert "threshold of 3Gi (assumed)" in text
-    assert ("memory" in text, "summaryAfterReclaim" in text) == (False, False)
+    assert "memory" not in text
+    assert "summaryAfterReclaim" not in text
 
 
 def test_long_names_stay_whole(node):
@@ -136,7 +139,8 @@ def test_the_condition_of_the_node_counts_if_the_settings_are_unknown(node):
 def test_new_pods_on_a_node_under_pressure(node, kind, fields, status, text):
     template = {"spec": {"containers": [{"name": "app", "image": "app", **fields}]}}
     ran = node("soft", pods=None, pod={"kind": kind, "metadata": {"name": "new"}, "spec": {"template": template}})
-    assert (ran.status, text in words(ran)) == (status, True), ran.out
+    assert text in words(ran)
+    assert ran.status == status, ran.out
 
 
 @pytest.mark.parametrize(("status", "conditions"), [("False", "none"), ("Unknown", "unknown")])

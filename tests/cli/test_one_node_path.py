@@ -88,7 +88,7 @@ def test_only_the_pods_of_the_node_take_room(podlaw, saved, name, status):
     assert podlaw("evaluate", "--strict", "-f", on, pods, new).status == status
     ran = podlaw("node", "--node", on, "--pods", pods, "--pod", new)
     assert ran.status == status
-    assert ("Pods of other nodes do not count" in ran.out) == (name == "node-2")
+    assert ("Pods of other nodes do not count" in ran.out) == (name == "node-2"), ran.out
 
 
 @pytest.mark.long
@@ -129,14 +129,18 @@ def test_both_commands_read_a_configuration(podlaw, saved, documents):
 )
 def test_a_file_of_another_kind_gets_one_line(podlaw, saved, option, documents, text):
     ran = podlaw("node", "--pods", saved("pods.yaml", RUNNING), option, saved("wrong.yaml", *documents))
-    assert (ran.status, ran.out, len(ran.err.splitlines())) == (2, "", 1)
+    assert ran.out == ""
+    assert len(ran.err.splitlines()) == 1
+    assert ran.status == 2
     assert text in ran.err
 
 
 @pytest.mark.parametrize("value", [{}, SUMMARY, {"replicas": 1}, {"kubeletconfig": SETTINGS}])
 def test_no_other_document_passes_for_a_new_pod(podlaw, saved, value):
     ran = podlaw("node", "--node", saved("node.yaml", node()), "--pod", saved("wrong.yaml", value))
-    assert (ran.status, ran.out, len(ran.err.splitlines())) == (2, "", 1)
+    assert ran.out == ""
+    assert len(ran.err.splitlines()) == 1
+    assert ran.status == 2
     assert "wrong.yaml" in ran.err
 
 
@@ -145,7 +149,9 @@ def test_a_file_that_would_play_no_part_is_an_error(podlaw, saved, option, is_si
     values = {"--limit-ranges": limit_range(), "--steps": {"at": "0s"}, "--pod": pod()}
     mode = ("simulate", "--steps", saved("steps.yaml", {"at": "0s", "summary": SUMMARY})) if is_simulated else ()
     ran = podlaw("node", *mode, "--node", saved("node.yaml", node()), option, saved("more.yaml", values[option]))
-    assert (ran.status, ran.out, len(ran.err.splitlines())) == (2, "", 1)
+    assert ran.out == ""
+    assert len(ran.err.splitlines()) == 1
+    assert ran.status == 2
     assert option in ran.err
 
 
@@ -162,8 +168,8 @@ def test_audit_has_the_findings_of_the_report(podlaw, saved):
 def test_the_report_says_what_it_does_not_model(podlaw, saved, policy_name, is_unknown):
     pods = saved("pods.yaml", pod(container(limits={"cpu": "2", "memory": "1Gi"})))
     text = podlaw("node", "--pods", pods, "--kubelet-config", saved("k.yaml", {"cpuManagerPolicy": policy_name})).out
-    assert ("the cgroup is unknown for 1 Pod" in text) == is_unknown
-    assert ("200000 100000" in text) != is_unknown
+    assert ("the cgroup is unknown for 1 Pod" in text) == is_unknown, text
+    assert ("200000 100000" in text) != is_unknown, text
 
 
 @pytest.mark.parametrize(("name", "is_replaced"), [("limits", True), ("others", False)])
@@ -172,7 +178,7 @@ def test_node_reads_new_pods_as_evaluate_does(podlaw, saved, name, is_replaced):
     strict["metadata"]["name"], lax["metadata"]["name"] = "limits", name
     new, on = saved("new.yaml", strict, lax, pod(HALF)), saved("node.yaml", node())
     for ran in (podlaw("evaluate", "-f", on, new), podlaw("node", "--node", on, "--pod", new)):
-        assert ("replaces the one in" in " ".join((ran.out + ran.err).split())) == is_replaced
+        assert ("replaces the one in" in " ".join((ran.out + ran.err).split())) == is_replaced, ran.out + ran.err
 
 
 def test_the_limits_of_the_settings_apply_in_every_namespace_of_a_cluster(saved):

@@ -39,7 +39,8 @@ def test_as_data(podlaw):
     data = json.loads(podlaw("evaluate", "-f", EXAMPLE, "--orders", "-o", "json").out)
     (pod,) = data["pods"]
     assert pod["order"] == ["small", "large"]
-    assert (pod["orders"]["tried"], pod["orders"]["depends"]) == (2, True)
+    assert pod["orders"]["tried"] == 2
+    assert pod["orders"]["depends"] is True
     assert [one["allowed"] for one in pod["orders"]["outcomes"]] == [True, False]
 
 

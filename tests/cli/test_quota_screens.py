@@ -27,7 +27,8 @@ def test_workloads_share_one_table_whose_amounts_suffice(podlaw, file):
     app = container(limits={"cpu": "1", "memory": "1Gi"})
     workloads = [deployment(app, name=name, replicas=count) for name, count in (("a", 1), ("b", 2), ("c", 5))]
     text = words(podlaw("evaluate", "-v", "-f", file(quota({"cpu": "4", "memory": "4Gi"}), *workloads)))
-    assert (text.count("quota compute now"), text.count("cpu 4 12 memory 4Gi 12Gi")) == (1, 1)  # 8 Pods and 4 extra
+    assert text.count("quota compute now") == 1
+    assert text.count("cpu 4 12 memory 4Gi 12Gi") == 1  # 8 Pods and 4 extra
     assert podlaw("evaluate", "--strict", "-f", file(quota({"cpu": "12", "memory": "12Gi"}), *workloads)).status == 0
 
 
@@ -35,7 +36,9 @@ def test_workloads_share_one_table_whose_amounts_suffice(podlaw, file):
 def test_a_ban_is_explained_and_not_lifted(podlaw, file, build):
     ban = changed(quota({"pods": "0"}), ("spec", "scopes"), ["BestEffort"])
     text = words(podlaw("evaluate", "-f", file(ban, build())))
-    assert ("scope BestEffort" in text, "Set a cpu or memory request" in text, "aise" in text) == (True, True, False)
+    assert "scope BestEffort" in text
+    assert "Set a cpu or memory request" in text
+    assert "aise" not in text
     assert "left" not in text  # deleting Pods would not help
     assert podlaw("evaluate", "--strict", "-f", file(ban, build(container(requests={"cpu": "10m"})))).status == 0
 
@@ -52,7 +55,8 @@ def test_a_preview_counts_running_pods_with_their_new_defaults(podlaw, file, har
     cluster = file(limit_range(default={"memory": "500Mi"}), full, *pods)
     new = file(limit_range(default={"memory": "1Gi"}), name="new.json")
     ran = podlaw("audit", "--strict", "-f", cluster, "--limit-ranges", new)
-    assert (ran.status, "Raise limits.memory of quota compute to 5Gi" in words(ran)) == (int(is_short), is_short)
+    assert ("Raise limits.memory of quota compute to 5Gi" in words(ran)) == is_short, ran.out
+    assert ran.status == int(is_short)
 
 
 @pytest.mark.parametrize(("app", "setup", "named"), [("50m", "90", "setup"), ("90", "50m", "app")])

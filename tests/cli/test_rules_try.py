@@ -9,7 +9,8 @@ EACH = "--for-each", "container: pod.allContainers"
 def test_a_value_is_that_after_defaults_also_in_a_rejected_pod(podlaw):
     expression = '[container.limits["cpu"] otherwise 0, container.requests["cpu"] otherwise 0]'
     ran = podlaw("rules", "try", expression, *EACH, *FILES)
-    assert (ran.status, ran.out.splitlines()[1:]) == (0, ["  container app: [300m, 350m]  (list of quantity)"])
+    assert ran.out.splitlines()[1:] == ["  container app: [300m, 350m]  (list of quantity)"]
+    assert ran.status == 0
 
 
 @pytest.mark.parametrize(
@@ -24,7 +25,8 @@ def test_a_value_is_that_after_defaults_also_in_a_rejected_pod(podlaw):
 )
 def test_values_of_each_type(podlaw, arguments, line):
     ran = podlaw("rules", "try", *arguments, *FILES)
-    assert (ran.status, line in ran.out) == (0, True), ran
+    assert line in ran.out
+    assert ran.status == 0
 
 
 @pytest.mark.long
@@ -38,7 +40,8 @@ def test_an_unreadable_quantity_gives_no_value(podlaw, tmp_path):
     pod = "{apiVersion: v1, kind: Pod, metadata: {name: a}, spec: {containers: [{resources: {limits: {cpu: 1GB}}}]}}"
     (tmp_path / "pod.yaml").write_text(pod)
     ran = podlaw("rules", "try", "pod.name", "-f", tmp_path / "pod.yaml")
-    assert (ran.status, "is not a quantity" in ran.out) == (2, True), ran
+    assert "is not a quantity" in ran.out
+    assert ran.status == 2
 
 
 @pytest.mark.parametrize(
@@ -54,25 +57,29 @@ def test_an_unreadable_quantity_gives_no_value(podlaw, tmp_path):
 )
 def test_errors_are_those_of_check(podlaw, arguments, error):
     ran = podlaw("rules", "try", *arguments, *FILES)
-    assert (ran.status, ran.out) == (1, "")
+    assert ran.out == ""
+    assert ran.status == 1
     assert error in ran.err
 
 
 def test_two_loops_need_two_names(podlaw):
     ran = podlaw("rules", "try", "container.name", *EACH, *EACH, *FILES)
-    assert (ran.status, "names `container` twice" in ran.err) == (2, True), ran
+    assert "names `container` twice" in ran.err
+    assert ran.status == 2
 
 
 def test_an_expression_needs_the_objects_that_it_reads(podlaw):
     assert podlaw("rules", "try", "pod.name") == (2, "", "podlaw: the expression reads `pod`: name manifests with -f\n")
     ran = podlaw("rules", "try", "persistentVolumeClaim.name", *FILES)
-    assert (ran.status, "which the manifests do not have" in ran.err) == (2, True)
+    assert "which the manifests do not have" in ran.err
+    assert ran.status == 2
 
 
 def test_the_vocabulary_is_searched_with_the_best_match_first(podlaw):
     ran = podlaw("rules", "vocabulary", "IMAGE")
     main, _, node = ran.out.partition("Only in the rules of node/")
-    assert (ran.status, main.splitlines()[0]) == (0, "Container.image: text")
+    assert main.splitlines()[0] == "Container.image: text"
+    assert ran.status == 0
     assert "isLatest(image: text): boolean" in main
     assert "DiskInfo.imageFs" in node
     assert "Container.limits" not in ran.out

@@ -27,7 +27,8 @@ def test_ten_refused_of_three_hundred(podlaw, tmp_path, monkeypatch):
         (tmp_path / "shop" / f"service-{number:03}.yaml").write_text(text)
     monkeypatch.chdir(tmp_path)
     ran = podlaw("evaluate", "-f", "shop")
-    assert (ran.status, ran.err) == (1, "")
+    assert ran.err == ""
+    assert ran.status == 1
     lines = ran.out.splitlines()
     assert len(lines) <= 60
     assert max(map(len, lines)) <= 80
@@ -87,4 +88,4 @@ def test_a_refused_workload_that_needs_no_pods(podlaw, tmp_path, replicas):
     (tmp_path / "m.yaml").write_text(manifest)
     ran = podlaw("evaluate", "-f", tmp_path / "m.yaml")
     assert ran.status == 1
-    assert ("  It needs no Pods at the moment: spec.replicas is 0\n" in ran.out) == (replicas == 0)
+    assert ("  It needs no Pods at the moment: spec.replicas is 0\n" in ran.out) == (replicas == 0), ran.out

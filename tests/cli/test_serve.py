@@ -23,6 +23,7 @@ def test_what_does_not_start(podlaw, tmp_path, options, told):
     (tmp_path / "broken").write_text("s3cret\n")
     options = [tmp_path / one if (tmp_path / one).exists() or one == "missing" else one for one in options]
     ran = podlaw("serve", *options)
-    assert (ran.status, ran.out) == (2, "")
+    assert ran.out == ""
+    assert ran.status == 2
     assert told in ran.err
     assert "s3cret" not in ran.err

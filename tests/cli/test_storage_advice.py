@@ -51,14 +51,15 @@ def test_a_volume_does_not_hide_a_full_disk(screen, empty_dir, usage, may_be_the
     )
     app = container() | {"volumeMounts": [{"name": "data", "mountPath": "/data"}]}
     saved = evicted_pod(message, app, volumes=[{"name": "data", "emptyDir": empty_dir}])
-    assert ("enlarge the disk" in screen("evaluate", saved)) == may_be_the_disk
+    text = screen("evaluate", saved)
+    assert ("enlarge the disk" in text) == may_be_the_disk, text
 
 
 @pytest.mark.parametrize("nodes", [(), (NODE,)], ids=["alone", "with a Node"])
 @pytest.mark.parametrize(("limit", "is_too_small"), [("299Mi", True), ("300Mi", False)])
 def test_explain_uses_the_log_settings_among_the_files(screen, nodes, limit, is_too_small):
     text = screen("explain", pod(container(limits={"ephemeral-storage": limit})), CONFIGURATION, nodes=nodes)
-    assert ("with this kubelet, logs can grow to 300Mi" in text) == is_too_small
+    assert ("with this kubelet, logs can grow to 300Mi" in text) == is_too_small, text
 
 
 def test_explain_keeps_the_budget_if_the_configuration_is_wrong(screen):

@@ -45,4 +45,5 @@ def test_the_summary_of_another_node_is_not_used(podlaw, state):
 
 def test_an_invalid_usage_is_one_error(podlaw, state):
     ran = podlaw(*NEW_POD, state, "--assumed-usage", "memory=-1")
-    assert (ran.status, ran.err) == (2, "podlaw: --assumed-usage: memory must not be negative\n")
+    assert ran.err == "podlaw: --assumed-usage: memory must not be negative\n"
+    assert ran.status == 2

@@ -77,12 +77,16 @@ def test_each_typo(run, command, file):
 )
 def test_the_message(run, command, file, right, typed, message):  # noqa: PLR0913, PLR0917
     _, text = run(command, FILES | {file: FILES[file].replace(right, typed)})
-    assert (text.count(message), FORBIDDEN.search(text), repeated(text)) == (1, None, []), text
+    assert text.count(message) == 1, text
+    assert FORBIDDEN.search(text) is None, text
+    assert repeated(text) == [], text
 
 
 def test_an_unlike_name_gets_no_suggestion(run):
     status, text = run(WITH_LIMITS, Typo("pod.yaml", 12, "        gpu: 1").files)
-    assert (status, "did you mean" in text, "nvidia.com/gpu" in text) == (1, False, True)
+    assert "did you mean" not in text
+    assert "nvidia.com/gpu" in text
+    assert status == 1
 
 
 def test_a_misspelt_limit_range_hides_no_mistake_in_another_namespace(run):
@@ -100,19 +104,23 @@ def test_the_same_mistake_in_each_entry_of_a_summary(run, command):
 
 def test_a_wrong_signal(run):
     status, text = run(f"{NODE} --signal memory")
-    assert (status, text.count("not an eviction signal"), FORBIDDEN.search(text)) == (2, 1, None)
+    assert text.count("not an eviction signal") == 1
+    assert FORBIDDEN.search(text) is None
+    assert status == 2
     assert re.search("--signal: .*memory.available.*pid.available", text)
 
 
 def test_a_missing_separator(run):
     _, text = run("evaluate -f both.yaml", {"both.yaml": FILES["limits.yaml"] + FILES["pod.yaml"]})
-    assert (text.count("appears twice"), text.count("is a `---` missing")) == (1, 1)
+    assert text.count("appears twice") == 1
+    assert text.count("is a `---` missing") == 1
 
 
 def test_a_kind_twice_within_an_object_needs_no_separator(run):
     pod = FILES["pod.yaml"].replace("spec:", "  labels: {kind: a, kind: b}\nspec:")
     _, text = run("evaluate -f pod.yaml", {"pod.yaml": pod})
-    assert ("appears twice" in text, "---" in text) == (True, False)
+    assert "appears twice" in text
+    assert "---" not in text
 
 
 @pytest.mark.parametrize(("available", "is_higher"), [("1524Mi", True), ("1124Mi", False)])
@@ -135,7 +143,8 @@ def test_an_audit_names_the_file_of_a_summary(run, amount, errors):
         "summary.yaml": FILES["summary.yaml"].replace("314572800", amount),
     }
     _, text = run("audit -f pod.yaml --nodes summary.yaml", files)
-    assert ("summary.yaml: pods[" in text, FORBIDDEN.search(text)) == (True, None), text
+    assert "summary.yaml: pods[" in text
+    assert FORBIDDEN.search(text) is None, text
     assert text.count("workingSetBytes") == text.count("1 object without an answer") == errors
 
 
@@ -152,7 +161,9 @@ def test_a_key_of_a_quota(run, key, errors):
 )
 def test_a_mistake_in_an_empty_dir(run, right, typed):
     status, text = run(WITH_LIMITS, FILES | {"pod.yaml": FILES["pod.yaml"].replace(right, typed)})
-    assert (status, text.count(f'"{right}"'), "✓" in text) == (0, 1, False), text
+    assert text.count(f'"{right}"') == 1, text
+    assert "✓" not in text
+    assert status == 0, text
 
 
 @pytest.mark.parametrize("medium", ["Memory", "HugePages-2Mi", '""'])

@@ -28,7 +28,8 @@ def house(tmp_path, monkeypatch):
 def test_strict_fails_on_the_warning(podlaw, house, data):
     (house / "more.yaml").write_bytes(data)
     lenient, strict = (podlaw("evaluate", "--rules", "house", "-f", "pod.json", *more) for more in ((), ("--strict",)))
-    assert (lenient.status, strict.status) == (0, 1)
+    assert lenient.status == 0
+    assert strict.status == 1
     assert lenient.err.startswith("podlaw: warning: house/more.yaml:")
     assert lenient.err.count("\n") == 1
 
@@ -48,7 +49,8 @@ def test_strict_fails_on_the_warning(podlaw, house, data):
 def test_the_yaml_of_other_programs_gets_no_warning(podlaw, house, data):
     (house / "more.yaml").write_bytes(data)
     ran = podlaw("evaluate", "--rules", "house", "-f", "pod.json", "--strict")
-    assert (ran.status, ran.err) == (0, "")
+    assert ran.err == ""
+    assert ran.status == 0
 
 
 @pytest.mark.long

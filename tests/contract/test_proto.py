@@ -27,7 +27,8 @@ def run(*command, **options):
 @pytest.mark.long
 def test_lint():
     found = run(BUF, "lint", PROTO)
-    assert (found.returncode, found.stdout) == (0, b"")
+    assert found.stdout == b""
+    assert found.returncode == 0
 
 
 def breaking(folder):
@@ -37,7 +38,8 @@ def breaking(folder):
 @pytest.mark.long
 def test_nothing_that_was_released_breaks():
     found = breaking(PROTO)
-    assert (found.returncode, found.stdout) == (0, b"")
+    assert found.stdout == b""
+    assert found.returncode == 0
 
 
 @pytest.mark.long

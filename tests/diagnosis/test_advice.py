@@ -71,7 +71,7 @@ def test_a_cap_is_not_undone_by_the_next_advice(replay, is_known):
     found = objects("capped")
     found = [item for item in found if is_known or "5f8987db67" not in item["metadata"]["name"]]
     given = advice(replay, found, "pod/leak-55879c7dd5-n8msk", "-n", "default", now=LATER)
-    assert given["steps"][0].startswith("keep this limit") == is_known
+    assert given["steps"][0].startswith("keep this limit") == is_known, given["steps"][0]
     assert bool(given["commands"]) != is_known
 
 
@@ -154,7 +154,7 @@ def test_exec_only_in_a_running_container(replay, is_running):
         found if is_running else edited(found, "Pod", (*STATUS, "state"), {"waiting": {"reason": "CrashLoopBackOff"}})
     )
     out = replay(found, "-n", "plain").out
-    assert ("kubectl exec pod/once-869d879c46-s4zlc" in out) == is_running
+    assert ("kubectl exec pod/once-869d879c46-s4zlc" in out) == is_running, out
     assert out.count("kubectl exec") == is_running
 
 
@@ -208,7 +208,7 @@ def test_new_limits_are_checked_against_what_runs(replay, tmp_path, limits, stat
     (tmp_path / "limits.json").write_text(json.dumps(limits))
     ran = replay([web], "-f", tmp_path / "limits.json")
     assert ran.status == status
-    assert ("✗ Deployment shop/web" in ran.out) == bool(status)
+    assert ("✗ Deployment shop/web" in ran.out) == bool(status), ran.out
 
 
 def running(name, *containers, **metadata):
@@ -265,7 +265,8 @@ RESERVED = changed(builders.node("reserved"), ("spec", "taints"), [{"key": "gpu"
 def test_a_request_in_a_file_that_is_larger_than_any_node(replay, tmp_path, nodes, memory, told):
     (tmp_path / "web.json").write_text(json.dumps(builders.deployment(builders.container(limits={"memory": memory}))))
     ran = replay(nodes, "-f", tmp_path / "web.json", "--strict")
-    assert (ran.status, "✓" in ran.out) == (bool(told), not told)
+    assert ("✓" in ran.out) == (not told), ran.out
+    assert ran.status == bool(told)
     assert told in " ".join(ran.out.split())
 
 
@@ -294,7 +295,7 @@ def test_a_saved_pod_has_the_causes_that_it_has_in_a_cluster(podlaw, tmp_path, s
     pod = builders.pod(builders.container(limits={"memory": "1Gi"})) | {"status": {"phase": "Failed", **status}}
     (tmp_path / "saved.json").write_text(json.dumps(pod))
     out = " ".join(podlaw("evaluate", "-f", tmp_path / "saved.json").out.split())
-    assert ("ts status says" in out) == bool(told)
+    assert ("ts status says" in out) == bool(told), out
     assert told in out
 
 

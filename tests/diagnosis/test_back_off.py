@@ -74,4 +74,4 @@ def test_a_saved_workload(podlaw, tmp_path, message, is_named):
     file.write_text(json.dumps({"kind": "List", "items": [failing_deployment(message)[0], quota("6")]}))
     out = " ".join(podlaw("evaluate", "-f", file).out.split())
     note = "In back-off after a quota rejected a Pod: Deployment web. Once there is room, change any annotation"
-    assert (note in out) == is_named
+    assert (note in out) == is_named, out

@@ -45,7 +45,8 @@ def test_the_condition_or_the_event_is_enough(replay, lacking):
 )
 def test_only_the_event_is_left(replay, words):
     ran = replay(objects("only-events"), *words, "-n", "plain")
-    assert (ran.status, ran.err) == (1, "")
+    assert ran.err == ""
+    assert ran.status == 1
     assert "only its name connects" in ran.out
     assert "kubectl patch deployment/once" in ran.out
 
@@ -53,13 +54,15 @@ def test_only_the_event_is_left(replay, words):
 @pytest.mark.parametrize("words", [("pod/once-869d879c46-lb4m9",), ("pods",), ()])
 def test_an_event_without_any_owner(replay, words):
     ran = replay(objects("only-events", "events"), *words, "-n", "plain")
-    assert (ran.status, ran.err) == (1, "")
+    assert ran.err == ""
+    assert ran.status == 1
     assert "sizeLimit of 10Mi" in ran.out
 
 
 def test_a_pod_that_never_existed(replay):
     ran = replay(objects("only-events"), "pod/other", "-n", "plain")
-    assert (ran.status, ran.out) == (2, "")
+    assert ran.out == ""
+    assert ran.status == 2
     assert "not found" in ran.err
 
 
@@ -126,7 +129,7 @@ def test_a_sidecar_that_is_stopped_is_no_death(replay):
 def test_an_old_kill_is_history(replay, days, status):
     ran = replay(crashed(137, "OOMKilled"), "-n", "slow", now=CAPTURED + timedelta(days))
     assert ran.status == status
-    assert ("kubectl patch" in ran.out) == bool(status)
+    assert ("kubectl patch" in ran.out) == bool(status), ran.out
 
 
 def test_an_old_kill_is_no_history_while_the_container_is_down(replay):
@@ -165,7 +168,7 @@ def test_a_pod_on_a_lost_node(replay, ready, status):
     ran = replay(edited(found, "Node", ("status", "conditions"), [report]), "-n", "plain")
     assert ran.status == status
     assert "not ready" in ran.out
-    assert ("stopped posting" in ran.out) == bool(status)
+    assert ("stopped posting" in ran.out) == bool(status), ran.out
     assert "podlaw node" not in ran.out  # without pressure, it would point back
 
 

@@ -97,7 +97,9 @@ def test_a_pod_gets_the_patch_of_its_deployment(why):
 )
 def test_no_patch_that_would_keep_the_pods_from_starting(why, around, obstacle):
     out = why([*deployment(), around]).out
-    assert ("704Mi" in out, obstacle in out, "kubectl patch" in out) == (True, True, not obstacle)
+    assert "704Mi" in out
+    assert obstacle in out
+    assert ("kubectl patch" in out) == (not obstacle), out
 
 
 def test_a_template_that_has_been_raised_is_not_lowered(why):
@@ -117,20 +119,24 @@ def test_nor_is_one_whose_pods_a_webhook_lowers(why):
 
 def test_a_container_that_a_webhook_adds(why):
     out = why(deployment(evicted(LOW.replace("Container app", "Container proxy")), injected=[container("proxy")])).out
-    assert ("The template has no container proxy" in out, "kubectl patch" in out) == (True, False)
+    assert "The template has no container proxy" in out
+    assert "kubectl patch" not in out
 
 
 @pytest.mark.parametrize("words", [(), ("pod/web-x",), ("database/orders",), ("databases.db.example", "orders")])
 def test_a_custom_resource_is_where_the_change_belongs(why, words):
     ran = why([DATABASE, *deployment(operator=DATABASE)], *words)
-    assert (ran.status, "704Mi" in ran.out, "kubectl patch" in ran.out) == (1, True, False)
+    assert "704Mi" in ran.out
+    assert "kubectl patch" not in ran.out
+    assert ran.status == 1
     assert "It belongs to Database orders" in ran.out
 
 
 def test_a_custom_resource_without_pods(why):
     failed = DATABASE | {"status": {"conditions": [{"type": "Ready", "status": "False", "message": "no quota"}]}}
     ran = why([failed, *deployment()], "database/orders")
-    assert (ran.status, ran.out) == (2, "")
+    assert ran.out == ""
+    assert ran.status == 2
     assert "Database orders owns no workload or Pod. It reports: no quota" in ran.err
 
 
@@ -138,7 +144,8 @@ def test_a_kill_in_a_pod_that_succeeded(why):
     ended = {"name": "app", "state": {"terminated": OOM["terminated"] | {"exitCode": 0}}}
     status = {"phase": "Succeeded", "containerStatuses": [ended]}
     ran = why([stored(pod(container(limits={"memory": "64Mi"})), status)])
-    assert (ran.status, "A process of container app was OOMKilled" in ran.out) == (1, True)
+    assert "A process of container app was OOMKilled" in ran.out
+    assert ran.status == 1
 
 
 def test_events_of_nodes_that_cannot_be_read(why):
@@ -161,12 +168,15 @@ def test_a_pod_that_waits_for_a_node_under_pressure(why, key, is_named):
     waiting = {"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": message}
     tainted = node("n1", "2") | {"spec": {"taints": [{"key": key, "effect": "NoSchedule"}]}}
     out = why([stored(pod(), {"phase": "Pending", "conditions": [waiting]}), tainted]).out
-    assert ("Node n1 has the taint" in out, "Nothing in this report" in out) == (is_named, not is_named)
+    assert ("Node n1 has the taint" in out) == is_named, out
+    assert ("Nothing in this report" in out) == (not is_named), out
 
 
 def test_a_namespace_with_one_healthy_pod(why):
     ran = why([stored(pod(), READY)])
-    assert (ran.status, ran.out[0], ran.err) == (0, "✓", "")
+    assert ran.out[0] == "✓"
+    assert ran.err == ""
+    assert ran.status == 0
 
 
 @pytest.mark.parametrize(("resource", "is_short"), [("59m", False), ("60m", True)])
@@ -179,7 +189,8 @@ def test_the_room_for_a_resize_is_that_of_the_kubelet(why, resource, is_short):
     waits = [{"type": "PodResizePending", "status": "True", "reason": "Deferred"}]
     idle = changed(changed(idle, ("status", "conditions"), waits), ("metadata", "namespace"), "own")
     out = why([idle, *pods, capture("resize")["node"]], "-n", "own").out
-    assert ("its node is 59m" in out, "but the cluster wins" in out) == (is_short, not is_short)
+    assert ("its node is 59m" in out) == is_short, out
+    assert ("but the cluster wins" in out) == (not is_short), out
 
 
 def test_an_owner_that_is_not_the_controller_is_not_patched(why):
@@ -187,7 +198,8 @@ def test_an_owner_that_is_not_the_controller_is_not_patched(why):
     agent = owned(dead, web, dead["status"])
     del agent["metadata"]["ownerReferences"][0]["controller"]
     out = why([web, agent, *others], "pod/web-x").out
-    assert ("704Mi" in out, "kubectl patch" in out) == (True, False)
+    assert "704Mi" in out
+    assert "kubectl patch" not in out
 
 
 def test_a_file_with_an_amount_that_is_none(why, tmp_path):

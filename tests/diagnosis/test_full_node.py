@@ -87,7 +87,7 @@ def test_free_memory_that_others_request_is_not_called_missing(replay, neighbour
     assert "no node has enough unrequested memory for a higher limit" in out
     assert "A request cannot prevent a kill at the limit" in out
     assert "requests.memory: 464Mi" in out
-    assert ("The new Pod waits until a node has more memory free" not in out) == fits
+    assert ("The new Pod waits until a node has more memory free" not in out) == fits, out
 
 
 def test_a_limit_above_the_node_is_no_cause(why):
@@ -121,7 +121,7 @@ def test_a_shortage_of_cpu_is_not_blamed_on_the_proposed_memory(replay, cpu, fit
     found = edited(found, "Node", ("status", "allocatable", "cpu"), cpu)
     out = replay(found, "deploy/api", "-n", "default", kubelet="kill-below-limit", now=SOON_AFTER).out
     assert "try a limit of" in out
-    assert ("The new Pod waits until a node has more cpu free" not in out) == fits
+    assert ("The new Pod waits until a node has more cpu free" not in out) == fits, out
 
 
 def test_a_summary_with_quantities_gives_the_same_advice(why, monkeypatch):

@@ -54,7 +54,7 @@ def test_a_request_is_no_fix_if_the_pod_used_less_disk_than_the_node_was_short(w
     assert death["advice"]["isFix"] == is_fix
     after = why(edited(found, "Deployment", (*REQUESTS, "ephemeral-storage"), "512Mi"), "deploy/model")
     assert after.status == (0 if is_fix else 1)
-    assert ("Next: free or enlarge the disk" in after.out) != is_fix
+    assert ("Next: free or enlarge the disk" in after.out) != is_fix, after.out
 
 
 @pytest.mark.parametrize(("neighbour", "fits"), [("500Mi", False), ("456Mi", False), ("455Mi", True)])
@@ -65,7 +65,7 @@ def test_the_pod_of_a_daemon_set_does_not_wait_for_another_node(why, neighbour, 
     assert "requests.memory: 112Mi" in out
     assert "does not run unless it has a higher priority" in out
     assert "wait" not in out
-    assert ("Node guest has too little memory free" in out) != fits
+    assert ("Node guest has too little memory free" in out) != fits, out
 
 
 @pytest.mark.parametrize("is_daemon", [True, False])
@@ -76,7 +76,7 @@ def test_an_unschedulable_pod_of_a_daemon_set_gets_a_step(why, is_daemon):
     pod = stored(builders.pod(builders.container(requests={"memory": "112Mi"})), status, agent if is_daemon else None)
     out = why([*edited(without(AGENT, "Event"), "Node", ("spec", "taints"), []), pod], "pod/web").out
     assert "Short of memory" in out
-    assert ("Next: move other Pods off that node" in out) == is_daemon
+    assert ("Next: move other Pods off that node" in out) == is_daemon, out
 
 
 @pytest.mark.parametrize("is_live", [True, False])
@@ -88,7 +88,8 @@ def test_finished_pods_that_fill_a_quota_are_counted(why, podlaw, tmp_path, phas
     file.write_text("\n---\n".join(map(json.dumps, [*([] if is_live else found), new])))
     ran = why(found, "-f", file) if is_live else podlaw("evaluate", "-f", file)
     assert ran.status == 1
-    assert ("includes 2 finished Pods" in " ".join(ran.out.split())) == ("Failed" in phases) == ("delete" in ran.out)
+    assert ("includes 2 finished Pods" in " ".join(ran.out.split())) == ("Failed" in phases), ran.out
+    assert ("delete" in ran.out) == ("Failed" in phases), ran.out
 
 
 @pytest.mark.parametrize(("namespace", "is_counted"), [("default", True), ("other", False)])
@@ -97,4 +98,4 @@ def test_finished_pods_count_only_in_their_namespace(replay, namespace, is_count
     quota = builders.within("default", builders.quota({"count/pods": "1"}, {"count/pods": "1"}))
     ran = replay([finished, quota, stored(builders.deployment())], "-A")
     assert "count/pods" in ran.out
-    assert ("includes 1 finished Pod" in ran.out) == is_counted
+    assert ("includes 1 finished Pod" in ran.out) == is_counted, ran.out

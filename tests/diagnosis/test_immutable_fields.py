@@ -55,4 +55,6 @@ def test_a_job_that_has_started(replay):
 def test_only_the_stored_one_of_two_equal_jobs(podlaw, saved):
     new = workload("Job", SMALL) | {"metadata": {"name": "new"}}
     ran = podlaw("evaluate", "-o", "json", "-f", saved(new, stored(workload("Job", SMALL)), CPU_BOUNDS))
-    assert ["howToApply" in json.dumps(answer) for answer in json.loads(ran.out)["pods"]] == [False, True]
+    first, second = map(json.dumps, json.loads(ran.out)["pods"])
+    assert "howToApply" not in first
+    assert "howToApply" in second

@@ -30,7 +30,7 @@ def running(kind, node_names, request="1Gi", status=KILLED, sidecars=(), **spec)
 def test_the_extra_pod_of_a_deployment(replay, allocatable, warns):
     out = replay([*running("Deployment", "a"), node("a", "4", allocatable)], "deploy/web").out
     assert "requests.memory: 2Gi" in out
-    assert (NO_EXTRA_POD in out) == warns
+    assert (NO_EXTRA_POD in out) == warns, out
 
 
 def test_a_deployment_that_stops_its_pods_first(replay):
@@ -47,19 +47,20 @@ def test_an_injected_sidecar_needs_room_too(replay):
 @pytest.mark.parametrize(("allocatable", "warns"), [("4095Mi", True), ("4Gi", False)])
 def test_all_replicas_grow(replay, name, allocatable, warns):
     out = replay([*running("StatefulSet", "aa"), node("a", "4", allocatable)], name).out
-    assert (f"{NO_ROOM} 2. Before you apply it, add a node." in out) == warns
+    assert (f"{NO_ROOM} 2. Before you apply it, add a node." in out) == warns, out
 
 
 @pytest.mark.parametrize(("pool", "warns"), [("other", True), ("", False)])
 def test_only_nodes_that_the_pod_may_use_count(replay, pool, warns):
     nodes = node("a", "4", "3Gi"), node("b", "4", "2Gi", pool=pool)
-    assert (NO_ROOM in replay([*running("StatefulSet", "aa"), *nodes], "sts/web").out) == warns
+    out = replay([*running("StatefulSet", "aa"), *nodes], "sts/web").out
+    assert (NO_ROOM in out) == warns, out
 
 
 @pytest.mark.parametrize(("allocatable", "warns"), [("2047Mi", True), ("2Gi", False)])
 def test_a_daemon_set_needs_room_on_each_node(replay, allocatable, warns):
     out = replay([*running("DaemonSet", "ab"), node("a", "4", "8Gi"), node("b", "4", allocatable)], "ds/web").out
-    assert (f"{NO_ROOM} 2. Before you apply it, move other Pods off the full nodes." in out) == warns
+    assert (f"{NO_ROOM} 2. Before you apply it, move other Pods off the full nodes." in out) == warns, out
 
 
 def test_nodes_that_cannot_be_read(replay):
@@ -79,7 +80,7 @@ def test_the_fix_of_a_rejection(replay, allocatable, warns):
     found = running("Deployment", "a", request="256Mi", status=READY)
     out = replay([*found, bounds, node("a", "4", allocatable)], "deploy/web").out
     assert "Fix: requests.memory: 512Mi" in out
-    assert (NO_EXTRA_POD in out) == warns
+    assert (NO_EXTRA_POD in out) == warns, out
 
 
 def test_a_ratio_that_does_not_bind_raises_no_request(replay):

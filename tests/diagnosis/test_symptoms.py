@@ -66,10 +66,13 @@ def why(podlaw, tmp_path, monkeypatch):
 def test_the_status_of_a_pod(why, status, sign, text):
     objects = [WEB, stored(pod(name="web-0"), status, WEB), node("free", "2")]
     ran = why(objects)
-    assert (ran.status, ran.out[0], "✓" in ran.out[1:]) == (int(sign == "✗"), sign, False)
+    assert ran.out[0] == sign
+    assert "✓" not in ran.out[1:]
+    assert ran.status == int(sign == "✗")
     assert text in ran.out
     ran = why(objects, "--strict", "-o", "json")
-    assert (ran.status, json.loads(ran.out)["outcome"]) == (int(sign != "✓"), "failing" if sign == "✗" else "admitted")
+    assert json.loads(ran.out)["outcome"] == ("failing" if sign == "✗" else "admitted")
+    assert ran.status == int(sign != "✓")
 
 
 def test_the_memory_limit_of_the_whole_pod(why):
@@ -90,7 +93,8 @@ def test_the_default_of_an_init_container_that_has_changed_since(why):
 def test_events_count_until_the_pod_is_ready(why, status, expected):
     waiting = stored(pod(name="web-0"), status, WEB)
     ran = why([WEB, waiting, event(waiting, "FailedMount", "no such secret")])
-    assert (ran.status, "no such secret" in ran.out) == (expected, bool(expected))
+    assert ("no such secret" in ran.out) == bool(expected), ran.out
+    assert ran.status == expected
 
 
 @pytest.mark.parametrize(("name", "sign"), [("web-0", "✗"), ("web-db-0", "✓")])
@@ -131,7 +135,8 @@ def test_only_the_latest_run_of_a_cron_job_counts(why, year, status):
 )
 def test_what_cannot_be_read_is_named(why, resource, status):
     ran = why([WEB, stored(pod(name="web-0"), status, WEB)], "sts", forbidden=(resource,))
-    assert (ran.err, "✓" in ran.out) == ("", False)
+    assert ran.err == ""
+    assert "✓" not in ran.out
     assert f'resources: ["{resource}"]' in ran.out
 
 
@@ -182,7 +187,9 @@ def dry_run(podlaw, tmp_path, answer, *words):
 def test_the_answers_to_a_dry_run(podlaw, tmp_path, case):
     code, reason, message, status = case
     ran = dry_run(podlaw, tmp_path, {"status": code, "body": {"kind": "Status", "reason": reason, "message": message}})
-    assert (ran.status, "rejects" in ran.out, "✓" in ran.out) == (status, status == 1, status == 0)
+    assert ("rejects" in ran.out) == (status == 1), ran.out
+    assert ("✓" in ran.out) == (status == 0), ran.out
+    assert ran.status == status
 
 
 @pytest.mark.long
@@ -191,7 +198,8 @@ def test_a_dry_run_does_not_overrule_house_rules(podlaw, tmp_path):
     with (house / "rules.yaml").open("a") as file:
         file.write("- {name: closed, when: container.name is not empty, deny: we are closed, examples: []}\n")
     ran = dry_run(podlaw, tmp_path, None, "--rules", house)
-    assert (ran.status, "disagree" in ran.out) == (1, False)
+    assert "disagree" not in ran.out
+    assert ran.status == 1
 
 
 def test_apply_removes_only_what_it_applied():
@@ -214,13 +222,15 @@ def test_apply_removes_only_what_it_applied():
 def test_a_container_that_dies_before_it_starts(why, message, is_about_memory):
     tiny = stored(pod(container(limits={"memory": "4Mi"})), {"phase": "Pending"})
     out = why([tiny, event(tiny, "FailedCreatePodSandBox", message)]).out
-    assert ("limit of 4Mi" in out, "Nothing in" in out) == (is_about_memory, not is_about_memory)
+    assert ("limit of 4Mi" in out) == is_about_memory, out
+    assert ("Nothing in" in out) == (not is_about_memory), out
 
 
 @pytest.mark.parametrize("code", [137, 1])
 def test_a_kill_that_the_runtime_calls_an_error(why, code):
     status = running(state={"terminated": {"reason": "Error", "exitCode": code}})
-    assert ("limit of 4Mi" in why([stored(pod(container(limits={"memory": "4Mi"})), status)]).out) == (code == 137)
+    out = why([stored(pod(container(limits={"memory": "4Mi"})), status)]).out
+    assert ("limit of 4Mi" in out) == (code == 137), out
 
 
 @pytest.mark.parametrize("name", ["data", "web-scratch", "unrelated"])
@@ -231,10 +241,12 @@ def test_the_claims_of_a_waiting_pod(why, name):
     pending = stored(claim("1Gi", name), {"phase": "Pending"})
     failure = event(pending, "ProvisioningFailed", "QUOTA_EXCEEDED")
     out = why([WEB, stored(pod(volumes=volumes), unbound, WEB), pending, failure], "sts").out
-    assert ("QUOTA_EXCEEDED" in out, "Nothing in" in out) == (name != "unrelated", False)
+    assert ("QUOTA_EXCEEDED" in out) == (name != "unrelated"), out
+    assert "Nothing in" not in out
 
 
 @pytest.mark.parametrize("status", [{}, {"succeeded": 1}, {"active": 1}, {"failed": 1}])
 def test_a_job_that_has_run_is_not_replaced(why, status):
     job = stored(workload("Job", pod(container(limits={"cpu": "2"})), completions=3), status)
-    assert ("kubectl replace" in why([job, stored(limit_range(max={"cpu": "1900m"}))]).out) == (not status)
+    out = why([job, stored(limit_range(max={"cpu": "1900m"}))]).out
+    assert ("kubectl replace" in out) == (not status), out

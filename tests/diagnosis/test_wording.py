@@ -152,4 +152,5 @@ def test_a_resize_without_a_condition_on_a_deleted_node(replay):
 def test_a_pod_that_is_being_deleted(replay, year, is_overdue):
     web = stored(pod(), READY)
     web["metadata"]["deletionTimestamp"] = f"{year}-01-02T00:00:00Z"
-    assert ("its grace period ended" in replay([web]).out) == is_overdue
+    out = replay([web]).out
+    assert ("its grace period ended" in out) == is_overdue, out

@@ -120,7 +120,8 @@ def test_completion_hover_and_definition_count_columns_in_utf16(tmp_path):
             items = await client.text_document_completion_async(types.CompletionParams(*at))
             assert next(item for item in items if item.label == "image").text_edit == types.TextEdit(word, "image")
             hover = await client.text_document_hover_async(types.HoverParams(*at))
-            assert (hover.range, "name: text" in hover.contents.value) == (word, True)
+            assert hover.range == word
+            assert "name: text" in hover.contents.value
             place = await client.text_document_definition_async(types.DefinitionParams(*at))
             assert place.uri == (RULES / "facts.yaml").as_uri()
             assert (RULES / "facts.yaml").read_text().split("\n")[place.range.start.line].strip().startswith("name:")

@@ -138,7 +138,8 @@ def test_a_mistake_gets_a_hint_while_typing(folder, old, new, message):
 def test_a_column_that_no_rule_reads(folder):
     text = RULES.replace("when: pod.computedClass not in settings[pod.namespace].exemptClasses\n", "")
     assert folder.update({folder.path / "limits.yaml": text.encode()}) == []
-    assert ["no rule reads `exemptClasses`" in hint.message for hint in column_hints(folder.tree)] == [True]
+    (hint,) = column_hints(folder.tree)
+    assert "no rule reads `exemptClasses`" in hint.message
 
 
 @pytest.mark.long

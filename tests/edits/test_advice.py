@@ -45,7 +45,8 @@ def test_no_limit_range_is_widened_if_its_defaults_work_differently(amounts):
     policy = Policy.load(FOLDERS / "max-is-no-default")
     request = Request({"pod": pod(container(**amounts)), "limitRanges": [limit_range(max={"cpu": "2"})]})
     fix = find_fix(policy, request, policy.evaluate(request))
-    assert (fix.after_changes.allowed, fix.alternatives) == (True, ())
+    assert fix.after_changes.allowed is True
+    assert fix.alternatives == ()
 
 
 def test_an_overwritten_default_is_not_blamed_on_its_limit_range(policy):
@@ -58,7 +59,9 @@ def test_an_overwritten_default_is_not_blamed_on_its_limit_range(policy):
 def test_a_limit_range_does_not_predict_what_house_rules_overwrite(policy):
     request = Request({"limitRanges": [limit_range(max={"cpu": "3"})]})
     findings = (one.evaluate(request).findings[0] for one in (policy, Policy.load(FOLDERS / "override")))
-    assert ["3" in finding.message for finding in findings] == [True, False]
+    first, second = findings
+    assert "3" in first.message
+    assert "3" not in second.message
 
 
 def test_an_order_by_usage_is_explained_by_usage():
@@ -92,7 +95,8 @@ def test_a_pod_above_its_limit_is_not_said_to_be_within_it():
 
 def test_no_warning_threatens_an_eviction_that_is_switched_off(podlaw):
     text = podlaw("explain", "--rules", FOLDERS / "no-storage-eviction", "-f", POTATO).out
-    assert ("6Gi" in text, "evicts" in text) == (True, False), text
+    assert "6Gi" in text
+    assert "evicts" not in text
 
 
 def test_an_assumed_usage_gives_no_rank_where_an_added_figure_decides(tmp_path):

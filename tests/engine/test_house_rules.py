@@ -74,7 +74,8 @@ def test_a_default_that_was_not_applied_hides_no_denial_from_the_webhook(tmp_pat
 def test_hints_about_values_that_a_cluster_would_not_store(tmp_path, place, default, names):
     hints = list(default_hints(house(tmp_path, place, default)))
     assert len(hints) == (1 if names else 0)
-    assert all(name in hints[0].message for name in names)
+    for name in names:
+        assert name in hints[0].message
 
 
 @pytest.mark.long

@@ -36,7 +36,8 @@ def test_it_gives_the_answers_of_the_previous_version(podlaw, rules, tmp_path):
     )
     assert old.status == 1
     assert "not checked" not in old.out
-    assert (new.status, new.out.replace(NEXT, NEWEST)) == (old.status, old.out)
+    assert new.out.replace(NEXT, NEWEST) == old.out
+    assert new.status == old.status
 
 
 @pytest.mark.long

@@ -10,10 +10,13 @@ def changed(repository, files, *arguments):
     """Return the run and the files that it changed; `--diff` before it and a second run after it change none."""
     repository(files, "--diff", *arguments)
     before = contents()
-    assert all(before[name] == text.encode() for name, text in files.items())
+    for name, text in files.items():
+        assert before[name] == text.encode()
     ran = repository({}, "--fix", *arguments)
     after = contents()
-    assert (repository({}, "--fix", *arguments).status, contents()) == (ran.status, after)
+    again = repository({}, "--fix", *arguments)
+    assert contents() == after
+    assert again.status == ran.status
     return ran, {name: data.decode() for name, data in after.items() if before.get(name) != data}
 
 

@@ -61,7 +61,8 @@ DECISIONS = {
 def test_a_decision_is_not_written(repository, reason, objects):
     ran, is_written = fix(repository, *objects)
     assert reason in words(ran)
-    assert (ran.status, is_written) == (1, False)
+    assert not is_written
+    assert ran.status == 1
 
 
 def test_a_warning_that_the_rejection_hid_blocks_nothing(repository):
@@ -126,7 +127,8 @@ def test_nor_does_that_depend_on_the_table_of_the_report(repository, monkeypatch
 def test_the_report_calls_no_large_raise_a_fix(repository, asked, label):
     objects = deployment(container(requests={"cpu": asked})), limit_range(min={"cpu": "100m"})
     assert f"{label}: requests.cpu: 100m" in repository({"app.yaml": yaml.dump_all(objects)}).out
-    assert ("or lower min.cpu" in words(repository({}, "--diff"))) == (label != "Fix")
+    text = words(repository({}, "--diff"))
+    assert ("or lower min.cpu" in text) == (label != "Fix"), text
 
 
 @pytest.mark.parametrize(("asked", "label"), [("24m", "Risky change"), ("25m", "Fix")])
@@ -147,7 +149,8 @@ def test_the_other_way_suits_all_containers(repository, order):
     sizes = [("a", "10m", "60m"), ("b", "5m", "200m")][::order]
     workload = deployment(*(container(name, requests={"cpu": low}, limits={"cpu": high}) for name, low, high in sizes))
     text = words(fix(repository, workload, limit_range(min={"cpu": "20m"}, maxLimitRequestRatio={"cpu": 4}))[0])
-    assert ("LimitRange bounds to 40 " in text, "LimitRange bounds to 5m " in text) == (True, True)
+    assert "LimitRange bounds to 40 " in text
+    assert "LimitRange bounds to 5m " in text
     assert fix(repository, workload, limit_range(min={"cpu": "5m"}, maxLimitRequestRatio={"cpu": 40}))[0].status == 0
 
 
@@ -165,7 +168,8 @@ def test_an_object_in_two_files_is_one(repository):
 
 def test_a_spelling_is_mended(repository):
     ran, is_written = fix(repository, deployment(container(limits={"memory": "4GB"})))
-    assert (ran.status, is_written) == (0, True)
+    assert is_written
+    assert ran.status == 0
     assert "limits.memory 4GB -> 4G\n" in ran.out
 
 
@@ -201,7 +205,8 @@ def test_a_plain_file_that_others_use_is_not_the_advised_place(repository):
 
 def test_an_object_that_stays_rejected_is_not_called_fixed(repository):
     ran, _ = fix(repository, NEAR[0] | {"apiVersion": "extensions/v1beta1"}, NEAR[1])
-    assert ("Fixed 0" in ran.out, "Changed 1 file: app.yaml" in ran.out) == (False, True)
+    assert "Fixed 0" not in ran.out
+    assert "Changed 1 file: app.yaml" in ran.out
 
 
 def labelled(**labels):
@@ -220,7 +225,8 @@ def labelled(**labels):
 )
 def test_saved_output_and_installers_stay(repository, neighbour, is_output):
     ran, is_written = fix(repository, *NEAR, neighbour)
-    assert (is_written, "in the source of app.yaml" in words(ran)) == (not is_output, is_output)
+    assert is_written == (not is_output)
+    assert ("in the source of app.yaml" in words(ran)) == is_output, ran.out
 
 
 @pytest.mark.parametrize(
@@ -236,7 +242,8 @@ def test_saved_output_and_installers_stay(repository, neighbour, is_output):
 )
 def test_the_manifests_of_a_release_stay(repository, folder, is_released):
     ran = repository({f"{folder}/app.yaml": yaml.dump_all(NEAR)}, "--fix")
-    assert (ran.status, "100m in the next version" in words(ran)) == (int(is_released), is_released)
+    assert ("100m in the next version" in words(ran)) == is_released, ran.out
+    assert ran.status == int(is_released)
 
 
 @pytest.mark.parametrize(
@@ -253,7 +260,8 @@ def test_the_manifests_of_a_release_stay(repository, folder, is_released):
 )
 def test_a_change_that_follows_or_hides_a_slip_is_no_plain_fix(repository, amounts, bounds, label):
     text = words(repository({"app.yaml": yaml.dump_all([deployment(container(**amounts)), limit_range(**bounds)])}))
-    assert (f"{label}:" in text, "looks like a typo" in text) == (True, label != "Fix")
+    assert f"{label}:" in text
+    assert ("looks like a typo" in text) == (label != "Fix"), text
 
 
 def test_a_guess_at_a_slip_is_risky(repository):
@@ -265,7 +273,8 @@ def test_a_guess_at_a_slip_is_risky(repository):
 def test_a_job_cannot_be_changed_but_a_cron_job_can(repository):
     spec = {"template": {"spec": NEAR[0]["spec"]["template"]["spec"] | {"restartPolicy": "Never"}}}
     ran, is_written = fix(repository, manifest("Job", "once", "batch/v1", spec=spec), NEAR[1])
-    assert ("a stored Job must be deleted and created again" in words(ran), is_written) == (True, False)
+    assert "a stored Job must be deleted and created again" in words(ran)
+    assert not is_written
     cron_job = manifest("CronJob", "often", "batch/v1", spec={"schedule": "@daily", "jobTemplate": {"spec": spec}})
     assert fix(repository, cron_job, NEAR[1])[1]
 
@@ -293,4 +302,5 @@ def test_a_hidden_warning_about_a_vertical_autoscaler_blocks_nothing(repository)
     scaler = manifest("VerticalPodAutoscaler", "web", "autoscaling.k8s.io/v1", spec=spec)
     workload = deployment(container(requests={"cpu": "90m", "memory": "1Gi"}))
     ran, is_written = fix(repository, workload, NEAR[1], scaler, quota({"requests.memory": "4Gi"}))
-    assert (is_written, "at the largest size" in words(ran).lower()) == (True, True)
+    assert is_written
+    assert "at the largest size" in words(ran).lower()

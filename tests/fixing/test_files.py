@@ -21,7 +21,8 @@ FIXED = app().replace("20Mi", "64Mi")
 
 def test_a_fix_is_written_once(repository):
     ran = repository(FILES, "--fix")
-    assert (ran.status, ran.err) == (0, "")
+    assert ran.err == ""
+    assert ran.status == 0
     assert words(ran).startswith(
         "Fixed 1 object in 1 file: app.yaml Deployment default/web: requests.memory 20Mi -> 64Mi ✓"
     )
@@ -33,7 +34,8 @@ def test_a_fix_is_written_once(repository):
 
 def test_a_diff_changes_nothing_and_applies(repository):
     ran = repository({**FILES, "app.yaml": "", "my app.yaml": app().rstrip()}, "--diff")
-    assert (ran.status, Path("my app.yaml").read_text()) == (1, app().rstrip())
+    assert Path("my app.yaml").read_text() == app().rstrip()
+    assert ran.status == 1
     assert "--fix would fix 1 object in 1 file" in ran.err
     subprocess.run(["git", "apply"], input=ran.out, text=True, check=True)  # noqa: S607
     assert Path("my app.yaml").read_text() == FIXED.rstrip()
@@ -113,7 +115,8 @@ def test_what_is_left(repository, reason, files):
 def test_the_status_is_that_of_what_remains(repository):
     files = {**FILES, "big.yaml": deployment(name="big"), "limits.yaml": minimum(more=", max: {memory: 1Gi}")}
     ran = repository(files, "--fix", "-o", "json")
-    assert (ran.status, Path("app.yaml").read_text()) == (1, FIXED)
+    assert Path("app.yaml").read_text() == FIXED
+    assert ran.status == 1
     assert [pod["outcome"] for pod in json.loads(ran.out)["pods"]] == ["admitted", "rejected"]
     assert "Left 1 object for you to decide: Deployment default/big" in words(ran)
 
@@ -159,7 +162,8 @@ def test_an_accident_leaves_all_files_whole(repository, monkeypatch, accident):
 
     monkeypatch.setattr(os, "fsync", sync)
     ran = repository({**FILES, "b.yaml": app(name="b")}, "--fix")
-    assert (ran.status, ran.out) == (2, "")
+    assert ran.out == ""
+    assert ran.status == 2
     assert "no file was written" in ran.err
     other = "# mine" if accident == "an editor saves" else app(name="b")
     assert contents() == {name: text.encode() for name, text in {**FILES, "b.yaml": other}.items()}
@@ -171,13 +175,16 @@ def test_an_accident_leaves_all_files_whole(repository, monkeypatch, accident):
 )
 def test_input_that_cannot_be_checked_again(repository, arguments, error):
     ran = repository(FILES, "--fix", *arguments)
-    assert (ran.status, Path("app.yaml").read_text()) == (2, app())
+    assert Path("app.yaml").read_text() == app()
+    assert ran.status == 2
     assert error in ran.err
 
 
 def test_the_hook_fixes_only_what_changed(repository):
     ran = repository({**FILES, "old.yaml": app(name="old")}, "--allow-empty", "--changed", "--fix", "app.yaml")
-    assert (ran.status, Path("app.yaml").read_text(), Path("old.yaml").read_text()) == (0, FIXED, app(name="old"))
+    assert Path("app.yaml").read_text() == FIXED
+    assert Path("old.yaml").read_text() == app(name="old")
+    assert ran.status == 0
 
 
 def test_no_question_is_asked_again_because_time_has_passed(repository, monkeypatch):

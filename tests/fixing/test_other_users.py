@@ -36,7 +36,8 @@ OTHER_VALUES = {
 @pytest.mark.parametrize("more", OTHER_VALUES.values(), ids=OTHER_VALUES)
 def test_values_that_would_break(repository, more):
     ran, files = changed(repository, WEB | more)
-    assert (files, "more than its limit of 32Mi" in words(ran)) == ({}, True)
+    assert files == {}
+    assert "more than its limit of 32Mi" in words(ran)
 
 
 def test_values_for_an_undeclared_subchart(repository):
@@ -44,7 +45,8 @@ def test_values_for_an_undeclared_subchart(repository):
         "shop/Chart.yaml": CHART.replace("web", "shop")
     }
     ran, files = changed(repository, given | {"envs/dev.yaml": f"web: {{{SMALL}}}"})
-    assert (files, "more than its limit of 32Mi" in words(ran)) == ({}, True)
+    assert files == {}
+    assert "more than its limit of 32Mi" in words(ran)
 
 
 def test_an_unchecked_application_of_the_whole_repository(repository):
@@ -52,7 +54,8 @@ def test_an_unchecked_application_of_the_whole_repository(repository):
     application["spec"]["source"]["helm"] = {"values": SMALL}
     given = {name.removeprefix("web/"): text for name, text in WEB.items()}
     ran, files = changed(repository, given | {"deploy/dev.yaml": yaml.dump(application)})
-    assert (files, "dev may use the same line" in words(ran)) == ({}, True)
+    assert files == {}
+    assert "dev may use the same line" in words(ran)
 
 
 @pytest.mark.parametrize(("clusters", "written"), [(["eu"], []), (["eu", "us"], ["base/app.yaml"])])
@@ -64,7 +67,8 @@ def test_a_second_cluster_without_the_limits(repository, clusters, written):
     given = BASE | {"base/kustomization.yaml": "namespace: shop\nresources: [app.yaml]"}
     given |= {"limits/kustomization.yaml": "resources: [a.yaml]", "limits/a.yaml": minimum(namespace="shop")}
     ran, files = changed(repository, given | {"apps.yaml": yaml.dump_all(applications)})
-    assert (list(files), "base in cluster us would change too" in words(ran)) == (written, not written)
+    assert list(files) == written
+    assert ("base in cluster us would change too" in words(ran)) == (not written), ran.out
 
 
 def test_a_checksum_is_no_other_use(repository):
@@ -77,7 +81,8 @@ def test_a_checksum_is_no_other_use(repository):
 def test_naming_a_folder_does_not_hide_what_it_is(repository, folder, status):
     text = f"{app()}---\n{minimum()}"
     ran = repository({f"{folder}/a.yaml": text}, "--fix", "-f", folder)
-    assert (ran.status, Path(folder, "a.yaml").read_text() == text) == (status, bool(status))
+    assert (Path(folder, "a.yaml").read_text() == text) == bool(status), ran.out
+    assert ran.status == status
 
 
 def test_a_computed_amount_has_no_line(repository):

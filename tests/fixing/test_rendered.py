@@ -33,7 +33,8 @@ def overlay(name, limits, more=""):
 
 def test_a_shared_line_gets_the_amount_that_suits_all(repository):
     ran, files = changed(repository, BASE | overlay("dev", minimum("32Mi")) | overlay("prod", minimum("64Mi")))
-    assert (ran.status, files) == (0, {"base/app.yaml": app().replace("20Mi", "64Mi")})
+    assert files == {"base/app.yaml": app().replace("20Mi", "64Mi")}
+    assert ran.status == 0
     assert "Fixed 2 objects in 1 file" in ran.out
 
 
@@ -61,13 +62,15 @@ def test_the_patch_changes_and_not_the_base(repository, patches, file):
     given = BASE | overlay("prod", minimum(), patches) | ({"prod/patch.yaml": file} if file else {})
     ran, files = changed(repository, given)
     name = "prod/patch.yaml" if file else "prod/kustomization.yaml"
-    assert (ran.status, files) == (0, {name: given[name].replace("30Mi", "64Mi")})
+    assert files == {name: given[name].replace("30Mi", "64Mi")}
+    assert ran.status == 0
 
 
 def test_a_missing_limit_goes_beside_its_request(repository):
     patches = f"patches:\n- patch: |-\n{indented(app('requests: {memory: 2Gi}'))}"
     ran, files = changed(repository, BASE | overlay("prod", minimum(more=", default: {memory: 1Gi}"), patches))
-    assert (ran.status, list(files)) == (0, ["prod/kustomization.yaml"])
+    assert list(files) == ["prod/kustomization.yaml"]
+    assert ran.status == 0
 
 
 @pytest.mark.parametrize(
@@ -79,69 +82,77 @@ def test_a_missing_limit_goes_beside_its_request(repository):
 )
 def test_another_unit_must_not_get_worse(repository, other, reason):
     ran, files = changed(repository, BASE | overlay("dev", other) | overlay("prod", minimum()))
-    assert (reason in words(ran), files) == (True, {})
+    assert reason in words(ran)
+    assert files == {}
 
 
 def test_a_raise_for_one_unit_must_not_be_a_cut_for_another(repository):
     base = BASE | {"base/app.yaml": app("requests: {memory: 2Gi}")}
     limited = overlay("prod", minimum(more=", default: {memory: 1Gi}"))
     ran, files = changed(repository, base | limited | overlay("dev", minimum()))
-    assert ("dev/web (dev) would change too" in words(ran), files) == (True, {})
+    assert "dev/web (dev) would change too" in words(ran)
+    assert files == {}
 
 
 def test_the_hook_looks_at_units_that_did_not_change(repository):
     given = BASE | overlay("dev", minimum("1Mi", more=", default: {memory: 32Mi}")) | overlay("prod", minimum())
     ran, files = changed(repository, given, "--changed", "prod/limits.yaml")
-    assert ("dev/web (dev) would change too" in words(ran), files) == (True, {})
+    assert "dev/web (dev) would change too" in words(ran)
+    assert files == {}
 
 
 def test_a_unit_that_cannot_be_rendered_keeps_its_files(repository):
     remote = {"dev/kustomization.yaml": "resources: [../base, 'https://example.com/more.yaml']"}
     ran, files = changed(repository, BASE | remote | overlay("prod", minimum()))
-    assert ("dev may use the same line, and is not rendered" in words(ran), files) == (True, {})
+    assert "dev may use the same line, and is not rendered" in words(ran)
+    assert files == {}
 
 
 def test_a_base_outside_of_the_input_stays(repository):
     ran, files = changed(repository, BASE | overlay("prod", minimum()), "-f", "prod")
-    assert ("base/app.yaml is outside of the input" in words(ran), files) == (True, {})
+    assert "base/app.yaml is outside of the input" in words(ran)
+    assert files == {}
 
 
 def test_a_base_behind_a_link(repository):
     repository({"shared/kustomization.yaml": "resources: [app.yaml]", "shared/app.yaml": app()})
     Path("base").symlink_to("shared")
     ran, files = changed(repository, overlay("prod", minimum()))
-    assert (ran.status, list(files)) == (0, ["shared/app.yaml"])
+    assert list(files) == ["shared/app.yaml"]
+    assert ran.status == 0
 
 
 def test_the_values_that_win_change(repository):
     ran, files = changed(repository, WEB)
-    assert (ran.status, files) == (0, {"web/values.yaml": VALUES.replace("20Mi", "64Mi")})
+    assert files == {"web/values.yaml": VALUES.replace("20Mi", "64Mi")}
+    assert ran.status == 0
     unit = {"podlaw.yaml": "units: [{paths: [web], values: [prod.yaml]}]", "prod.yaml": VALUES}
     ran, files = changed(repository, WEB | unit)
-    assert (ran.status, list(files)) == (0, ["prod.yaml"])
+    assert list(files) == ["prod.yaml"]
+    assert ran.status == 0
 
 
 def test_a_missing_limit_is_added_to_the_values(repository):
     ran, files = changed(
         repository, WEB | {"web/templates/limits.yaml": minimum("1Mi", more=", default: {memory: 6Mi}")}
     )
-    assert (ran.status, files) == (
-        0,
-        {"web/values.yaml": VALUES.replace("  req", "  limits:\n    memory: 20Mi\n  req")},
-    )
+    assert files == {"web/values.yaml": VALUES.replace("  req", "  limits:\n    memory: 20Mi\n  req")}
+    assert ran.status == 0
 
 
 def test_a_random_name_is_no_change(repository):
     test = app("requests: {memory: 1Gi}", "test-{{ randAlphaNum 8 | lower }}")
     ran, files = changed(repository, WEB | {"web/templates/test.yaml": test})
-    assert (ran.status, list(files)) == (0, ["web/values.yaml"])
+    assert list(files) == ["web/values.yaml"]
+    assert ran.status == 0
 
 
 def test_a_literal_in_a_template(repository):
     """Only one of the two lines with this amount sets the request."""
     template = "{{- /*\nmemory: 20Mi\n*/}}\n" + app()
     ran, files = changed(repository, WEB | {"web/templates/app.yaml": template})
-    assert (ran.status, files) == (0, {"web/templates/app.yaml": template.replace("20Mi  #", "64Mi  #")})
+    assert files == {"web/templates/app.yaml": template.replace("20Mi  #", "64Mi  #")}
+    assert ran.status == 0
 
 
 HELPER = '{{- define "sizes" }}requests: {memory: {{ index . "main" }}}{{ end }}'
@@ -159,7 +170,8 @@ HELPER = '{{- define "sizes" }}requests: {memory: {{ index . "main" }}}{{ end }}
 def test_a_value_is_found_however_the_template_reaches_it(repository, resources, values, fixed):
     given = {"web/templates/app.yaml": app(resources), "web/values.yaml": values, "web/templates/_sizes.tpl": HELPER}
     ran, files = changed(repository, WEB | given)
-    assert (ran.status, files) == (0, {"web/values.yaml": values.replace(fixed.replace("64", "20"), fixed)})
+    assert files == {"web/values.yaml": values.replace(fixed.replace("64", "20"), fixed)}
+    assert ran.status == 0
 
 
 SMALL = "resources: {limits: {memory: 32Mi}}\n"
@@ -201,7 +213,8 @@ def test_values_anywhere_keep_working(repository, file, values):
         "web/values.yaml": f"least: 20Mi\nmost: ''\n{SMALL.replace('32Mi', '1Gi')}",
     }
     ran, files = changed(repository, WEB | chart | {file: f"region: eu\ntier: dev\n{values}"})
-    assert (files, f"(web with {file}) would be rejected" in words(ran)) == ({}, True)
+    assert files == {}
+    assert f"(web with {file}) would be rejected" in words(ran)
     assert "64Mi in a new value or values file beside web/values.yaml" in words(ran)
 
 
@@ -220,7 +233,8 @@ def test_other_files_with_a_key_of_the_values_block_nothing(repository):
 )
 def test_a_value_that_also_sets_another_field_stays(repository, more):
     ran, files = changed(repository, WEB | {"web/templates/app.yaml": WEB["web/templates/app.yaml"] + more})
-    assert (files, " of Deployment default/web (web) would change too" in words(ran)) == ({}, True)
+    assert files == {}
+    assert " of Deployment default/web (web) would change too" in words(ran)
 
 
 @pytest.mark.parametrize("readme", ["web/README.md", "README.md"])
@@ -228,7 +242,8 @@ def test_a_published_chart_stays(repository, readme):
     ran, files = changed(repository, WEB | {readme: "", "web/Chart.yaml": f"{CHART}maintainers: [name: team]\n"})
     is_published = readme.startswith("web")
     assert list(files) == ([] if is_published else ["web/values.yaml"])
-    assert ("published chart" in words(ran), "64Mi in web/values.yaml:4" in words(ran)) == (is_published, is_published)
+    assert ("published chart" in words(ran)) == is_published, ran.out
+    assert ("64Mi in web/values.yaml:4" in words(ran)) == is_published, ran.out
 
 
 def test_other_values_that_need_the_same_or_set_their_own_block_nothing(repository):
@@ -250,7 +265,7 @@ def test_a_copy_of_a_chart_stays(repository, origin, written):
     given = {f"shop/charts/{name}": text for name, text in WEB.items()} | {"shop/Chart.yaml": parent}
     ran, files = changed(repository, given)
     assert list(files) == written
-    assert ("in shop/values.yaml, under `web`" in words(ran)) == bool(origin)
+    assert ("in shop/values.yaml, under `web`" in words(ran)) == bool(origin), ran.out
 
 
 @pytest.mark.parametrize(
@@ -272,7 +287,8 @@ def test_a_chart_that_names_only_other_repositories_stays(repository, names, rem
     git = {".git/config": f'[remote "upstream"]\n\turl = {remote}\n'} if remote else {}
     ran, files = changed(repository, WEB | git | {"web/Chart.yaml": f"{CHART}{names}\n"})
     assert list(files) == ([] if is_copy else ["web/values.yaml"])
-    assert ("may be a copy" in words(ran), "64Mi in web/values.yaml:4" in words(ran)) == (is_copy, is_copy)
+    assert ("may be a copy" in words(ran)) == is_copy, ran.out
+    assert ("64Mi in web/values.yaml:4" in words(ran)) == is_copy, ran.out
 
 
 def test_the_label_of_helm_in_a_template_is_no_sign_of_its_output(repository):
@@ -296,7 +312,7 @@ def test_a_released_chart_stays(repository, folder, package, is_released):
     given = {name.replace("web", folder, 1): text for name, text in WEB.items()} | ({package: ""} if package else {})
     ran, files = changed(repository, given)
     assert list(files) == ([] if is_released else [f"{folder}/values.yaml"])
-    assert ("64Mi in the next version" in words(ran)) == is_released
+    assert ("64Mi in the next version" in words(ran)) == is_released, ran.out
 
 
 @pytest.mark.parametrize(
@@ -320,7 +336,8 @@ def test_other_installations_of_a_chart_count(repository, file, text, reason):
 def test_an_amount_is_traced_through_a_change_of_kind(repository, target):
     patch = f"patches: [{{target: {target}, patch: '- {{op: replace, path: /kind, value: ReplicaSet}}'}}]"
     ran, files = changed(repository, BASE | overlay("prod", minimum(), patch))
-    assert (ran.status, files) == (0, {"base/app.yaml": app().replace("20Mi", "64Mi")})
+    assert files == {"base/app.yaml": app().replace("20Mi", "64Mi")}
+    assert ran.status == 0
 
 
 def test_a_line_that_one_object_blocks_needs_no_search(repository, monkeypatch):
@@ -354,7 +371,9 @@ def test_charts_with_shared_lines_are_searched_together(repository, monkeypatch)
     read = Mock(wraps=fixing.read)
     monkeypatch.setattr(fixing, "read", read)
     ran = repository(files | {"limits.yaml": minimum()}, "--diff", "-v")
-    assert (ran.out.count("+b: 64Mi"), ran.out.count("+a:"), words(ran).count("would change too")) == (6, 0, 6)
+    assert ran.out.count("+b: 64Mi") == 6
+    assert ran.out.count("+a:") == 0
+    assert words(ran).count("would change too") == 6
     assert read.call_count <= 9
 
 

@@ -54,7 +54,8 @@ def audit(podlaw, tmp_path):
         file = tmp_path / "objects.jsonl"
         file.write_text("".join(f"{json.dumps(one)}\n" for one in objects))
         ran = podlaw("audit", "-f", file, "-o", "jsonl", *options)
-        assert (ran.status, ran.err) == (status, "")
+        assert ran.err == ""
+        assert ran.status == status
         *facts, digest = map(json.loads, ran.out.splitlines())
         assert digest.keys() == {"digest"}
         return facts
@@ -221,7 +222,8 @@ def test_nothing_counts_zero_times(audit):
     nothing = pod("aaaaa", resources={"requests": {"cpu": "0"}})
     facts = audit([deployment(0, {"limits": {"memory": "2Gi"}}), limit_range(), nothing])
     assert of(facts, "answered") == [{"kind": "Pod", "count": 1}]
-    assert all(one["count"] for one in facts)
+    for one in facts:
+        assert one["count"]
 
 
 @pytest.mark.parametrize(
@@ -449,7 +451,8 @@ def test_without_standard_output(small_fleet):
     """Only the exit status counts then."""
     closed = ["sh", "-c", 'exec "$@" >&-', "sh", sys.executable, "-m", "podlaw", "audit", "-f", small_fleet]
     ran = subprocess.run(closed, cwd=ROOT, capture_output=True, text=True, check=False)
-    assert (ran.returncode, ran.stderr) == (1, "")
+    assert ran.stderr == ""
+    assert ran.returncode == 1
 
 
 @pytest.mark.long
@@ -559,7 +562,8 @@ def test_half_a_character(podlaw, tmp_path):
     broken["spec"]["nodeName"] = "node-1"
     file.write_text(json.dumps(broken))
     ran = podlaw("audit", "-f", file, "--nodes", NODE / "summary.json")
-    assert (ran.status, ran.err) == (0, "")
+    assert ran.err == ""
+    assert ran.status == 0
     assert "without an answer" not in ran.out
 
 
@@ -570,7 +574,8 @@ def test_a_folder_with_too_many_files(podlaw, tmp_path, monkeypatch):
     for number in range(4):
         (tmp_path / f"{number}.json").write_text("{}")
     ran = podlaw("audit", "-f", tmp_path)
-    assert (ran.status, ran.err) == (2, f"podlaw: {tmp_path}: holds more than 2 files\n")
+    assert ran.err == f"podlaw: {tmp_path}: holds more than 2 files\n"
+    assert ran.status == 2
 
 
 @pytest.mark.parametrize("text", ["No resources found".encode("utf-16"), b"No resources found", b"{broken"])
@@ -621,7 +626,8 @@ def test_the_page(podlaw, tmp_path):
 )
 def test_mistakes(podlaw, options, text):
     ran = podlaw("audit", *options)
-    assert (ran.status, ran.out) == (2, "")
+    assert ran.out == ""
+    assert ran.status == 2
     assert text in ran.err
 
 

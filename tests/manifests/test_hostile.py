@@ -90,7 +90,8 @@ def asked(podlaw, tmp_path, data, suffix=".yaml", command="evaluate"):
 @pytest.mark.parametrize("name", long_except(BROKEN, BROKEN.keys() - {"200,000 documents"}))
 def test_broken(podlaw, tmp_path, name):
     ran, file = asked(podlaw, tmp_path, BROKEN[name])
-    assert (ran.status, ran.out) == (2, "")
+    assert ran.out == ""
+    assert ran.status == 2
     assert ran.err.startswith(("podlaw: nothing to evaluate", f"podlaw: {file}"))
     assert len(ran.err) < 1000
 
@@ -159,7 +160,8 @@ def test_damaged_manifests(podlaw, tmp_path):
 def test_a_name_that_is_no_name(podlaw):
     for name in ("\0", "a" * 5000, "\ud800"):
         ran = podlaw("evaluate", "-f", name)
-        assert (ran.status, ran.out) == (2, "")
+        assert ran.out == ""
+        assert ran.status == 2
         assert ran.err.startswith("podlaw: ")
 
 
@@ -175,5 +177,6 @@ def test_a_folder_that_leads_into_itself(podlaw, tmp_path):
 @pytest.mark.long
 def test_a_device(podlaw):
     ran = podlaw("evaluate", "-f", "/dev/zero")
-    assert (ran.status, ran.out) == (2, "")
+    assert ran.out == ""
+    assert ran.status == 2
     assert "/dev/zero: is larger than" in ran.err

@@ -33,7 +33,8 @@ def answered(podlaw, tmp_path, *documents, status=0, arguments=()):
     file = tmp_path / "m.yaml"
     file.write_text(yaml.safe_dump_all(map(whole, documents)))
     ran = podlaw("evaluate", "-f", file, "--output", "json", *arguments)
-    assert (ran.status, ran.err) == (status, "")
+    assert ran.err == ""
+    assert ran.status == status
     return json.loads(ran.out)
 
 
@@ -241,7 +242,8 @@ def test_wrong_shapes(podlaw, tmp_path, document, said):
     file.write_text(yaml.safe_dump(document))
     for command in ("evaluate", "explain"):
         ran = podlaw(command, "-f", file)
-        assert (ran.status, ran.err) == (2, "")
+        assert ran.err == ""
+        assert ran.status == 2
         assert said in ran.out
 
 

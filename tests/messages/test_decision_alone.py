@@ -34,7 +34,8 @@ def test_it_is_the_decision_of_the_full_answer(policy, pods):
         full.verdict.json_patch = ""
         assert evaluate(asked(item, "decision"), policy, None, memory) == full
         outcomes.add(alone.outcome)
-    assert (outcomes, left_out > 0) == ({pb.ADMISSION_ADMITTED, pb.ADMISSION_REJECTED}, True)
+    assert outcomes == {pb.ADMISSION_ADMITTED, pb.ADMISSION_REJECTED}
+    assert left_out > 0
 
 
 FACTS = """

@@ -37,7 +37,7 @@ def unknown(on_node):
 def test_no_needs_a_measurement_for_each_threshold(ask, measured, evicted):
     on_node = ask(on=node(conditions=[]), summary=summary(usage(memory=MI), **measured))
     assert on_node.eviction.evicted == evicted
-    assert ("nodePressure" in unknown(on_node)) == (evicted == UNKNOWN)
+    assert ("nodePressure" in unknown(on_node)) == (evicted == UNKNOWN), unknown(on_node)
 
 
 @pytest.mark.parametrize(("volumes", "evicted"), [({"cache": 1}, NO), ({}, UNKNOWN)])
@@ -54,7 +54,8 @@ def test_no_needs_the_size_of_each_limited_volume(ask, volumes, evicted):
 def test_usage_above_the_capacity_needs_no_summary(ask, pods, assumed, evicted):
     on_node = ask(pods=pods, assumed_usage=assumed)
     assert on_node.eviction.evicted == evicted
-    assert ("assumed-limits/capacity" in [finding.name for finding in on_node.findings]) == (evicted == YES)
+    names = [finding.name for finding in on_node.findings]
+    assert ("assumed-limits/capacity" in names) == (evicted == YES), names
     assert unknown(on_node).keys().isdisjoint(("eviction", "nodePressure")) == (evicted == YES)
 
 
@@ -139,7 +140,8 @@ def run_both(podlaw, folder, given, options):
 @pytest.mark.parametrize("disk", [{}, DISK])
 def test_commands_need_only_the_figures_of_what_is_assumed(podlaw, tmp_path, disk):
     for ran in run_both(podlaw, tmp_path, [node(**NO_CONDITIONS), summary(**MEMORY, **disk)], [SOME_MEMORY]):
-        assert (ran.status, "other signals is not checked" in " ".join(ran.out.split())) == (0, not disk)
+        assert ("other signals is not checked" in " ".join(ran.out.split())) == (not disk), ran.out
+        assert ran.status == 0
 
 
 @pytest.mark.parametrize(
@@ -157,8 +159,9 @@ def test_commands_need_only_the_figures_of_what_is_assumed(podlaw, tmp_path, dis
 )
 def test_commands_pass_only_what_was_checked(podlaw, tmp_path, given, options, says):
     evaluated, placed = run_both(podlaw, tmp_path, given, options)
-    assert (evaluated.status, placed.status) == ((1, 2) if says else (0, 0))
-    assert ("✓" in evaluated.out) == (not says)
+    assert evaluated.status == (1 if says else 0)
+    assert placed.status == (2 if says else 0)
+    assert ("✓" in evaluated.out) == (not says), evaluated.out
     if says:
         assert " ".join(evaluated.out.split()).count(says) == 1
         assert says in " ".join(placed.out.split())
@@ -171,7 +174,8 @@ def test_strict_fails_where_a_node_is_not_modelled(podlaw, tmp_path, system, sta
         files.append(tmp_path / f"{number}.json")
         files[-1].write_text(json.dumps(value))
     ran = podlaw("evaluate", "--strict", "-f", *files)
-    assert (ran.status, "not checked" in ran.out) == (status, bool(status))
+    assert ("not checked" in ran.out) == bool(status), ran.out
+    assert ran.status == status
 
 
 def test_a_uid_does_not_let_a_pod_without_a_node_finish(ask):

@@ -40,7 +40,8 @@ def test_the_answer_follows_the_saved_rules(browser, served):
         heading(tab, "rejects Pod default/a")
         text = tab.locator(".effects details[open] pre", has_text="limit > 5Gi")
         assert text.locator("mark").inner_text().strip() == "15    - when: >-"
-        assert (MARKUP in text.inner_text(), "examples" in text.inner_text()) == (True, False)
+        assert MARKUP in text.inner_text()
+        assert "examples" not in text.inner_text()
         tab.get_by_text("qos-class: class").click()
         tab.get_by_text("conclude: {qosClass: pod.computedClass}").wait_for()
         assert (findings(tab), overlaps(tab)) == ([], {})

@@ -72,11 +72,13 @@ def test_action(project, given, status):
     script.write_text(step["run"])
     command = ["bash", "--noprofile", "--norc", "-eo", "pipefail", script]
     ran = run(project, command, **{name: values[value] for name, value in step["env"].items()})
-    assert (ran.returncode, ran.stderr) == (status, "")
+    assert ran.stderr == ""
+    assert ran.returncode == status
     lines = ran.stdout.splitlines()
     assert len(lines) == status
-    assert all(line.startswith("::error file=deploy/web.yaml,line=10,col=9,title=") for line in lines)
-    assert all(WRONG in line for line in lines)
+    for line in lines:
+        assert line.startswith("::error file=deploy/web.yaml,line=10,col=9,title=")
+        assert WRONG in line
 
 
 @pytest.mark.renderers

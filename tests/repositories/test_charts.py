@@ -44,7 +44,9 @@ def test_a_chart_sees_the_version_of_the_rules(repository, condition, options, s
 def test_an_upgrade_renders_for_both_versions(repository):
     files = larger_if('semverCompare ">=1.37-0" .Capabilities.KubeVersion.Version')
     ran = repository(files, "--from", "1.35", "--to", "1.37", command="upgrade")
-    assert (ran.status, "1 newly rejected" in words(ran), "a chart renders other" in words(ran)) == (1, True, True)
+    assert "1 newly rejected" in words(ran)
+    assert "a chart renders other" in words(ran)
+    assert ran.status == 1
     assert repository({}, "--from", "1.35", "--to", "1.36", command="upgrade").status == 0
     assert "renders differently" in words(repository({}, "--from", "1.35", "--to", "1.37", command="audit"))
 
@@ -60,8 +62,10 @@ def test_an_api_that_only_helm_offers(repository):
 def test_values_outside_of_a_chart_are_listed_until_they_are_releases(repository):
     files = chart("{{ .Values.memory }}", "{{ .Release.Name }}")
     files |= {"a/values.yaml": "other: 1", "b.yaml": "memory: 3Gi", "mkdocs.yaml": "site_name: web"}
-    listed = json.loads(repository(files, "-o", "json").out)
-    assert [name in json.dumps(listed) for name in ("a/values.yaml", "b.yaml", "mkdocs.yaml")] == [True, True, False]
+    listed = json.dumps(json.loads(repository(files, "-o", "json").out))
+    assert "a/values.yaml" in listed
+    assert "b.yaml" in listed
+    assert "mkdocs.yaml" not in listed
     settings = {"podlaw.yaml": "units: [{paths: [web], releases: {a: [a/values.yaml], b: [b.yaml]}}]"}
     assert rejections(repository(settings, "-o", "sarif")) == [("b.yaml", 1)]
     assert "not checked" not in words(repository({}))
@@ -79,14 +83,16 @@ def test_files_above_a_kustomization(repository, tmp_path):
     assert repository(files | {"b/web.yaml": deployment()}).status == 1
     (tmp_path / "outside.yaml").write_text(deployment(name="private"))
     text = words(repository({"a/kustomization.yaml": "resources: [../limits.yaml, ../../outside.yaml]"}, "-v"))
-    assert ("outside of the repository" in text, "private" in text) == (True, False)
+    assert "outside of the repository" in text
+    assert "private" not in text
 
 
 @renderers
 @pytest.mark.parametrize("text", ["resources:\n{% if a %}\n- a.yaml\n{% endif %}", "resources: ['{{ name }}.yaml']"])
 def test_a_templated_kustomization_is_one_unit(repository, text):
     ran = repository(chart("3Gi") | {"scaffold/kustomization.yaml": text})
-    assert (ran.status, "it is a template" in words(ran)) == (1, True)
+    assert "it is a template" in words(ran)
+    assert ran.status == 1
 
 
 @renderers
@@ -123,4 +129,5 @@ def test_an_empty_rendering_is_not_blamed_for_one_that_fails(repository, templat
         "worker/Chart.yaml": CHART.replace("web", "worker"),
     }
     ran = repository(charts | {"worker/templates/worker.yaml": template, "limits.yaml": limit_range()})
-    assert (ran.status, ran.err) == (2, f"podlaw: nothing to evaluate: {cause}\n")
+    assert ran.err == f"podlaw: nothing to evaluate: {cause}\n"
+    assert ran.status == 2

@@ -31,7 +31,8 @@ def kustomized(tmp_path):
 
 def test_a_folder_with_a_kustomization(podlaw, kustomized):
     ran = podlaw("evaluate", "--no-render", "-f", kustomized)
-    assert (ran.status, ran.err) == (0, "")
+    assert ran.err == ""
+    assert ran.status == 0
     assert "✓ 1 workload would be admitted " in ran.out
     assert ran.out.startswith("Skipped: 1 Kustomization, 2 Kustomize patch\n")
 
@@ -102,4 +103,5 @@ def test_what_is_not_checked_is_not_called_absent(podlaw, tmp_path):
     release = "apiVersion: helm.toolkit.fluxcd.io/v2\nkind: HelmRelease\nmetadata: {name: web}\n"
     (tmp_path / "m.yaml").write_text(f"{CONFIG_MAP}\n---\n{release}")
     ran = podlaw("evaluate", "-f", tmp_path)
-    assert (ran.status, ran.err) == (2, "podlaw: nothing to evaluate: nothing that creates Pods was checked\n")
+    assert ran.err == "podlaw: nothing to evaluate: nothing that creates Pods was checked\n"
+    assert ran.status == 2

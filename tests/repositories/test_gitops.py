@@ -47,7 +47,8 @@ def argo_set(**generator):
 def test_what_is_deployed(repository, deployer, reason):
     for command in ("evaluate", "audit"):
         ran = repository(FILES | {"app.yaml": json.dumps(deployer)}, "--strict", command=command)
-        assert (ran.status, reason in words(ran)) == (int(bool(reason)), True), ran
+        assert reason in words(ran), ran
+        assert ran.status == int(bool(reason))
 
 
 def test_an_excluded_file_is_still_deployed(repository):
@@ -81,7 +82,8 @@ def test_a_kustomization(repository, path, options, status):
 def test_limits_in_a_subfolder_need_recursion(repository, source, is_checked):
     files = FILES | {"app.yaml": json.dumps(argo(**source)), "apps/shop/policy/a.yaml": limit_range("8Gi", "shop")}
     ran = repository(files, "--strict", "-v")
-    assert (ran.status == 0, "✓ Deployment shop/web" in words(ran)) == (is_checked, is_checked)
+    assert ("✓ Deployment shop/web" in words(ran)) == is_checked, ran.out
+    assert (ran.status == 0) == is_checked
 
 
 SIZED = {
@@ -106,7 +108,8 @@ SIZED = {
 )
 def test_a_chart_is_rendered_as_argo_installs_it(repository, helm, text):
     ran = repository(FILES | SIZED | {"app.yaml": json.dumps(argo(path="chart", helm=helm))}, "--strict")
-    assert (ran.status, text in words(ran)) == (int(bool(text)), True), ran
+    assert text in words(ran), ran
+    assert ran.status == int(bool(text))
 
 
 @pytest.mark.renderers
@@ -127,7 +130,8 @@ def test_a_declared_release_must_be_that_of_the_application(repository):
 )
 def test_what_does_not_render_is_told_once(repository, broken):
     ran = repository(FILES | broken | {"app.yaml": json.dumps(argo(path="broken"))})
-    assert ("? 1 unit not rendered" in words(ran), words(ran).count("not checked")) == (True, 1)
+    assert "? 1 unit not rendered" in words(ran)
+    assert words(ran).count("not checked") == 1
     assert repository({}, "--strict").status == 1
 
 
@@ -147,7 +151,8 @@ def test_another_application_of_a_chart_takes_no_verdict_from_its_release(reposi
     chart = {"web/Chart.yaml": CHART, "web/templates/all.yaml": f"{deployment('1Gi', 'api')}---\n{limit_range()}"}
     other = argo("prod", path="web", targetRevision="production") | {"metadata": {"name": "prod"}}
     ran = repository(FILES | chart | {"a.yaml": json.dumps(argo("dev", path="web")), "b.yaml": json.dumps(other)})
-    assert ("✓ web:app 1 admitted" in words(ran), "origin and revision" in words(ran)) == (True, True)
+    assert "✓ web:app 1 admitted" in words(ran)
+    assert "origin and revision" in words(ran)
 
 
 @pytest.mark.renderers
@@ -159,7 +164,8 @@ def test_limits_that_are_deployed_from_a_base_leave_their_namespace_open(reposit
         "tools/kustomization.yaml": "namespace: tools\nresources: [../limits]",
         "app.yaml": json.dumps(flux(path="./limits", targetNamespace=target)),
     }
-    assert ("deploys limits into its namespace" in words(repository(FILES | files))) == is_open
+    text = words(repository(FILES | files))
+    assert ("deploys limits into its namespace" in text) == is_open, text
 
 
 @pytest.mark.renderers
@@ -186,4 +192,5 @@ def test_plain_files_in_the_folder_of_a_chart_hide_no_release(repository):
         "other/extra.yaml": deployment("512Mi"),
     }
     ran = repository(FILES | files | {"apps/shop/web.yaml": deployment("512Mi", namespace="shop")})
-    assert (ran.status, "Deployment shop/large" in words(ran)) == (1, True), ran
+    assert "Deployment shop/large" in words(ran), ran
+    assert ran.status == 1

@@ -39,7 +39,8 @@ def kyverno(**rule):
 )
 def test_limits_that_will_be_created(repository, files):
     text = words(repository(WEB | files, "-v"))
-    assert ("? Deployment shop/web" in text, "✓" in text) == (True, False)
+    assert "? Deployment shop/web" in text
+    assert "✓" not in text
 
 
 @pytest.mark.parametrize(
@@ -60,7 +61,8 @@ def test_what_hides_no_limits(repository, files):
 @pytest.mark.parametrize("template", [deployment("{{ most }}"), limit_range("{{ most }}", "other")])
 def test_a_template_without_limits_for_the_namespace(repository, template):
     text = words(repository(WEB | {"a.yaml.j2": template}, "-v"))
-    assert ("✓ Deployment shop/web" in text, "a.yaml.j2 not checked" in text) == (True, True)
+    assert "✓ Deployment shop/web" in text
+    assert "a.yaml.j2 not checked" in text
 
 
 def test_a_named_template_is_read(repository):
@@ -85,7 +87,8 @@ def test_the_patch_of_an_unused_component_is_no_manifest(repository, field, coun
 def test_a_quota_that_rejects_a_service_applies_to_something(repository):
     head = "apiVersion: v1\nmetadata: {name: a}\nkind: "
     ran = repository(WEB | {"a.yaml": head + "ResourceQuota\nspec: {hard: {services: 0}}", "b.yaml": head + "Service"})
-    assert (ran.status, "applies to nothing" in words(ran)) == (1, False)
+    assert "applies to nothing" not in words(ran)
+    assert ran.status == 1
 
 
 def test_flagger_runs_a_second_copy_of_a_workload(repository):

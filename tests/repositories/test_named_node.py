@@ -30,7 +30,8 @@ def test_the_patched_pod_needs_room_beside_those_on_the_node(podlaw, tmp_path, m
     evaluated = podlaw("evaluate", "--strict", "-f", on, others, app)
     placed = podlaw("node", "--node", on, "--pods", others, "--pod", app)
     for ran in (evaluated, placed):
-        assert (ran.status, "does not fit" in ran.out) == (status, bool(status))
+        assert ("does not fit" in ran.out) == bool(status), ran.out
+        assert ran.status == status
 
 
 @pytest.mark.parametrize(("name", "status"), [("agent", 0), ("other", 1)])

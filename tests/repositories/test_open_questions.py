@@ -46,7 +46,8 @@ def test_named_limits_do_not_take_the_only_ones_away(repository, folder):
     )
     named = yaml.dump(limit_range(name="company", min={"cpu": "1m"}) | {"metadata": {"name": "company"}})
     ran = repository(WEB | own | {"../named.yaml": named}, "-f", ".", "../named.yaml")
-    assert (ran.status, "Checked against LimitRange bounds, company" in words(ran)) == (1, True), ran.out
+    assert "Checked against LimitRange bounds, company" in words(ran)
+    assert ran.status == 1, ran.out
 
 
 @pytest.mark.renderers
@@ -81,7 +82,8 @@ def test_limits_of_no_unit_for_all_workloads_fail_the_run(repository, arguments,
 def test_a_chart_whose_pods_need_other_values_is_not_checked(repository, template, is_open):
     chart = {"db/Chart.yaml": CHART, "db/templates/a.yaml": template}
     ran = repository(chart | {"other.yaml": yaml.dump(deployment(name="other"))}, "--strict")
-    assert (ran.status, "creates no Pods with its default values" in words(ran)) == (int(is_open), is_open)
+    assert ("creates no Pods with its default values" in words(ran)) == is_open, ran.out
+    assert ran.status == int(is_open)
 
 
 @pytest.mark.renderers
@@ -104,7 +106,8 @@ def test_a_patch_that_lies_around_is_no_workload(repository, more, arguments, is
         "spec": {"template": {"spec": {"containers": [{"name": "app", **more}, {"name": "added", "image": "a"}]}}}
     }
     ran = repository({"a.yaml": yaml.dump(patch), "b.yaml": yaml.dump(deployment(name="b"))}, *arguments)
-    assert (ran.status, "seems to be a patch" in words(ran)) == (int(not is_patch), is_patch)
+    assert ("seems to be a patch" in words(ran)) == is_patch, ran.out
+    assert ran.status == int(not is_patch)
 
 
 @pytest.mark.parametrize("folder", ["deprecated", "apps/_disabled"])
@@ -138,7 +141,8 @@ def test_a_base_is_not_rejected_for_what_a_broken_overlay_may_patch(repository, 
 )
 def test_markdown_in_a_yaml_file_is_not_checked(repository, text, status):
     ran = repository({"design.yaml": text, "app.yaml": yaml.dump(deployment(name="other"))})
-    assert (ran.status, "? 1 not checked, 1 admitted" in words(ran)) == (status, not status)
+    assert ("? 1 not checked, 1 admitted" in words(ran)) == (not status), ran.out
+    assert ran.status == status
 
 
 @pytest.mark.renderers
@@ -163,7 +167,8 @@ SIZES = "server:\n  resources:\n    limits: {memory: 1Gi}\n"
 )
 def test_values_for_a_chart_from_elsewhere_are_not_checked(repository, name, text, is_open):
     ran = repository({"app.yaml": yaml.dump(deployment()), name: text}, "--strict")
-    assert (ran.status, "pipe `helm template`" in words(ran)) == (int(is_open), is_open)
+    assert ("pipe `helm template`" in words(ran)) == is_open, ran.out
+    assert ran.status == int(is_open)
 
 
 @pytest.mark.renderers
@@ -190,7 +195,8 @@ def test_an_unused_component_is_not_checked(repository, components, status):
         "large/a.yaml": LARGE,
     }
     ran = repository(files, "--strict")
-    assert (ran.status, "Component large" in ran.out) == (status, bool(status))
+    assert ("Component large" in ran.out) == bool(status), ran.out
+    assert ran.status == status
 
 
 PARTIAL = yaml.dump(manifest("StatefulSet", "db", "apps/v1", spec={"replicas": 3}))
@@ -212,7 +218,8 @@ TEST = "apiVersion: chainsaw.kyverno.io/v1alpha1\nkind: Test\nspec: {steps: [try
 )
 def test_assertions_of_tests_are_skipped(repository, files, is_skipped):
     ran = repository({"app.yaml": yaml.dump(deployment())} | files)
-    assert (ran.status == 0, "test assertion" in words(ran)) == (is_skipped, is_skipped)
+    assert ("test assertion" in words(ran)) == is_skipped, ran.out
+    assert (ran.status == 0) == is_skipped
 
 
 def flux(path, cluster):
@@ -237,7 +244,7 @@ def test_clusters_share_no_limits(repository, deployer, second, status, is_rende
         files["a/kustomization.yaml"] = "resources: [all.yaml]"
     text = words(repository(files))
     assert "were not applied" not in text
-    assert ("requires amounts that are missing" in text) == bool(status)
+    assert ("requires amounts that are missing" in text) == bool(status), text
 
 
 @pytest.mark.renderers
@@ -259,14 +266,16 @@ def test_a_limit_range_applies_in_its_cluster_but_not_to_a_variant(repository, n
 @pytest.mark.parametrize(("folder", "is_listed"), [("cue.mod/gen", False), ("cue.mod/pkg", False), ("gen", True)])
 def test_the_dependencies_of_a_cue_module_are_not_read(repository, folder, is_listed):
     files = {"app.yaml": yaml.dump(deployment()), f"{folder}/a.cue": 'apiVersion: "apps/v1"\nkind: "Deployment"\n'}
-    assert ("a.cue" in repository(files).out) == is_listed
+    out = repository(files).out
+    assert ("a.cue" in out) == is_listed, out
 
 
 @pytest.mark.parametrize(("target", "is_skipped"), [("web", False), ("elsewhere", True)])
 def test_an_autoscaler_is_skipped_only_without_its_workload(repository, target, is_skipped):
     spec = {"targetRef": {"apiVersion": "apps/v1", "kind": "Deployment", "name": target}}
     scaler = manifest("VerticalPodAutoscaler", "v", "autoscaling.k8s.io/v1", spec=spec)
-    assert ("Skipped" in repository({"all.yaml": yaml.dump_all([deployment(), scaler])}).out) == is_skipped
+    out = repository({"all.yaml": yaml.dump_all([deployment(), scaler])}).out
+    assert ("Skipped" in out) == is_skipped, out
 
 
 @pytest.mark.parametrize(("marker", "status"), [("modules.txt", 0), ("README", 1)])
@@ -286,7 +295,8 @@ def test_a_variant_of_another_kind_does_not_add_up(repository, more, is_summed):
         "two/kustomization.yaml": f"resources: [../base]\n{patch}\n{more}",
         "quota.yaml": yaml.dump(quota({"pods": "10"})),
     }
-    assert ("is shared by" in words(repository(files))) == is_summed
+    text = words(repository(files))
+    assert ("is shared by" in text) == is_summed, text
 
 
 @pytest.mark.parametrize(
@@ -314,7 +324,8 @@ def test_separate_examples_do_not_add_up(repository, first, second, is_summed):
     for name, folder in (("a", first), ("b", second)):
         files[f"{folder}/kustomization.yaml"] = "resources: [app.yaml]"
         files[f"{folder}/app.yaml"] = yaml.dump(deployment(name=name, replicas=2))
-    assert ("together need 4" in words(repository(files, "-f", ".", "quota.yaml"))) == is_summed
+    text = words(repository(files, "-f", ".", "quota.yaml"))
+    assert ("together need 4" in text) == is_summed, text
 
 
 @pytest.mark.parametrize(
@@ -340,5 +351,7 @@ def test_an_open_sum_is_not_put_on_a_neighbour(repository):
     for name, value in (("a", deployment()), ("b", unknown)):
         files |= {f"{name}/kustomization.yaml": "resources: [app.yaml]", f"{name}/app.yaml": yaml.dump(value)}
     text = words(repository(files))
-    assert ("✓ a 1 admitted" in text, "? b 1 not checked" in text, "(a)" in text) == (True, True, False), text
+    assert "✓ a 1 admitted" in text
+    assert "? b 1 not checked" in text
+    assert "(a)" not in text
     assert "? 1 not checked, 1 admitted, 1 ResourceQuota not checked" in text

@@ -24,7 +24,8 @@ def evaluated(repository, *objects):
 @pytest.mark.parametrize("build", OBJECTS.values(), ids=OBJECTS)
 def test_a_placeholder_is_not_checked(repository, build):
     ran = evaluated(repository, *(with_suffix(build(text), number) for number, text in enumerate(FORMS)))
-    assert (ran.status, f"? {len(FORMS)} not checked, 1 admitted" in words(ran)) == (0, True), ran.out
+    assert f"? {len(FORMS)} not checked, 1 admitted" in words(ran)
+    assert ran.status == 0, ran.out
 
 
 def with_suffix(value, number):
@@ -46,7 +47,8 @@ def test_a_placeholder_in_a_name_hides_no_other_fault(repository):
 
 def test_an_unreadable_amount_is_shown(repository):
     text = words(evaluated(repository, OBJECTS["storage"]("plenty")))
-    assert ('"plenty"' in text, "regular expression" in text) == (True, False)
+    assert '"plenty"' in text
+    assert "regular expression" not in text
 
 
 @pytest.mark.parametrize("field", ["parallelism", "completions"])
@@ -55,4 +57,5 @@ def test_a_placeholder_as_a_count_gets_no_tick_without_a_quota(repository, field
     template = {"spec": {"containers": [container()], "restartPolicy": "Never"}}
     objects = manifest("Job", "once", "batch/v1", spec={field: count, "template": template}), deployment(replicas=count)
     text = words(repository({"all.yaml": yaml.dump_all(objects)}))
-    assert ("NUM_NODES is not a number" in text, "? 2 not checked" in text) == (is_open, is_open), text
+    assert ("NUM_NODES is not a number" in text) == is_open, text
+    assert ("? 2 not checked" in text) == is_open, text

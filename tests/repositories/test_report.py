@@ -76,7 +76,8 @@ SHOWN = {
 @pytest.mark.parametrize(("text", "case"), SHOWN.items(), ids=SHOWN)
 def test_a_minor_warning_must_be_asked_for(repository, text, case):
     objects, is_shown = case
-    assert (text.lower() in words(repository({"all.yaml": yaml.dump_all(objects)})).lower()) == is_shown
+    shown = words(repository({"all.yaml": yaml.dump_all(objects)})).lower()
+    assert (text.lower() in shown) == is_shown, shown
     for option in ("-v", "--strict"):
         assert text.lower() in words(repository({}, option)).lower()
     assert text in repository({}, "-o", "json").out
@@ -87,14 +88,16 @@ def test_an_unseen_sidecar_is_an_open_question_and_gets_no_tick(repository):
     ran = repository({"all.yaml": yaml.dump_all([meshed, quota({"cpu": 5})])})
     assert "? Pod shop/web" in ran.out
     assert "? 1 workload would be admitted (1 checked only in part)" in ran.out
-    assert (ran.status, repository({}, "--strict").status) == (0, 1)
+    assert ran.status == 0
+    assert repository({}, "--strict").status == 1
 
 
 def test_a_default_of_a_limit_range_is_one_warning(repository):
     objects = [deployment(container(name), name=name) for name in "abc"]
     ranges = limit_range("one", default={"cpu": 1}), limit_range("two", default={"cpu": 2})
     text = words(repository({"all.yaml": yaml.dump_all([*objects, *ranges])}))
-    assert (text.count("chooses at random"), "Deployment shop/a and 2 more" in text) == (1, True)
+    assert text.count("chooses at random") == 1
+    assert "Deployment shop/a and 2 more" in text
     assert "random order" not in text
 
 
@@ -103,7 +106,8 @@ def test_an_order_that_changes_only_the_annotation_is_no_warning(repository, mem
     """In limitranger.mergePodResourceRequirements, the last range that sets something overwrites the annotation."""
     ranges = limit_range("one", default={"memory": memory}), limit_range("two", default={"memory": "1Gi", "cpu": 1})
     ran = repository({"all.yaml": yaml.dump_all([pod(), *ranges])}, "--strict")
-    assert (ran.status, "random" in ran.out) == (0, False)
+    assert "random" not in ran.out
+    assert ran.status == 0
 
 
 def test_an_order_that_changes_an_amount_names_it(repository):
@@ -148,4 +152,4 @@ def test_a_syntax_error_after_a_variable_keeps_its_message(repository, line, may
     broken = f"apiVersion: v1\nkind: Pod\nspec:\n  containers:\n  - name: app\n{line}\n   resources: {{}}\n"
     text = words(repository({"broken.yaml": broken, "web.yaml": yaml.dump(pod(ONE))}))
     assert "helm template" in text
-    assert ("expected" in text) == may_be_a_mistake
+    assert ("expected" in text) == may_be_a_mistake, text

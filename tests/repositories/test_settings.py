@@ -25,14 +25,16 @@ def evaluate(podlaw, tmp_path, monkeypatch):
 
 def test_an_ignored_warning(evaluate):
     ran = evaluate("ignore:\n- finding: amounts/fraction-of-a-byte\n  reason: A test.\n")
-    assert (ran.status, ran.err) == (0, "")
+    assert ran.err == ""
+    assert ran.status == 0
     assert "✓ 1 workload would be admitted " in ran.out
 
 
 @pytest.mark.parametrize("settings", ["", "# ignore:\n", "ignore:\n# - finding: amounts/fraction-of-a-byte\n"])
 def test_settings_that_are_commented_out(evaluate, settings):
     ran = evaluate(settings)
-    assert (ran.status, ran.err) == (0, "")
+    assert ran.err == ""
+    assert ran.status == 0
     assert ran.out.startswith("! Pod default/web ")
 
 

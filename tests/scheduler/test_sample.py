@@ -18,7 +18,9 @@ def test_the_answers_agree(policy, sample):
     grades = compare(calls + clusters[:6], policy)  # each costs as much as 50 calls
 
     assert find_faults(grades, packing_share=0) == []
-    assert all(names[RIGHT_YES] and names[RIGHT_NO] for names in grades.values())
+    for names in grades.values():
+        assert names[RIGHT_YES]
+        assert names[RIGHT_NO]
 
 
 @pytest.mark.long

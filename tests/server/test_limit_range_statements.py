@@ -42,7 +42,8 @@ def merged(verdict, name="app"):
 )
 def test_defaults_fill_gaps_and_bounds_check_the_result(stub, declared, amounts, message):
     verdict = evaluate(stub, pod(container(**declared)), BOUNDS).verdict
-    assert (merged(verdict), verdict.allowed) == (amounts, not message)
+    assert merged(verdict) == amounts
+    assert verdict.allowed == (not message)
     assert message in rejections(verdict)
 
 
@@ -108,7 +109,8 @@ def test_a_type_appears_once(stub):
     twice = limit_range()
     twice["spec"]["limits"] *= 2
     verdict = evaluate(stub, None, twice).verdict
-    assert (verdict.allowed, verdict.findings[0].type) == (False, "FieldValueDuplicate")
+    assert verdict.allowed is False
+    assert verdict.findings[0].type == "FieldValueDuplicate"
 
 
 @pytest.mark.parametrize(

@@ -250,5 +250,6 @@ def test_the_kubelet_counts_a_single_missing_figure_as_zero(ask):
     stats = summary(a=1, c=GI)
     del stats["pods"][1]["memory"]
     place = ask(pod("c"), [pod("a")], stats).verdict.on_node.ranks[0]
-    assert (place.rank, place.HasField("usage")) == (2, False)
+    assert place.rank == 2
+    assert not place.HasField("usage")
     assert place.reason.startswith("has no figure for memory (the kubelet counts 0)")

@@ -22,7 +22,7 @@ UNLIMITED = pod(FOO, container("bar"), volumes=VOLUMES)
 def test_only_limits_of_containers_make_the_budget(stub, subject, budget):
     verdict = evaluate(stub, subject, node=node()).verdict
     assert verdict.on_node.storage.budget == budget
-    assert ("storage/lone-limit" in names(verdict)) is (subject is POTATO)
+    assert ("storage/lone-limit" in names(verdict)) is (subject is POTATO), names(verdict)
 
 
 def test_a_snippet_without_images_has_its_budget(stub):
@@ -50,8 +50,9 @@ def test_three_checks_evict_the_whole_pod(stub, subject, used, check):
     verdict = evaluate(stub, subject, node=node(usage(**used))).verdict
     eviction = verdict.on_node.eviction
     assert verdict.allowed
-    assert (eviction.evicted == pb.DECISION_YES, eviction.check) == (bool(check), check)
-    assert ("usage exceeds the total limit of containers" in eviction.message) is (check == "pod")
+    assert (eviction.evicted == pb.DECISION_YES) == bool(check)
+    assert eviction.check == check
+    assert ("usage exceeds the total limit of containers" in eviction.message) is (check == "pod"), eviction.message
 
 
 @pytest.mark.parametrize(

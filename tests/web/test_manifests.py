@@ -88,7 +88,8 @@ def test_what_cannot_be_read_is_named(server, text, error):
 
 def test_too_many_objects(server):
     response = call(server.url, "EvaluateManifests", {"files": [{"text": "{kind: Pod}\n---\n" * 1001}]})
-    assert (response.status, response.json["code"]) == (400, "invalid_argument")
+    assert response.status == 400
+    assert response.json["code"] == "invalid_argument"
     assert "1001 objects" in response.json["message"]
 
 

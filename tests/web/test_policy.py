@@ -60,7 +60,8 @@ def test_errors_are_those_of_grpc(server, stub, message, status, code):
     with pytest.raises(grpc.RpcError) as caught:
         stub.Evaluate(ParseDict(message, pb.EvaluateRequest()), timeout=DEADLINE)
     expected = rpc_status.from_call(caught.value)
-    assert (response.status, response.json["code"]) == (status, code)
+    assert response.status == status
+    assert response.json["code"] == code
     assert caught.value.code().name.lower() == code
     assert [packed(one) for one in response.json["details"]] == [
         (one.TypeName(), one.value) for one in expected.details
@@ -100,19 +101,23 @@ def test_json_of_something_else(server, body, message):
 
 def test_bytes_of_something_else(server):
     response = call(server.url, "Evaluate", b"\xff\xff", "proto")
-    assert (response.status, response.json["details"][0]["debug"]["reason"]) == (400, "DAMAGED_MESSAGE")
+    assert response.status == 400
+    assert response.json["details"][0]["debug"]["reason"] == "DAMAGED_MESSAGE"
 
 
 def test_a_request_that_is_too_large(server):
     response = call(server.url, "Evaluate", {"pod": {"text": " " * (4 * 1024 * 1024)}})
-    assert (response.status, response.json["code"]) == (429, "resource_exhausted")
+    assert response.status == 429
+    assert response.json["code"] == "resource_exhausted"
 
 
 def test_the_request_id_is_returned_and_logged(server):
     response = call(server.url, "Evaluate", REFUSED, x_request_id="web-test.1")
     assert response.headers["x-request-id"] == "web-test.1"
     (line,) = wait_until(lambda: [line for line in server.log("call") if line["requestId"] == "web-test.1"])
-    assert (line["method"], line["code"], line["allowed"]) == ("Evaluate", "OK", False)
+    assert line["method"] == "Evaluate"
+    assert line["code"] == "OK"
+    assert line["allowed"] is False
     assert line["caller"].startswith("ipv4:127.0.0.1:")
 
 
@@ -124,7 +129,8 @@ def test_headers_that_are_not_utf_8_do_no_harm(server):
 def test_the_client_sets_a_deadline(server):
     batch = {"requests": [{"pod": {"text": POD}}] * 1000}
     response = call(server.url, "BatchEvaluate", batch, connect_timeout_ms="1")
-    assert (response.status, response.json["code"]) == (504, "deadline_exceeded")
+    assert response.status == 504
+    assert response.json["code"] == "deadline_exceeded"
 
 
 def test_grpc_web(server):

@@ -66,7 +66,8 @@ def test_only_copied_requests_are_halved(house, metadata, wanted):
 def test_their_examples_hold(podlaw, house):
     assert podlaw("rules", "check", house).out.startswith("2 rules in 3 rule sets: all are sound")
     ran = podlaw("rules", "test", house)
-    assert (ran.status, "no tests found, so only the 5 examples" in ran.out) == (0, True)
+    assert "no tests found, so only the 5 examples" in ran.out
+    assert ran.status == 0
 
 
 def test_explain_names_the_rule_that_removed_an_amount(podlaw, house, tmp_path):

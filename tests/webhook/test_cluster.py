@@ -105,7 +105,8 @@ def test_the_manifests_are_accepted(cluster):
     names = ("webhook/webhook.yaml", "cluster-reader.yaml", "kubelet-statistics.yaml")
     files = [f"--filename={ROOT / 'deploy' / name}" for name in names]
     ran = cluster.server.kubectl("apply", "--dry-run=server", "--validate=strict", *files)
-    assert (ran.returncode, ran.stderr) == (0, "")
+    assert ran.stderr == ""
+    assert ran.returncode == 0
     assert ran.stdout.count("(server dry run)") == 12
 
 
@@ -137,7 +138,8 @@ class TestFaults:
                     wait_until(lambda: applied.done() or b'{result="warned"}' in webhook.send("GET", "/metrics")[1])
             assert applied.result().returncode == 0
         stored = cluster.server.kubectl("get", "deployments", "--namespace=busy", "--output=name").stdout.splitlines()
-        assert (len(stored), restarts > 1) == (2000, True)
+        assert len(stored) == 2000
+        assert restarts > 1
 
     def test_new_certificates_of_both_sides(self, cluster, tmp_path, monkeypatch):
         (tmp_path / "sitecustomize.py").write_text("from podlaw.cluster import watch\nwatch._WATCH_SECONDS = 1\n")

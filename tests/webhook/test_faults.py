@@ -80,7 +80,7 @@ def test_a_version_that_podlaw_does_not_know(tmp_path):
 def test_an_old_view_is_an_error(policy, age, is_denied):
     found = answered(policy, REVIEWS["Deployment web"], View(limit_range("shop", DEFAULT), age=age))
     assert bool(found.denied) is is_denied
-    assert ("last reached the API server 1000 seconds ago" in found.error) is not is_denied
+    assert ("last reached the API server 1000 seconds ago" in found.error) is not is_denied, found.error
 
 
 def test_an_old_view_only_warns_under_warn(policy):

@@ -84,7 +84,8 @@ def test_fields_that_no_rule_reads_change_nothing(house, team, denial):
     value["metadata"]["managedFields"] = [{"fieldsV1": "DEEP"}]
     text = json.dumps(review_of(value)).replace('"DEEP"', '{"f:a":' * 5000 + "{}" + "}" * 5000)
     answer = asyncio.run(Reviewer(View(SHOP), Calls(house), DEADLINE).answer(read_review(text.encode())))
-    assert (answer.denied, answer.is_checked) == (denial, True)
+    assert answer.denied == denial
+    assert answer.is_checked is True
 
 
 def test_a_review_that_is_too_large_to_read(house):
@@ -122,7 +123,8 @@ def test_a_large_object_cannot_cause_a_failure_that_lets_it_pass(house):
 def test_the_failure_policy_decides_about_an_object_with_a_long_script(house):
     usual = pod(container() | {"args": ["a" * 100_000]})
     answer = answered(house, review_of(usual), View(SHOP), calls=failing(WorkerLostError()))
-    assert (answer.denied, bool(answer.error)) == ("", True)
+    assert answer.denied == ""
+    assert answer.error
 
 
 def test_scaling_never_fails(house):
@@ -145,7 +147,8 @@ def test_only_a_controller_can_name_an_owner(house, version, user, is_denied):
     agent = marked(pod(), agent="yes")
     reference = {"apiVersion": version, "kind": "DaemonSet", "name": "agent", "uid": "1", "controller": True}
     agent["metadata"]["ownerReferences"] = [reference]
-    assert ("no agent" in answered(house, review_of(agent, user=user), View(SHOP)).denied) is is_denied
+    denial = answered(house, review_of(agent, user=user), View(SHOP)).denied
+    assert ("no agent" in denial) is is_denied, denial
 
 
 def owned_by(value, kind, version):
@@ -264,7 +267,8 @@ def with_memory(kind, *amounts):
 )
 def test_an_object_that_breaks_a_rule_cannot_get_worse(house, kind, before, after, is_denied):
     review = review_of(with_memory(kind, *after), old=with_memory(kind, *before))
-    assert ("too large" in answered(house, review, View(namespace(env="prod"))).denied) is is_denied
+    denial = answered(house, review, View(namespace(env="prod"))).denied
+    assert ("too large" in denial) is is_denied, denial
 
 
 def test_a_claim_that_is_too_large_cannot_grow(house):
