@@ -206,6 +206,26 @@ rules:
     denies:
     - 3Mi is not positive integer multiple of hugepages-2Mi
     - 3Mi is not positive integer multiple of hugepages-2Mi
+  - about: such an amount at pod level is no excuse
+    until: "1.38"
+    on: UPDATE
+    given:
+      container: {}
+      oldContainer: {}
+      podLevel: {requests: {cpu: 1, hugepages-2Mi: 3Mi}, limits: {cpu: 1, hugepages-2Mi: 3Mi}}
+      oldPodLevel: {requests: {cpu: 1, hugepages-2Mi: 3Mi}, limits: {cpu: 1, hugepages-2Mi: 3Mi}}
+    denies:
+    - 3Mi is not positive integer multiple of hugepages-2Mi
+    - 3Mi is not positive integer multiple of hugepages-2Mi
+  - about: from 1.38, it is
+    since: "1.38"
+    on: UPDATE
+    given:
+      container: {}
+      oldContainer: {}
+      podLevel: {requests: {cpu: 1, hugepages-2Mi: 3Mi}, limits: {cpu: 1, hugepages-2Mi: 3Mi}}
+      oldPodLevel: {requests: {cpu: 1, hugepages-2Mi: 3Mi}, limits: {cpu: 1, hugepages-2Mi: 3Mi}}
+    silent: true
   - about: no amount is a multiple of an invalid page size
     on: UPDATE
     given: {container: {limits: {hugepages-2Mi: 3Mi, cpu: 1}}, oldContainer: {limits: {hugepages-large: 1, cpu: 1}}}
@@ -317,11 +337,15 @@ define:
   hasIndivisiblePages:
     about: >-
       Whether a container or the overhead of the stored Pod has a huge page amount that is not a multiple of the
-      page size.
+      page size. From 1.38, its pod-level resources count too.
     given: {pod: Pod}
-    is: >-
-      any list in pod.amountLists where list.level = "container"
-      and (any name in keys of list.quantities where isPartOfPage(name, list.quantities[name]))
+    versions:
+    - {until: "1.38", is: any list in pod.amountLists where list.level = "container" and list.hasPartOfPage}
+    - {since: "1.38", is: any list in pod.amountLists where list.hasPartOfPage}
+  hasPartOfPage:
+    about: Whether a list has a huge page amount that is not a multiple of the page size.
+    given: {list: Amounts}
+    is: any name in keys of list.quantities where isPartOfPage(name, list.quantities[name])
   isPartOfPage:
     about: Whether an amount is not a multiple of the page size in its name.
     given: {name: text, amount: quantity}
