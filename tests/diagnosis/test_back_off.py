@@ -64,7 +64,10 @@ def test_another_rejection_may_be_out_of_date_too(replay):
 
 
 def test_the_message_of_the_cluster_is_not_repeated_with_another_usage(replay):
-    out = replay([*failing_deployment(), quota("3")], "deploy/web").out
+    web, *old_objects = failing_deployment()
+    larger = stored(workload("Deployment", pod(container(requests={"cpu": "7"})), replicas=1), web["status"])
+    out = replay([larger, *old_objects, quota("6")], "deploy/web").out
+    assert "In the manifest" in out
     assert out.count("exceeded quota") == 1
 
 

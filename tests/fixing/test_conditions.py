@@ -287,7 +287,7 @@ def test_the_quota_that_several_fixes_need_is_one_table(repository):
     ]
     limits = NEAR[1], quota({"limits.cpu": "2", "requests.memory": "2Gi"})
     text = words(repository({"app.yaml": yaml.dump_all([*objects, *limits])}))
-    assert text.count("limits.cpu 2 6 requests.memory 2Gi 5.8Gi") == 1
+    assert text.count("limits.cpu 2 6 requests.memory 2Gi 5863Mi") == 1  # 4G and 2Gi
 
 
 def test_a_decision_says_what_it_does_to_an_autoscaler(repository):
