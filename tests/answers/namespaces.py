@@ -6,7 +6,10 @@ import pytest
 import yaml
 
 from tests import builders
+from tests.places import ROOT
 from tests.workloads import whole
+
+SITUATIONS = ROOT / "tests/situations/namespaces"
 
 
 def named(kind, name, spec, version="v1"):
@@ -53,3 +56,12 @@ def template(resources=ONE_CPU, annotations=None, /, **spec):
 def knative(most):
     spec = template(ONE_CPU, {"autoscaling.knative.dev/max-scale": most})
     return named("Service", "web", spec, "serving.knative.dev/v1")
+
+
+def cron_job(policy):
+    spec = {"schedule": "*/5 * * * *", "concurrencyPolicy": policy, "jobTemplate": {"spec": template()}}
+    return named("CronJob", "a", spec, "batch/v1")
+
+
+def draining(seconds):
+    return deployment({}, replicas=2, **template(terminationGracePeriodSeconds=seconds))

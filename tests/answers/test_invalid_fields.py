@@ -46,6 +46,6 @@ def test_a_wrong_api_version_is_no_admission(evaluate, version, sign):
 @pytest.mark.parametrize(("options", "status"), [({"resources": {"limits": {"cpu": 4}}}, 1), ({"version": "v2"}, 0)])
 def test_a_setting_that_is_not_applied(evaluate, options, status):
     cluster = {"apiVersion": "ray.io/v1", "kind": "RayCluster", "metadata": {"name": "r"}}
-    ran, shown = evaluate(json.dumps(cluster | {"spec": RAY | {"autoscalerOptions": options}}))
-    assert ran == status
+    exit_status, shown = evaluate(json.dumps(cluster | {"spec": RAY | {"autoscalerOptions": options}}))
     assert ("does not apply spec.autoscalerOptions.resources" in shown) == bool(status), shown
+    assert exit_status == status

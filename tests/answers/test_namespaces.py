@@ -1,17 +1,14 @@
-"""Namespaces as a whole in `evaluate`, `audit`, `quota` and EvaluateManifests. The rules have their own examples."""
+"""Namespaces as a whole in `evaluate`, `audit` and EvaluateManifests. The rules have their own examples."""
 
 import json
 
 import pytest
-import yaml
 
 from podlaw.answers.namespace_request import namespace_object
 from podlaw.answers.response import evaluate_manifests
 from podlaw.v1 import policy_pb2 as pb
-from tests.answers.namespaces import defaults, deployment, named, quota
-from tests.places import ROOT
-
-SITUATIONS = ROOT / "tests/situations/namespaces"
+from tests.answers.namespaces import SITUATIONS, WEB, defaults, deployment, named, quota
+from tests.repositories.manifests import words
 
 
 @pytest.mark.parametrize(
@@ -36,7 +33,13 @@ def test_the_audit_and_the_service_have_the_finding(podlaw, policy, situation, f
     assert [entry.name for answer in objects for entry in answer.verdict.findings].count(finding) == 1
 
 
-@pytest.mark.parametrize("invalid", [named("LimitRange", "a", {"limits": [{"type": "Containr"}]}), quota({"cpus": 1})])
+@pytest.mark.parametrize(
+    "invalid",
+    [
+        pytest.param(named("LimitRange", "a", {"limits": [{"type": "Containr"}]}), id="LimitRange"),
+        pytest.param(quota({"cpus": 1}), id="ResourceQuota"),
+    ],
+)
 def test_the_audit_rejects_invalid_limits(run, invalid):
     ran = run("audit", invalid, deployment({}))
     assert "✓" not in ran.out
@@ -44,7 +47,14 @@ def test_the_audit_rejects_invalid_limits(run, invalid):
     assert f"{invalid['kind']} default/" in ran.out
 
 
-@pytest.mark.parametrize("present", [slice(3), slice(2), slice(1, 2)])
+@pytest.mark.parametrize(
+    "present",
+    [
+        pytest.param(slice(3), id="Rollout, ReplicaSet and Pod"),
+        pytest.param(slice(2), id="without the Pod"),
+        pytest.param(slice(1, 2), id="only the ReplicaSet"),
+    ],
+)
 def test_the_audit_counts_the_pods_of_a_rollout_once(run, present):
     def owned_by(kind, name, /, **metadata):
         return {
@@ -67,28 +77,6 @@ def test_the_audit_sees_a_quota_below_its_usage(run):
     assert "quota-keys/below-usage" in run("audit", shrunk, running).out
 
 
-@pytest.mark.parametrize(
-    ("resources", "default", "is_stored"),
-    [
-        ({"requests": {"cpu": "700m"}, "limits": {"cpu": "100m"}}, {"cpu": 1}, False),
-        ({"limits": {"memory": "4GB"}}, {"cpu": 1}, False),
-        ({"requests": {"example.com/gpu": 1}}, {"example.com/gpu": 1}, False),
-        ({"requests": {"cpu": "700m"}}, {"cpu": "100m"}, True),
-    ],
-)
-def test_apply_validates_a_template_without_defaults(run, resources, default, is_stored):
-    ran = run("evaluate", defaults(default), deployment(resources))
-    assert ("will accept" in ran.out) == is_stored, ran.out
-    assert ("itself rejects" in ran.out) == (not is_stored), ran.out
-    assert ran.status == 1
-
-
-def test_apply_accepts_the_other_workloads_if_it_rejects_a_service(run):
-    service = named("Service", "front", {"ports": [{"port": 80}]})
-    ran = run("evaluate", quota({"pods": 0, "services": 0}), service, deployment({}))
-    assert "`kubectl apply` will accept the other workloads" in ran.out
-
-
 def test_a_malformed_object_does_not_hide_the_others(run):
     custom = named("Widget", "w", {"ports": 80, "type": [], "strategy": "fast"}, "example.com/v1")
     ran = run("evaluate", quota({"pods": 1}), named("Service", "front", {"ports": 80}), custom, deployment({}))
@@ -104,13 +92,9 @@ def test_without_a_quota_other_objects_do_not_matter(run):
 
 def test_an_object_with_an_empty_label_counts(run):
     secret = named("Secret", "a", None) | {"metadata": {"name": "a", "labels": {"team": None}}}
-    assert run("evaluate", quota({"secrets": 0}), secret).status == 1
-
-
-def test_apply_validates_pod_level_resources(run):
-    web = deployment({})
-    web["spec"]["template"]["spec"]["resources"] = {"requests": {"cpu": 2}, "limits": {"cpu": 1}}
-    assert "itself rejects" in run("evaluate", web).out
+    ran = run("evaluate", quota({"secrets": 0}), secret)
+    assert "it needs 1 secrets" in words(ran)
+    assert ran.status == 1
 
 
 @pytest.mark.long
@@ -125,61 +109,17 @@ def test_the_data_of_a_secret_is_not_sent():
     assert json.loads(sent.object.manifest) == {"kind": "Secret", "metadata": {"name": "a", "annotations": {}}}
 
 
-def test_the_needs_stand_beside_the_quota(podlaw):
-    """2 to 10 Pods of 400m, and a quarter more during an update."""
-    lines = podlaw("quota", "-f", SITUATIONS / "autoscaler.yaml").out.splitlines()
-    assert lines[2].split() == ["requests.cpu", "800m", "1200m", "4", "5200m", "2", "short"]
-    for line in lines[:3]:
-        assert line in (ROOT / "docs/quotas.md").read_text()
+def test_an_audit_says_that_files_do_not_get_its_namespace(run):
+    ran = run("audit --strict -n dev", WEB)
+    assert "--namespace" in ran.out
+    assert ran.status == 1, ran.out
+    assert run("audit --strict", WEB).status == 0
 
 
-@pytest.mark.parametrize(
-    ("situation", "hard"),
-    [
-        ("surge", {"requests.cpu": "2"}),
-        ("history-count", {"count/jobs.batch": "5"}),
-        ("default-storage-class", {"fast.storageclass.storage.k8s.io/requests.storage": "8Gi"}),
-    ],
-)
-def test_the_printed_quota_suffices(run, situation, hard):
-    objects = list(yaml.safe_load_all((SITUATIONS / f"{situation}.yaml").read_text()))
-    printed = yaml.safe_load(run("quota -o yaml", *objects).out)
-    assert printed["spec"]["hard"] == hard
-    assert run("evaluate --strict", printed, *(item for item in objects if item["kind"] != "ResourceQuota")).status == 0
-
-
-def test_the_printed_quota_keeps_a_ban(run):
-    ran = run("quota -o yaml", *yaml.safe_load_all((SITUATIONS / "object-count.yaml").read_text()))
-    assert yaml.safe_load(ran.out)["spec"]["hard"] == {"services.loadbalancers": "1", "services.nodeports": "0"}
-    assert "still rejected" in ran.err
-
-
-def test_a_new_quota_has_defaults_and_overhead_but_no_amount_that_a_container_lacks(run):
-    sandboxed = deployment({"requests": {"cpu": 1}})
-    sandboxed["spec"]["template"]["spec"]["runtimeClassName"] = "kata"
-    kata = named("RuntimeClass", "kata", None, "node.k8s.io/v1") | {"overhead": {"podFixed": {"memory": "512Mi"}}}
-    objects = defaults({"memory": "1Gi"}), kata, sandboxed, deployment({}, "api")
-    hard = yaml.safe_load(run("quota -o yaml", *objects).out)["spec"]["hard"]
-    assert hard == {"pods": "4", "requests.memory": "5Gi", "limits.memory": "5Gi"}
-    assert "A quota on requests.cpu would reject Deployment api" in run("quota", *objects).out
-
-
-def test_scopes_stay_and_no_limit_is_lowered(run):
-    scoped = quota({"pods": 50, "cpu": 1}, scopes=["NotTerminating"])
-    printed = yaml.safe_load(run("quota -o yaml", scoped, deployment({"requests": {"cpu": 3}}, replicas=3)).out)
-    assert printed["spec"] == {"hard": {"pods": "50", "cpu": "12"}, "scopes": ["NotTerminating"]}
-
-
-def test_a_daemon_set_needs_the_number_of_nodes(run):
-    agent = deployment({}) | {"kind": "DaemonSet"}
-    assert "--nodes" in run("quota -o yaml", agent).err
-    data = json.loads(run("quota -o json --nodes 7", agent).out)
-    assert (data["namespaces"][0]["quotas"][0]["spec"]["hard"], data["caveats"]) == ({"pods": "7"}, [])
-
-
-@pytest.mark.parametrize("broken", [quota({"memory": "4GB"}), named("Deployment", "api", {}, "apps/v1")])
-def test_no_quota_is_printed_after_an_error(run, broken):
-    ran = run("quota -o yaml", broken, deployment({}))
-    assert ran.out == ""
-    assert ran.status == 2
-    assert "all.yaml:1" in ran.err
+def test_a_warning_about_copies_of_an_object_is_shown_once(run):
+    lone = named("LimitRange", "", {"limits": [{"type": "Container", "max": {"cpu": 1}}]})
+    copies = [lone | {"metadata": {"name": "bounds", "namespace": name}} for name in "abc"]
+    out = run("evaluate", *copies).out
+    assert out.count("also the default") == 1
+    assert "and 2 more" in out
+    assert run("evaluate -v", *copies).out.count("also the default") == 3

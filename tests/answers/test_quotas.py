@@ -4,6 +4,8 @@ import json
 
 import pytest
 
+from tests.repositories.manifests import words
+
 QUOTA = """\
 apiVersion: v1
 kind: ResourceQuota
@@ -84,7 +86,9 @@ def test_kubernetes_refuses_a_quota(evaluate):
     assert "✗ ResourceQuota default/team" in ran.out
     assert "ResourceQuota team has the unsupported scope Foo" in ran.out
     assert "✗ 1 admitted, 1 ResourceQuota rejected" in ran.out
-    assert evaluate(QUOTA.replace("{requests.cpu: 4}", "[1, 2]")).status == 2
+    ran = evaluate(QUOTA.replace("{requests.cpu: 4}", "[1, 2]"))
+    assert "spec.hard must be an object" in words(ran)
+    assert ran.status == 2
 
 
 def test_a_broken_quota_is_an_error_with_its_place(evaluate):
@@ -131,7 +135,9 @@ def test_what_runs_is_already_counted(evaluate, running):
     ],
 )
 def test_a_workload_that_needs_more_pods_is_rejected(evaluate, waiting):
-    assert evaluate(FULL + waiting).status == 1
+    ran = evaluate(FULL + waiting)
+    assert "has no requests.cpu left" in words(ran)
+    assert ran.status == 1
 
 
 def test_claims_of_a_stateful_set_can_exist_before_its_pods(evaluate):

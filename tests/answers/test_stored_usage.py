@@ -77,12 +77,16 @@ def test_a_strict_run_passes_if_nothing_is_rejected(run, command, objects):
 
 def test_larger_replacements_fail_a_strict_run(run):
     """The third new Pod of 1 CPU exceeds a quota of 2."""
-    assert run("evaluate", quota({"cpu": "2"}, {"cpu": "900m"}), RUNNING).status == 1
+    ran = run("evaluate", quota({"cpu": "2"}, {"cpu": "900m"}), RUNNING)
+    assert "the namespace needs 3 cpu" in words(ran)
+    assert ran.status == 1
 
 
 def test_a_ban_on_what_is_needed_fails_a_strict_run(run):
     """The printed quota keeps the 0, so it rejects the Pods."""
-    assert run("quota", quota({"pods": "0"}), recreated()).status == 1
+    ran = run("quota", quota({"pods": "0"}), recreated())
+    assert "still rejected: ResourceQuota compute allows 0 pods" in words(ran)
+    assert ran.status == 1
 
 
 def test_a_ban_below_the_usage_is_not_raised(run):

@@ -7,6 +7,7 @@ import textwrap
 import pytest
 
 from tests.places import ROOT, RULES
+from tests.repositories.manifests import words
 from tests.rule_folders import write
 
 PAGE = (ROOT / "docs" / "extending.md").read_text("utf-8")
@@ -79,7 +80,9 @@ def test_the_warning_stays_between_two_that_apply(run, selector):
 
 @pytest.mark.parametrize(("tier", "status"), [("web", 1), ("batch", 0), ("none", 0)])
 def test_only_the_bounds_of_its_tier_count(run, selector, tier, status):
-    assert run("evaluate", selector, [BATCH, WEB, pod(tier, limits={"cpu": "3"})]).status == status
+    ran = run("evaluate", selector, [BATCH, WEB, pod(tier, limits={"cpu": "3"})])
+    assert ("LimitRange web allows at most 1" in words(ran)) == bool(status), ran.out
+    assert ran.status == status
 
 
 def test_a_fix_keeps_to_the_bounds_of_its_tier(run, selector):

@@ -1,11 +1,9 @@
-"""Commands go on with an unknown version or a silent kubelet, and say so."""
+"""Commands go on if a cluster has an unknown version, a silent kubelet or a forbidden resource, and say so."""
 
 import json
-import socket
 
 import pytest
 
-from podlaw.fleet.ray_address import check_address
 from tests.cluster.fake_cluster import fake_cluster
 from tests.webhook.conftest import DEFAULT, limit_range, namespace
 from tests.webhook.real_cluster import deployment
@@ -23,8 +21,12 @@ def cluster(tmp_path, monkeypatch):
 def test_the_nearest_version(podlaw, policy, server, cluster, command, version, nearest):  # noqa: PLR0913, PLR0917 - fixtures
     cluster.version = version
     ran = podlaw(*command.format(server.address).split(), "--context", "fake", "-n", "shop")
+    if nearest:
+        assert f"{version}: answers are for {nearest(policy.minors)}," in ran.err
+    else:
+        assert ran.err == ""
+    assert "500m" in ran.out  # the default limit that rejects the Pods
     assert ran.status == 1
-    assert f"{version}: answers are for {nearest(policy.minors)}," in ran.err if nearest else ran.err == ""
 
 
 @pytest.mark.parametrize("is_isolated", [True, False])
@@ -43,37 +45,8 @@ def test_a_silent_kubelet_beside_one_that_answers(podlaw, cluster, is_isolated):
     assert "Node a" in ran.out
     assert "Node b" not in ran.out
     assert ran.status == 1
-    assert any("over" in json.loads(line).values() for line in ran.out.splitlines()) is is_isolated
-
-
-@pytest.mark.parametrize(("scheme", "reason"), [("ray://", "Ray Client"), ("http://", "not HOST"), ("", "reached")])
-def test_an_address_that_ray_cannot_use(podlaw, scheme, reason):
-    with socket.socket() as head:
-        head.bind(("127.0.0.1", 0))
-        address = f"127.0.0.1:{head.getsockname()[1]}"
-        ran = podlaw("audit", "-f", "examples/ratio-nine.yaml", "--ray", scheme + address)
-        assert reason in ran.err
-        assert "`ray job submit`" in ran.err
-        assert ran.status == 2
-        head.listen()
-        check_address(address)
-
-
-def test_house_rules_are_not_the_words_of_kubernetes(podlaw, cluster):
-    out = podlaw("why", "-n", "shop", "--rules", "examples/house").out
-    of_kubernetes, _, of_house = out.partition("Kubernetes says")[2].partition("House rules say")
-    assert "500m" in of_kubernetes
-    assert "latest" not in of_kubernetes
-    assert "latest" in of_house
-    cluster.delete(limit_range("shop", DEFAULT))
-    assert "Kubernetes says" not in podlaw("why", "-n", "shop", "--rules", "examples/house").out
-
-
-def test_explain_lists_a_house_denial(podlaw, tmp_path):
-    (tmp_path / "web.json").write_text(json.dumps(deployment("web")))
-    out = podlaw("explain", "-v", "-f", tmp_path / "web.json", "--rules", "examples/house").out
-    assert "[house-rules/image-tag]" in out
-    assert "Kubernetes:" not in out
+    values = [value for line in ran.out.splitlines() for value in json.loads(line).values()]
+    assert ("over" in values) is is_isolated, ran.out
 
 
 @pytest.mark.parametrize("missing", ["horizontalpodautoscalers", "configz", ""])

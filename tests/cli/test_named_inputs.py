@@ -7,6 +7,7 @@ import pytest
 
 from podlaw.cli.arguments import parser
 from tests.builders import container, deployment, limit_range, node, pod
+from tests.repositories.manifests import words
 
 CONTENTS = {
     "": "is empty",
@@ -48,7 +49,9 @@ def test_a_file_with_only_comments_needs_other_input(podlaw, app, command):
     file = app.with_name("off.yaml")
     file.write_text("# rendered nothing\n---\n")
     assert podlaw(command, "-f", app, file).status == 0
-    assert podlaw(command, "-f", file).status == 2
+    ran = podlaw(command, "-f", file)
+    assert "off.yaml: is empty" in words(ran)
+    assert ran.status == 2
 
 
 def test_limits_beside_a_folder_without_workloads(podlaw, tmp_path):
@@ -124,7 +127,9 @@ def test_the_pods_of_a_node_add_up(podlaw, tmp_path):
         (tmp_path / name).write_text(json.dumps(value))
     arguments = "node", "--node", tmp_path / "node", "--pod", tmp_path / "new", "--pods", tmp_path / "a"
     assert podlaw(*arguments).status == 0
-    assert podlaw(*arguments, "--pods", tmp_path / "b").status == 1
+    ran = podlaw(*arguments, "--pods", tmp_path / "b")
+    assert "Insufficient cpu" in words(ran)
+    assert ran.status == 1
 
 
 @pytest.mark.parametrize(

@@ -29,7 +29,9 @@ def test_a_server_that_requires_certificates(ca, tmp_path, podlaw):
     ca.issue_cert("ci.example").private_key_and_cert_chain_pem.write_to_path(client)
     with secured(tmp_path, "--client-ca", tmp_path / "ca") as running:
         words = (*EXAMPLE, "--server", running.address, "--ca", tmp_path / "ca")
-        assert podlaw(*words).status == 2
+        ran = podlaw(*words)
+        assert running.address in ran.err
+        assert ran.status == 2
         assert podlaw(*words, "--cert", client) == podlaw(*EXAMPLE)
 
 
@@ -40,7 +42,9 @@ def test_a_server_that_requires_tokens(tmp_path, podlaw):
     (tmp_path / "tokens").write_text("ci s3cret\n")
     with secured(tmp_path, "--token-file", tmp_path / "tokens") as running:
         words = (*EXAMPLE, "--server", running.address, "--ca", tmp_path / "ca")
-        assert podlaw(*words).status == 2
+        ran = podlaw(*words)
+        assert "a token is needed" in ran.out
+        assert ran.status == 2
         assert podlaw(*words, "--token", tmp_path / "token") == podlaw(*EXAMPLE)
 
 

@@ -10,6 +10,7 @@ from tests import builders
 from tests.authoring.test_limit_range_selector import MANIFEST, SELECTOR
 from tests.diagnosis.crashes import STATUS, crashed, edited, symptoms, without
 from tests.kubelet.replay import CAPTURED, capture, objects
+from tests.repositories.manifests import words
 from tests.rule_folders import write
 
 
@@ -237,7 +238,9 @@ def test_new_limits_get_the_answer_of_an_audit(replay, podlaw, tmp_path, found, 
     limits, cluster = tmp_path / "limits.json", tmp_path / "cluster.json"
     limits.write_text(json.dumps(builders.limit_range(default={"memory": "1Gi"})))
     cluster.write_text(json.dumps({"kind": "List", "items": found}))
-    assert podlaw("audit", "-f", cluster, "--limit-ranges", limits).status == status
+    ran = podlaw("audit", "-f", cluster, "--limit-ranges", limits)
+    assert ("more than its limit of 1Gi" in words(ran)) == bool(status), ran.out
+    assert ran.status == status
     ran = replay(found, "-f", limits)
     assert ran.status == status
     assert ran.out.count("The rejection applies to the one that replaces it") == status
@@ -313,7 +316,9 @@ def test_a_saved_pod_is_explained_without_a_cluster(podlaw, tmp_path, command, n
     (tmp_path / "saved.json").write_text(json.dumps({"kind": "List", "items": items}))
     ran = podlaw(command, "-f", tmp_path / "saved.json")
     assert told in " ".join(ran.out.split()), ran.out
-    assert podlaw("evaluate", "--strict", "-f", tmp_path / "saved.json").status == 1
+    ran = podlaw("evaluate", "--strict", "-f", tmp_path / "saved.json")
+    assert "Its status says" in words(ran)
+    assert ran.status == 1
 
 
 @pytest.mark.parametrize(

@@ -8,6 +8,7 @@ from podlaw.manifests.json_path import changed
 from tests import builders
 from tests.diagnosis.crashes import STATUS, crashed, edited, symptoms, without
 from tests.kubelet.replay import CAPTURED, capture, objects
+from tests.repositories.manifests import words
 
 
 @pytest.mark.parametrize("words", [("job/import",), ("pod/import-nfv4k",), ()])
@@ -25,7 +26,10 @@ def test_a_complete_job_without_a_death(replay):
 @pytest.mark.parametrize(("failed", "status"), [(None, 1), (1, 0)])
 def test_a_complete_job_whose_evicted_pod_is_gone(replay, failed, status):
     found = edited(without(objects("exit-0"), "Pod"), "Job", ("status", "failed"), failed)
-    assert replay(found, "job/import", "-n", "batch").status == status
+    ran = replay(found, "job/import", "-n", "batch")
+    assert "Pod import-nfv4k: Evicted" in words(ran)
+    assert ran.out.startswith("✗" if status else "!")
+    assert ran.status == status
 
 
 def test_a_complete_job_has_made_up_for_a_pod_that_failed(replay):
@@ -134,7 +138,9 @@ def test_an_old_kill_is_history(replay, days, status):
 
 def test_an_old_kill_is_no_history_while_the_container_is_down(replay):
     found = edited(crashed(137, "OOMKilled"), "Pod", (*STATUS, "state"), {"waiting": {"reason": "CrashLoopBackOff"}})
-    assert replay(found, "-n", "slow", now=CAPTURED + timedelta(90)).status == 1
+    ran = replay(found, "-n", "slow", now=CAPTURED + timedelta(90))
+    assert "Container app was OOMKilled" in words(ran)
+    assert ran.status == 1
 
 
 def test_several_deaths_give_the_largest_usage_and_all_nodes(replay):

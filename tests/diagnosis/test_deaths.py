@@ -11,6 +11,7 @@ from tests.cluster.why.objects import container, limit_range, node, pod, workloa
 from tests.diagnosis.stored_pods import OOM, READY, event, evicted, stored
 from tests.kubelet.replay import capture
 from tests.places import ROOT
+from tests.repositories.manifests import words
 
 LOW = (
     "The node was low on resource: memory. Threshold quantity: 100Mi, available: 90112Ki. "
@@ -159,7 +160,9 @@ def test_events_of_nodes_that_cannot_be_read(why):
 def test_a_warning_is_over_once_a_container_has_started(why, year, status):
     started = {"name": "app", "state": {"running": {"startedAt": "2020-01-01T00:00:00Z"}}}
     waiting = stored(pod(), {"phase": "Running", "containerStatuses": [started]})
-    assert why([waiting, event(waiting, "Unhealthy", "no answer", year)]).status == status
+    ran = why([waiting, event(waiting, "Unhealthy", "no answer", year)])
+    assert ("Unhealthy: no answer" in words(ran)) == bool(status), ran.out
+    assert ran.status == status
 
 
 @pytest.mark.parametrize(("key", "is_named"), [("node.kubernetes.io/memory-pressure", True), ("pool", False)])

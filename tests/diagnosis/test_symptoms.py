@@ -11,6 +11,7 @@ from tests.cluster.fake_cluster import PLURALS, fake_cluster
 from tests.cluster.why.objects import claim, container, limit_range, node, pod, workload
 from tests.diagnosis.stored_pods import OOM, READY, event, evicted, stored
 from tests.places import ROOT
+from tests.repositories.manifests import words
 
 NO_CPU = {"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": "1 Insufficient cpu."}
 PENDING = {"phase": "Pending", "conditions": [NO_CPU]}
@@ -127,7 +128,9 @@ def test_only_the_latest_run_of_a_cron_job_counts(why, year, status):
         for end, when in (("Complete", 2020), ("Failed", year))
     )
     for failure in (failed, event(cron_job, "FailedCreate", "exceeded quota", year)):
-        assert why([cron_job, complete, failure]).status == status
+        ran = why([cron_job, complete, failure])
+        assert ("The cluster reports" in words(ran)) == bool(status), ran.out
+        assert ran.status == status
 
 
 @pytest.mark.parametrize(
@@ -144,8 +147,9 @@ def test_a_tick_needs_the_events_but_not_the_nodes(why):
     objects = [WEB, stored(pod(name="web-0"), READY, WEB)]
     assert why(objects, "--strict", forbidden=("nodes",)).status == 0
     ran = why(objects, "--strict", forbidden=("events",))
-    assert ran.status == 1
+    assert "events in namespace default" in words(ran)
     assert "✓" not in ran.out
+    assert ran.status == 1
 
 
 @pytest.mark.long
@@ -198,6 +202,7 @@ def test_a_dry_run_does_not_overrule_house_rules(podlaw, tmp_path):
     with (house / "rules.yaml").open("a") as file:
         file.write("- {name: closed, when: container.name is not empty, deny: we are closed, examples: []}\n")
     ran = dry_run(podlaw, tmp_path, None, "--rules", house)
+    assert "We are closed" in ran.out
     assert "disagree" not in ran.out
     assert ran.status == 1
 

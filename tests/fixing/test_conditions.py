@@ -187,7 +187,9 @@ def test_a_generated_file_without_a_mark_stays(repository, files):
     [("GENERATED FILE", False), ("This file was generated", False), ("Don't edit", False), ("The generator", True)],
 )
 def test_any_word_of_a_generator_in_the_header_counts(repository, header, is_written):
-    assert repository({"app.yaml": f"# {header}\n{yaml.dump_all(NEAR)}"}, "--fix").status == int(not is_written)
+    ran = repository({"app.yaml": f"# {header}\n{yaml.dump_all(NEAR)}"}, "--fix")
+    assert ("app.yaml is generated" in words(ran)) == (not is_written), ran.out
+    assert ran.status == int(not is_written)
 
 
 def test_an_autoscaler_measures_all_containers_together(repository):

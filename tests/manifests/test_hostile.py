@@ -6,6 +6,7 @@ import pytest
 
 from tests.places import ROOT
 from tests.repetition import long_except
+from tests.repositories.manifests import words
 
 ALIASES = b"a: &a [1,1,1,1,1,1,1,1,1,1]\n" + b"".join(
     b"%c: &%c [%s]\n" % (98 + level, 98 + level, b",".join([b"*%c" % (97 + level)] * 10)) for level in range(9)
@@ -123,7 +124,9 @@ def test_wrong_shapes(podlaw, tmp_path, text):
 )
 def test_giant_and_odd_quantities(podlaw, tmp_path, written, status):
     ran, _ = asked(podlaw, tmp_path, POD % written)
-    assert ran.status == status, ran.out
+    assert ("is not a quantity" in words(ran)) == (status == 1), ran.out
+    assert ("must be a quantity" in words(ran)) == (status == 2), ran.out
+    assert ran.status == status
 
 
 def test_a_quantity_of_json_is_its_literal(podlaw, tmp_path):

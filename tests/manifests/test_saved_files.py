@@ -13,6 +13,7 @@ from podlaw.engine.syntax.rule_files import rule_files
 from podlaw.manifests.decoder import ManifestError, decode_all
 from podlaw.manifests.positions import locate
 from podlaw.repositories.settings import read_settings
+from tests.answers.namespaces import WEB, deployment
 from tests.manifests.samples import LIMITS, POD
 
 HEADER = """Release "x" has been upgraded. Happy Helming!
@@ -121,3 +122,12 @@ def test_notes_in_another_file_are_a_key():
 def test_a_tab_is_named():
     with pytest.raises(ManifestError, match=r"indent with spaces \(line 2, column 1"):
         list(decode_all(b"spec:\n\tcontainers: []\n"))
+
+
+def test_each_release_of_a_helm_dry_run_has_its_namespace(podlaw, tmp_path):
+    header = "NAME: a\nNAMESPACE: {}\nSTATUS: pending-install\nHOOKS:\nMANIFEST:\n---\n# Source: a/templates/a.yaml\n"
+    text = "".join(header.format(name) + yaml.safe_dump(deployment({}, name)) + "\n---\n" for name in ("a", "b"))
+    (file := tmp_path / "all.yaml").write_text(text + yaml.safe_dump(WEB), "utf-16", newline="\r\n")
+    for options, titles in (((), ("a/a", "b/b", "default/web")), (("-n", "c"), ("c/a", "c/b", "c/web"))):
+        out = podlaw("evaluate", "-v", "-f", file, *options).out
+        assert all(f"Deployment {title} " in out for title in titles), out

@@ -4,6 +4,7 @@ import pytest
 import yaml
 
 from tests.builders import container, deployment, manifest, namespace, node, pod, quota, within
+from tests.repositories.manifests import words
 
 RUNTIME_CLASS = {"apiVersion": "node.k8s.io/v1", "kind": "RuntimeClass", "metadata": {"name": "sandbox"}}
 PRIORITY_CLASS = {"apiVersion": "scheduling.k8s.io/v1", "kind": "PriorityClass", "metadata": {"name": "high"}}
@@ -114,4 +115,6 @@ def test_an_evicted_pod_may_have_a_container_without_a_name(evaluate):
     evicted = pod({"image": "app:1"})
     evicted["metadata"]["uid"] = "uid-1"
     evicted["status"] = {"phase": "Failed", "reason": "Evicted", "message": "The node was low on resource: memory. "}
-    assert evaluate(app=[evicted]).status == 1
+    ran = evaluate(app=[evicted])
+    assert "status says Evicted" in words(ran)
+    assert ran.status == 1

@@ -4,6 +4,7 @@ import json
 
 CHART = "apiVersion: v2\nname: web\nversion: 0.1.0\n"
 MEMORY_LINE = 15
+ABOVE_MAX = "allows at most 1Gi"
 
 
 def deployment(memory="3Gi", name="web", namespace=""):

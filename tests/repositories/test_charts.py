@@ -5,7 +5,7 @@ import json
 import pytest
 
 from podlaw.repositories.chart_versions import is_in_range
-from tests.repositories.manifests import CHART, deployment, limit_range, rejections, words
+from tests.repositories.manifests import ABOVE_MAX, CHART, deployment, limit_range, rejections, words
 
 renderers = pytest.mark.renderers
 
@@ -37,7 +37,9 @@ def larger_if(condition):
     "around", [{}, {"kustomization.yaml": "helmGlobals: {chartHome: .}\nhelmCharts: [{name: web}]"}]
 )
 def test_a_chart_sees_the_version_of_the_rules(repository, condition, options, status, around):
-    assert repository(larger_if(condition) | around, *options).status == status
+    ran = repository(larger_if(condition) | around, *options)
+    assert (ABOVE_MAX in words(ran)) == bool(status), ran.out
+    assert ran.status == status
 
 
 @renderers
@@ -80,7 +82,9 @@ def test_a_broken_values_file_has_its_name(repository):
 @renderers
 def test_files_above_a_kustomization(repository, tmp_path):
     files = {"a/kustomization.yaml": "resources: [../b/web.yaml, ../limits.yaml]", "limits.yaml": limit_range()}
-    assert repository(files | {"b/web.yaml": deployment()}).status == 1
+    ran = repository(files | {"b/web.yaml": deployment()})
+    assert ABOVE_MAX in words(ran)
+    assert ran.status == 1
     (tmp_path / "outside.yaml").write_text(deployment(name="private"))
     text = words(repository({"a/kustomization.yaml": "resources: [../limits.yaml, ../../outside.yaml]"}, "-v"))
     assert "outside of the repository" in text

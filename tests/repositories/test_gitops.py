@@ -53,7 +53,9 @@ def test_what_is_deployed(repository, deployer, reason):
 
 def test_an_excluded_file_is_still_deployed(repository):
     files = FILES | {"app.yaml": json.dumps(argo()), "apps/shop/b.yaml": "", "podlaw.yaml": "exclude: [b.yaml]"}
-    assert repository(files, "--strict").status == 1
+    ran = repository(files, "--strict")
+    assert "was not checked as a whole" in words(ran)
+    assert ran.status == 1
 
 
 def test_limits_of_the_destination(repository):
@@ -75,7 +77,9 @@ def test_limits_that_are_deployed_into_a_namespace(repository):
 def test_a_kustomization(repository, path, options, status):
     files = {"bare/kustomization.yaml": "resources: [web.yaml]", "app.yaml": json.dumps(argo(path=path))}
     files["prod/kustomization.yaml"] = "resources: [../bare]\nnamespace: shop"
-    assert repository(FILES | files, "--strict", *options).status == status
+    ran = repository(FILES | files, "--strict", *options)
+    assert ("was not checked as a whole" in words(ran)) == bool(status), ran.out
+    assert ran.status == status
 
 
 @pytest.mark.parametrize(("source", "is_checked"), [({}, False), ({"directory": {"recurse": True}}, True)])
@@ -132,7 +136,9 @@ def test_what_does_not_render_is_told_once(repository, broken):
     ran = repository(FILES | broken | {"app.yaml": json.dumps(argo(path="broken"))})
     assert "? 1 unit not rendered" in words(ran)
     assert words(ran).count("not checked") == 1
-    assert repository({}, "--strict").status == 1
+    ran = repository({}, "--strict")
+    assert "? 1 unit not rendered" in words(ran)
+    assert ran.status == 1
 
 
 @pytest.mark.parametrize(("limited", "is_open"), [("a", True), ("shop", True), (None, False)])

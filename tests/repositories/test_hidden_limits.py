@@ -87,6 +87,7 @@ def test_the_patch_of_an_unused_component_is_no_manifest(repository, field, coun
 def test_a_quota_that_rejects_a_service_applies_to_something(repository):
     head = "apiVersion: v1\nmetadata: {name: a}\nkind: "
     ran = repository(WEB | {"a.yaml": head + "ResourceQuota\nspec: {hard: {services: 0}}", "b.yaml": head + "Service"})
+    assert "it needs 1 services" in words(ran)
     assert "applies to nothing" not in words(ran)
     assert ran.status == 1
 

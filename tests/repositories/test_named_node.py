@@ -6,6 +6,7 @@ import pytest
 
 from tests.answers.workers import agent, as_text, replica, worker
 from tests.builders import container, node, pod
+from tests.repositories.manifests import words
 
 pytestmark = pytest.mark.renderers
 
@@ -41,4 +42,6 @@ def test_a_workload_takes_the_place_of_its_running_pods(repository, name, status
         "app/agent.json": as_text(agent("1500m", name)),
         "app/kustomization.yaml": "resources: [agent.json]",
     }
-    assert repository(files, "--strict", "-f", "cluster.yaml", "app").status == status
+    ran = repository(files, "--strict", "-f", "cluster.yaml", "app")
+    assert ("does not fit on node a" in words(ran)) == bool(status), ran.out
+    assert ran.status == status

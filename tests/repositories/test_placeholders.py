@@ -33,16 +33,26 @@ def with_suffix(value, number):
 
 
 @pytest.mark.parametrize(
-    ("field", "text"),
-    [("name", "My_App"), ("name", "WEB"), ("memory", "1GB"), ("memory", "1_GB"), ("memory", "<no value>")],
+    ("field", "text", "cause"),
+    [
+        ("name", "My_App", "must be a DNS name"),
+        ("name", "WEB", "must be a DNS name"),
+        ("memory", "1GB", "is not a quantity"),
+        ("memory", "1_GB", "is not a quantity"),
+        ("memory", "<no value>", "is not a quantity"),
+    ],
 )
-def test_a_slip_is_rejected(repository, field, text):
-    assert evaluated(repository, OBJECTS[field](text)).status == 1
+def test_a_slip_is_rejected(repository, field, text, cause):
+    ran = evaluated(repository, OBJECTS[field](text))
+    assert cause in words(ran)
+    assert ran.status == 1
 
 
 def test_a_placeholder_in_a_name_hides_no_other_fault(repository):
     wrong = deployment(container(requests={"cpu": "2"}, limits={"cpu": "1"}), name="APP_NAME")
-    assert evaluated(repository, wrong).status == 1
+    ran = evaluated(repository, wrong)
+    assert "more than its limit of 1" in words(ran)
+    assert ran.status == 1
 
 
 def test_an_unreadable_amount_is_shown(repository):

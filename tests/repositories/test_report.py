@@ -89,7 +89,9 @@ def test_an_unseen_sidecar_is_an_open_question_and_gets_no_tick(repository):
     assert "? Pod shop/web" in ran.out
     assert "? 1 workload would be admitted (1 checked only in part)" in ran.out
     assert ran.status == 0
-    assert repository({}, "--strict").status == 1
+    ran = repository({}, "--strict")
+    assert "Linkerd will add a container" in words(ran)
+    assert ran.status == 1
 
 
 def test_a_default_of_a_limit_range_is_one_warning(repository):

@@ -2,6 +2,10 @@
 
 import pytest
 
+from tests.answers.namespaces import saved
+from tests.cli.situations import in_shop, pod
+from tests.repositories.manifests import words
+
 POD = """\
 apiVersion: v1
 kind: Pod
@@ -53,3 +57,14 @@ def test_mistakes(evaluate, settings, message):
 
 def test_settings_that_are_not_there(evaluate):
     assert evaluate("", "--config", "none.yaml") == (2, "", "podlaw: none.yaml: No such file or directory\n")
+
+
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
+@pytest.mark.parametrize(("cpu", "status"), [("500m", 0), ("1", 1)])
+def test_the_limit_ranges_of_the_settings(podlaw, tmp_path, command, cpu, status):
+    limits = in_shop("LimitRange", "bounds", {"limits": [{"type": "Container", "max": {"cpu": "500m"}}]})
+    saved(tmp_path, limits, name="limits.yaml")
+    settings = saved(tmp_path, {"limitRanges": ["limits.yaml"]}, name="podlaw.yaml")
+    ran = podlaw(command, "--config", settings, "-f", saved(tmp_path, pod(cpu)))
+    assert ("more than its limit of 500m" in words(ran)) == bool(status), ran.out
+    assert ran.status == status

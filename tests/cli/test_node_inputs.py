@@ -1,4 +1,4 @@
-"""``node``, ``evaluate`` and ``audit`` take one path to a node: the same version, Pods, files and findings."""
+"""``node``, ``evaluate`` and ``audit`` read the inputs about a node alike: its version, Pods and files."""
 
 import json
 import re
@@ -10,6 +10,7 @@ from podlaw.repositories.reading import read_sources
 from podlaw.repositories.settings import Settings
 from tests.builders import GI, MI, container, deployment, limit_range, manifest, node, pod, quota, summary, usage
 from tests.places import RULES
+from tests.repositories.manifests import words
 
 HALF = container(requests={"cpu": "500m"})
 SUMMARY = summary(usage(memory=GI), memory={"availableBytes": 300 * MI, "workingSetBytes": GI})
@@ -34,37 +35,56 @@ def with_selector(labels):
 
 
 @pytest.mark.parametrize(
-    ("objects", "status"),
+    ("objects", "cause", "status"),
     [
-        ([with_selector({"app": "other"})], 1),
-        ([with_selector({"app": "web"})], 0),
-        ([quota({"cpu": "700m"}), pod(HALF, name="a"), pod(HALF, name="b")], 1),
-        ([quota({"cpu": "1"}), pod(HALF, name="a"), pod(HALF, name="b")], 0),
-        ([quota({"services": "0"}), manifest("Service", "web"), pod()], 1),
+        pytest.param([with_selector({"app": "other"})], "`selector` does not match", 1, id="wrong selector"),
+        pytest.param([with_selector({"app": "web"})], "", 0, id="right selector"),
+        pytest.param(
+            [quota({"cpu": "700m"}), pod(HALF, name="a"), pod(HALF, name="b")], "allows 700m", 1, id="quota for one Pod"
+        ),
+        pytest.param([quota({"cpu": "1"}), pod(HALF, name="a"), pod(HALF, name="b")], "", 0, id="quota for both Pods"),
+        pytest.param(
+            [quota({"services": "0"}), manifest("Service", "web"), pod()],
+            "it needs 1 services",
+            1,
+            id="no Service allowed",
+        ),
     ],
 )
-def test_node_rejects_what_evaluate_rejects(podlaw, saved, objects, status):
+def test_node_rejects_what_evaluate_rejects(podlaw, saved, objects, cause, status):
     on, new = saved("node.yaml", node()), saved("new.yaml", *objects)
-    assert podlaw("evaluate", "-f", on, new).status == status
-    assert podlaw("node", "--node", on, "--pod", new).status == status
+    for ran in (podlaw("evaluate", "-f", on, new), podlaw("node", "--node", on, "--pod", new)):
+        assert cause in words(ran)
+        assert ran.status == status
 
 
 @pytest.mark.parametrize(
-    ("limits", "status"),
+    ("limits", "cause", "status"),
     [
-        (limit_range(max={"cpu": "100m"}), 1),
-        (limit_range(max={"cpu": "100m"}) | {"metadata": {"name": "everywhere"}}, 1),
-        (limit_range(max={"cpu": "100m"}) | {"metadata": {"name": "bounds", "namespace": "other"}}, 0),
-        (quota({"cpu": "100m"}), 1),
-        (manifest("ConfigMap", "a"), 2),
+        pytest.param(limit_range(max={"cpu": "100m"}), "bounds adds 100m", 1, id="same namespace"),
+        pytest.param(
+            limit_range(max={"cpu": "100m"}) | {"metadata": {"name": "everywhere"}},
+            "everywhere adds 100m",
+            1,
+            id="no namespace",
+        ),
+        pytest.param(
+            limit_range(max={"cpu": "100m"}) | {"metadata": {"name": "bounds", "namespace": "other"}},
+            "",
+            0,
+            id="other namespace",
+        ),
+        pytest.param(quota({"cpu": "100m"}), "has only 100m left", 1, id="quota"),
+        pytest.param(manifest("ConfigMap", "a"), "has no LimitRange", 2, id="no limits"),
     ],
 )
-def test_node_applies_the_limits_of_the_settings(podlaw, saved, monkeypatch, limits, status):
+def test_node_applies_the_limits_of_the_settings(podlaw, saved, monkeypatch, limits, cause, status):  # noqa: PLR0913, PLR0917 - fixtures
     on, new = saved("node.yaml", node()), saved("new.yaml", pod(HALF))
     saved("limits.yaml", limits)
     monkeypatch.chdir(saved("podlaw.yaml", {"limitRanges": ["limits.yaml"]}).parent)
-    assert podlaw("evaluate", "-f", on, new).status == status
-    assert podlaw("node", "--node", on, "--pod", new).status == status
+    for ran in (podlaw("evaluate", "-f", on, new), podlaw("node", "--node", on, "--pod", new)):
+        assert cause in words(ran)
+        assert ran.status == status
 
 
 def test_the_settings_name_the_version_for_a_new_pod(podlaw, saved, monkeypatch):
@@ -85,7 +105,9 @@ def test_the_version_is_that_of_the_node_unless_one_is_named(podlaw, saved, name
 def test_only_the_pods_of_the_node_take_room(podlaw, saved, name, status):
     pods = saved("pods.yaml", pod(container(requests={"cpu": "3900m"}), name="large", nodeName=name))
     on, new = saved("node.yaml", node()), saved("new.yaml", pod(HALF))
-    assert podlaw("evaluate", "--strict", "-f", on, pods, new).status == status
+    ran = podlaw("evaluate", "--strict", "-f", on, pods, new)
+    assert ("the node has 100m of 4 free" in words(ran)) == bool(status), ran.out
+    assert ran.status == status
     ran = podlaw("node", "--node", on, "--pods", pods, "--pod", new)
     assert ran.status == status
     assert ("Pods of other nodes do not count" in ran.out) == (name == "node-2"), ran.out
@@ -112,7 +134,9 @@ def test_both_commands_read_a_configuration(podlaw, saved, documents):
     files = {"node": [node()], "pods": [RUNNING], "summary": [SUMMARY], "kubelet-config": documents}
     paths = {name: saved(f"{name}.yaml", *objects) for name, objects in files.items()}
     assert "evicted/node-pressure" in podlaw("evaluate", "-f", *paths.values(), "-o", "json").out
-    assert podlaw("node", *(word for name, path in paths.items() for word in (f"--{name}", path))).status == 1
+    ran = podlaw("node", *(word for name, path in paths.items() for word in (f"--{name}", path)))
+    assert "threshold of 500Mi" in words(ran)
+    assert ran.status == 1
 
 
 @pytest.mark.parametrize(
