@@ -88,11 +88,15 @@ def test_a_cut_is_no_deeper_than_needed_and_names_its_risk_and_an_alternative(po
 @pytest.mark.parametrize(
     ("containers", "rest"),
     [
-        ([("1G", "4G")], ()),
-        ([("1G", "4GB")], ("set limits.memory to 4G",)),
-        ([("4G", "1G")], ("set limits.memory to 4G",)),
-        ([("1M", "4G")], ("set requests.memory to 100M",)),
-        ([("1G", "4G"), ("1M", "1G")], ("set requests.memory of c1 to 100M",)),
+        pytest.param([("1G", "4G")], (), id="nothing else"),
+        pytest.param([("1G", "4GB")], ("set limits.memory to 4G",), id="limit is no quantity"),
+        pytest.param([("4G", "1G")], ("set limits.memory to 4G",), id="request above the limit"),
+        pytest.param([("1M", "4G")], ("set requests.memory to 100M",), id="request too small"),
+        pytest.param(
+            [("1G", "4G"), ("1M", "1G")],
+            ("set requests.memory of c1 to 100M",),
+            id="request of another container too small",
+        ),
     ],
 )
 def test_the_way_around_a_cut_solves_the_other_rejections_too(policy, containers, rest):
@@ -105,7 +109,9 @@ def test_a_pod_is_not_shrunk_to_what_a_quota_has_left(policy):
     assert (fix.changes, fix.quota_needs) == ((), ("raise limits.memory of ResourceQuota q to 9Gi",))
 
 
-@pytest.mark.parametrize(("bounds", "quota"), [({RATIO: "2"}, None), ({}, {"memory": "8Gi"})])
+@pytest.mark.parametrize(
+    ("bounds", "quota"), [pytest.param({RATIO: "2"}, None, id="ratio"), pytest.param({}, {"memory": "8Gi"}, id="quota")]
+)
 def test_neither_a_ratio_nor_a_quota_becomes_an_amount(policy, bounds, quota):
     assert not fix_for(policy, "memory", [("", "")], bounds, quota=quota).changes
 

@@ -25,7 +25,14 @@ def test_more_nodes_cost_no_more_requests(policy):
     assert count_requests(policy, "abcd") == count_requests(policy, "a")
 
 
-@pytest.mark.parametrize("others", [[worker("b", "800m")], [UNDER_PRESSURE], [worker("b"), replica("web", "b", "2")]])
+@pytest.mark.parametrize(
+    "others",
+    [
+        pytest.param([worker("b", "800m")], id="smaller"),
+        pytest.param([UNDER_PRESSURE], id="under pressure"),
+        pytest.param([worker("b"), replica("web", "b", "2")], id="has a Pod"),
+    ],
+)
 def test_a_node_that_differs_gets_its_own_answer(policy, others):
     result = place(policy, agent(), worker("a"), *others)[0]
     assert (result.node_name, result.fit.fits) == ("b", pb.DECISION_NO)

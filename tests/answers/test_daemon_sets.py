@@ -29,25 +29,28 @@ LAST = worker("c")
 @pytest.mark.parametrize(
     ("objects", "without_room"),
     [
-        ([agent(), WEB, LAST], ["web"]),
-        ([WEB, agent(), LAST], ["web"]),
-        ([agent("500m"), WEB, LAST], []),
-        ([agent(), WEB, worker("c", taints=[TAINT])], []),
-        ([agent(tolerations=[TAINT]), WEB, worker("c", taints=[TAINT])], ["web"]),
-        ([agent(nodeSelector={"os": "linux"}), WEB, LAST], ["web"]),
-        ([agent(nodeSelector={"name": "b"}), WEB, LAST], []),
-        (
+        pytest.param([agent(), WEB, LAST], ["web"], id="agent first"),
+        pytest.param([WEB, agent(), LAST], ["web"], id="agent second"),
+        pytest.param([agent("500m"), WEB, LAST], [], id="small agent"),
+        pytest.param([agent(), WEB, worker("c", taints=[TAINT])], [], id="agent avoids a taint"),
+        pytest.param(
+            [agent(tolerations=[TAINT]), WEB, worker("c", taints=[TAINT])], ["web"], id="agent tolerates a taint"
+        ),
+        pytest.param([agent(nodeSelector={"os": "linux"}), WEB, LAST], ["web"], id="selector matches all Nodes"),
+        pytest.param([agent(nodeSelector={"name": "b"}), WEB, LAST], [], id="selector matches one Node"),
+        pytest.param(
             [agent(affinity={"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": NOT_LAST}}), WEB, LAST],
             [],
+            id="affinity excludes the last Node",
         ),
-        ([agent(nodeSelector="linux"), LAST], []),
-        ([agent(), worker("c", "800m")], ["agent"]),
-        ([agent(), worker("c", "800m", unschedulable=True)], ["agent"]),
-        ([agent(), worker("c", "800m", taints=[TAINT])], []),
-        ([agent(), agent(name="second"), worker("c", "1")], ["second"]),
-        ([agent("400m"), *map(running, "abc"), WEB, LAST], []),
-        ([stored(0), WEB, LAST], ["web"]),
-        ([stored(2), WEB, LAST], []),
+        pytest.param([agent(nodeSelector="linux"), LAST], [], id="selector is no mapping"),
+        pytest.param([agent(), worker("c", "800m")], ["agent"], id="Node too small"),
+        pytest.param([agent(), worker("c", "800m", unschedulable=True)], ["agent"], id="small Node is cordoned"),
+        pytest.param([agent(), worker("c", "800m", taints=[TAINT])], [], id="small Node is tainted"),
+        pytest.param([agent(), agent(name="second"), worker("c", "1")], ["second"], id="two DaemonSets"),
+        pytest.param([agent("400m"), *map(running, "abc"), WEB, LAST], [], id="Pods of the agent already run"),
+        pytest.param([stored(0), WEB, LAST], ["web"], id="stored with a count of 0"),
+        pytest.param([stored(2), WEB, LAST], [], id="stored with a count of 2"),
     ],
 )
 def test_who_is_left_without_room(policy, objects, without_room):

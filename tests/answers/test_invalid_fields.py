@@ -43,7 +43,13 @@ def test_a_wrong_api_version_is_no_admission(evaluate, version, sign):
     assert "would be admitted" not in shown
 
 
-@pytest.mark.parametrize(("options", "status"), [({"resources": {"limits": {"cpu": 4}}}, 1), ({"version": "v2"}, 0)])
+@pytest.mark.parametrize(
+    ("options", "status"),
+    [
+        pytest.param({"resources": {"limits": {"cpu": 4}}}, 1, id="resources of the autoscaler"),
+        pytest.param({"version": "v2"}, 0, id="another option"),
+    ],
+)
 def test_a_setting_that_is_not_applied(evaluate, options, status):
     cluster = {"apiVersion": "ray.io/v1", "kind": "RayCluster", "metadata": {"name": "r"}}
     exit_status, shown = evaluate(json.dumps(cluster | {"spec": RAY | {"autoscalerOptions": options}}))

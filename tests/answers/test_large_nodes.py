@@ -65,7 +65,12 @@ def test_the_answers_are_those_of_single_requests(policy, monkeypatch, cpu):
 
 
 @pytest.mark.parametrize(
-    ("memory", "spec"), [("3Gi", {"nodeName": "node-1"}), ("5Gi", {"nodeName": "node-1"}), ("3Gi", {})]
+    ("memory", "spec"),
+    [
+        pytest.param("3Gi", {"nodeName": "node-1"}, id="pinned"),
+        pytest.param("5Gi", {"nodeName": "node-1"}, id="pinned and larger"),
+        pytest.param("3Gi", {}, id="not pinned"),
+    ],
 )
 def test_pinned_replicas_name_their_field(policy, memory, spec):
     (answer,), _ = evaluated(policy, deployment(container(requests={"memory": memory}), replicas=2, **spec), node())

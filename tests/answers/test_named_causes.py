@@ -106,7 +106,7 @@ def test_explain_has_totals_budgets_and_defaults(run):
     assert "Totals" not in run(pod(APP), command="explain").out
 
 
-@pytest.mark.parametrize("own", [{}, {"memory": "256Mi"}])
+@pytest.mark.parametrize("own", [{}, {"memory": "256Mi"}], ids=str)
 def test_the_default_of_a_sidecar_is_named_under_a_maximum_for_pods(run, own):
     workload = web(container(limits={"memory": "900Mi"}), container("proxy", limits=own))
     bounds = (

@@ -87,16 +87,18 @@ ONE_CPU = pod("small", limits={"cpu": "1"})
 @pytest.mark.parametrize(
     ("objects", "without_room"),
     [
-        ([scaled(2)], ["web"]),
-        ([scaled(10**9)], ["web"]),
-        ([WEB, pod("second")], ["second"]),
-        ([WEB, ONE_CPU], []),
-        ([BOUND, ONE_CPU], []),
-        ([scaled(0), pod("second")], []),
-        ([pod("rejected", requests={"cpu": "4"}), WEB], []),
-        ([scaled(2), SPARE], []),
-        ([scaled(3), SPARE], ["web"]),
-        ([scaled(2, metadata={"name": "web", "uid": "u"}, status={"replicas": 2})], []),
+        pytest.param([scaled(2)], ["web"], id="two replicas"),
+        pytest.param([scaled(10**9)], ["web"], id="a billion replicas"),
+        pytest.param([WEB, pod("second")], ["second"], id="second Pod"),
+        pytest.param([WEB, ONE_CPU], [], id="small second Pod"),
+        pytest.param([BOUND, ONE_CPU], [], id="bound Pod and a small one"),
+        pytest.param([scaled(0), pod("second")], [], id="no replicas"),
+        pytest.param([pod("rejected", requests={"cpu": "4"}), WEB], [], id="rejected Pod takes no room"),
+        pytest.param([scaled(2), SPARE], [], id="two replicas on two Nodes"),
+        pytest.param([scaled(3), SPARE], ["web"], id="three replicas on two Nodes"),
+        pytest.param(
+            [scaled(2, metadata={"name": "web", "uid": "u"}, status={"replicas": 2})], [], id="replicas already run"
+        ),
     ],
 )
 def test_new_pods_share_the_room(ask, objects, without_room):

@@ -110,13 +110,16 @@ DAEMON_SET = DEPLOYMENT.replace("Deployment", "DaemonSet").replace("  replicas: 
 @pytest.mark.parametrize(
     "running",
     [
-        DEPLOYMENT + "status: {replicas: 6}\n",
-        DAEMON_SET + "status: {desiredNumberScheduled: 2, currentNumberScheduled: 2}\n",
-        DAEMON_SET.replace("DaemonSet", "Job")
-        .replace("apps/", "batch/")
-        .replace("{cont", "{restartPolicy: Never, cont")
-        + "status: {active: 1}\n",
-        POD,
+        pytest.param(DEPLOYMENT + "status: {replicas: 6}\n", id="Deployment"),
+        pytest.param(DAEMON_SET + "status: {desiredNumberScheduled: 2, currentNumberScheduled: 2}\n", id="DaemonSet"),
+        pytest.param(
+            DAEMON_SET.replace("DaemonSet", "Job")
+            .replace("apps/", "batch/")
+            .replace("{cont", "{restartPolicy: Never, cont")
+            + "status: {active: 1}\n",
+            id="Job",
+        ),
+        pytest.param(POD, id="Pod"),
     ],
 )
 def test_what_runs_is_already_counted(evaluate, running):
@@ -129,9 +132,14 @@ def test_what_runs_is_already_counted(evaluate, running):
 @pytest.mark.parametrize(
     "waiting",
     [
-        DEPLOYMENT + "status: {replicas: 5}\n",
-        DAEMON_SET + "status: {desiredNumberScheduled: 2, currentNumberScheduled: 1}\n",
-        DEPLOYMENT + "status: {replicas: 6, conditions: [{type: ReplicaFailure, status: 'True', message: full}]}\n",
+        pytest.param(DEPLOYMENT + "status: {replicas: 5}\n", id="missing replica"),
+        pytest.param(
+            DAEMON_SET + "status: {desiredNumberScheduled: 2, currentNumberScheduled: 1}\n", id="missing daemon"
+        ),
+        pytest.param(
+            DEPLOYMENT + "status: {replicas: 6, conditions: [{type: ReplicaFailure, status: 'True', message: full}]}\n",
+            id="ReplicaFailure",
+        ),
     ],
 )
 def test_a_workload_that_needs_more_pods_is_rejected(evaluate, waiting):

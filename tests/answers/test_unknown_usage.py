@@ -8,14 +8,16 @@ from tests.answers.namespaces import ONE_CPU, WEB, deployment, knative, named, q
 
 DATABASE = named("Cluster", "other", {"instances": 3}, "postgresql.cnpg.io/v1")
 UNKNOWN = [
-    DATABASE,
-    named("HelmRelease", "other", {}, "helm.toolkit.fluxcd.io/v2"),
-    deployment({"requests": {"cpu": "${CPU}"}}, "other"),
-    deployment({"requests": {"cpu": "${CPU}", "memory": "1Gi"}}, "other"),
-    deployment(ONE_CPU, "other", replicas="${REPLICAS}"),
-    deployment(ONE_CPU, "other", revisionHistoryLimit="${KEPT}"),
-    deployment({}, "other", **template(runtimeClassName="kata")),
-    knative("0") | {"metadata": {"name": "other"}},
+    pytest.param(DATABASE, id="unknown kind"),
+    pytest.param(named("HelmRelease", "other", {}, "helm.toolkit.fluxcd.io/v2"), id="HelmRelease"),
+    pytest.param(deployment({"requests": {"cpu": "${CPU}"}}, "other"), id="variable cpu"),
+    pytest.param(
+        deployment({"requests": {"cpu": "${CPU}", "memory": "1Gi"}}, "other"), id="variable cpu beside known memory"
+    ),
+    pytest.param(deployment(ONE_CPU, "other", replicas="${REPLICAS}"), id="variable replicas"),
+    pytest.param(deployment(ONE_CPU, "other", revisionHistoryLimit="${KEPT}"), id="variable history"),
+    pytest.param(deployment({}, "other", **template(runtimeClassName="kata")), id="missing RuntimeClass"),
+    pytest.param(knative("0") | {"metadata": {"name": "other"}}, id="Knative without a maximum"),
 ]
 
 
@@ -50,10 +52,15 @@ def test_a_neighbour_takes_an_unknown_share(open_sum, other):
 @pytest.mark.parametrize(
     "other",
     [
-        DATABASE | {"metadata": {"name": "other", "namespace": "elsewhere"}},
-        DATABASE | {"metadata": {"name": "other", "uid": "in-the-usage"}},
-        named("Application", "other", {"source": {"path": "a"}}, "argoproj.io/v1alpha1"),
-        named("HelmRelease", "other", {"targetNamespace": "elsewhere"}, "helm.toolkit.fluxcd.io/v2"),
+        pytest.param(DATABASE | {"metadata": {"name": "other", "namespace": "elsewhere"}}, id="other namespace"),
+        pytest.param(DATABASE | {"metadata": {"name": "other", "uid": "in-the-usage"}}, id="already stored"),
+        pytest.param(
+            named("Application", "other", {"source": {"path": "a"}}, "argoproj.io/v1alpha1"), id="Argo CD Application"
+        ),
+        pytest.param(
+            named("HelmRelease", "other", {"targetNamespace": "elsewhere"}, "helm.toolkit.fluxcd.io/v2"),
+            id="HelmRelease for another namespace",
+        ),
     ],
 )
 def test_other_objects_take_nothing(open_sum, other):

@@ -37,7 +37,14 @@ def test_the_examples_print_what_the_page_shows(capsys, monkeypatch):
 
 
 @pytest.mark.parametrize(
-    "pod", [POD, POD.encode(), yaml.safe_load(POD), "\ufeff" + POD.replace("\n", "\r\n"), f"---\n{POD}---\n"]
+    "pod",
+    [
+        pytest.param(POD, id="text"),
+        pytest.param(POD.encode(), id="bytes"),
+        pytest.param(yaml.safe_load(POD), id="object"),
+        pytest.param("\ufeff" + POD.replace("\n", "\r\n"), id="BOM and CRLF"),
+        pytest.param(f"---\n{POD}---\n", id="document markers"),
+    ],
 )
 def test_a_pod_in_any_form(pod):
     verdict = evaluate(pod, kubernetes="1.36")
@@ -50,11 +57,11 @@ def test_a_pod_in_any_form(pod):
 @pytest.mark.parametrize(
     "limit_ranges",
     [
-        NARROW,
-        yaml.safe_load(NARROW),
-        [WIDE, yaml.safe_load(NARROW)],
-        f"---\n{WIDE}\n---\n{NARROW}",
-        f"kind: List\nitems: [{WIDE}, {NARROW}]",
+        pytest.param(NARROW, id="text"),
+        pytest.param(yaml.safe_load(NARROW), id="object"),
+        pytest.param([WIDE, yaml.safe_load(NARROW)], id="list of both"),
+        pytest.param(f"---\n{WIDE}\n---\n{NARROW}", id="several documents"),
+        pytest.param(f"kind: List\nitems: [{WIDE}, {NARROW}]", id="kind List"),
     ],
 )
 def test_limit_ranges_in_any_form(limit_ranges):
@@ -104,7 +111,14 @@ def test_manifests_without_an_object_are_not_admitted(manifests):
     assert evaluate_manifests(manifests).outcome == ADMISSION_NOT_CHECKED
 
 
-@pytest.mark.parametrize("manifests", [[], [POD, ROOT], [{"kind": "Pod"}]])
+@pytest.mark.parametrize(
+    "manifests",
+    [
+        pytest.param([], id="none"),
+        pytest.param([POD, ROOT], id="text and path"),
+        pytest.param([{"kind": "Pod"}], id="object"),
+    ],
+)
 def test_manifests_are_texts_or_paths(manifests):
     with pytest.raises(RequestError, match="manifests"):
         evaluate_manifests(manifests)

@@ -66,14 +66,16 @@ def test_no_shipped_example_is_lost(policy):
 @pytest.mark.parametrize(
     ("name", "saved"),
     [
-        (NAME, str.encode),
-        ("sizes.examples.yml", str.encode),
-        ("sizes.examples.YAML", str.encode),
-        (NAME, lambda text: text.replace("\n", "\r\n").encode("utf-8-sig")),
-        (NAME, lambda text: text.encode("utf-16")),
-        (NAME, lambda text: f"---\n# a comment\n{text}".encode()),
-        (NAME, lambda text: text.replace("examples of", '"examples of" ').encode()),
-        (NAME, lambda text: yaml.safe_dump(yaml.safe_load(text), default_flow_style=True).encode()),
+        pytest.param(NAME, str.encode, id="plain"),
+        pytest.param("sizes.examples.yml", str.encode, id="yml"),
+        pytest.param("sizes.examples.YAML", str.encode, id="upper case"),
+        pytest.param(NAME, lambda text: text.replace("\n", "\r\n").encode("utf-8-sig"), id="BOM and CRLF"),
+        pytest.param(NAME, lambda text: text.encode("utf-16"), id="UTF-16"),
+        pytest.param(NAME, lambda text: f"---\n# a comment\n{text}".encode(), id="document marker"),
+        pytest.param(NAME, lambda text: text.replace("examples of", '"examples of" ').encode(), id="quoted key"),
+        pytest.param(
+            NAME, lambda text: yaml.safe_dump(yaml.safe_load(text), default_flow_style=True).encode(), id="flow style"
+        ),
     ],
 )
 def test_examples_run_however_the_file_is_saved(tmp_path, name, saved):

@@ -38,7 +38,14 @@ def copy(tmp_path_factory):
     return folder
 
 
-@pytest.mark.parametrize("command", [["node", *NODE], ["rules", "list"], ["rules", "vocabulary", "pod"]])
+@pytest.mark.parametrize(
+    "command",
+    [
+        pytest.param(["node", *NODE], id="node"),
+        pytest.param(["rules", "list"], id="rules list"),
+        pytest.param(["rules", "vocabulary", "pod"], id="rules vocabulary"),
+    ],
+)
 @pytest.mark.slowest
 def test_commands_name_the_change(podlaw, command):
     assert podlaw(*command, "--rules", QOS).err.count("qosClassOf") == 1

@@ -147,8 +147,14 @@ def test_a_slip_in_a_default_gets_one_warning(podlaw, tmp_path, item, text):
     assert ran.status == (1 if text else 0), ran.out
 
 
-@pytest.mark.parametrize("invalid", [limit_range(min={"cpu": "2"}, max={"cpu": "1"}), quota({"cpu": "-1"})])
-@pytest.mark.parametrize("other", [namespace(), node()])
+@pytest.mark.parametrize(
+    "invalid",
+    [
+        pytest.param(limit_range(min={"cpu": "2"}, max={"cpu": "1"}), id="min above max"),
+        pytest.param(quota({"cpu": "-1"}), id="negative quota"),
+    ],
+)
+@pytest.mark.parametrize("other", [pytest.param(namespace(), id="Namespace"), pytest.param(node(), id="Node")])
 def test_invalid_limits_are_rejected_whatever_surrounds_them(podlaw, tmp_path, invalid, other):
     (tmp_path / "all.yaml").write_text(yaml.dump_all([invalid, other]))
     ran = podlaw("evaluate", "-f", tmp_path / "all.yaml")

@@ -159,7 +159,15 @@ def test_a_file_of_another_kind_gets_one_line(podlaw, saved, option, documents, 
     assert text in ran.err
 
 
-@pytest.mark.parametrize("value", [{}, SUMMARY, {"replicas": 1}, {"kubeletconfig": SETTINGS}])
+@pytest.mark.parametrize(
+    "value",
+    [
+        pytest.param({}, id="empty"),
+        pytest.param(SUMMARY, id="summary"),
+        pytest.param({"replicas": 1}, id="values of a chart"),
+        pytest.param({"kubeletconfig": SETTINGS}, id="kubelet configuration"),
+    ],
+)
 def test_no_other_document_passes_for_a_new_pod(podlaw, saved, value):
     ran = podlaw("node", "--node", saved("node.yaml", node()), "--pod", saved("wrong.yaml", value))
     assert ran.out == ""

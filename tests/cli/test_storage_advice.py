@@ -36,13 +36,21 @@ def test_the_log_settings_among_the_files_count(screen, settings, logs):
 
 
 @pytest.mark.parametrize(("limit", "is_too_small"), [("49Mi", True), ("50Mi", False)])
-@pytest.mark.parametrize("others", [[], [container("large", limits={"ephemeral-storage": "1Gi"})]])
+@pytest.mark.parametrize(
+    "others",
+    [
+        pytest.param([], id="alone"),
+        pytest.param([container("large", limits={"ephemeral-storage": "1Gi"})], id="beside a large container"),
+    ],
+)
 def test_a_limit_below_the_size_of_logs(screen, limit, is_too_small, others):
     text = screen("explain", pod(container(limits={"ephemeral-storage": limit}), *others))
     assert text.count("logs can grow to 50Mi") == int(is_too_small)
 
 
-@pytest.mark.parametrize("empty_dir", [{}, {"sizeLimit": "2Gi"}])
+@pytest.mark.parametrize(
+    "empty_dir", [pytest.param({}, id="no sizeLimit"), pytest.param({"sizeLimit": "2Gi"}, id="sizeLimit")]
+)
 @pytest.mark.parametrize(("usage", "may_be_the_disk"), [("1023Mi", True), ("1Gi", False)])
 def test_a_volume_does_not_hide_a_full_disk(screen, empty_dir, usage, may_be_the_disk):
     message = (

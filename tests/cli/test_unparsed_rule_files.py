@@ -23,7 +23,14 @@ def house(tmp_path, monkeypatch):
 
 @pytest.mark.long
 @pytest.mark.parametrize(
-    "data", [b"rules: [", POINTER.encode(), b"a: 1\n---\nb: 'x\n", b"a: \0\n", "a: [".encode("utf-16")]
+    "data",
+    [
+        pytest.param(b"rules: [", id="open bracket"),
+        pytest.param(POINTER.encode(), id="pointer"),
+        pytest.param(b"a: 1\n---\nb: 'x\n", id="open quote"),
+        pytest.param(b"a: \0\n", id="null byte"),
+        pytest.param("a: [".encode("utf-16"), id="UTF-16"),
+    ],
 )
 def test_strict_fails_on_the_warning(podlaw, house, data):
     (house / "more.yaml").write_bytes(data)

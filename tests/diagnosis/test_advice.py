@@ -198,10 +198,10 @@ def test_a_node_is_explained_by_its_own_command(replay):
 @pytest.mark.parametrize(
     ("limits", "status"),
     [
-        (builders.limit_range(default={"memory": "1Gi"}), 1),
-        (builders.limit_range(default={"memory": "2Gi"}), 0),
-        (builders.quota({"limits.memory": "10Gi"}), 1),
-        (builders.quota({"requests.memory": "10Gi"}), 0),
+        pytest.param(builders.limit_range(default={"memory": "1Gi"}), 1, id="default too small"),
+        pytest.param(builders.limit_range(default={"memory": "2Gi"}), 0, id="default large enough"),
+        pytest.param(builders.quota({"limits.memory": "10Gi"}), 1, id="quota on limits"),
+        pytest.param(builders.quota({"requests.memory": "10Gi"}), 0, id="quota on requests"),
     ],
 )
 def test_new_limits_are_checked_against_what_runs(replay, tmp_path, limits, status):
@@ -227,10 +227,12 @@ SET = changed(builders.deployment() | {"kind": "StatefulSet"}, ("metadata", "uid
 @pytest.mark.parametrize(
     ("found", "status"),
     [
-        ([running("bare", LARGE), running("small")], 1),
-        ([running("bare", LARGE, annotations=DEFAULTED)], 0),
-        ([SET, running("web-0", builders.container(), LARGE, ownerReferences=[OWNER])], 1),
-        ([SET, running("web-0", builders.container(), ownerReferences=[OWNER])], 0),
+        pytest.param([running("bare", LARGE), running("small")], 1, id="large bare Pod"),
+        pytest.param([running("bare", LARGE, annotations=DEFAULTED)], 0, id="its amounts were defaults"),
+        pytest.param(
+            [SET, running("web-0", builders.container(), LARGE, ownerReferences=[OWNER])], 1, id="large sidecar"
+        ),
+        pytest.param([SET, running("web-0", builders.container(), ownerReferences=[OWNER])], 0, id="no sidecar"),
     ],
 )
 def test_new_limits_get_the_answer_of_an_audit(replay, podlaw, tmp_path, found, status):
@@ -287,11 +289,15 @@ PREEMPTED = {"type": "DisruptionTarget", "status": "True", "reason": "Preemption
 @pytest.mark.parametrize(
     ("status", "told"),
     [
-        (KILL, "its memory limit of 1Gi, or the node was full"),
-        (KILL | {"reason": "DeadlineExceeded"}, ""),
-        (KILL | {"reason": "Terminated"}, ""),
-        (KILL | {"conditions": [PREEMPTED]}, ""),
-        ({"reason": "OutOfmemory", "message": "Node didn't have enough resource: memory"}, "have enough resource"),
+        pytest.param(KILL, "its memory limit of 1Gi, or the node was full", id="killed"),
+        pytest.param(KILL | {"reason": "DeadlineExceeded"}, "", id="deadline"),
+        pytest.param(KILL | {"reason": "Terminated"}, "", id="terminated"),
+        pytest.param(KILL | {"conditions": [PREEMPTED]}, "", id="preempted"),
+        pytest.param(
+            {"reason": "OutOfmemory", "message": "Node didn't have enough resource: memory"},
+            "have enough resource",
+            id="no room on the node",
+        ),
     ],
 )
 def test_a_saved_pod_has_the_causes_that_it_has_in_a_cluster(podlaw, tmp_path, status, told):
@@ -324,9 +330,12 @@ def test_a_saved_pod_is_explained_without_a_cluster(podlaw, tmp_path, command, n
 @pytest.mark.parametrize(
     "status",
     [
-        {"phase": "Running"},
-        {"containerStatuses": [1, {}, {"name": "app", "state": {"terminated": "x"}, "restartCount": "y"}]},
-        {"reason": ["Evicted"], "conditions": "none"},
+        pytest.param({"phase": "Running"}, id="running"),
+        pytest.param(
+            {"containerStatuses": [1, {}, {"name": "app", "state": {"terminated": "x"}, "restartCount": "y"}]},
+            id="malformed statuses",
+        ),
+        pytest.param({"reason": ["Evicted"], "conditions": "none"}, id="malformed reason"),
     ],
 )
 def test_a_saved_pod_without_a_death(podlaw, tmp_path, status):

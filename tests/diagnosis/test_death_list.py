@@ -104,12 +104,16 @@ def test_restarts_without_any_evidence_get_no_tick(replay):
 @pytest.mark.parametrize(
     ("found", "cause"),
     [
-        (crashed(137, events=["Unhealthy"]), "failed-probe"),
-        (crashed(0, "Completed", events=["Unhealthy", "Killing"]), "failed-probe"),
-        (crashed(1, events=["Unhealthy"]), None),
-        (crashed(137), "killed"),
-        (crashed(137, "ContainerStatusUnknown"), None),
-        (crashed(1, message="detected memory limit: 256MiB; exit code 137"), None),
+        pytest.param(crashed(137, events=["Unhealthy"]), "failed-probe", id="killed after a probe"),
+        pytest.param(
+            crashed(0, "Completed", events=["Unhealthy", "Killing"]), "failed-probe", id="ended after a probe"
+        ),
+        pytest.param(crashed(1, events=["Unhealthy"]), None, id="own error after a probe"),
+        pytest.param(crashed(137), "killed", id="killed"),
+        pytest.param(crashed(137, "ContainerStatusUnknown"), None, id="status unknown"),
+        pytest.param(
+            crashed(1, message="detected memory limit: 256MiB; exit code 137"), None, id="137 only in the message"
+        ),
     ],
 )
 def test_reason_and_exit_code_decide(replay, found, cause):

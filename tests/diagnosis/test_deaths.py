@@ -88,12 +88,18 @@ def test_a_pod_gets_the_patch_of_its_deployment(why):
 @pytest.mark.parametrize(
     ("around", "obstacle"),
     [
-        (stored(limit_range(default={"memory": "700Mi"})), "does not allow that yet"),
-        (stored(limit_range(default={"memory": "704Mi"})), ""),
-        (quota("1300Mi"), "ResourceQuota q"),
-        (quota("3Gi"), ""),
+        pytest.param(
+            stored(limit_range(default={"memory": "700Mi"})), "does not allow that yet", id="default of 700Mi"
+        ),
+        pytest.param(stored(limit_range(default={"memory": "704Mi"})), "", id="default of 704Mi"),
+        pytest.param(quota("1300Mi"), "ResourceQuota q", id="small quota"),
+        pytest.param(quota("3Gi"), "", id="large quota"),
         # The new Pod may wait for a node.
-        (stored(pod(container(requests={"memory": "8Gi"}), name="large", nodeName="n1"), READY), ""),
+        pytest.param(
+            stored(pod(container(requests={"memory": "8Gi"}), name="large", nodeName="n1"), READY),
+            "",
+            id="large neighbour",
+        ),
     ],
 )
 def test_no_patch_that_would_keep_the_pods_from_starting(why, around, obstacle):

@@ -250,7 +250,15 @@ def test_the_claims_of_a_waiting_pod(why, name):
     assert "Nothing in" not in out
 
 
-@pytest.mark.parametrize("status", [{}, {"succeeded": 1}, {"active": 1}, {"failed": 1}])
+@pytest.mark.parametrize(
+    "status",
+    [
+        pytest.param({}, id="not started"),
+        pytest.param({"succeeded": 1}, id="succeeded"),
+        pytest.param({"active": 1}, id="active"),
+        pytest.param({"failed": 1}, id="failed"),
+    ],
+)
 def test_a_job_that_has_run_is_not_replaced(why, status):
     job = stored(workload("Job", pod(container(limits={"cpu": "2"})), completions=3), status)
     out = why([job, stored(limit_range(max={"cpu": "1900m"}))]).out

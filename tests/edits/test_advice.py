@@ -40,7 +40,10 @@ def on_node(rules, asked, used, **options):
     return evaluate(asked, None, state, rules=FOLDERS / rules).on_node
 
 
-@pytest.mark.parametrize("amounts", [{"requests": {"cpu": "1"}}, {"limits": {"cpu": "3"}}])
+@pytest.mark.parametrize(
+    "amounts",
+    [pytest.param({"requests": {"cpu": "1"}}, id="request"), pytest.param({"limits": {"cpu": "3"}}, id="limit")],
+)
 def test_no_limit_range_is_widened_if_its_defaults_work_differently(amounts):
     policy = Policy.load(FOLDERS / "max-is-no-default")
     request = Request({"pod": pod(container(**amounts)), "limitRanges": [limit_range(max={"cpu": "2"})]})
@@ -112,8 +115,12 @@ def test_an_assumed_usage_gives_no_rank_where_an_added_figure_decides(tmp_path):
 @pytest.mark.parametrize(
     ("change", "warnings"),
     [
-        (('until: "1.37"\n  on: [CREATE]', 'until: "1.35"\n  on: [CREATE]'), {"storage", "quality-of-service"}),
-        (('["cpu", "memory"]', '["memory"]'), {"storage"}),
+        pytest.param(
+            ('until: "1.37"\n  on: [CREATE]', 'until: "1.35"\n  on: [CREATE]'),
+            {"storage", "quality-of-service"},
+            id="other versions",
+        ),
+        pytest.param(('["cpu", "memory"]', '["memory"]'), {"storage"}, id="other resources"),
     ],
 )
 def test_a_warning_outlives_the_change_of_another_rule_in_the_set(tmp_path, change, warnings):

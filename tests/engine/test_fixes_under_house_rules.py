@@ -76,11 +76,21 @@ def test_a_house_rule_that_plays_no_part_is_not_named(fix_of):
 @pytest.mark.parametrize(
     ("resources", "ranges", "wanted"),
     [
-        ([{"requests": {"cpu": "500m"}, "limits": {"cpu": "800m"}}], [RANGE], ["requests[cpu]=100m"]),
-        ([{"requests": {"cpu": "2"}}], [], []),
-        ([{"requests": {"cpu": "2"}}, {"requests": {"cpu": "101m"}}], [RANGE], ["requests[cpu]=100m"] * 2),
-        ([{"limits": {"ephemeral-storage": "8Gi"}}], [], ["limits[ephemeral-storage]=953Mi"]),
-        ([{"limits": {"example.com/gpu": "8"}}], [], ["limits[example.com/gpu]=3"]),
+        pytest.param(
+            [{"requests": {"cpu": "500m"}, "limits": {"cpu": "800m"}}],
+            [RANGE],
+            ["requests[cpu]=100m"],
+            id="cpu request",
+        ),
+        pytest.param([{"requests": {"cpu": "2"}}], [], [], id="no fix"),
+        pytest.param(
+            [{"requests": {"cpu": "2"}}, {"requests": {"cpu": "101m"}}],
+            [RANGE],
+            ["requests[cpu]=100m"] * 2,
+            id="two containers",
+        ),
+        pytest.param([{"limits": {"ephemeral-storage": "8Gi"}}], [], ["limits[ephemeral-storage]=953Mi"], id="storage"),
+        pytest.param([{"limits": {"example.com/gpu": "8"}}], [], ["limits[example.com/gpu]=3"], id="extended resource"),
     ],
 )
 def test_the_smallest_cut_that_passes(fix_of, resources, ranges, wanted):

@@ -21,10 +21,10 @@ def verdict(policy, resources):
 @pytest.mark.parametrize(
     "requests",
     [
-        {"cpu": "500m", "memory": "1Gi"},
-        {"memory": "1Gi", "cpu": "500m"},
-        {"cpu": "0.5", "memory": "1024Mi"},
-        {"cpu": 0.5, "memory": "1Gi"},
+        pytest.param({"cpu": "500m", "memory": "1Gi"}, id="canonical"),
+        pytest.param({"memory": "1Gi", "cpu": "500m"}, id="other order"),
+        pytest.param({"cpu": "0.5", "memory": "1024Mi"}, id="other notations"),
+        pytest.param({"cpu": 0.5, "memory": "1Gi"}, id="fraction"),
     ],
 )
 def test_amounts_come_back_sorted_and_canonical(policy, requests):

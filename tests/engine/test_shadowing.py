@@ -107,7 +107,7 @@ def messages_of(base, shipped, own, *rules):
     return [finding.message for finding in Policy.load(house).evaluate(Request({"pod": POD})).findings]
 
 
-@pytest.mark.parametrize("theirs", [{"of": ["b.io/card"]}, {"most": "2"}, {"least": "50"}])
+@pytest.mark.parametrize("theirs", [{"of": ["b.io/card"]}, {"most": "2"}, {"least": "50"}], ids=str)
 def test_a_unit_that_both_declare_allows_what_either_does(base, theirs):
     shipped = yaml.safe_load((base / "facts.yaml").read_bytes())
     shipped["units"] = {"cards": {"about": "Theirs.", **theirs}}

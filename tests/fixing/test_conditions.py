@@ -174,7 +174,12 @@ def test_a_spelling_is_mended(repository):
 
 
 @pytest.mark.parametrize(
-    "files", [{"jsonnetfile.json": "{}"}, {".gitattributes": "*.yaml linguist-generated=true"}, {"app.yaml.j2": ""}]
+    "files",
+    [
+        pytest.param({"jsonnetfile.json": "{}"}, id="jsonnet"),
+        pytest.param({".gitattributes": "*.yaml linguist-generated=true"}, id="gitattributes"),
+        pytest.param({"app.yaml.j2": ""}, id="Jinja template"),
+    ],
 )
 def test_a_generated_file_without_a_mark_stays(repository, files):
     ran, is_written = fix(repository, *NEAR, **files)
@@ -218,11 +223,19 @@ def labelled(**labels):
 @pytest.mark.parametrize(
     ("neighbour", "is_output"),
     [
-        (labelled(**{"helm.sh/chart": "web-1.0.0"}), True),
-        (labelled(**{"app.kubernetes.io/managed-by": "Helm"}), True),
-        (manifest("CustomResourceDefinition", "portals.example.com", "apiextensions.k8s.io/v1"), True),
-        (manifest("ValidatingWebhookConfiguration", "ingress", "admissionregistration.k8s.io/v1"), True),
-        (labelled(**{"app.kubernetes.io/managed-by": "kustomize"}), False),
+        pytest.param(labelled(**{"helm.sh/chart": "web-1.0.0"}), True, id="label of a chart"),
+        pytest.param(labelled(**{"app.kubernetes.io/managed-by": "Helm"}), True, id="managed by Helm"),
+        pytest.param(
+            manifest("CustomResourceDefinition", "portals.example.com", "apiextensions.k8s.io/v1"),
+            True,
+            id="CustomResourceDefinition",
+        ),
+        pytest.param(
+            manifest("ValidatingWebhookConfiguration", "ingress", "admissionregistration.k8s.io/v1"),
+            True,
+            id="webhook configuration",
+        ),
+        pytest.param(labelled(**{"app.kubernetes.io/managed-by": "kustomize"}), False, id="managed by Kustomize"),
     ],
 )
 def test_saved_output_and_installers_stay(repository, neighbour, is_output):

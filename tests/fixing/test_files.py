@@ -137,9 +137,9 @@ def _moved_out(file):
 @pytest.mark.parametrize(
     ("prepare", "reason"),
     [
-        (lambda file: file.chmod(0o444), "app.yaml is read-only"),
-        (lambda file: Path("../other").hardlink_to(file), "has hard links"),
-        (_moved_out, "../app.yaml is outside of the input"),
+        pytest.param(lambda file: file.chmod(0o444), "app.yaml is read-only", id="read-only"),
+        pytest.param(lambda file: Path("../other").hardlink_to(file), "has hard links", id="hard link"),
+        pytest.param(_moved_out, "../app.yaml is outside of the input", id="moved out of the input"),
     ],
 )
 def test_files_that_stay(repository, prepare, reason):

@@ -58,7 +58,13 @@ def test_an_unchecked_application_of_the_whole_repository(repository):
     assert "dev may use the same line" in words(ran)
 
 
-@pytest.mark.parametrize(("clusters", "written"), [(["eu"], []), (["eu", "us"], ["base/app.yaml"])])
+@pytest.mark.parametrize(
+    ("clusters", "written"),
+    [
+        pytest.param(["eu"], [], id="limits in one cluster"),
+        pytest.param(["eu", "us"], ["base/app.yaml"], id="limits in both"),
+    ],
+)
 def test_a_second_cluster_without_the_limits(repository, clusters, written):
     for command in ("init -q -b main", f"remote add origin {URL}"):
         subprocess.run(["git", *command.split()], check=True)  # noqa: S607

@@ -150,19 +150,39 @@ def workload(kind, group, spec, **status):
 @pytest.mark.parametrize(
     ("given", "wanted"),
     [
-        (workload("Deployment", "apps", {}), 1),
-        (workload("Deployment", "apps", {"replicas": 7}, replicas=7), 7),
-        (workload("Deployment", "apps", {"replicas": 0}), 0),
-        (workload("Deployment", "apps", {"replicas": -7}), 0),
-        (workload("DaemonSet", "apps", {}, desiredNumberScheduled=50, currentNumberScheduled=50), 50),
-        (workload("DaemonSet", "apps", {}, desiredNumberScheduled=0), 0),
-        (workload("Job", "batch", {"parallelism": 5, "completions": 30}, active=5), 5),
-        (workload("Job", "batch", {"parallelism": 5, "completions": 30}, succeeded=28), 2),
-        (workload("Job", "batch", {}, succeeded=1, conditions=[{"type": "Complete", "status": "True"}]), 0),
-        (workload("Job", "batch", {}, conditions=[{"type": "Failed", "status": "True"}]), 0),
-        (workload("Job", "batch", {"suspend": True}), 0),
-        (workload("CronJob", "batch", {"jobTemplate": {"spec": {"template": LARGE, "parallelism": 3}}}), 3),
-        (workload("CronJob", "batch", {"jobTemplate": {"spec": {"template": LARGE}}, "suspend": True}), 0),
+        pytest.param(workload("Deployment", "apps", {}), 1, id="default replicas"),
+        pytest.param(workload("Deployment", "apps", {"replicas": 7}, replicas=7), 7, id="seven replicas"),
+        pytest.param(workload("Deployment", "apps", {"replicas": 0}), 0, id="no replicas"),
+        pytest.param(workload("Deployment", "apps", {"replicas": -7}), 0, id="negative replicas"),
+        pytest.param(
+            workload("DaemonSet", "apps", {}, desiredNumberScheduled=50, currentNumberScheduled=50),
+            50,
+            id="DaemonSet on 50 nodes",
+        ),
+        pytest.param(workload("DaemonSet", "apps", {}, desiredNumberScheduled=0), 0, id="DaemonSet on no node"),
+        pytest.param(workload("Job", "batch", {"parallelism": 5, "completions": 30}, active=5), 5, id="parallel Job"),
+        pytest.param(
+            workload("Job", "batch", {"parallelism": 5, "completions": 30}, succeeded=28), 2, id="nearly complete Job"
+        ),
+        pytest.param(
+            workload("Job", "batch", {}, succeeded=1, conditions=[{"type": "Complete", "status": "True"}]),
+            0,
+            id="complete Job",
+        ),
+        pytest.param(
+            workload("Job", "batch", {}, conditions=[{"type": "Failed", "status": "True"}]), 0, id="failed Job"
+        ),
+        pytest.param(workload("Job", "batch", {"suspend": True}), 0, id="suspended Job"),
+        pytest.param(
+            workload("CronJob", "batch", {"jobTemplate": {"spec": {"template": LARGE, "parallelism": 3}}}),
+            3,
+            id="CronJob",
+        ),
+        pytest.param(
+            workload("CronJob", "batch", {"jobTemplate": {"spec": {"template": LARGE}}, "suspend": True}),
+            0,
+            id="suspended CronJob",
+        ),
     ],
 )
 def test_a_workload_without_pods_counts_as_many_as_it_wants(audit, given, wanted):

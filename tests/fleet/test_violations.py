@@ -14,7 +14,13 @@ TEXT = json.dumps(POD | {"spec": {"containers": [CONTAINER]}})
 
 @pytest.mark.parametrize(
     "text",
-    [TEXT, TEXT.replace('"', ""), TEXT.replace('"spec"', '\n  "spec"'), f"{TEXT}\n---\n", f"{TEXT} # a comment\n"],
+    [
+        pytest.param(TEXT, id="JSON"),
+        pytest.param(TEXT.replace('"', ""), id="without quotes"),
+        pytest.param(TEXT.replace('"spec"', '\n  "spec"'), id="two lines"),
+        pytest.param(f"{TEXT}\n---\n", id="document marker"),
+        pytest.param(f"{TEXT} # a comment\n", id="comment"),
+    ],
 )
 def test_each_violation_counts_but_the_pod_once(podlaw, tmp_path, text):
     (tmp_path / "pod.yaml").write_text(text)

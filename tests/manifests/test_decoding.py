@@ -164,12 +164,12 @@ def test_json_objects_one_after_the_other():
 @pytest.mark.parametrize(
     ("data", "place"),
     [
-        (b'{"a":\n 1,\n "a": 2}', (3, 2)),
-        (b'{"a":\n {"b": ' + b"9" * 600 + b"}}", (2, 8)),
-        (b"a: 1\nb: \xff", (2, 4)),
-        ("a: ä\nb: \0".encode(), (2, 4)),
-        (b"a: 1\nb: .nan", (2, 4)),
-        (b'{"a": 1,\n', (2, 1)),
+        pytest.param(b'{"a":\n 1,\n "a": 2}', (3, 2), id="repeated key"),
+        pytest.param(b'{"a":\n {"b": ' + b"9" * 600 + b"}}", (2, 8), id="long number"),
+        pytest.param(b"a: 1\nb: \xff", (2, 4), id="invalid UTF-8"),
+        pytest.param("a: ä\nb: \0".encode(), (2, 4), id="null byte"),
+        pytest.param(b"a: 1\nb: .nan", (2, 4), id="not a number"),
+        pytest.param(b'{"a": 1,\n', (2, 1), id="cut off"),
     ],
 )
 def test_where_it_is(data, place):

@@ -28,20 +28,39 @@ def read(text, is_discovered=True):
 @pytest.mark.parametrize(
     ("documents", "statuses"),
     [
-        *(([LIMITS, POD.replace("3Gi", text)], NOT_CHECKED) for text in ("${M}", "${M:=3Gi}", "$(m)", "$M", "${M}Mi")),
-        ([POD.replace("3Gi", "${M}")], NOT_CHECKED),
-        ([LIMITS, POD.replace("3Gi", "3G$")], REJECTED),
-        ([LIMITS, QUOTA, POD.replace("3Gi", "3Gi, cpu: ${CPU}")], REJECTED),
-        ([LIMITS, QUOTA, POD.replace("3Gi", "1Gi, cpu: ${CPU}")], NOT_CHECKED),
-        ([LIMITS.replace("1Gi", "${M}"), POD], NOT_CHECKED),
-        ([LIMITS.replace("1Gi", "1Gi, cpu: ${CPU}"), QUOTA, SMALL], NOT_CHECKED),
-        ([LIMITS.replace("1Gi", "1Gi, cpu: ${CPU}"), POD], REJECTED),
-        ([QUOTA.replace(": 1", ": ${CPU}"), DEPLOYMENT], NOT_CHECKED),
-        ([LIMITS, SMALL.replace("checkout", "${APP_NAME}").replace("app", "${APP}")], ADMITTED),
-        ([LIMITS, POD.replace("checkout", "${APP}")], REJECTED),
-        ([LIMITS, POD.replace("checkout", "a, namespace: ${TEAM}")], NOT_CHECKED),
-        ([DEPLOYMENT.replace("replicas: 1", "replicas: ${N}").replace("web", "${APP}")], ADMITTED),
-        ([QUOTA, DEPLOYMENT.replace("replicas: 1", "replicas: ${N}")], NOT_CHECKED),
+        *(
+            pytest.param([LIMITS, POD.replace("3Gi", text)], NOT_CHECKED, id=text)
+            for text in ("${M}", "${M:=3Gi}", "$(m)", "$M", "${M}Mi")
+        ),
+        pytest.param([POD.replace("3Gi", "${M}")], NOT_CHECKED, id="no LimitRange"),
+        pytest.param([LIMITS, POD.replace("3Gi", "3G$")], REJECTED, id="no variable"),
+        pytest.param(
+            [LIMITS, QUOTA, POD.replace("3Gi", "3Gi, cpu: ${CPU}")], REJECTED, id="rejected for another amount"
+        ),
+        pytest.param(
+            [LIMITS, QUOTA, POD.replace("3Gi", "1Gi, cpu: ${CPU}")], NOT_CHECKED, id="quota on the variable amount"
+        ),
+        pytest.param([LIMITS.replace("1Gi", "${M}"), POD], NOT_CHECKED, id="variable max"),
+        pytest.param(
+            [LIMITS.replace("1Gi", "1Gi, cpu: ${CPU}"), QUOTA, SMALL], NOT_CHECKED, id="variable bound under a quota"
+        ),
+        pytest.param([LIMITS.replace("1Gi", "1Gi, cpu: ${CPU}"), POD], REJECTED, id="rejected by the known max"),
+        pytest.param([QUOTA.replace(": 1", ": ${CPU}"), DEPLOYMENT], NOT_CHECKED, id="variable quota"),
+        pytest.param(
+            [LIMITS, SMALL.replace("checkout", "${APP_NAME}").replace("app", "${APP}")], ADMITTED, id="variable names"
+        ),
+        pytest.param([LIMITS, POD.replace("checkout", "${APP}")], REJECTED, id="variable name of a large Pod"),
+        pytest.param([LIMITS, POD.replace("checkout", "a, namespace: ${TEAM}")], NOT_CHECKED, id="variable namespace"),
+        pytest.param(
+            [DEPLOYMENT.replace("replicas: 1", "replicas: ${N}").replace("web", "${APP}")],
+            ADMITTED,
+            id="variable replicas",
+        ),
+        pytest.param(
+            [QUOTA, DEPLOYMENT.replace("replicas: 1", "replicas: ${N}")],
+            NOT_CHECKED,
+            id="variable replicas under a quota",
+        ),
     ],
 )
 def test_variables_are_unknown(podlaw, tmp_path, documents, statuses):
@@ -126,21 +145,31 @@ def test_helm_values_are_no_workload():
 @pytest.mark.parametrize(
     "text",
     [
-        POD[:-4],
-        "kind: LimitRange\nmeta",
-        POD.replace("  containers", "\tcontainers"),
-        POD.replace("checkout", '"{{ a }}"').replace("spec:", " spec: ["),
-        '{"apiVersion": "v1", "kind": "ConfigMap"',
-        POD.encode("utf-16-le").decode(),
+        pytest.param(POD[:-4], id="cut off"),
+        pytest.param("kind: LimitRange\nmeta", id="cut off in a key"),
+        pytest.param(POD.replace("  containers", "\tcontainers"), id="tab"),
+        pytest.param(
+            POD.replace("checkout", '"{{ a }}"').replace("spec:", " spec: ["), id="broken beside quoted braces"
+        ),
+        pytest.param('{"apiVersion": "v1", "kind": "ConfigMap"', id="unclosed JSON"),
+        pytest.param(POD.encode("utf-16-le").decode(), id="UTF-16 without BOM"),
     ],
 )
 def test_a_broken_manifest_stays_an_error(text):
     assert read(text).errors
 
 
-@pytest.mark.parametrize("text", [POD.replace("3Gi", "{{ .Values.m }}"), "{{- if .a }}\n" + POD, POD + "{% endif %}"])
+@pytest.mark.parametrize(
+    "text",
+    [
+        pytest.param(POD.replace("3Gi", "{{ .Values.m }}"), id="Helm value"),
+        pytest.param("{{- if .a }}\n" + POD, id="Helm condition"),
+        pytest.param(POD + "{% endif %}", id="Jinja"),
+    ],
+)
 def test_a_template_is_not_checked(text):
-    assert (len(read(text).unchecked), read(text).errors) == (1, [])
+    assert read(text).errors == []
+    assert len(read(text).unchecked) == 1
     assert "helm template" in read(text, is_discovered=False).errors[0]
 
 

@@ -162,7 +162,7 @@ def test_claims_of_a_stateful_set(podlaw, tmp_path):
     assert named == {"data": "data-web-0", "archive": "archive-web-0", "tmp": None}
 
 
-@pytest.mark.parametrize("name", [["data"], {"data": 1}])
+@pytest.mark.parametrize("name", [pytest.param(["data"], id="list"), pytest.param({"data": 1}, id="mapping")])
 def test_a_volume_name_of_the_wrong_type_beside_claims(podlaw, tmp_path, name):
     template = TEMPLATE | {"spec": TEMPLATE["spec"] | {"volumes": [{"name": name, "emptyDir": {}}]}}
     document = workload("StatefulSet", "apps/v1", volumeClaimTemplates=[claim_template("data")], template=template)

@@ -44,10 +44,10 @@ def ask(policy):
 @pytest.mark.parametrize(
     ("on", "measured", "fits"),
     [
-        (SILENT, None, YES),
-        (DISK_PRESSURE, None, NO),
-        (SILENT, summary(**disk(1)), NO),
-        (SILENT | {"spec": {"unschedulable": True}}, None, UNKNOWN),
+        pytest.param(SILENT, None, YES, id="no conditions"),
+        pytest.param(DISK_PRESSURE, None, NO, id="DiskPressure"),
+        pytest.param(SILENT, summary(**disk(1)), NO, id="full disk"),
+        pytest.param(SILENT | {"spec": {"unschedulable": True}}, None, UNKNOWN, id="cordoned"),
     ],
 )
 def test_a_pod_fits_unless_the_input_reports_an_obstacle(ask, subject, on, measured, fits):
@@ -79,9 +79,9 @@ def test_a_signal_narrows_what_a_no_needs(ask, subject, assumed, signal, evicted
 @pytest.mark.parametrize(
     ("on", "assumed", "evicted"),
     [
-        (node(), SOME_MEMORY, NO),
-        (node(), {"cpu": "1"}, UNKNOWN),
-        (SILENT, SOME_MEMORY, UNKNOWN),
+        pytest.param(node(), SOME_MEMORY, NO, id="healthy node"),
+        pytest.param(node(), {"cpu": "1"}, UNKNOWN, id="no assumed memory"),
+        pytest.param(SILENT, SOME_MEMORY, UNKNOWN, id="no conditions"),
     ],
 )
 def test_conditions_stand_in_for_what_metrics_lack(ask, on, assumed, evicted):
@@ -110,9 +110,15 @@ def test_huge_pages_are_not_available_memory(ask, version, evicted):
 @pytest.mark.parametrize(
     ("on", "settings", "assumed", "expected"),
     [
-        (node(), None, SOME_MEMORY, (YES, NO)),
-        (node(), {"evictionHard": {"imagefs.available": "15%"}}, SOME_MEMORY, (NO, UNKNOWN)),
-        (DISK_PRESSURE, None, SOME_MEMORY, (NO, UNKNOWN)),
+        pytest.param(node(), None, SOME_MEMORY, (YES, NO), id="assumed threshold"),
+        pytest.param(
+            node(),
+            {"evictionHard": {"imagefs.available": "15%"}},
+            SOME_MEMORY,
+            (NO, UNKNOWN),
+            id="configured threshold",
+        ),
+        pytest.param(DISK_PRESSURE, None, SOME_MEMORY, (NO, UNKNOWN), id="DiskPressure"),
     ],
 )
 def test_the_node_overrules_only_an_assumed_threshold(ask, on, settings, assumed, expected):

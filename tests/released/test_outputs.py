@@ -57,9 +57,9 @@ def test_the_messages_of_old_stubs_are_understood(server, method):
 @pytest.mark.parametrize(
     ("pod", "missing"),
     [
-        ({"allowed": True, "findings": [], "new": 1}, []),
-        ({"allowed": "no", "findings": []}, [".pods[].allowed bool"]),
-        ({"allowed": False, "findings": [{"id": "x"}]}, [".pods[].findings[].name str"]),
+        pytest.param({"allowed": True, "findings": [], "new": 1}, [], id="new key"),
+        pytest.param({"allowed": "no", "findings": []}, [".pods[].allowed bool"], id="other type"),
+        pytest.param({"allowed": False, "findings": [{"id": "x"}]}, [".pods[].findings[].name str"], id="renamed key"),
     ],
 )
 def test_additions_and_corrections_pass_but_renames_do_not(pod, missing):

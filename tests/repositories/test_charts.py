@@ -34,7 +34,13 @@ def larger_if(condition):
     ],
 )
 @pytest.mark.parametrize(
-    "around", [{}, {"kustomization.yaml": "helmGlobals: {chartHome: .}\nhelmCharts: [{name: web}]"}]
+    "around",
+    [
+        pytest.param({}, id="alone"),
+        pytest.param(
+            {"kustomization.yaml": "helmGlobals: {chartHome: .}\nhelmCharts: [{name: web}]"}, id="in a kustomization"
+        ),
+    ],
 )
 def test_a_chart_sees_the_version_of_the_rules(repository, condition, options, status, around):
     ran = repository(larger_if(condition) | around, *options)

@@ -17,31 +17,59 @@ def argo_set(**generator):
 @pytest.mark.parametrize(
     ("deployer", "reason"),
     [
-        (argo(), ""),
-        (argo("other", targetRevision="main", directory={"recurse": True}), ""),
-        (argo(repoURL=f"{URL}-2"), "origin and revision"),
-        (argo(targetRevision="v1.0"), "origin and revision"),
-        (argo(path="missing"), "not checked as a whole"),
-        (argo(path=".."), "not checked as a whole"),
-        (argo(path="bare"), "a different namespace"),
-        (argo(kustomize={"replicas": [{"name": "web", "count": 9}]}), "does not apply kustomize"),
-        (argo(plugin={}), "does not apply plugin"),
-        (argo(directory={"exclude": "a.yaml"}), "does not apply directory.exclude"),
-        (argo(futureSetting=1), "does not apply futureSetting"),
-        (argo(path="apps"), "not checked as a whole"),
-        (argo(path="apps", directory={"recurse": True}), ""),
-        (flux(images=[{"name": "web", "newTag": "latest"}]), "does not apply images"),
-        (argo() | {"spec": [1]}, "origin and revision"),
-        (argo_set(git={"repoURL": URL, "directories": [{"path": "apps/*"}]}), ""),
-        (argo_set(list={"elements": [{"path": "apps/shop"}, {"path": "bare"}]}), "a different namespace"),
-        (argo_set(clusters={}), "what it deploys"),
-        (flux(targetNamespace="shop"), ""),
-        (flux(targetNamespace="other"), "a different namespace"),
-        (flux(patches=[{"patch": "[]"}]), "patches"),
-        (flux(sourceRef={"kind": "OCIRepository", "name": "own"}), "not a GitRepository of the input"),
-        (flux(sourceRef={"kind": "GitRepository", "name": "other"}), "not a GitRepository of the input"),
-        (argo("{{ index .path.segments 1 }}", path="bare"), "does not apply functions in the"),
-        (argo(helm={"valueFiles": ["web.yaml"]}), "does not apply helm.valueFiles:"),
+        pytest.param(argo(), "", id="Argo"),
+        pytest.param(
+            argo("other", targetRevision="main", directory={"recurse": True}), "", id="Argo with harmless settings"
+        ),
+        pytest.param(argo(repoURL=f"{URL}-2"), "origin and revision", id="other repository"),
+        pytest.param(argo(targetRevision="v1.0"), "origin and revision", id="other revision"),
+        pytest.param(argo(path="missing"), "not checked as a whole", id="missing folder"),
+        pytest.param(argo(path=".."), "not checked as a whole", id="folder above"),
+        pytest.param(argo(path="bare"), "a different namespace", id="folder without a namespace"),
+        pytest.param(
+            argo(kustomize={"replicas": [{"name": "web", "count": 9}]}),
+            "does not apply kustomize",
+            id="Kustomize settings",
+        ),
+        pytest.param(argo(plugin={}), "does not apply plugin", id="plugin"),
+        pytest.param(argo(directory={"exclude": "a.yaml"}), "does not apply directory.exclude", id="excluded file"),
+        pytest.param(argo(futureSetting=1), "does not apply futureSetting", id="unknown setting"),
+        pytest.param(argo(path="apps"), "not checked as a whole", id="parent folder"),
+        pytest.param(argo(path="apps", directory={"recurse": True}), "", id="parent folder with recursion"),
+        pytest.param(
+            flux(images=[{"name": "web", "newTag": "latest"}]), "does not apply images", id="Flux with images"
+        ),
+        pytest.param(argo() | {"spec": [1]}, "origin and revision", id="spec is a list"),
+        pytest.param(
+            argo_set(git={"repoURL": URL, "directories": [{"path": "apps/*"}]}), "", id="generator of folders"
+        ),
+        pytest.param(
+            argo_set(list={"elements": [{"path": "apps/shop"}, {"path": "bare"}]}),
+            "a different namespace",
+            id="generator of a list",
+        ),
+        pytest.param(argo_set(clusters={}), "what it deploys", id="generator of clusters"),
+        pytest.param(flux(targetNamespace="shop"), "", id="Flux"),
+        pytest.param(flux(targetNamespace="other"), "a different namespace", id="Flux with another namespace"),
+        pytest.param(flux(patches=[{"patch": "[]"}]), "patches", id="Flux with patches"),
+        pytest.param(
+            flux(sourceRef={"kind": "OCIRepository", "name": "own"}),
+            "not a GitRepository of the input",
+            id="OCI source",
+        ),
+        pytest.param(
+            flux(sourceRef={"kind": "GitRepository", "name": "other"}),
+            "not a GitRepository of the input",
+            id="unknown source",
+        ),
+        pytest.param(
+            argo("{{ index .path.segments 1 }}", path="bare"),
+            "does not apply functions in the",
+            id="function in a template",
+        ),
+        pytest.param(
+            argo(helm={"valueFiles": ["web.yaml"]}), "does not apply helm.valueFiles:", id="Helm values without a chart"
+        ),
     ],
 )
 def test_what_is_deployed(repository, deployer, reason):
@@ -82,7 +110,10 @@ def test_a_kustomization(repository, path, options, status):
     assert ran.status == status
 
 
-@pytest.mark.parametrize(("source", "is_checked"), [({}, False), ({"directory": {"recurse": True}}, True)])
+@pytest.mark.parametrize(
+    ("source", "is_checked"),
+    [pytest.param({}, False, id="flat"), pytest.param({"directory": {"recurse": True}}, True, id="recursive")],
+)
 def test_limits_in_a_subfolder_need_recursion(repository, source, is_checked):
     files = FILES | {"app.yaml": json.dumps(argo(**source)), "apps/shop/policy/a.yaml": limit_range("8Gi", "shop")}
     ran = repository(files, "--strict", "-v")
@@ -102,12 +133,14 @@ SIZED = {
 @pytest.mark.parametrize(
     ("helm", "text"),
     [
-        ({}, "✗ Deployment shop/web (chart:app)"),
-        ({"releaseName": "other"}, ""),
-        ({"valueFiles": ["../sizes/small.yaml"]}, ""),
-        ({"valueFiles": ["/sizes/small.yaml"]}, ""),
-        ({"valueFiles": ["../../outside.yaml"]}, "does not apply helm.valueFiles"),
-        ({"parameters": [{"name": "memory", "value": "9"}]}, "does not apply helm.parameters"),
+        pytest.param({}, "✗ Deployment shop/web (chart:app)", id="defaults"),
+        pytest.param({"releaseName": "other"}, "", id="name of the release"),
+        pytest.param({"valueFiles": ["../sizes/small.yaml"]}, "", id="relative values"),
+        pytest.param({"valueFiles": ["/sizes/small.yaml"]}, "", id="values from the root"),
+        pytest.param({"valueFiles": ["../../outside.yaml"]}, "does not apply helm.valueFiles", id="values outside"),
+        pytest.param(
+            {"parameters": [{"name": "memory", "value": "9"}]}, "does not apply helm.parameters", id="parameters"
+        ),
     ],
 )
 def test_a_chart_is_rendered_as_argo_installs_it(repository, helm, text):
@@ -128,8 +161,8 @@ def test_a_declared_release_must_be_that_of_the_application(repository):
 @pytest.mark.parametrize(
     "broken",
     [
-        {"broken/Chart.yaml": CHART, "broken/templates/a.yaml": '{{ fail "no" }}'},
-        {"broken/kustomization.yaml": "resources: [missing.yaml]"},
+        pytest.param({"broken/Chart.yaml": CHART, "broken/templates/a.yaml": '{{ fail "no" }}'}, id="chart"),
+        pytest.param({"broken/kustomization.yaml": "resources: [missing.yaml]"}, id="kustomization"),
     ],
 )
 def test_what_does_not_render_is_told_once(repository, broken):

@@ -22,19 +22,32 @@ def kyverno(**rule):
 @pytest.mark.parametrize(
     "files",
     [
-        {"roles/limits.yaml.j2": TEMPLATE},
-        {"limits.yaml.j2": TEMPLATE, "limits.yaml": ""},
-        {"limits.yaml.j2": TEMPLATE, "limits.yaml": "# generated\n---\n"},
-        {"a.cue": 'limitRange: a: kind: "LimitRange"'},
-        {"limits.tftpl": limit_range(namespace="${name}")},
-        {"limits.yaml.template": limit_range(namespace="shop")},
-        {"a.jsonnet": "{apiVersion: 'v1', kind: 'ResourceQuota', metadata: {namespace: 'shop'}}"},
-        {"a.jsonnet": "{apiVersion: 'v1', kind: 'ResourceQuota', metadata: {namespace: name}}"},
-        kyverno(generate={"kind": "ResourceQuota", "clone": {"name": "a"}}),
-        kyverno(generate={"cloneList": {"kinds": ["v1/LimitRange"]}}),
-        custom("policies.kyverno.io/v1", "GeneratingPolicy", variables=[{"expression": 'dyn("LimitRange")'}]),
-        custom("capsule.clastix.io/v1beta2", "Tenant", resourceQuotas={"items": [{"hard": {"pods": 0}}]}),
-        custom("kubeflow.org/v1", "Profile", resourceQuotaSpec={"hard": {"pods": 0}}),
+        pytest.param({"roles/limits.yaml.j2": TEMPLATE}, id="Jinja"),
+        pytest.param({"limits.yaml.j2": TEMPLATE, "limits.yaml": ""}, id="Jinja with empty output"),
+        pytest.param(
+            {"limits.yaml.j2": TEMPLATE, "limits.yaml": "# generated\n---\n"}, id="Jinja with a comment as output"
+        ),
+        pytest.param({"a.cue": 'limitRange: a: kind: "LimitRange"'}, id="CUE"),
+        pytest.param({"limits.tftpl": limit_range(namespace="${name}")}, id="Terraform"),
+        pytest.param({"limits.yaml.template": limit_range(namespace="shop")}, id="template suffix"),
+        pytest.param(
+            {"a.jsonnet": "{apiVersion: 'v1', kind: 'ResourceQuota', metadata: {namespace: 'shop'}}"}, id="Jsonnet"
+        ),
+        pytest.param(
+            {"a.jsonnet": "{apiVersion: 'v1', kind: 'ResourceQuota', metadata: {namespace: name}}"},
+            id="Jsonnet with a variable namespace",
+        ),
+        pytest.param(kyverno(generate={"kind": "ResourceQuota", "clone": {"name": "a"}}), id="Kyverno clone"),
+        pytest.param(kyverno(generate={"cloneList": {"kinds": ["v1/LimitRange"]}}), id="Kyverno cloneList"),
+        pytest.param(
+            custom("policies.kyverno.io/v1", "GeneratingPolicy", variables=[{"expression": 'dyn("LimitRange")'}]),
+            id="Kyverno GeneratingPolicy",
+        ),
+        pytest.param(
+            custom("capsule.clastix.io/v1beta2", "Tenant", resourceQuotas={"items": [{"hard": {"pods": 0}}]}),
+            id="Capsule",
+        ),
+        pytest.param(custom("kubeflow.org/v1", "Profile", resourceQuotaSpec={"hard": {"pods": 0}}), id="Kubeflow"),
     ],
 )
 def test_limits_that_will_be_created(repository, files):
@@ -46,19 +59,32 @@ def test_limits_that_will_be_created(repository, files):
 @pytest.mark.parametrize(
     "files",
     [
-        {"nginx.conf.j2": "containers: {{ names }}"},
-        {"limits.yaml.j2": TEMPLATE, "limits.yaml": limit_range("8Gi", "shop")},
-        {"limits.yaml.j2": TEMPLATE, "podlaw.yaml": "exclude: ['*.j2']"},
-        kyverno(match={"resources": {"kinds": ["ResourceQuota"]}}, validate={"pattern": {"spec": {"hard": "?*"}}}),
-        kyverno(generate={"kind": "NetworkPolicy"}),
-        custom("capsule.clastix.io/v1beta2", "Tenant", owners=[{"name": "a"}]),
+        pytest.param({"nginx.conf.j2": "containers: {{ names }}"}, id="template of no manifest"),
+        pytest.param(
+            {"limits.yaml.j2": TEMPLATE, "limits.yaml": limit_range("8Gi", "shop")}, id="template with its output"
+        ),
+        pytest.param({"limits.yaml.j2": TEMPLATE, "podlaw.yaml": "exclude: ['*.j2']"}, id="excluded template"),
+        pytest.param(
+            kyverno(match={"resources": {"kinds": ["ResourceQuota"]}}, validate={"pattern": {"spec": {"hard": "?*"}}}),
+            id="Kyverno validates quotas",
+        ),
+        pytest.param(kyverno(generate={"kind": "NetworkPolicy"}), id="Kyverno generates another kind"),
+        pytest.param(
+            custom("capsule.clastix.io/v1beta2", "Tenant", owners=[{"name": "a"}]), id="Capsule without quotas"
+        ),
     ],
 )
 def test_what_hides_no_limits(repository, files):
     assert repository(WEB | files, "--strict").status == 0
 
 
-@pytest.mark.parametrize("template", [deployment("{{ most }}"), limit_range("{{ most }}", "other")])
+@pytest.mark.parametrize(
+    "template",
+    [
+        pytest.param(deployment("{{ most }}"), id="Deployment"),
+        pytest.param(limit_range("{{ most }}", "other"), id="other namespace"),
+    ],
+)
 def test_a_template_without_limits_for_the_namespace(repository, template):
     text = words(repository(WEB | {"a.yaml.j2": template}, "-v"))
     assert "✓ Deployment shop/web" in text

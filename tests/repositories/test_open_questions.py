@@ -26,7 +26,10 @@ def test_other_limits_are_no_sign_of_pods(repository, version, spec):
 
 
 @pytest.mark.renderers
-@pytest.mark.parametrize(("arguments", "status"), [((), 2), (("--allow-empty",), 0)])
+@pytest.mark.parametrize(
+    ("arguments", "status"),
+    [pytest.param((), 2, id="by default"), pytest.param(("--allow-empty",), 0, id="with --allow-empty")],
+)
 def test_a_broken_unit_fails_a_run_that_checks_nothing(repository, arguments, status):
     broken = {"policy/kustomization.yaml": "resources: [limits.yaml, gone.yaml]", "policy/limits.yaml": BOUNDS}
     ran = repository(broken | {"app.yaml": LARGE}, *arguments)
@@ -46,7 +49,14 @@ def test_unused_limits_count_as_limits(repository):
 
 
 @pytest.mark.renderers
-@pytest.mark.parametrize(("arguments", "status"), [((), 2), (("--strict",), 1), (("--changed", "app.yaml"), 0)])
+@pytest.mark.parametrize(
+    ("arguments", "status"),
+    [
+        pytest.param((), 2, id="by default"),
+        pytest.param(("--strict",), 1, id="with --strict"),
+        pytest.param(("--changed", "app.yaml"), 0, id="with --changed"),
+    ],
+)
 def test_limits_of_no_unit_for_all_workloads_fail_the_run(repository, arguments, status):
     unused = {"policy/kustomization.yaml": "resources: []", "policy/limits.yaml": BOUNDS}
     ran = repository(unused | {"app.yaml": LARGE}, *arguments)

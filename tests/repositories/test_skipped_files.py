@@ -9,7 +9,12 @@ from tests.repositories.manifests import ABOVE_MAX, words
 
 
 @pytest.mark.parametrize(
-    ("more", "arguments", "is_patch"), [({}, (), True), ({"image": "a"}, (), False), ({}, ("-f", "a.yaml"), False)]
+    ("more", "arguments", "is_patch"),
+    [
+        pytest.param({}, (), True, id="no image"),
+        pytest.param({"image": "a"}, (), False, id="image"),
+        pytest.param({}, ("-f", "a.yaml"), False, id="named with -f"),
+    ],
 )
 def test_a_patch_that_lies_around_is_no_workload(repository, more, arguments, is_patch):
     patch = deployment() | {
@@ -73,14 +78,24 @@ TEST = "apiVersion: chainsaw.kyverno.io/v1alpha1\nkind: Test\nspec: {steps: [try
 @pytest.mark.parametrize(
     ("files", "is_skipped"),
     [
-        ({"e2e/01-assert.yaml": PARTIAL}, True),
-        ({"e2e/ready.yaml": PARTIAL, "e2e/a/chainsaw-test.yaml": TEST % "assert"}, True),
-        ({"e2e/ready.yaml": yaml.dump(manifest("StatefulSet", "db", "apps/v1", status={"replicas": 3}))}, True),
-        ({"e2e/ready.yaml": PARTIAL, "e2e/a/chainsaw-test.yaml": TEST % "apply"}, False),
-        ({"e2e/a/01-errors-pod.yaml": PARTIAL, "e2e/a/00-assert.yaml": ""}, True),
-        ({"latest/20-error-pages.yaml": PARTIAL}, False),
-        ({"policy/.kyverno-test/resource.yaml": PARTIAL}, True),
-        ({"policy/load-test/resource.yaml": PARTIAL}, False),
+        pytest.param({"e2e/01-assert.yaml": PARTIAL}, True, id="numbered assert file"),
+        pytest.param(
+            {"e2e/ready.yaml": PARTIAL, "e2e/a/chainsaw-test.yaml": TEST % "assert"}, True, id="Chainsaw asserts it"
+        ),
+        pytest.param(
+            {"e2e/ready.yaml": yaml.dump(manifest("StatefulSet", "db", "apps/v1", status={"replicas": 3}))},
+            True,
+            id="only a status",
+        ),
+        pytest.param(
+            {"e2e/ready.yaml": PARTIAL, "e2e/a/chainsaw-test.yaml": TEST % "apply"}, False, id="Chainsaw applies it"
+        ),
+        pytest.param(
+            {"e2e/a/01-errors-pod.yaml": PARTIAL, "e2e/a/00-assert.yaml": ""}, True, id="numbered errors file"
+        ),
+        pytest.param({"latest/20-error-pages.yaml": PARTIAL}, False, id="error pages"),
+        pytest.param({"policy/.kyverno-test/resource.yaml": PARTIAL}, True, id="Kyverno test"),
+        pytest.param({"policy/load-test/resource.yaml": PARTIAL}, False, id="load test"),
     ],
 )
 def test_assertions_of_tests_are_skipped(repository, files, is_skipped):

@@ -47,14 +47,26 @@ def on_node(stub, subject, **state):
 @pytest.mark.parametrize(
     ("resources", "limit_ranges", "outcome"),
     [
-        ({}, [DEFAULTS], ADMITTED),
-        ({"limits": {"cpu": "600m", "memory": "700Mi"}}, [DEFAULTS], ADMITTED),
-        ({"requests": {"cpu": "350m"}}, [DEFAULTS], REJECTED),
-        ({"requests": {"cpu": "100m"}, "limits": {"cpu": "900m"}}, [DEFAULTS], REJECTED),
-        ({"limits": {"memory": "1Gi"}}, [DEFAULTS], REJECTED),
-        ({}, [limit_range(max={"memory": "768Mi"})], ADMITTED),
-        ({"limits": {"cpu": "2"}}, [limit_range(type="Pod", max={"cpu": "1"})], REJECTED),
-        ({"limits": {"cpu": "1200m"}}, [DEFAULTS, limit_range("other", max={"cpu": "1"})], REJECTED),
+        pytest.param({}, [DEFAULTS], ADMITTED, id="defaults"),
+        pytest.param({"limits": {"cpu": "600m", "memory": "700Mi"}}, [DEFAULTS], ADMITTED, id="own limits"),
+        pytest.param({"requests": {"cpu": "350m"}}, [DEFAULTS], REJECTED, id="request above the default limit"),
+        pytest.param(
+            {"requests": {"cpu": "100m"}, "limits": {"cpu": "900m"}},
+            [DEFAULTS],
+            REJECTED,
+            id="limit far above the request",
+        ),
+        pytest.param({"limits": {"memory": "1Gi"}}, [DEFAULTS], REJECTED, id="memory above the max"),
+        pytest.param({}, [limit_range(max={"memory": "768Mi"})], ADMITTED, id="lone max"),
+        pytest.param(
+            {"limits": {"cpu": "2"}}, [limit_range(type="Pod", max={"cpu": "1"})], REJECTED, id="max of the Pod"
+        ),
+        pytest.param(
+            {"limits": {"cpu": "1200m"}},
+            [DEFAULTS, limit_range("other", max={"cpu": "1"})],
+            REJECTED,
+            id="second LimitRange",
+        ),
     ],
 )
 def test_admission_needs_only_the_limit_ranges(stub, resources, limit_ranges, outcome):

@@ -56,10 +56,10 @@ def test_init_containers_get_defaults_and_bounds(stub):
 @pytest.mark.parametrize(
     ("item", "amounts"),
     [
-        (cpu(max="3"), "3 3"),
-        (cpu(max="3", min="1"), "3 3"),
-        (cpu(max="3", default="2", min="1"), "2 2"),
-        (cpu(min="1"), "1 -"),
+        pytest.param(cpu(max="3"), "3 3", id="max"),
+        pytest.param(cpu(max="3", min="1"), "3 3", id="max and min"),
+        pytest.param(cpu(max="3", default="2", min="1"), "2 2", id="max, default and min"),
+        pytest.param(cpu(min="1"), "1 -", id="min"),
     ],
 )
 def test_a_limit_range_gets_defaults_itself(stub, item, amounts):
@@ -141,7 +141,14 @@ def test_a_pod_item_checks_totals(stub, item, message):
     assert rejections(evaluate(stub, subject, limit_range(type="Pod", **item)).verdict) == message
 
 
-@pytest.mark.parametrize(("requests", "code"), [({"storage": "2Gi"}, 0), ({"storage": "3Gi"}, 403), ({}, 422)])
+@pytest.mark.parametrize(
+    ("requests", "code"),
+    [
+        pytest.param({"storage": "2Gi"}, 0, id="within the max"),
+        pytest.param({"storage": "3Gi"}, 403, id="above it"),
+        pytest.param({}, 422, id="no request"),
+    ],
+)
 def test_a_claim_item_checks_the_request_and_adds_none(stub, requests, code):
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": requests, "limits": {"storage": "9Gi"}}}
     claim = sent({"kind": "PersistentVolumeClaim", "metadata": {"name": "data"}, "spec": spec})

@@ -74,7 +74,7 @@ def test_pods_on_the_node_are_defaulted(ask):
     assert verdict.conclusions.more["ranking"].items == ["a", "c"]
 
 
-@pytest.mark.parametrize("metadata", [{}, {"uid": "uid-c"}, {"namespace": "default"}])
+@pytest.mark.parametrize("metadata", [{}, {"uid": "uid-c"}, {"namespace": "default"}], ids=str)
 def test_the_same_pod_counts_once(ask, metadata):
     given = pod("c", metadata, limits=LIMITS), [pod("c", {"uid": "uid-c"}, limits=LIMITS)], summary(c=1)
     response = ask(*given)
@@ -93,12 +93,13 @@ def test_a_namesake_in_another_namespace_takes_room(ask):
 @pytest.mark.parametrize(
     ("stats", "check", "names"),
     [
-        (summary(c=GI), "", []),
-        (summary(c=GI + 1), "pod", ["evicted/local-storage"]),
-        (
+        pytest.param(summary(c=GI), "", [], id="at its limit"),
+        pytest.param(summary(c=GI + 1), "pod", ["evicted/local-storage"], id="above its limit"),
+        pytest.param(
             summary({"memory": {"availableBytes": 1, "workingSetBytes": GI}}, c=1),
             "nodePressure",
             ["evicted/node-pressure"],
+            id="node pressure",
         ),
     ],
 )
@@ -122,11 +123,11 @@ def test_statistics_of_static_and_of_earlier_pods(ask):
 @pytest.mark.parametrize(
     ("subject", "stats", "missing"),
     [
-        (pod("c"), None, "node.summary"),
-        (pod("c"), summary(), "node.summary.pods"),
-        (pod("c", spec={"priorityClassName": "high"}), summary(c=1), "priorityClass"),
-        (pod("c", requests={"cpu": "4"}, limits=LIMITS), summary(c=1), "pod"),
-        (pod("c", requests={"cpu": "lots"}), summary(c=1), "pod"),
+        pytest.param(pod("c"), None, "node.summary", id="no summary"),
+        pytest.param(pod("c"), summary(), "node.summary.pods", id="not in the summary"),
+        pytest.param(pod("c", spec={"priorityClassName": "high"}), summary(c=1), "priorityClass", id="missing class"),
+        pytest.param(pod("c", requests={"cpu": "4"}, limits=LIMITS), summary(c=1), "pod", id="rejected Pod"),
+        pytest.param(pod("c", requests={"cpu": "lots"}), summary(c=1), "pod", id="invalid amount"),
     ],
 )
 def test_an_unknown_rank_names_its_input(ask, subject, stats, missing):
@@ -142,7 +143,14 @@ def test_a_summary_of_another_node(ask):
     assert on_node.containers[0].oom_score_adj == 1000
 
 
-@pytest.mark.parametrize("status", [{}, {"capacity": {"memory": "much"}}, {"capacity": []}])
+@pytest.mark.parametrize(
+    "status",
+    [
+        pytest.param({}, id="empty status"),
+        pytest.param({"capacity": {"memory": "much"}}, id="no quantity"),
+        pytest.param({"capacity": []}, id="list"),
+    ],
+)
 def test_a_node_without_capacity(ask, status):
     response = ask(pod("c", limits={"memory": "1Gi"}), [], summary(c=1), NODE | {"status": status})
     on_node = response.verdict.on_node
@@ -189,9 +197,13 @@ def test_the_kubelet_reads_the_pod_with_pod_level_requests_from_limit_ranges(ask
 @pytest.mark.parametrize(
     ("subject", "evicted"),
     [
-        (pod("c", limits={"ephemeral-storage": "1Mi"}), pb.DECISION_UNKNOWN),
-        (pod("c", spec={"volumes": [{"name": "v", "emptyDir": {"sizeLimit": "1Mi"}}]}), pb.DECISION_UNKNOWN),
-        (pod("c"), pb.DECISION_NO),
+        pytest.param(pod("c", limits={"ephemeral-storage": "1Mi"}), pb.DECISION_UNKNOWN, id="storage limit"),
+        pytest.param(
+            pod("c", spec={"volumes": [{"name": "v", "emptyDir": {"sizeLimit": "1Mi"}}]}),
+            pb.DECISION_UNKNOWN,
+            id="sizeLimit",
+        ),
+        pytest.param(pod("c"), pb.DECISION_NO, id="no limit"),
     ],
 )
 def test_a_summary_of_only_cpu_and_memory_cannot_clear_storage_limits(ask, subject, evicted):

@@ -56,7 +56,12 @@ def test_only_requests_decide_the_fit(stub, subject, cpu, memory, fits):
 
 
 @pytest.mark.parametrize(
-    ("subject", "caps"), [(A, ("no limit", "no limit")), (B, ("no limit", "no limit")), (C, ("100000 100000", "1Gi"))]
+    ("subject", "caps"),
+    [
+        pytest.param(A, ("no limit", "no limit"), id="BestEffort"),
+        pytest.param(B, ("no limit", "no limit"), id="Burstable"),
+        pytest.param(C, ("100000 100000", "1Gi"), id="Guaranteed"),
+    ],
 )
 def test_caps_come_from_limits(stub, subject, caps):
     cgroup = on_node(stub, subject).containers[0].cgroup
@@ -67,12 +72,12 @@ def test_caps_come_from_limits(stub, subject, caps):
 @pytest.mark.parametrize(
     ("subject", "score"),
     [
-        (A, 1000),
-        (B, 938),
-        (C, -997),
-        (pod(priorityClassName="system-node-critical"), -997),
-        (pod(container(requests={"memory": "4Gi"})), 3),
-        (pod(container(requests={"cpu": "1"})), 999),
+        pytest.param(A, 1000, id="BestEffort"),
+        pytest.param(B, 938, id="Burstable"),
+        pytest.param(C, -997, id="Guaranteed"),
+        pytest.param(pod(priorityClassName="system-node-critical"), -997, id="critical"),
+        pytest.param(pod(container(requests={"memory": "4Gi"})), 3, id="requests all memory"),
+        pytest.param(pod(container(requests={"cpu": "1"})), 999, id="requests only cpu"),
     ],
 )
 def test_oom_scores_on_a_node_of_4gi(stub, subject, score):

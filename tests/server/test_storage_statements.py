@@ -57,7 +57,12 @@ def test_three_checks_evict_the_whole_pod(stub, subject, used, check):
 
 @pytest.mark.parametrize(
     ("limits", "size_limit", "size"),
-    [({}, None, "3Gi"), ({}, "2Gi", "2Gi"), ({"memory": "1Gi"}, "2Gi", "1Gi"), ({"memory": "1Gi"}, "64Mi", "64Mi")],
+    [
+        pytest.param({}, None, "3Gi", id="node"),
+        pytest.param({}, "2Gi", "2Gi", id="sizeLimit"),
+        pytest.param({"memory": "1Gi"}, "2Gi", "1Gi", id="memory limit"),
+        pytest.param({"memory": "1Gi"}, "64Mi", "64Mi", id="small sizeLimit"),
+    ],
 )
 def test_a_volume_in_memory_has_the_tightest_bound(stub, limits, size_limit, size):
     volume = {"name": "cache", "emptyDir": {"medium": "Memory", "sizeLimit": size_limit}}

@@ -15,7 +15,15 @@ PLAIN = {"pod": yaml.safe_load(POD), "limitRanges": [RANGE]}
 LISTED = {"kind": "LimitRangeList", "items": [{"metadata": RANGE["metadata"], "spec": RANGE["spec"]}]}
 
 
-@pytest.mark.parametrize("ranges", [[RANGE], LISTED, {"kind": "List", "items": [RANGE]}, REFUSED["limitRanges"]])
+@pytest.mark.parametrize(
+    "ranges",
+    [
+        pytest.param([RANGE], id="array"),
+        pytest.param(LISTED, id="as listed"),
+        pytest.param({"kind": "List", "items": [RANGE]}, id="kind List"),
+        pytest.param(REFUSED["limitRanges"], id="as texts"),
+    ],
+)
 def test_plain_objects_get_the_verdict_of_their_text(server, ranges):
     expected = call(server.url, "Evaluate", REFUSED).json["verdict"]["digest"]
     assert call(server.url, "Evaluate", PLAIN | {"limitRanges": ranges}).json["verdict"]["digest"] == expected
@@ -54,6 +62,14 @@ def test_gatekeeper_gets_a_value_or_an_error_for_each_key(server):
     assert valid == {"key": json.dumps(PLAIN), "value": call(server.url, "Evaluate", PLAIN).json}
 
 
-@pytest.mark.parametrize("keys", [[], [1], None, ["{}"] * 33])
+@pytest.mark.parametrize(
+    "keys",
+    [
+        pytest.param([], id="no keys"),
+        pytest.param([1], id="number"),
+        pytest.param(None, id="null"),
+        pytest.param(["{}"] * 33, id="too many keys"),
+    ],
+)
 def test_gatekeeper_gets_a_system_error_for_an_invalid_request(server, keys):
     assert "request.keys" in provide(server.url, keys)["systemError"]

@@ -49,10 +49,10 @@ OWNER = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web", "uid": "1
 @pytest.mark.parametrize(
     ("metadata", "wanted"),
     [
-        ({"ownerReferences": [OWNER]}, HALVED),
-        ({"annotations": applied(limits=LIMITS)}, HALVED),
-        ({"annotations": applied(limits=LIMITS, requests=LIMITS)}, WHOLE),
-        ({}, WHOLE),
+        pytest.param({"ownerReferences": [OWNER]}, HALVED, id="owned"),
+        pytest.param({"annotations": applied(limits=LIMITS)}, HALVED, id="applied without requests"),
+        pytest.param({"annotations": applied(limits=LIMITS, requests=LIMITS)}, WHOLE, id="applied with requests"),
+        pytest.param({}, WHOLE, id="no sign"),
     ],
 )
 def test_only_copied_requests_are_halved(house, metadata, wanted):

@@ -178,7 +178,11 @@ def with_team(value, team):
 
 
 @pytest.mark.parametrize(
-    "value", [with_team(limit_range(max={"cpu": "1"}), "closed"), quota({"pods": "1"}, name="closed")]
+    "value",
+    [
+        pytest.param(with_team(limit_range(max={"cpu": "1"}), "closed"), id="LimitRange"),
+        pytest.param(quota({"pods": "1"}, name="closed"), id="ResourceQuota"),
+    ],
 )
 def test_an_owner_does_not_hide_a_limit_range_or_quota(house, value):
     assert "a closed" in answered(house, review_of(owned_by(value, "Deployment", "apps/v1")), View(SHOP)).denied
@@ -190,7 +194,13 @@ def test_a_label_of_a_limit_range_cannot_be_changed_afterwards(house, team, resu
     assert answered(house, review_of(with_team(before, team), old=before), View(SHOP)).result == result
 
 
-@pytest.mark.parametrize(("error", "fails"), [(UnreadableError("overloaded"), True), (ForbiddenError("no"), False)])
+@pytest.mark.parametrize(
+    ("error", "fails"),
+    [
+        pytest.param(UnreadableError("overloaded"), True, id="overloaded"),
+        pytest.param(ForbiddenError("no"), False, id="forbidden"),
+    ],
+)
 def test_a_workload_that_cannot_be_read(house, error, fails):
     class Unreadable(View):
         async def stored(self, *_):
@@ -204,8 +214,14 @@ def test_a_workload_that_cannot_be_read(house, error, fails):
 @pytest.mark.parametrize(
     "annotations",
     [
-        {"kubernetes.io/limit-ranger": "LimitRanger plugin set: memory limit for container app"},
-        {"kubectl.kubernetes.io/last-applied-configuration": json.dumps(pod(container(limits={"memory": "1Gi"})))},
+        pytest.param(
+            {"kubernetes.io/limit-ranger": "LimitRanger plugin set: memory limit for container app"},
+            id="note of LimitRanger",
+        ),
+        pytest.param(
+            {"kubectl.kubernetes.io/last-applied-configuration": json.dumps(pod(container(limits={"memory": "1Gi"})))},
+            id="last applied configuration",
+        ),
     ],
 )
 def test_a_forged_note_hides_no_amount(house, annotations):
@@ -258,11 +274,11 @@ def with_memory(kind, *amounts):
 @pytest.mark.parametrize(
     ("before", "after", "is_denied"),
     [
-        (["2Gi"], ["64Gi"], True),
-        (["9Gi", "2Gi"], ["9Gi", "3Gi"], True),
-        (["9Gi"], ["2Gi"], False),
-        (["9Gi", "2Gi", "5Gi"], ["1Gi", "2Gi", "5Gi"], False),
-        (["2Gi", "100Mi"], ["2048Mi", "1Gi"], False),
+        pytest.param(["2Gi"], ["64Gi"], True, id="grows"),
+        pytest.param(["9Gi", "2Gi"], ["9Gi", "3Gi"], True, id="the smaller one grows"),
+        pytest.param(["9Gi"], ["2Gi"], False, id="shrinks"),
+        pytest.param(["9Gi", "2Gi", "5Gi"], ["1Gi", "2Gi", "5Gi"], False, id="one of three shrinks"),
+        pytest.param(["2Gi", "100Mi"], ["2048Mi", "1Gi"], False, id="only an allowed one grows"),
     ],
 )
 def test_an_object_that_breaks_a_rule_cannot_get_worse(house, kind, before, after, is_denied):
