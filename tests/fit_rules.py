@@ -25,15 +25,16 @@ rules:
   - {{question: fit, given: {{{_BATCH_POD}, node: {{}}}}, warns: [it belongs on a spot node]}}
 """
 OVERWRITE = f"""
-stage: fit
+stage: preparation
 rules:
-- name: discount
-  for each: {{container: pod.containers}}
+- name: overcommit
   when: {_IS_BATCH} and node.nodeName = "spot"
-  overwrite: container.requests["cpu"]
-  with: 100m
+  overwrite: node.allocatable["cpu"]
+  with: "4"
   examples:
-  - {{question: fit, given: {{{_BATCH_POD}, node.metadata.name: spot}}, fills: {{container.requests.cpu: 100m}}}}
+  - question: fit
+    given: {{{_BATCH_POD}, node.metadata.name: spot, allocatable: {{cpu: 2}}}}
+    fills: {{node.allocatable.cpu: 4}}
 """
 SIMULATION = f"""
 replace:

@@ -115,3 +115,9 @@ def test_the_requests_grow_with_the_number_of_nodes(policies, rules, cpu):
         return count_requests(policies[rules], *nodes, *(workload(cpu, 2, f"w{number}") for number in range(size)))
 
     assert count_for(12) - count_for(8) == count_for(8) - count_for(4)
+
+
+def test_a_full_node_is_asked_again_if_house_rules_can_give_it_room(policies):
+    objects = worker("a"), worker("spot"), workload("2", 2), as_batch(workload("1", name="jobs"))
+    assert warnings_of(place(policies["shipped"], *objects)[-1])
+    assert not warnings_of(place(policies["an overwrite"], *objects)[-1])

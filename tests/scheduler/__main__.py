@@ -20,7 +20,7 @@ from tests.scheduler.update_recording import UpdateRecording, record_updates
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--count", type=int, default=300, help="how many calls, and how many clusters")
-    parser.add_argument("--updates", type=int, help="how many updates; by default two thirds of the count")
+    parser.add_argument("--updates", type=int, help="how many updates; by default three quarters of the count")
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--file", type=Path, default=Path("build/scheduler.jsonl.xz"), help="the recording")
     parser.add_argument("--replay", action="store_true", help="grade the file without recording it again")
@@ -28,7 +28,7 @@ def main():
 
     if not options.replay:
         situations = generate(options.seed, calls=options.count, clusters=options.count)
-        update_count = options.count * 2 // 3 if options.updates is None else options.updates
+        update_count = options.count * 3 // 4 if options.updates is None else options.updates
         updates = generate_updates(options.seed, update_count)
         with TemporaryDirectory() as folder:
             save([*record(situations, Path(folder)), *record_updates(updates, Path(folder))], options.file)

@@ -24,7 +24,8 @@ def list_by_situation(cluster, api_version, kind):
     by_situation = defaultdict(list)
     for item in cluster.items(collection(api_version, kind)):
         del item["metadata"]["managedFields"]
-        labels = item["metadata"]["labels"] if kind == "Node" else pod_spec(item)["nodeSelector"]
+        # A ControllerRevision has its workload in `data`.
+        labels = item["metadata"]["labels"] if kind == "Node" else pod_spec(item.get("data", item))["nodeSelector"]
         by_situation[labels.pop(LABEL)].append({"apiVersion": api_version, "kind": kind, **item})
     return by_situation
 

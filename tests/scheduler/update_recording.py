@@ -41,7 +41,8 @@ class UpdateRecording(NamedTuple):
     admission: str
     nodes: list[Any]
     pods: list[Any]
-    replica_sets: list[Any]
+    revisions: list[Any]
+    """The ReplicaSets or ControllerRevisions."""
     new: Any
     end: str
 
@@ -74,7 +75,8 @@ def _record_together(cluster, updates, revise):
     healthy = [update for update in updates if starts[update.name] == FINISHED]
     admissions = {update.name: update.admission for update in healthy}
     nodes, pods = list_by_situation(cluster, "v1", "Node"), list_by_situation(cluster, "v1", "Pod")
-    replica_sets = list_by_situation(cluster, "apps/v1", "ReplicaSet")
+    revisions = list_by_situation(cluster, "apps/v1", "ReplicaSet")
+    revisions |= list_by_situation(cluster, "apps/v1", "ControllerRevision")
 
     def apply(manifests):
         for name, manifest in manifests.items():
@@ -82,7 +84,7 @@ def _record_together(cluster, updates, revise):
         ends = _run_to_the_end(cluster, [update for update in healthy if update.name in manifests])
         return {
             name: UpdateRecording(
-                name, admissions[name], nodes[name], pods[name], replica_sets[name], manifests[name], end
+                name, admissions[name], nodes[name], pods[name], revisions[name], manifests[name], end
             )
             for name, end in ends.items()
         }

@@ -10,8 +10,9 @@ Deployment, which runs on ``a``.
    fill ``a`` and then ``b`` (:mod:`node_filling`). They get what admission gave to that Pod (:mod:`admitted_template`).
 3. For each of these tries, :mod:`node_trials` asks the rules. They see one new Pod at a time, so :mod:`node_room` adds
    up what the new Pods take together.
-4. If the Deployment has been edited (:mod:`template_changes`), :mod:`rolling_update` checks that each step has room.
-   It gets its numbers from :mod:`update_strategy` and :mod:`update_hosts`, and its words from :mod:`update_warnings`.
+4. If the Deployment has been edited (:mod:`stored_templates`, :mod:`template_changes`), :mod:`rolling_update` checks
+   that each step has room. It gets its numbers from :mod:`update_strategy` and :mod:`update_hosts`, and its words from
+   :mod:`update_warnings`.
 
 In large clusters, :mod:`alike_nodes`, :mod:`large_nodes` and :mod:`full_nodes` save requests, as far as
 :mod:`shortcuts` allows.

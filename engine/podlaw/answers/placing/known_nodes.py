@@ -10,6 +10,7 @@ from podlaw.answers.placing.large_nodes import MAX_SINGLY, Residents
 from podlaw.answers.placing.node_files import NodeFiles, first_node
 from podlaw.answers.placing.pod_identity import PodKey, PodNames, bound_node, pod_key
 from podlaw.answers.placing.shortcuts import shortcuts_for
+from podlaw.answers.placing.stored_templates import StoredTemplates
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.decoder import decode, encode
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
@@ -53,8 +54,7 @@ class KnownNodes:
     running_pods: set[PodKey] = field(default_factory=set)
     seen_findings: set[bytes] = field(default_factory=set)
     """The findings about those files that some Pod has reported."""
-    stored_templates: dict[str, Any] = field(default_factory=dict)
-    """The templates of the ReplicaSets in the files, by the UIDs that their Pods name."""
+    stored_templates: StoredTemplates = field(default_factory=StoredTemplates)
 
 
 class NodeCollector:
@@ -76,9 +76,7 @@ class NodeCollector:
     def collect(self, files: NodeFiles, given: pb.NodeState, report: pb.NodeReport) -> KnownNodes:
         """Return the Nodes in the files, or else the ``given`` node. Fill in ``report`` for the first measured one."""
         nodes = KnownNodes(are_in_files=bool(files.nodes), has_files=bool(files.nodes or files.summaries))
-        for subject in self._unit.state.objects:
-            if subject.kind == "ReplicaSet" and (uid := text_at(subject.value, "metadata", "uid")):
-                nodes.stored_templates[uid] = at(subject.value, ("spec", "template"))
+        nodes.stored_templates = StoredTemplates(self._unit.state.objects)
 
         manifests = {node.name: node.value for node in files.nodes}
         for name, manifest in manifests.items():

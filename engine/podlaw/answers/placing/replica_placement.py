@@ -11,10 +11,11 @@ from podlaw.answers.placing.node_room import SharedRoom, make_room_warning, new_
 from podlaw.answers.placing.node_trials import Trials, as_further_replica
 from podlaw.answers.placing.rolling_update import Ending
 from podlaw.answers.placing.running_replicas import Replica, RunningReplicas, at_current_scale
+from podlaw.answers.placing.stored_templates import REVISION_KINDS
 from podlaw.answers.placing.update_hosts import UpdatePlanner
 from podlaw.answers.placing.update_strategy import find_strategy
 from podlaw.answers.placing.update_warnings import (
-    ADD_REPLICA_SETS,
+    ADD_REVISIONS,
     IF_NOT_LOWERED,
     ON_RESUMING,
     ONLY_AFTER_UPDATE,
@@ -84,8 +85,8 @@ class ReplicaPlacer:
 
         if outdated and at(owner.value, ("spec", "paused")):
             add_sentence(result, ON_RESUMING)
-        if self._running.needs_replica_set(owner, outdated):
-            add_sentence(result, ADD_REPLICA_SETS)
+        if owner.kind in REVISION_KINDS and self._running.needs_stored_template(owner, outdated):
+            add_sentence(result, ADD_REVISIONS.format(kind=REVISION_KINDS[owner.kind]))
         return result
 
     def replace_in_place(

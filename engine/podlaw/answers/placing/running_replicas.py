@@ -68,7 +68,7 @@ class RunningReplicas:
             return to_numbers(self._trials.try_on(admitted, replicas[0].node).requests)
 
         def is_outdated(replica: Replica) -> bool:
-            if stored := self._find_stored_template(replica):
+            if stored := self._stored_templates.find(replica.pod):
                 return not is_same_template(stored, owner.template)
             # A DaemonSet rewrites the affinity and tolerations of its Pods. If they do not grow, each keeps its room.
             if not is_daemon(template) and _shows_edit(replica, template, owner):
@@ -83,23 +83,16 @@ class RunningReplicas:
         if not replicas:
             return AdmittedTemplate(template, template)
         newest = max(replicas, key=lambda replica: text_at(replica.pod, "metadata", "creationTimestamp"))
-        stored = self._find_stored_template(newest)
+        stored = self._stored_templates.find(newest.pod)
         return admit_like(template, newest.pod, stored, has_limit_ranges=self._trials.has_limit_ranges(template))
 
-    def needs_replica_set(self, owner: Owner, outdated: Sequence[Replica]) -> bool:
-        """Whether a Deployment's Pods differ from its template in a way that only their ReplicaSet can explain."""
-        if owner.kind != "Deployment":
-            return False
-        pods = [replica.pod for replica in outdated if not self._find_stored_template(replica)]
+    def needs_stored_template(self, owner: Owner, outdated: Sequence[Replica]) -> bool:
+        """Whether Pods differ from their template in a way that an edit and a webhook could both explain."""
+        pods = [replica.pod for replica in outdated if not self._stored_templates.find(replica.pod)]
         return any(
             find_added_containers(pod, owner.template) or not differs_beyond_admission(pod, owner.template)
             for pod in pods
         )
-
-    def _find_stored_template(self, replica: Replica) -> Any:
-        """Return the template of a Pod's ReplicaSet; None if that is not in the files."""
-        uids = (text_at(reference, "uid") for reference in items_at(replica.pod, "metadata", "ownerReferences"))
-        return next(filter(None, map(self._stored_templates.get, uids)), None)
 
 
 def at_current_scale(owner: Owner, running: list[Replica]) -> Owner:

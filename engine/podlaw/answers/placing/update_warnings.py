@@ -15,8 +15,8 @@ IF_NOT_LOWERED: Final = (
     "ones were. Make room, or lower the requests in the template"
 )
 ON_RESUMING: Final = "The Deployment is paused, so this holds once it is resumed"
-ADD_REPLICA_SETS: Final = (
-    "Its Pods differ from the template, by an edit or by a webhook: adding the ReplicaSets to the input settles which"
+ADD_REVISIONS: Final = (
+    "Its Pods differ from the template, by an edit or by a webhook: adding the {kind}s to the input settles which"
 )
 
 
