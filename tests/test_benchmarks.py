@@ -52,7 +52,8 @@ def test_the_soak_gets_the_answers_that_it_expects(policy, monkeypatch):
     monkeypatch.setattr(soak, "_POLICY", [policy])
     monkeypatch.setattr(soak, "resident", float)
     samples, wrong = soak.work(0, soak.SAMPLES)
-    assert (len(samples), wrong) == (soak.SAMPLES, 0)
+    assert len(samples) == soak.SAMPLES
+    assert wrong == 0
 
 
 @pytest.mark.long

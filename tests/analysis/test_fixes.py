@@ -2,6 +2,7 @@
 
 import json
 import random
+from collections import Counter
 from itertools import islice, product
 
 import pytest
@@ -12,6 +13,7 @@ from podlaw.analysis.orders import try_orders
 from podlaw.engine import Request
 from podlaw.engine.values.quantity import parse
 from tests import builders
+from tests.analysis.evaluations import record_evaluations
 from tests.places import CASES
 from tests.repetition import long_except
 
@@ -50,6 +52,16 @@ def limit_kept(containers, new):
     return min(parse(before).exact, parse(after).exact) if before and after else 0
 
 
+def amounts_after(fix, request, limit):
+    """Return the request and the limit of the only container after a fix."""
+    for change in fix.changes:
+        if "limits" in change.path:
+            limit = change.after
+        else:
+            request = change.after
+    return request, limit
+
+
 def most_kept(policy, containers, ranges):
     """Return the most that can be kept, by trying all combinations of all amounts; None if none is admitted."""
     items = [item for one in ranges for item in one["spec"]["limits"]]
@@ -69,8 +81,8 @@ def most_kept(policy, containers, ranges):
 @pytest.mark.slowest
 def test_a_search_over_all_bounds_finds_nothing_better(policy, containers, count):
     chance = random.Random(containers)  # noqa: S311 - the same cases each time
-    found = {True: 0, False: 0}
-    while sum(found.values()) < count:
+    found = Counter()
+    while found.total() < count:
         ranges = limit_ranges(chance)
         texts = [(chance.choice(("", *AMOUNTS)), chance.choice(("", *AMOUNTS))) for _ in range(containers)]
         request = Request({"pod": pod(texts), "limitRanges": ranges})
@@ -79,14 +91,15 @@ def test_a_search_over_all_bounds_finds_nothing_better(policy, containers, count
             continue
         fix = find_fix(policy, request, verdict)
         needed = most_kept(policy, texts, ranges)
-        found[bool(fix.changes)] += 1
-        assert fix.changes or needed is None, (texts, ranges)
-        if containers == 1 and needed is not None:
-            after = {LISTS["limits" in change.path]: change.after for change in fix.changes}
-            new = [tuple(map(after.get, LISTS, texts[0]))]
+        found["fixed" if fix.changes else "not fixed"] += 1
+        if needed is None:
+            continue
+        assert fix.changes, (texts, ranges)
+        if containers == 1:
+            new = [amounts_after(fix, *texts[0])]
             assert admitted(policy, new, ranges), (texts, ranges)
             assert limit_kept(texts, new) >= needed, (texts, ranges)
-    assert all(found.values())
+    assert found.keys() == {"fixed", "not fixed"}
 
 
 def refused_cases(first, every):
@@ -146,8 +159,8 @@ def test_what_is_alike_is_changed_alike(policy, monkeypatch):
     item = {"type": "Container", "max": {"cpu": "2"}, "min": {"cpu": "1"}}
     ranges = [builders.limit_range_of(item, name="l")]
     request = Request({"pod": pod([("10m", str(3 + number)) for number in range(20)]), "limitRanges": ranges})
-    verdict, evaluate, asked = policy.evaluate(request), policy.evaluate, []
-    monkeypatch.setattr(policy, "evaluate", lambda *given: asked.append(given) or evaluate(*given))
+    verdict = policy.evaluate(request)
+    asked = record_evaluations(policy, monkeypatch)
     assert len(find_fix(policy, request, verdict).changes) == 40
     assert len(asked) < 40
 
@@ -155,8 +168,8 @@ def test_what_is_alike_is_changed_alike(policy, monkeypatch):
 @pytest.mark.long
 def test_a_thousand_containers_need_few_evaluations(policy, monkeypatch):
     request = Request({"pod": pod([("2", "1")] * 1000)})
-    verdict, evaluate, asked = policy.evaluate(request), policy.evaluate, []
-    monkeypatch.setattr(policy, "evaluate", lambda *given: asked.append(given) or evaluate(*given))
+    verdict = policy.evaluate(request)
+    asked = record_evaluations(policy, monkeypatch)
     assert len(find_fix(policy, request, verdict).changes) == 1000
     assert len(asked) < 10
 
@@ -164,8 +177,8 @@ def test_a_thousand_containers_need_few_evaluations(policy, monkeypatch):
 def test_the_search_ends_if_every_container_needs_another_change(policy, monkeypatch):
     monkeypatch.setattr(fix_search, "MAX_READ", 400)
     request = Request({"pod": pod([("9", f"{3000 - number}m") for number in range(20)])})
-    verdict, evaluate, asked = policy.evaluate(request), policy.evaluate, []
-    monkeypatch.setattr(policy, "evaluate", lambda *given: asked.append(given) or evaluate(*given))
+    verdict = policy.evaluate(request)
+    asked = record_evaluations(policy, monkeypatch)
     assert not find_fix(policy, request, verdict).changes
     assert len(asked) <= 11
 

@@ -1,5 +1,6 @@
 """Fixes do the least harm, say what they risk, hold for all replicas and keep the author's units."""
 
+import re
 import shutil
 
 import pytest
@@ -7,6 +8,7 @@ import pytest
 from podlaw.analysis.fixes import find_fix
 from podlaw.engine import Policy, Request
 from tests import builders
+from tests.analysis.evaluations import record_evaluations
 from tests.places import RULES
 
 RATIO = "maxLimitRequestRatio"
@@ -36,36 +38,54 @@ def fix_for(policy, *arguments, **keywords):
 
 
 def changes(fix):
-    return ", ".join(sorted(f"{change.path.split('.')[3].split('[')[0]} {change.after}" for change in fix.changes))
+    """Return the changes as in "limits 4Gi, requests 512Mi"."""
+    texts = []
+    for change in fix.changes:
+        list_name = re.search(r"\.resources\.(\w+)\[", change.path)[1]
+        texts.append(f"{list_name} {change.after}")
+    return ", ".join(sorted(texts))
 
 
 @pytest.mark.parametrize(
     ("resource", "containers", "bounds", "expected"),
     [
-        ("memory", [("250M", "16G")], {RATIO: "2"}, "requests 8G"),
-        ("memory", [("128Mi", "512Mi")], {RATIO: "2"}, "requests 256Mi"),
-        ("memory", [("128Mi", "1Gi")], {RATIO: "3"}, "requests 342Mi"),
-        ("memory", [("0.5Gi", "1.5Gi")], {RATIO: "2"}, "requests 0.75Gi"),
-        ("memory", [("2Gi", "1Gi")], {}, "limits 2Gi"),
-        ("memory", [("2Gi", "")], {"default": "1Gi"}, "limits 2Gi"),
-        ("memory", [("", "32Mi")], {"min": "67108864"}, "limits 64Mi"),
-        ("memory", [("1Mi", "1Gi"), ("1Mi", "8Gi")], {RATIO: "2"}, "requests 4Gi, requests 512Mi"),
-        ("memory", [("1Gi", "8Gi"), ("1Gi", "1Gi")], {"type": "Pod", RATIO: "3"}, "requests 2Gi"),
-        ("cpu", [("100m", "900m")], {RATIO: "4"}, "requests 225m"),
-        ("cpu", [("0.1", "0.9")], {RATIO: "3"}, "requests 0.3"),
-        ("memory", [("", "4GB")], {"default": "512Mi"}, "limits 4G"),
-        ("memory", [("512 MiB", "4gi")], {}, "limits 4Gi, requests 512Mi"),
-        ("memory", [("1G", "4GB")], {RATIO: "2"}, "limits 4G, requests 2G"),
-        ("memory", [("", "512m")], {"min": "64Mi"}, "limits 512Mi"),
-        ("cpu", [("", "1,5")], {"default": "200m"}, "limits 1.5"),
-        ("cpu", [("500Mi", "1")], {}, "requests 500m"),
-        ("cpu", [("", "${CPU}")], {"default": "200m"}, ""),
-        ("memory", [("", "1,500Gi")], {"default": "512Mi"}, ""),
+        pytest.param("memory", [("250M", "16G")], {RATIO: "2"}, "requests 8G", id="ratio in decimal units"),
+        pytest.param("memory", [("128Mi", "512Mi")], {RATIO: "2"}, "requests 256Mi", id="ratio in binary units"),
+        pytest.param("memory", [("128Mi", "1Gi")], {RATIO: "3"}, "requests 342Mi", id="rounded up"),
+        pytest.param("memory", [("0.5Gi", "1.5Gi")], {RATIO: "2"}, "requests 0.75Gi", id="fraction"),
+        pytest.param("memory", [("2Gi", "1Gi")], {}, "limits 2Gi", id="request above the limit"),
+        pytest.param("memory", [("2Gi", "")], {"default": "1Gi"}, "limits 2Gi", id="request above the default"),
+        pytest.param("memory", [("", "32Mi")], {"min": "67108864"}, "limits 64Mi", id="min in bytes"),
+        pytest.param(
+            "memory",
+            [("1Mi", "1Gi"), ("1Mi", "8Gi")],
+            {RATIO: "2"},
+            "requests 4Gi, requests 512Mi",
+            id="two containers",
+        ),
+        pytest.param(
+            "memory",
+            [("1Gi", "8Gi"), ("1Gi", "1Gi")],
+            {"type": "Pod", RATIO: "3"},
+            "requests 2Gi",
+            id="ratio of the Pod",
+        ),
+        pytest.param("cpu", [("100m", "900m")], {RATIO: "4"}, "requests 225m", id="cpu ratio"),
+        pytest.param("cpu", [("0.1", "0.9")], {RATIO: "3"}, "requests 0.3", id="cpu as a fraction"),
+        pytest.param("memory", [("", "4GB")], {"default": "512Mi"}, "limits 4G", id="GB"),
+        pytest.param("memory", [("512 MiB", "4gi")], {}, "limits 4Gi, requests 512Mi", id="MiB and gi"),
+        pytest.param("memory", [("1G", "4GB")], {RATIO: "2"}, "limits 4G, requests 2G", id="GB and a ratio"),
+        pytest.param("memory", [("", "512m")], {"min": "64Mi"}, "limits 512Mi", id="m for memory"),
+        pytest.param("cpu", [("", "1,5")], {"default": "200m"}, "limits 1.5", id="decimal comma"),
+        pytest.param("cpu", [("500Mi", "1")], {}, "requests 500m", id="Mi for cpu"),
+        pytest.param("cpu", [("", "${CPU}")], {"default": "200m"}, "", id="variable"),
+        pytest.param("memory", [("", "1,500Gi")], {"default": "512Mi"}, "", id="ambiguous comma"),
     ],
 )
 def test_nothing_is_cut_without_need(policy, resource, containers, bounds, expected):
     fix = fix_for(policy, resource, containers, bounds)
-    assert (changes(fix), fix.alternatives) == (expected, ())
+    assert changes(fix) == expected
+    assert fix.alternatives == ()
     assert [risk for risk in fix.risks if " grows from " not in risk] == []
 
 
@@ -126,7 +146,8 @@ def test_neither_a_ratio_nor_a_quota_becomes_an_amount(policy, bounds, quota):
 )
 def test_a_fix_holds_for_all_replicas(policy, limit, replicas, expected, needs):
     fix = fix_for(policy, "memory", [("1Gi", limit)], {RATIO: "2"}, quota={"requests.memory": "3Gi"}, replicas=replicas)
-    assert (changes(fix), fix.quota_needs) == (expected, needs)
+    assert changes(fix) == expected
+    assert fix.quota_needs == needs
     instead = ("set requests.memory to 1536Mi", "raise requests.memory of ResourceQuota q to 4608Mi")
     assert fix.alternatives + fix.alternative_quota_needs == (instead if "limits" in expected else ())
 
@@ -136,11 +157,13 @@ def test_no_evaluation_repeats_and_not_every_order_is_tried(policy, monkeypatch,
     """The second container takes a default, and that of the last LimitRange is too small for it."""
     ranges = [{"default": str(count - number)} for number in range(count)]
     request = request_for("cpu", [("2", "1"), ("1500m", "")], *ranges)
-    verdict, evaluate, asked = policy.evaluate(request), policy.evaluate, [repr(request)]
-    monkeypatch.setattr(policy, "evaluate", lambda *given: asked.append(repr(given[0])) or evaluate(*given))
+    verdict = policy.evaluate(request)
+    requests = record_evaluations(policy, monkeypatch)
     fix = find_fix(policy, request, verdict)
+    asked = [repr(evaluated) for evaluated in (request, *requests)]
     assert [change.path for change in fix.changes] == [f"spec.containers[{at}].resources.limits[cpu]" for at in (0, 1)]
-    assert len(set(asked)) == len(asked) <= 5 * count + 5
+    assert len(set(asked)) == len(asked)
+    assert len(asked) <= 5 * count + 5
 
 
 @pytest.mark.long

@@ -131,4 +131,5 @@ def test_a_limit_alone_is_no_fix_for_a_request_above_the_maximum(policy):
     bounds = limit_range(type="Pod", max={"memory": "2Gi"})
     request = Request({"pod": pod(container(requests={"memory": "3Gi"})), "limitRanges": [bounds]})
     fix = find_fix(policy, request, policy.evaluate(request))
-    assert ([change.after for change in fix.changes], fix.alternatives) == (["2Gi", "2Gi"], ())
+    assert [change.after for change in fix.changes] == ["2Gi", "2Gi"]
+    assert fix.alternatives == ()

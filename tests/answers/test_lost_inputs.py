@@ -19,7 +19,8 @@ from tests.cli.situations import in_shop, quota
 )
 def test_an_input_that_a_subpolicy_lacks(policy, name, value, count):
     request, warnings = InputAdapter(policy.outline, is_subpolicy=True).adapt(Request({name: value}))
-    assert (request.inputs, [warning.name for warning in warnings]) == ({}, ["inputs/not-checked"] * count)
+    assert request.inputs == {}
+    assert [warning.name for warning in warnings] == ["inputs/not-checked"] * count
 
 
 def test_no_shipped_rule_reads_the_context_that_is_dropped_silently(policy):

@@ -37,7 +37,8 @@ def ask(policy):
 def test_bound_pods_take_room_with_their_defaults(ask):
     response = ask(BOUND, WEB, NODE, DEFAULTS)
     bound, web, _ = (answer.verdict for answer in response.objects)
-    assert (bound.on_node.fit.fits, web.on_node.fit.fits) == (pb.DECISION_YES, pb.DECISION_NO)
+    assert bound.on_node.fit.fits == pb.DECISION_YES
+    assert web.on_node.fit.fits == pb.DECISION_NO
     assert web.findings[-1].name == "node-fit/does-not-fit"
     assert web.on_node.containers[0].oom_score_adj == -997
     assert not response.skipped

@@ -87,7 +87,8 @@ WAITING = {
 @pytest.mark.parametrize("name", FITTING)
 def test_all_replicas_have_room(policy, name):
     result = place(policy, *FITTING[name])[-1]
-    assert (result.fit.fits, warnings_of(result)) == (pb.DECISION_YES, set())
+    assert result.fit.fits == pb.DECISION_YES
+    assert warnings_of(result) == set()
 
 
 @pytest.mark.parametrize("name", WAITING)

@@ -128,7 +128,8 @@ def test_they_change_no_digest_but_catch_mutants(tmp_path):
         return places, (mutation.policy.digest, versions_of(mutation.policy, mutation.folder))
 
     (before, digests), (after, same) = state(FOLDER), state(FOLDER | {NAME: HOLDS})
-    assert (after - before, same) == ({f"small/{NAME}:3"}, digests)
+    assert after - before == {f"small/{NAME}:3"}
+    assert same == digests
 
 
 def test_diff_starts_from_them(tmp_path):

@@ -185,9 +185,7 @@ def test_watching_changes_no_answer(policy):
     ranges = [{"metadata": {"name": "b"}, "spec": {"limits": [{"type": "Container", "max": {"cpu": "1"}}]}}] * 2
     for request in (Request({"pod": pod, "limitRanges": ranges}, trace=trace) for trace in (False, True)):
         one, other = watched.evaluate(request), policy.evaluate(request)
-        assert (one.conclusions, one.trace, one.checks, dict(one.objects)) == (
-            other.conclusions,
-            other.trace,
-            other.checks,
-            dict(other.objects),
-        )
+        assert one.conclusions == other.conclusions
+        assert one.trace == other.trace
+        assert one.checks == other.checks
+        assert dict(one.objects) == dict(other.objects)

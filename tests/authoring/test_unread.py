@@ -21,4 +21,7 @@ def test_what_no_rule_reads(policy, given, path):
     node, _ = read(given.encode(), "rules.yaml")
     assert isinstance(node, Mapping)
     hint = unread.hint(policy.outline.fact_schema, node)
-    assert hint.startswith(f"no rule reads `{path}`: objects") if path else not hint
+    if path:
+        assert hint.startswith(f"no rule reads `{path}`: objects")
+    else:
+        assert not hint

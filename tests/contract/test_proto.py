@@ -97,7 +97,8 @@ def uncommented():
         if file.name in FILES:
             told = {tuple(place.path) for place in file.source_code_info.location if place.leading_comments.strip()}
             for number, message in enumerate(file.message_type):
-                yield from ((message.name, "") for _ in range((4, number) not in told))
+                if (4, number) not in told:
+                    yield message.name, ""
                 yield from (
                     (message.name, field.name)
                     for place, field in enumerate(message.field)

@@ -76,10 +76,12 @@ def test_an_order_by_usage_is_explained_by_usage():
 def test_an_assumed_usage_gives_a_rank_only_if_the_order_reads_it():
     new, others = named("new"), [(named("a"), 3), (named("b"), 2)]
     answer = on_node("koordinator", new, others, assumed_usage={"memory": "4Gi"})
-    assert ([rank.rank for rank in answer.ranks], answer.eviction.evicted) == ([1], pb.DECISION_YES)
+    assert [rank.rank for rank in answer.ranks] == [1]
+    assert answer.eviction.evicted == pb.DECISION_YES
     answer = on_node("rss", new, others, assumed_usage={"memory": "4Gi"})
     decisions = {answer.eviction.evicted, *(victim.evicted for victim in answer.eviction.victims)}
-    assert (list(answer.ranks), decisions) == ([], {pb.DECISION_UNKNOWN})
+    assert list(answer.ranks) == []
+    assert decisions == {pb.DECISION_UNKNOWN}
     assert on_node("rss", new, others, assumed_usage={"memory": "1Gi"}).eviction.evicted == pb.DECISION_NO
 
 
@@ -92,7 +94,8 @@ def test_an_eviction_frees_the_working_set_whatever_the_order_reads():
 def test_a_pod_above_its_limit_is_not_said_to_be_within_it():
     writer = named("writer", limits={"ephemeral-storage": "1Gi"})
     answer = on_node("no-storage-eviction", writer, [(writer, 1)])
-    assert (answer.eviction.evicted, [check.is_over for check in answer.storage.checks]) == (pb.DECISION_NO, [True])
+    assert answer.eviction.evicted == pb.DECISION_NO
+    assert [check.is_over for check in answer.storage.checks] == [True]
     assert "local storage" not in answer.eviction.message
 
 

@@ -64,12 +64,14 @@ def changes(fix):
 def test_an_overwritten_value_is_named_and_not_proposed(fix_of):
     fix = fix_of({"limits": {"memory": "8Gi"}})
     assert fix.causes == ("house rule cap/memory changes limits.memory of c0 from 8Gi to 5Gi (house/cap.yaml:5)",)
-    assert (changes(fix), fix.alternatives) == (["requests[memory]=5Gi"], ())
+    assert changes(fix) == ["requests[memory]=5Gi"]
+    assert fix.alternatives == ()
 
 
 def test_a_house_rule_that_plays_no_part_is_not_named(fix_of):
     fix = fix_of({"limits": {"memory": "8Gi", "cpu": "50m"}, "requests": {"memory": "1Gi", "cpu": "60m"}})
-    assert (changes(fix), fix.causes) == (["limits[cpu]=60m"], ())
+    assert changes(fix) == ["limits[cpu]=60m"]
+    assert fix.causes == ()
 
 
 @pytest.mark.long

@@ -34,7 +34,8 @@ def test_a_config_map_volume(tmp_path):
 
 def test_the_root_of_a_repository(tmp_path):
     loaded = rule_files(write(tmp_path / "house", house_texts() | FOREIGN))
-    assert (loaded.files, set(loaded.skipped)) == (rule_files(HOUSE).files, set(FOREIGN))
+    assert loaded.files == rule_files(HOUSE).files
+    assert set(loaded.skipped) == set(FOREIGN)
     assert rule_files(RULES).skipped == ()
 
 

@@ -127,7 +127,8 @@ def test_the_mode_and_a_link_stay(repository):
     Path("app.txt").chmod(0o640)
     assert repository({}, "--fix").status == 0
     assert Path("app.yaml").is_symlink()
-    assert (Path("app.txt").read_text(), Path("app.txt").stat().st_mode & 0o777) == (FIXED, 0o640)
+    assert Path("app.txt").read_text() == FIXED
+    assert Path("app.txt").stat().st_mode & 0o777 == 0o640
 
 
 def _moved_out(file):

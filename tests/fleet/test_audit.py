@@ -82,9 +82,8 @@ def test_replicas_are_one_finding(audit):
             "count": 5,
         }
     ]
-    assert {"source": "running", "namespace": "shop", "resource": "pods", "side": "0", "count": 6000} in of(
-        facts, "reserved"
-    )
+    pod_count = {"source": "running", "namespace": "shop", "resource": "pods", "side": "0", "count": 6000}
+    assert pod_count in of(facts, "reserved")
 
 
 def test_static_pods_are_one_finding(audit):
@@ -187,9 +186,13 @@ def workload(kind, group, spec, **status):
 )
 def test_a_workload_without_pods_counts_as_many_as_it_wants(audit, given, wanted):
     facts = audit([given, limit_range()], status=int(wanted > 0))
-    assert [one["count"] for one in of(facts, "refused")] == [wanted] * (wanted > 0)
-    left = {"reason": f"{given['kind']} that needs no Pods", "count": 1}
-    assert of(facts, "left") == [left] * (wanted == 0)
+    refused = [fact["count"] for fact in of(facts, "refused")]
+    if wanted:
+        assert refused == [wanted]
+        assert of(facts, "left") == []
+    else:
+        assert refused == []
+        assert of(facts, "left") == [{"reason": f"{given['kind']} that needs no Pods", "count": 1}]
 
 
 def test_replicas_count_once(podlaw, tmp_path):
@@ -304,9 +307,8 @@ def test_objects_of_any_shape(podlaw, tmp_path, kind):
     file = tmp_path / "objects.jsonl"
     file.write_text("\n".join(map(json.dumps, [*objects, pod("aaaab")])))
     facts = [json.loads(line) for line in podlaw("audit", "-f", file, "-o", "jsonl").out.splitlines()[:-1]]
-    assert {"source": "running", "namespace": "shop", "resource": "pods", "side": "0", "count": 2000} in of(
-        facts, "reserved"
-    )
+    pod_count = {"source": "running", "namespace": "shop", "resource": "pods", "side": "0", "count": 2000}
+    assert pod_count in of(facts, "reserved")
 
 
 @pytest.mark.parametrize("depth", [200, 600, 900, 5000])
@@ -452,7 +454,17 @@ def test_a_file_that_changed_after_an_audit_was_cut_off(podlaw, small_fleet, cut
     assert digest(podlaw(*command_line)) == changed
 
 
-@pytest.mark.parametrize("damage", [b"5\n", b"[]\n", b'["a", 0, [[1, 2]]]\n', b'["a"', b"\0" * 99, b"\xff\n"])
+@pytest.mark.parametrize(
+    "damage",
+    [
+        pytest.param(b"5\n", id="number"),
+        pytest.param(b"[]\n", id="empty list"),
+        pytest.param(b'["a", 0, [[1, 2]]]\n', id="wrong entry"),
+        pytest.param(b'["a"', id="cut off"),
+        pytest.param(b"\0" * 99, id="null bytes"),
+        pytest.param(b"\xff\n", id="invalid UTF-8"),
+    ],
+)
 @pytest.mark.long
 def test_a_damaged_journal(podlaw, small_fleet, cut_off, damage):
     """What comes before the damage still counts."""
@@ -598,14 +610,24 @@ def test_a_folder_with_too_many_files(podlaw, tmp_path, monkeypatch):
     assert ran.status == 2
 
 
-@pytest.mark.parametrize("text", ["No resources found".encode("utf-16"), b"No resources found", b"{broken"])
+@pytest.mark.parametrize(
+    "text",
+    [
+        pytest.param("No resources found".encode("utf-16"), id="UTF-16 text"),
+        pytest.param(b"No resources found", id="text"),
+        pytest.param(b"{broken", id="broken JSON"),
+    ],
+)
 def test_a_file_without_any_object(podlaw, tmp_path, text):
     """That nothing is refused says nothing then."""
     file = tmp_path / "pods.json"
     file.write_bytes(text)
     ran = podlaw("audit", "-f", file)
     assert ran.status == 2
-    assert "1 object without an answer" in ran.out if text == b"{broken" else "has no Kubernetes object" in ran.err
+    if text == b"{broken":
+        assert "1 object without an answer" in ran.out
+    else:
+        assert "has no Kubernetes object" in ran.err
 
 
 def test_a_node_with_a_pod_that_is_nested_deeply(podlaw, tmp_path):

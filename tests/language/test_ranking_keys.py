@@ -89,7 +89,9 @@ def test_the_reasons_follow_a_changed_eviction_order(batch_first):
     summary = {"pods": [{"podRef": {"uid": name}, "memory": {"workingSetBytes": 1024}} for name in "abc"]}
     request = Request({"nodePods": pods, "summary": summary, "signal": "memory.available"}, question="outlook")
     first, second, _ = Policy.load(batch_first).evaluate(request).conclusions["ranks"]
-    assert (first["index"], first["criterion"], second["criterion"]) == (2, BATCH, "priority")
+    assert first["index"] == 2
+    assert first["criterion"] == BATCH
+    assert second["criterion"] == "priority"
     assert re.search(rf"true .*{re.escape(BATCH)}.*\ba\b.* false .*{re.escape(BATCH)}", first["reason"])
     assert second["reason"].endswith("and has priority 0; before b, which has priority 5")
 

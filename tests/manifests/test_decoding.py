@@ -68,7 +68,8 @@ DEEP_ALIASES = b"a0: &a0 {x: 1}\n" + b"".join(
 )
 def test_yaml_scalars(written, read_as):
     found = decode(f"key: {written}".encode())["key"]
-    assert (found, str(found)) == (read_as, str(read_as))
+    assert found == read_as
+    assert str(found) == str(read_as)
     assert type(found) is type(read_as)
 
 

@@ -102,7 +102,8 @@ def test_a_repeated_key_matters_if_it_hides_something(start, first, warnings):
     "text", ['{\n// kind: of\n"a": 1}', '["north", "kind"]', "\0GITCRYPT\0kind", "a: {{ .kind }}", "just text"]
 )
 def test_other_files_are_skipped_unless_they_are_named(text):
-    assert (read(text).skipped, read(text).errors) == ({"other file": 1}, [])
+    assert read(text).skipped == {"other file": 1}
+    assert read(text).errors == []
     assert read(text, is_discovered=False).errors
 
 

@@ -75,7 +75,8 @@ def test_the_library_warns_about_a_duplicate_key(policy):
 def test_node(tmp_path, save):
     files = NodeFiles()
     (file := tmp_path / "pods.yaml").write_bytes(save(POD))
-    assert (files.objects(str(file), "Pod"), files.errors) == ([yaml.safe_load(POD)], [])
+    assert files.objects(str(file), "Pod") == [yaml.safe_load(POD)]
+    assert files.errors == []
 
 
 @forms(FORMS)
@@ -106,7 +107,8 @@ def test_positions_are_those_of_an_editor(save):
 @pytest.mark.parametrize("data", [b"a: {b: 1}\na: {c: 2}", b'{"a": {"b": 1}, "a": {"c": 2}}'])
 def test_the_last_of_equal_keys_counts(data):
     (document,) = decode_all(data)
-    assert (document.value, [key.name for key in document.duplicates]) == ({"a": {"c": 2}}, ["a"])
+    assert document.value == {"a": {"c": 2}}
+    assert [key.name for key in document.duplicates] == ["a"]
 
 
 def test_hooks_and_manifests_around_the_output_of_helm_stay():

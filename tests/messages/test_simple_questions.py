@@ -149,7 +149,8 @@ def test_a_missing_figure_does_not_undo_an_eviction(ask):
 )
 def test_the_limits_of_a_pod_need_no_usage_of_its_neighbours(ask, written, evicted, finding):
     on_node = ask(LIMITED, node(), [pod(name="other")], assumed_usage={"ephemeral-storage": written})
-    assert (on_node.eviction.evicted, [each.name for each in on_node.findings]) == (evicted, [finding])
+    assert on_node.eviction.evicted == evicted
+    assert [each.name for each in on_node.findings] == [finding]
 
 
 def test_the_reason_names_the_limit_that_the_files_may_exceed(ask):

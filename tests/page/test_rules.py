@@ -44,7 +44,8 @@ def test_the_answer_follows_the_saved_rules(browser, served):
         assert "examples" not in text.inner_text()
         tab.get_by_text("qos-class: class").click()
         tab.get_by_text("conclude: {qosClass: pod.computedClass}").wait_for()
-        assert (findings(tab), overlaps(tab)) == ([], {})
+        assert findings(tab) == []
+        assert overlaps(tab) == {}
 
         (folder / "memory.yaml").write_text(rule.replace("container.limits", "container.limts"))
         tab.locator("#rules", has_text="no field `limts`").wait_for()

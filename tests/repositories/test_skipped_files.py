@@ -156,5 +156,6 @@ def test_the_data_of_tests_is_read_only_if_it_is_named(repository, folder, named
 def test_a_placeholder_for_sed_is_not_checked(repository, old, new, status):
     files = {"a.yaml": yaml.dump(deployment()).replace(old, new), "b.yaml": yaml.dump(deployment(name="b"))}
     ran = repository(files | {"quota.yaml": yaml.dump(quota({"pods": "9"}))})
+    if status == 0:
+        assert "1 not checked" in words(ran)
     assert ran.status == status
-    assert status or "1 not checked" in words(ran)

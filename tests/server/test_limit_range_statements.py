@@ -154,7 +154,8 @@ def test_a_claim_item_checks_the_request_and_adds_none(stub, requests, code):
     claim = sent({"kind": "PersistentVolumeClaim", "metadata": {"name": "data"}, "spec": spec})
     sizes = limit_range(type="PersistentVolumeClaim", max={"storage": "2Gi"}, defaultRequest={"storage": "1Gi"})
     verdict = evaluate(stub, None, sizes, persistent_volume_claim=claim).verdict
-    assert (verdict.code, json.loads(verdict.json_patch)) == (code, [])
+    assert verdict.code == code
+    assert json.loads(verdict.json_patch) == []
 
 
 @pytest.mark.parametrize(("limit", "allowed"), [("1", False), ("2", True), ("4", False)])

@@ -35,13 +35,15 @@ def test_defaults_of_limit_ranges_reach_the_node(ask):
     response = ask(pod("c"), [pod("a")], stats, limit_ranges=[sent(DEFAULTS)])
     on_node = response.verdict.on_node
     (container,) = on_node.containers
-    assert (on_node.qos.qos_class, on_node.qos.cgroup_tier, container.oom_score_adj) == ("Guaranteed", "kubepods", -997)
-    assert (container.cgroup.cpu_max, container.cgroup.memory_max, dict(container.requests)) == (
-        "300000 100000",
-        "1Gi",
-        LIMITS,
-    )
-    assert (on_node.fit.fits, on_node.eviction.first_cycle, rank(on_node)) == (pb.DECISION_YES, pb.DECISION_NO, (2, 2))
+    assert on_node.qos.qos_class == "Guaranteed"
+    assert on_node.qos.cgroup_tier == "kubepods"
+    assert container.oom_score_adj == -997
+    assert container.cgroup.cpu_max == "300000 100000"
+    assert container.cgroup.memory_max == "1Gi"
+    assert dict(container.requests) == LIMITS
+    assert on_node.fit.fits == pb.DECISION_YES
+    assert on_node.eviction.first_cycle == pb.DECISION_NO
+    assert rank(on_node) == (2, 2)
     assert ("oomScore", "pod") in {(answer.question, answer.about) for answer in response.answers}
     assert response.node_report.pods[0].qos.qos_class == "BestEffort"
     assert not on_node.findings
@@ -78,7 +80,8 @@ def test_pods_on_the_node_are_defaulted(ask):
 def test_the_same_pod_counts_once(ask, metadata):
     given = pod("c", metadata, limits=LIMITS), [pod("c", {"uid": "uid-c"}, limits=LIMITS)], summary(c=1)
     response = ask(*given)
-    assert (response.verdict.on_node.fit.fits, rank(response.verdict.on_node)) == (pb.DECISION_YES, (1, 1))
+    assert response.verdict.on_node.fit.fits == pb.DECISION_YES
+    assert rank(response.verdict.on_node) == (1, 1)
     assert [each.about for each in response.node_report.pods] == ["pod"]
     assert ask(*given, question="fit").verdict.conclusions.more["fits"].text == "true"
 
@@ -105,7 +108,8 @@ def test_a_namesake_in_another_namespace_takes_room(ask):
 )
 def test_eviction(ask, stats, check, names):
     on_node = ask(pod("c", limits={"ephemeral-storage": "1Gi"}), [], stats).verdict.on_node
-    assert (on_node.eviction.check, [finding.name for finding in on_node.findings]) == (check, names)
+    assert on_node.eviction.check == check
+    assert [finding.name for finding in on_node.findings] == names
     assert on_node.eviction.first_cycle == (pb.DECISION_YES if check else pb.DECISION_NO)
     assert (on_node.storage.budget, on_node.storage.checks[0].limit) == ("1Gi", "1Gi")
 
@@ -132,7 +136,8 @@ def test_statistics_of_static_and_of_earlier_pods(ask):
 )
 def test_an_unknown_rank_names_its_input(ask, subject, stats, missing):
     on_node = ask(subject, [], stats).verdict.on_node
-    assert (list(on_node.ranks), unknown(on_node)["ranks"]) == ([], missing)
+    assert list(on_node.ranks) == []
+    assert unknown(on_node)["ranks"] == missing
 
 
 def test_a_summary_of_another_node(ask):
@@ -159,13 +164,15 @@ def test_a_node_without_capacity(ask, status):
     }
     assert on_node.fit.fits == pb.DECISION_UNKNOWN
     assert not on_node.containers[0].HasField("oom_score_adj")
-    assert (on_node.containers[0].cgroup.memory_max, rank(on_node)) == ("1Gi", (1, 1))
+    assert on_node.containers[0].cgroup.memory_max == "1Gi"
+    assert rank(on_node) == (1, 1)
 
 
 def test_duplicate_pods(ask):
     response = ask(pod("c", requests={"cpu": "1"}), [pod("a", limits=LIMITS)] * 2, summary(a=1, c=1))
     assert problems(response) == [("placement/duplicate-pod", "node.pods[1].metadata")]
-    assert (response.verdict.on_node.fit.fits, rank(response.verdict.on_node)) == (pb.DECISION_YES, (1, 2))
+    assert response.verdict.on_node.fit.fits == pb.DECISION_YES
+    assert rank(response.verdict.on_node) == (1, 2)
 
 
 def test_a_damaged_pod_leaves_the_others_their_defaults(ask):
@@ -238,7 +245,8 @@ def test_what_no_pod_has_a_figure_for_is_unknown(ask):
         del entry["ephemeral-storage"]
     on_node = ask(pod("c", limits={"ephemeral-storage": "1Gi"}), [pod("a")], stats).verdict.on_node
     assert {each.resource for each in on_node.ranks} == {"memory"}
-    assert (on_node.storage.used, list(on_node.storage.checks)) == ("", [])
+    assert on_node.storage.used == ""
+    assert list(on_node.storage.checks) == []
     assert [(entry.part, entry.input.removeprefix("node.summary.")) for entry in on_node.unknown] == [
         ("eviction", "pods[1].ephemeral-storage"),
         ("storage", "pods[1].ephemeral-storage"),

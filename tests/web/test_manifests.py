@@ -64,7 +64,9 @@ def test_a_rejected_pod_is_asked_about_as_its_fix_makes_it(server):
     pod = evaluated(server, POD, LIMIT_RANGE, questions=questions, advice=True)["objects"][0]
     (change,) = pod["verdict"]["findings"][0]["changes"]
     groups = json.loads(pod["answers"][1]["verdict"]["conclusions"]["more"]["containerCgroups"]["json"])
-    assert (change["before"], change["after"], groups["app"]["cpuQuota"]) == ("100m", "225m", 90_000)
+    assert change["before"] == "100m"
+    assert change["after"] == "225m"
+    assert groups["app"]["cpuQuota"] == 90_000
 
 
 BOMB = "a: &a [x, x, x, x, x, x, x, x, x]\n" + "".join(

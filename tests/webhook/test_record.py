@@ -33,10 +33,8 @@ def test_a_denial_has_a_line(webhook):
 @pytest.mark.long
 def test_the_decision_log_has_what_decided_and_replays(tmp_path, podlaw):
     """The label cannot loosen the default mode. No mutating webhook adds the house default."""
-    file, objects = (
-        tmp_path / "decisions.jsonl",
-        (namespace(**{"podlaw.dev/mode": "off"}), limit_range(max={"cpu": "1"})),
-    )
+    file = tmp_path / "decisions.jsonl"
+    objects = namespace(**{"podlaw.dev/mode": "off"}), limit_range(max={"cpu": "1"})
     options = ("--rules", HOUSE, "--decision-log", file, "--default-mode=deny", "--ignore-looser-labels")
     values = (pod(), deployment(), deployment(container(limits={"memory": "1Gi"})))
     with fake_cluster(tmp_path, *objects) as cluster, asked(tmp_path, cluster.kubeconfig, *options) as webhook:

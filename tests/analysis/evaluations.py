@@ -1,0 +1,14 @@
+"""Counts the work of a search for a fix."""
+
+
+def record_evaluations(policy, monkeypatch):
+    """Return a list that receives each request that the policy evaluates from now on."""
+    requests = []
+    evaluate = policy.evaluate
+
+    def recording(request, *more):
+        requests.append(request)
+        return evaluate(request, *more)
+
+    monkeypatch.setattr(policy, "evaluate", recording)
+    return requests
