@@ -8,7 +8,8 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Final
 
 from podlaw.engine.values.quantity import QuantityError, parse
-from podlaw.manifests.json_path import at
+from podlaw.manifests.json_path import at, items_at
+from recorder.differential.texts import LIMITS_ONLY
 
 OUT_OF_SCOPE: Final[tuple[tuple[str, str], ...]] = (
     (r"metadata\.(?!name$).*", ""),
@@ -28,8 +29,18 @@ def is_comparable(minor: str, given: Mapping[str, Any]) -> bool:
         return False
     if minor < "1.38":
         return True
+    if _has_gated_resource(given.get("oldPod")):
+        return False
     objects = [value for name, value in given.items() if name not in _STATISTICS]
     return not any(_is_huge(value) for value in _scalars(objects))
+
+
+def _has_gated_resource(stored: Any) -> bool:
+    """Whether a stored Pod has swap or pids: only a cluster with their feature gates has such a Pod."""
+    spec = at(stored, ("spec",))
+    holders = (spec, *items_at(spec, "containers"), *items_at(spec, "initContainers"))
+    lists = [at(holder, ("resources", field)) or {} for holder in holders for field in ("requests", "limits")]
+    return any(name in amounts for amounts in lists for name in LIMITS_ONLY)
 
 
 def _scalars(value: Any) -> Iterator[Any]:

@@ -21,3 +21,9 @@ def test_other_amounts_are_compared(amount):
 
 def test_a_large_figure_of_a_summary_is_no_amount():
     assert is_comparable("1.38", {"summary": {"node": {"memory": {"availableBytes": 2**63}}}})
+
+
+def test_only_a_new_pod_can_have_swap():
+    swapping = pod(container(limits={"swap": "1Gi"}))
+    assert is_comparable("1.38", {"pod": swapping})
+    assert not is_comparable("1.38", {"pod": swapping, "oldPod": swapping})
