@@ -1,22 +1,36 @@
 examples of:
   the Pod and its rival:
-  - {question: outlook, given: {first: {podlaw: {presence: running}, status: {phase: Failed}}, summary: {}}, silent: true}
-  - {question: outlook, given: {first: {podlaw: {presence: new}}, summary: {}, assumedUsage: {pids: "1"}, signal: pid.available}, silent: true}
+  - about: the Pod has finished
+    question: outlook
+    given: {first: {podlaw: {presence: running}, status: {phase: Failed}}, summary: {}}
+    silent: true
+  - about: the request already assumes a usage
+    question: outlook
+    given: {first: {podlaw: {presence: new}}, summary: {}, assumedUsage: {pids: "1"}, signal: pid.available}
+    silent: true
   - about: Pods write nothing to a file system that has only images
     question: outlook
-    given: {first: {podlaw: {presence: new}}, summary: {}, diskInfo: {hasDedicatedImageFs: true, hasDedicatedContainerFs: true}, signal: imagefs.available}
+    given:
+      first: {podlaw: {presence: new}}
+      summary: {}
+      diskInfo: {hasDedicatedImageFs: true, hasDedicatedContainerFs: true}
+      signal: imagefs.available
     silent: true
 
   thresholds of the Pod:
   - about: a neighbour that is starting is no rival
     question: outlook
     given:
-      nodePods: [{metadata: {name: web}, podlaw: {presence: new}}, {metadata: {name: api, uid: api}}, {metadata: {name: late}, status: {phase: Pending}}]
+      nodePods:
+      - {metadata: {name: web}, podlaw: {presence: new}}
+      - {metadata: {name: api, uid: api}}
+      - {metadata: {name: late}, status: {phase: Pending}}
       summary: {pods: [{podRef: {uid: api}, memory: {workingSetBytes: 1024}}]}
       signal: memory.available
     concludes:
       usageThresholds:
-      - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 0, canBeFirst: true, firstFrom: 1025, reason: "requests nothing; the first to go above 1Ki, before api"}
+      - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 0, canBeFirst: true, firstFrom: 1025,
+         reason: "requests nothing; the first to go above 1Ki, before api"}
   - about: the limit does not allow that usage
     question: outlook
     given:
@@ -28,9 +42,12 @@ examples of:
       usageThresholds:
       - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 10, canBeFirst: true, firstFrom: 16,
          reason: "within its request up to 10 bytes; the first to go above 15 bytes, before api; its own limit is 15 bytes"}
-  - question: outlook
+  - about: the storage limit just allows that usage
+    question: outlook
     given:
-      first: {podlaw: {presence: new}, spec: {containers: [{name: app, resources: {requests: {ephemeral-storage: 10}, limits: {ephemeral-storage: 16}}}]}}
+      first:
+        podlaw: {presence: new}
+        spec: {containers: [{name: app, resources: {requests: {ephemeral-storage: 10}, limits: {ephemeral-storage: 16}}}]}
       second: {}
       statistics: {podRef: {uid: api}, containers: [{logs: {usedBytes: 5}}]}
       signal: nodefs.available
@@ -38,9 +55,12 @@ examples of:
       usageThresholds:
       - {index: 0, signals: [nodefs.available], resource: ephemeral-storage, withinRequestUpTo: 10, canBeFirst: true, firstFrom: 16,
          reason: "within its request up to 10 bytes; the first to go above 15 bytes, before api"}
-  - question: outlook
+  - about: with one byte less, it does not
+    question: outlook
     given:
-      first: {podlaw: {presence: new}, spec: {containers: [{name: app, resources: {requests: {ephemeral-storage: 10}, limits: {ephemeral-storage: 15}}}]}}
+      first:
+        podlaw: {presence: new}
+        spec: {containers: [{name: app, resources: {requests: {ephemeral-storage: 10}, limits: {ephemeral-storage: 15}}}]}
       second: {}
       statistics: {podRef: {uid: api}, containers: [{logs: {usedBytes: 5}}]}
       signal: nodefs.available
@@ -59,7 +79,8 @@ examples of:
       usageThresholds:
       - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 10, canBeFirst: true, firstFrom: 11,
          reason: "within its request up to 10 bytes; the first to go above 10 bytes, before api"}
-  - question: outlook
+  - about: with a higher priority, the Pod never passes a rival above its request
+    question: outlook
     given:
       first: {podlaw: {presence: new}, spec: {priority: 1, containers: [{name: app, resources: {requests: {memory: 10}}}]}}
       second: {}
@@ -80,7 +101,8 @@ examples of:
       usageThresholds:
       - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 7, canBeFirst: true, firstFrom: 2,
          reason: "within its request up to 7 bytes; the first to go above 1 byte, before api"}
-  - question: outlook
+  - about: both are within their requests, so the one that is closer to its own goes first
+    question: outlook
     given:
       first: {podlaw: {presence: new}, spec: {containers: [{name: app, resources: {requests: {memory: 6}}}]}}
       second: {spec: {containers: [{name: app, resources: {requests: {memory: 10}}}]}}
@@ -90,7 +112,8 @@ examples of:
       usageThresholds:
       - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 6, canBeFirst: true, firstFrom: 1,
          reason: "within its request up to 6 bytes; the first to go with any usage, before api"}
-  - question: outlook
+  - about: without a request, the Pod is closer to it than the rival at any usage
+    question: outlook
     given:
       first: {podlaw: {presence: new}}
       second: {spec: {containers: [{name: app, resources: {requests: {memory: 10}}}]}}
@@ -100,7 +123,8 @@ examples of:
       usageThresholds:
       - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 0, canBeFirst: true, firstFrom: 0,
          reason: "requests nothing; the first to go even without usage, before api"}
-  - question: outlook
+  - about: with a lower priority, the Pod is always before a rival within its request
+    question: outlook
     given:
       first: {podlaw: {presence: new}, spec: {priority: -1, containers: [{name: app, resources: {requests: {memory: 10}}}]}}
       second: {spec: {containers: [{name: app, resources: {requests: {memory: 10}}}]}}
@@ -110,7 +134,8 @@ examples of:
       usageThresholds:
       - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 10, canBeFirst: true, firstFrom: 0,
          reason: "within its request up to 10 bytes; the first to go even without usage, before api"}
-  - question: outlook
+  - about: with a higher one, it has to exceed its own request
+    question: outlook
     given:
       first: {podlaw: {presence: new}, spec: {priority: 1, containers: [{name: app, resources: {requests: {memory: 10}}}]}}
       second: {spec: {containers: [{name: app, resources: {requests: {memory: 10}}}]}}
@@ -120,7 +145,8 @@ examples of:
       usageThresholds:
       - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 10, canBeFirst: true, firstFrom: 11,
          reason: "within its request up to 10 bytes; the first to go above 10 bytes, before api"}
-  - question: outlook
+  - about: a rival without statistics goes first, although its priority is higher
+    question: outlook
     given:
       first: {podlaw: {presence: new}, spec: {priority: -1, containers: [{name: app, resources: {requests: {memory: 1}}}]}}
       second: {}
@@ -131,7 +157,8 @@ examples of:
       usageThresholds:
       - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 1, canBeFirst: false,
          reason: "within its request up to 1 byte; api goes before it at any usage: it has no statistics"}
-  - question: outlook
+  - about: and also if it is lower
+    question: outlook
     given:
       first: {podlaw: {presence: new}, spec: {priority: 1}}
       second: {}
@@ -153,7 +180,8 @@ examples of:
       usageThresholds:
       - {index: 0, signals: [pid.available], resource: pids, canBeFirst: true, firstFrom: 5,
          reason: "the first to go from 5 process IDs, before api"}
-  - question: outlook
+  - about: for process IDs, a lower priority is enough
+    question: outlook
     given:
       first: {podlaw: {presence: new}, spec: {priority: -1}}
       second: {}
@@ -163,7 +191,8 @@ examples of:
       usageThresholds:
       - {index: 0, signals: [pid.available], resource: pids, canBeFirst: true, firstFrom: 0,
          reason: "the first to go even without usage, before api"}
-  - question: outlook
+  - about: and with a higher one, no usage is
+    question: outlook
     given:
       first: {podlaw: {presence: new}, spec: {priority: 1}}
       second: {}
@@ -173,7 +202,8 @@ examples of:
       usageThresholds:
       - {index: 0, signals: [pid.available], resource: pids, canBeFirst: false,
          reason: "api goes before it at any usage: it has a lower priority"}
-  - question: outlook
+  - about: with equal priorities, a rival without statistics goes first
+    question: outlook
     given:
       first: {podlaw: {presence: new}}
       second: {}
@@ -195,7 +225,8 @@ examples of:
       usageThresholds:
       - {index: 0, signals: [nodefs.inodesFree], resource: inodes, canBeFirst: true, firstFrom: 15,
          reason: "the first to go from 15 inodes, before api"}
-  - question: outlook
+  - about: any inode is above the request, and the storage request of the rival lowers its excess
+    question: outlook
     given:
       first: {podlaw: {presence: new}}
       second: {spec: {containers: [{name: app, resources: {requests: {ephemeral-storage: 10}}}]}}
@@ -205,7 +236,8 @@ examples of:
       usageThresholds:
       - {index: 0, signals: [nodefs.inodesFree], resource: inodes, canBeFirst: true, firstFrom: 1,
          reason: "the first to go with any usage, before api"}
-  - question: outlook
+  - about: any inode is above the request, even with a storage request
+    question: outlook
     given:
       first: {podlaw: {presence: new}, spec: {containers: [{name: app, resources: {requests: {ephemeral-storage: 10}}}]}}
       second: {}
@@ -215,7 +247,8 @@ examples of:
       usageThresholds:
       - {index: 0, signals: [nodefs.inodesFree], resource: inodes, canBeFirst: true, firstFrom: 1,
          reason: "the first to go with any usage, before api"}
-  - question: outlook
+  - about: a critical Pod is never first
+    question: outlook
     given:
       first: {podlaw: {presence: new}, spec: {priority: 2000000000}}
       second: {}
@@ -225,8 +258,12 @@ examples of:
       usageThresholds:
       - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 0, canBeFirst: false,
          reason: "requests nothing; the kubelet never evicts static and critical Pods"}
-  - question: outlook
-    given: {first: {podlaw: {presence: new}, spec: {containers: [{name: app, resources: {requests: {memory: 3584Pi}}}]}}, summary: {}, signal: memory.available}
+  - about: a Pod that is alone, with a huge request
+    question: outlook
+    given:
+      first: {podlaw: {presence: new}, spec: {containers: [{name: app, resources: {requests: {memory: 3584Pi}}}]}}
+      summary: {}
+      signal: memory.available
     concludes:
       usageThresholds:
       - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 4035225266123964416, canBeFirst: true, firstFrom: 0,
@@ -242,7 +279,8 @@ examples of:
       usageThresholds:
       - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 4611686018427387904, canBeFirst: true, firstFrom: 0,
          reason: "within its request up to 4Ei; no other Pod can be evicted"}
-  - question: outlook
+  - about: no Pod is measured
+    question: outlook
     given:
       first: {podlaw: {presence: new}}
       second: {}
@@ -252,7 +290,8 @@ examples of:
       usageThresholds:
       - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 0,
          reason: "requests nothing; the order is not known without the usage and the priority of all Pods"}
-  - question: outlook
+  - about: the priority of the Pod is not known
+    question: outlook
     given:
       first: {podlaw: {presence: new}, spec: {priorityClassName: high}}
       second: {}
@@ -262,7 +301,8 @@ examples of:
       usageThresholds:
       - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 0,
          reason: "requests nothing; the order is not known without the usage and the priority of all Pods"}
-  - question: outlook
+  - about: that of its rival is not known
+    question: outlook
     given:
       first: {podlaw: {presence: new}}
       second: {spec: {priorityClassName: high}}
@@ -272,7 +312,8 @@ examples of:
       usageThresholds:
       - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 0,
          reason: "requests nothing; the order is not known without the usage and the priority of all Pods"}
-  - question: outlook
+  - about: the Pod names a class, and has its priority
+    question: outlook
     given:
       first: {podlaw: {presence: new}, spec: {priorityClassName: high, priority: 0}}
       second: {}
@@ -282,7 +323,8 @@ examples of:
       usageThresholds:
       - {index: 0, signals: [memory.available], resource: memory, withinRequestUpTo: 0, canBeFirst: true, firstFrom: 5,
          reason: "requests nothing; the first to go above 4 bytes, before api"}
-  - question: outlook
+  - about: for process IDs, there is not even a request to report
+    question: outlook
     given:
       first: {podlaw: {presence: new}}
       second: {}

@@ -1,32 +1,42 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: usage-thresholds
-version: 0.3.1
+version: 0.3.2
 about: >-
-  How much the Pod of the request can use before the kubelet evicts it first, if the other Pods keep their usage.
-  It must then come before its rival: the first other Pod of the order that is not protected. `usageToPass` solves the
-  keys of ranking.yaml for the usage; if other rules change the order, podlaw tries each threshold before it reports it.
+  How much the Pod of the request can use before it is the first that the kubelet evicts, if the other Pods keep their usage.
+  To be first, it must rank before its rival: the other Pod that would go first.
+
 rules:
 - name: the Pod and its rival
+  about: Notes one `contest` between the two for each eviction order, unless the request already assumes a usage for it.
   source: eviction.synchronize
   for each:
     pod: nodePods where pod.isOfRequest and not pod.isFinished
     name: distinctSignals where assumedUsage[resourceOf[name]] is absent and dependsOnUsage(name)
   let:
     resource: resourceOf[name]
-    rival: first place in ranked where place.signal = name and not place.pod.isOfRequest and not place.pod.isProtected and not place.pod.isStarting
+    rival: >-
+      first place in ranked
+      where place.signal = name and not place.pod.isOfRequest and not place.pod.isProtected and not place.pod.isStarting
+    # From the inodes of a Pod, the kubelet subtracts its storage request in bytes.
+    subtractedResource: if resource = "inodes" then "ephemeral-storage" else resource
   note:
     contests:
       pod: pod
       signal: name
       resource: resource
       request: plain(amount(rankingRequest(pod, resource)))
-      subtracted: plain(amount(rankingRequest(pod, if resource = "inodes" then "ephemeral-storage" else resource)))
+      subtracted: plain(amount(rankingRequest(pod, subtractedResource)))
       limit: limitOfPod(pod, resource)
       rival: rival
       isKnown: pod.isProtected or rival is absent or (resource not in unmeasuredResources and knowsPriorities(pod))
   examples:
-  - {question: outlook, given: {first: {podlaw: {presence: new}}, summary: {}}, concludes: {}}
-  - {question: outlook, given: {first: {}, summary: {}}, silent: true}
+  - about: a Pod that is alone has no rival
+    question: outlook
+    given: {first: {podlaw: {presence: new}}, summary: {}, signal: pid.available}
+    concludes:
+      usageThresholds:
+      - {index: 0, signals: [pid.available], resource: pids, canBeFirst: true, firstFrom: 0, reason: no other Pod can be evicted}
+  - {about: the Pod of the request is not on the node, question: outlook, given: {first: {}, summary: {}}, silent: true}
 
 - name: thresholds of the Pod
   source: eviction.rankMemoryPressure, rankPIDPressure, rankDiskPressureFunc
@@ -35,17 +45,23 @@ rules:
     pod: contest.pod
     rival: contest.rival
     resource: contest.resource
-    within: if resource in ["memory", "ephemeral-storage"] then roundedDown(contest.request) else absent
-    least: if pod.isProtected or not contest.isKnown then absent else if rival is present then usageToPass(contest, rival) else 0
-  when: contest.isKnown or within is present
+    withinRequestUpTo: if resource in ["memory", "ephemeral-storage"] then roundedDown(contest.request) else absent
+    firstFrom: >-
+      if pod.isProtected or not contest.isKnown then absent
+      else if rival is present then usageToPass(contest, rival)
+      else 0
+  when: contest.isKnown or withinRequestUpTo is present
   conclude:
     usageThresholds: >-
-      UsageThreshold(index: pod.position, signals: signalsLike(contest.signal), resource: resource, withinRequestUpTo: within,
-      canBeFirst: if contest.isKnown then least is present else absent, firstFrom: least,
-      reason: requestInWords(within) + contestInWords(contest, least))
+      UsageThreshold(index: pod.position, signals: signalsLike(contest.signal), resource: resource,
+      withinRequestUpTo: withinRequestUpTo,
+      canBeFirst: if contest.isKnown then firstFrom is present else absent,
+      firstFrom: firstFrom,
+      reason: requestInWords(withinRequestUpTo) + contestInWords(contest, firstFrom))
   keep: each
   examples:
-  - question: outlook
+  - about: the rival is 1Ki above its request, so the Pod has to be more than that above its 2Ki
+    question: outlook
     given:
       first: {podlaw: {presence: new}, spec: {containers: [{name: app, resources: {requests: {memory: 2Ki}}}]}}
       second: {}
@@ -58,35 +74,33 @@ rules:
 
 internal: true
 define:
+  # This follows the sort keys of ranking.yaml. If a folder changes them, podlaw tries each result before it reports it.
   usageToPass:
     about: The smallest usage with which a Pod ranks before its rival. Absent if there is none.
     given: {contest: Contest, rival: Ranked}
+    let:
+      hasLowerPriority: contest.pod.priority < rival.pod.priority
+      hasHigherPriority: contest.pod.priority > rival.pod.priority
+      # For process IDs, the priority counts first.
+      forProcesses: >-
+        if hasLowerPriority then 0
+        else if hasHigherPriority or rival.pod.statistics is absent then absent
+        else roundedDown(rival.usage) + 1
+      # To pass a rival that is above its request, the Pod has to exceed its own too.
+      forRivalAboveRequest: >-
+        if hasHigherPriority then absent
+        else if hasLowerPriority then contest.aboveRequest
+        else larger(contest.aboveRequest, aboveExcess(contest, rival))
+      # To pass a rival that is within its request, it is always enough for the Pod to exceed its own.
+      forRivalWithinRequest: >-
+        if hasLowerPriority then 0
+        else if hasHigherPriority then contest.aboveRequest
+        else larger(0, smaller(contest.aboveRequest, aboveExcess(contest, rival)))
     is: >-
-      if contest.resource = "pids" then processesToPass(contest, rival)
+      if contest.resource = "pids" then forProcesses
       else if rival.pod.statistics is absent then absent
-      else if rival.isAboveRequest then usageToPassAbove(contest, rival)
-      else usageToPassWithin(contest, rival)
-  processesToPass:
-    about: The same for process IDs, where the priority counts first.
-    given: {contest: Contest, rival: Ranked}
-    is: >-
-      if contest.pod.priority < rival.pod.priority then 0
-      else if contest.pod.priority > rival.pod.priority or rival.pod.statistics is absent then absent
-      else roundedDown(rival.usage) + 1
-  usageToPassAbove:
-    about: The same for a rival above its request. The Pod has to exceed its own request too.
-    given: {contest: Contest, rival: Ranked}
-    is: >-
-      if contest.pod.priority > rival.pod.priority then absent
-      else if contest.pod.priority < rival.pod.priority then contest.aboveRequest
-      else larger(contest.aboveRequest, aboveExcess(contest, rival))
-  usageToPassWithin:
-    about: The same for a rival within its request. It is always enough for the Pod to exceed its own.
-    given: {contest: Contest, rival: Ranked}
-    is: >-
-      if contest.pod.priority < rival.pod.priority then 0
-      else if contest.pod.priority > rival.pod.priority then contest.aboveRequest
-      else larger(0, smaller(contest.aboveRequest, aboveExcess(contest, rival)))
+      else if rival.isAboveRequest then forRivalAboveRequest
+      else forRivalWithinRequest
   aboveRequest:
     about: The smallest usage that is above the request of a Pod.
     given: {contest: Contest}
@@ -96,19 +110,31 @@ define:
     given: {contest: Contest, rival: Ranked}
     is: roundedDown(rival.excess + contest.subtracted) + 1
   roundedDown:
-    about: A number, rounded down to a whole one of at most 4Ei.
+    about: A number, rounded down to a whole one. It stops at 4Ei, so that adding to it cannot overflow.
     given: {number: exact}
     is: if number > plain(amount(4Ei)) then plain(value(4Ei)) else roundDown(number)
   knowsPriorities:
     about: Whether the priorities of a Pod and of all that run on the node are known.
     given: {pod: Pod}
     is: withoutPriority is absent and (pod.priorityClass is empty or pod.givenPriority is present)
+  limitOfPod:
+    about: The limit of the whole Pod on a resource.
+    given: {pod: Pod, name: text}
+    is: >-
+      if name = "memory" then plain(pod.memoryCap)
+      else if name = "ephemeral-storage" then plain(value(pod.storageBudget))
+      else absent
+
+  # The reason in words
   requestInWords:
-    about: Up to which usage a Pod is within its request, as the start of a reason.
+    about: Up to which usage a Pod is within its request, as the start of the reason.
     given: {within: optional int64}
-    is: if within is absent then "" else if within = 0 then "requests nothing; " else message "within its request up to {within as bytes}; "
+    is: >-
+      if within is absent then ""
+      else if within = 0 then "requests nothing; "
+      else message "within its request up to {within as bytes}; "
   contestInWords:
-    about: Whether and from which usage a Pod can be the first to go, as the rest of that reason.
+    about: Whether and from which usage a Pod can be the first to go, as the rest of the reason.
     given: {contest: Contest, least: optional int64}
     is: >-
       if not contest.isKnown then "the order is not known without the usage and the priority of all Pods"
@@ -121,22 +147,16 @@ define:
     given: {contest: Contest, rival: Ranked}
     is: >-
       if contest.resource = "pids" and rival.pod.priority < contest.pod.priority then "it has a lower priority"
-      else if rival.pod.statistics is absent then "it has no statistics" else "it is above its request and has a lower priority"
+      else if rival.pod.statistics is absent then "it has no statistics"
+      else "it is above its request and has a lower priority"
   firstInWords:
-    about: From which usage a Pod is the first to go, for people.
+    about: From which usage a Pod is the first to go, in the unit of its resource.
     given: {contest: Contest, rival: Ranked, least: int64}
-    is: >-
-      message "the first to go {leastInWords(contest, least)}, before {rival.name}"
-      + (if contest.limit is present and least > contest.limit then message "; its own limit is {contest.limit as bytes}" else "")
-  leastInWords:
-    about: That usage in the unit of its resource.
-    given: {contest: Contest, least: int64}
-    is: >-
-      if least <= 1 then (if least = 0 then "even without usage" else "with any usage")
-      else if contest.resource = "pids" then message "from {least} process IDs"
-      else if contest.resource = "inodes" then message "from {least} inodes"
-      else message "above {least - 1 as bytes}"
-  limitOfPod:
-    about: The limit of the whole Pod on a resource.
-    given: {pod: Pod, name: text}
-    is: if name = "memory" then plain(pod.memoryCap) else if name = "ephemeral-storage" then plain(value(pod.storageBudget)) else absent
+    let:
+      fromWhen: >-
+        if least <= 1 then (if least = 0 then "even without usage" else "with any usage")
+        else if contest.resource = "pids" then message "from {least} process IDs"
+        else if contest.resource = "inodes" then message "from {least} inodes"
+        else message "above {least - 1 as bytes}"
+      lowerLimit: if contest.limit is present and least > contest.limit then message "; its own limit is {contest.limit as bytes}" else ""
+    is: message "the first to go {fromWhen}, before {rival.name}" + lowerLimit
