@@ -2,7 +2,12 @@ examples of:
   Pod that may have to go:
   - about: there is enough
     question: outlook
-    given: {at: 0s, settings: {evictionHard: {pid.available: "3"}}, measured: {rlimit: {maxpid: 20, curproc: 17}}, first: {}, statistics: {process_stats: {process_count: 9}}}
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "3"}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}}
+      first: {}
+      statistics: {process_stats: {process_count: 9}}
     silent: true
 
   neighbour that may go while the Pod grows:
@@ -43,17 +48,24 @@ examples of:
       at: 0s
       settings: {evictionHard: {memory.available: "10"}}
       measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {containers: [{name: app, resources: {requests: {memory: 4}}}]}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {containers: [{name: app, resources: {requests: {memory: 4}}}]}}
       summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, memory: {workingSetBytes: 4}}]
       assumedUsage: {memory: "30"}
-    concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: false}, {pod: default/b, signal: memory.available, isCertain: false}]}
+    concludes:
+      victims: [{pod: default/a, signal: memory.available, isCertain: false}, {pod: default/b, signal: memory.available, isCertain: false}]
   - about: with a smaller request, it is before the second neighbour by then
     question: outlook
     given:
       at: 0s
       settings: {evictionHard: {memory.available: "10"}}
       measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {containers: [{name: app, resources: {requests: {memory: 3}}}]}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {containers: [{name: app, resources: {requests: {memory: 3}}}]}}
       summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, memory: {workingSetBytes: 4}}]
       assumedUsage: {memory: "30"}
     concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: false}]}
@@ -66,17 +78,22 @@ examples of:
       nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}}]
       summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, memory: {workingSetBytes: 5}}]
       assumedUsage: {memory: "30"}
-    concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: false}, {pod: default/b, signal: memory.available, isCertain: false}]}
+    concludes:
+      victims: [{pod: default/a, signal: memory.available, isCertain: false}, {pod: default/b, signal: memory.available, isCertain: false}]
   - about: at 6, the minimum reclaim takes the second neighbour too
     question: outlook
     given:
       at: 0s
       settings: {evictionHard: {memory.available: "10"}, evictionMinimumReclaim: {memory.available: "2"}}
       measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {containers: [{name: app, resources: {requests: {memory: 2}}}]}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {containers: [{name: app, resources: {requests: {memory: 2}}}]}}
       summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, memory: {workingSetBytes: 4}}]
       assumedUsage: {memory: "30"}
-    concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: false}, {pod: default/b, signal: memory.available, isCertain: false}]}
+    concludes:
+      victims: [{pod: default/a, signal: memory.available, isCertain: false}, {pod: default/b, signal: memory.available, isCertain: false}]
   - about: at 5, the threshold is reached but not crossed, so no reclaim begins
     question: outlook
     given:
@@ -107,7 +124,8 @@ examples of:
       summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, memory: {workingSetBytes: 4}}]
       assumedUsage: {memory: "30"}
       node.status: {conditions: [{type: MemoryPressure, status: "True"}]}
-    concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: true}, {pod: default/b, signal: memory.available, isCertain: false}]}
+    concludes:
+      victims: [{pod: default/a, signal: memory.available, isCertain: true}, {pod: default/b, signal: memory.available, isCertain: false}]
   - about: a running Pod starts from its present usage, with which it is first
     question: outlook
     given:
@@ -138,7 +156,12 @@ examples of:
       nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: web, uid: web}, podlaw: {presence: running}}]
       summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: web}, memory: {workingSetBytes: 5}}]
       assumedUsage: {memory: "6"}
-    concludes: {}
+    concludes:
+      laterCycles:
+      - index: 0
+        isCertain: false
+        signal: memory.available
+        message: "the kubelet may evict the Pod before the pressure on memory.available ends: it depends on what is freed first"
   - about: the neighbour goes at any pace
     question: outlook
     given:
@@ -157,22 +180,40 @@ examples of:
       at: 0s
       settings: {evictionHard: {memory.available: "10"}}
       measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
-      nodePods: [{metadata: {name: low, uid: low}, spec: {priority: -1}}, {metadata: {name: a, uid: a}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}}]
+      nodePods:
+      - {metadata: {name: low, uid: low}, spec: {priority: -1}}
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: web, uid: web}, podlaw: {presence: new}}
       summary.pods: [{podRef: {uid: low}, memory: {workingSetBytes: 3}}, {podRef: {uid: a}, memory: {workingSetBytes: 6}}]
       assumedUsage: {memory: "11"}
       onlyPod: true
-    concludes: {laterCycles: [{index: 2, isCertain: true, signal: memory.available, message: "the kubelet evicts the Pod before the pressure on memory.available ends. If the Pod grows slowly, its neighbours may go instead"}]}
+    concludes:
+      laterCycles:
+      - index: 2
+        isCertain: true
+        signal: memory.available
+        message: >-
+          the kubelet evicts the Pod before the pressure on memory.available ends. If the Pod grows slowly, its neighbours may go
+          instead
   - about: they free one byte too little
     question: outlook
     given:
       at: 0s
       settings: {evictionHard: {memory.available: "10"}}
       measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
-      nodePods: [{metadata: {name: low, uid: low}, spec: {priority: -1}}, {metadata: {name: a, uid: a}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}}]
+      nodePods:
+      - {metadata: {name: low, uid: low}, spec: {priority: -1}}
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: web, uid: web}, podlaw: {presence: new}}
       summary.pods: [{podRef: {uid: low}, memory: {workingSetBytes: 3}}, {podRef: {uid: a}, memory: {workingSetBytes: 6}}]
       assumedUsage: {memory: "12"}
       onlyPod: true
-    concludes: {laterCycles: [{index: 2, isCertain: true, signal: memory.available, message: "the kubelet evicts the Pod before the pressure on memory.available ends"}]}
+    concludes:
+      laterCycles:
+      - index: 2
+        isCertain: true
+        signal: memory.available
+        message: "the kubelet evicts the Pod before the pressure on memory.available ends"
   - about: the Pod can grow into the minimum reclaim
     question: outlook
     given:
@@ -183,7 +224,14 @@ examples of:
       summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}]
       assumedUsage: {memory: "7"}
       onlyPod: true
-    concludes: {laterCycles: [{index: 1, isCertain: true, signal: memory.available, message: "the kubelet evicts the Pod before the pressure on memory.available ends. If the Pod grows slowly, its neighbours may go instead"}]}
+    concludes:
+      laterCycles:
+      - index: 1
+        isCertain: true
+        signal: memory.available
+        message: >-
+          the kubelet evicts the Pod before the pressure on memory.available ends. If the Pod grows slowly, its neighbours may go
+          instead
   - about: a Pod that does not grow is not spared
     question: outlook
     given:
@@ -194,12 +242,27 @@ examples of:
       summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: web}, memory: {workingSetBytes: 7}}]
       assumedUsage: {memory: "7"}
       onlyPod: true
-    concludes: {laterCycles: [{index: 1, isCertain: true, signal: memory.available, message: "the kubelet evicts the Pod before the pressure on memory.available ends"}]}
+    concludes:
+      laterCycles:
+      - index: 1
+        isCertain: true
+        signal: memory.available
+        message: "the kubelet evicts the Pod before the pressure on memory.available ends"
   - about: other rules may not evict in this order
     question: outlook
-    given: {changedRuleSets: [node-pressure-eviction], at: 0s, settings: {evictionHard: {pid.available: "9"}}, measured: {rlimit: {maxpid: 20, curproc: 17}}, nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}], summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}}]}
+    given:
+      changedRuleSets: [node-pressure-eviction]
+      at: 0s
+      settings: {evictionHard: {pid.available: "9"}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}]
+      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}}]
     concludes:
-      laterCycles: [{index: 1, isCertain: false, signal: pid.available, message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"}]
+      laterCycles:
+      - index: 1
+        isCertain: false
+        signal: pid.available
+        message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"
   - about: it frees just enough
     question: outlook
     given:
@@ -216,11 +279,20 @@ examples of:
       settings: {evictionHard: {pid.available: "9"}}
       measured: {rlimit: {maxpid: 20, curproc: 17}}
       nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: c, uid: c}}]
-      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}}, {podRef: {uid: c}, process_stats: {process_count: 4}}]
+      summary.pods:
+      - {podRef: {uid: a}, process_stats: {process_count: 5}}
+      - {podRef: {uid: b}, process_stats: {process_count: 4}}
+      - {podRef: {uid: c}, process_stats: {process_count: 4}}
     concludes:
       laterCycles:
-      - {index: 1, isCertain: false, signal: pid.available, message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"}
-      - {index: 2, isCertain: false, signal: pid.available, message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"}
+      - index: 1
+        isCertain: false
+        signal: pid.available
+        message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"
+      - index: 2
+        isCertain: false
+        signal: pid.available
+        message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"
   - about: a running Pod without statistics may free enough
     question: outlook
     given:
@@ -231,7 +303,10 @@ examples of:
       summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}]
     concludes:
       laterCycles:
-      - {index: 0, isCertain: false, signal: pid.available, message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"}
+      - index: 0
+        isCertain: false
+        signal: pid.available
+        message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"
   - about: one that is starting frees nothing
     question: outlook
     given:
@@ -262,8 +337,14 @@ examples of:
       summary.pods: [{podRef: {uid: a}, containers: [{logs: {usedBytes: 5}}]}, {podRef: {uid: b}, containers: [{logs: {usedBytes: 4}}]}]
     concludes:
       laterCycles:
-      - {index: 0, isCertain: true, signal: nodefs.available, message: "the kubelet evicts the Pod before the pressure on nodefs.available ends"}
-      - {index: 1, isCertain: false, signal: nodefs.available, message: "the kubelet may evict the Pod before the pressure on nodefs.available ends: it depends on what is freed first"}
+      - index: 0
+        isCertain: true
+        signal: nodefs.available
+        message: "the kubelet evicts the Pod before the pressure on nodefs.available ends"
+      - index: 1
+        isCertain: false
+        signal: nodefs.available
+        message: "the kubelet may evict the Pod before the pressure on nodefs.available ends: it depends on what is freed first"
   - about: it may save the first, which the first cycle says
     question: outlook
     given:
@@ -283,8 +364,14 @@ examples of:
       summary.pods: [{podRef: {uid: a}, containers: [{logs: {usedBytes: 5}}]}, {podRef: {uid: b}, containers: [{logs: {usedBytes: 4}}]}]
     concludes:
       laterCycles:
-      - {index: 0, isCertain: true, signal: nodefs.available, message: "the kubelet evicts the Pod before the pressure on nodefs.available ends"}
-      - {index: 1, isCertain: true, signal: nodefs.available, message: "the kubelet evicts the Pod before the pressure on nodefs.available ends"}
+      - index: 0
+        isCertain: true
+        signal: nodefs.available
+        message: "the kubelet evicts the Pod before the pressure on nodefs.available ends"
+      - index: 1
+        isCertain: true
+        signal: nodefs.available
+        message: "the kubelet evicts the Pod before the pressure on nodefs.available ends"
   - about: but no less than nothing
     question: outlook
     given:
@@ -304,8 +391,14 @@ examples of:
       summary.pods: [{podRef: {uid: a}, containers: [{logs: {usedBytes: 5}}]}, {podRef: {uid: b}, containers: [{logs: {usedBytes: 4}}]}]
     concludes:
       laterCycles:
-      - {index: 0, isCertain: true, signal: nodefs.available, message: "the kubelet evicts the Pod before the pressure on nodefs.available ends"}
-      - {index: 1, isCertain: true, signal: nodefs.available, message: "the kubelet evicts the Pod before the pressure on nodefs.available ends"}
+      - index: 0
+        isCertain: true
+        signal: nodefs.available
+        message: "the kubelet evicts the Pod before the pressure on nodefs.available ends"
+      - index: 1
+        isCertain: true
+        signal: nodefs.available
+        message: "the kubelet evicts the Pod before the pressure on nodefs.available ends"
   - about: memory is handled first, and its victims free process IDs, too
     question: outlook
     given:
@@ -319,55 +412,96 @@ examples of:
       - {podRef: {uid: c}, process_stats: {process_count: 3}, memory: {workingSetBytes: 5}}
     concludes:
       laterCycles:
-      - {index: 0, isCertain: false, signal: pid.available, message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"}
-      - {index: 1, isCertain: true, signal: memory.available, message: "the kubelet evicts the Pod before the pressure on memory.available ends"}
+      - index: 0
+        isCertain: false
+        signal: pid.available
+        message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"
+      - index: 1
+        isCertain: true
+        signal: memory.available
+        message: "the kubelet evicts the Pod before the pressure on memory.available ends"
   - about: a Pod that exceeds its own limit goes first, whatever its place
     question: outlook
     given:
       at: 0s
       settings: {evictionHard: {pid.available: "6"}}
       measured: {rlimit: {maxpid: 20, curproc: 17}}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}, spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1}}}]}}]
-      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: b}, process_stats: {process_count: 3}, ephemeral-storage: {usedBytes: 2}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}, spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1}}}]}}
+      summary.pods:
+      - {podRef: {uid: a}, process_stats: {process_count: 5}}
+      - {podRef: {uid: b}, process_stats: {process_count: 3}, ephemeral-storage: {usedBytes: 2}}
     concludes:
       laterCycles:
-      - {index: 0, isCertain: false, signal: pid.available, message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"}
+      - index: 0
+        isCertain: false
+        signal: pid.available
+        message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"
   - about: while the first cycle evicts for local storage, an unknown priority leaves every place open
     question: outlook
     given:
       at: 0s
       settings: {evictionHard: {pid.available: "4"}}
       measured: {rlimit: {maxpid: 20, curproc: 17}}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}, spec: {priorityClassName: high}}, {metadata: {name: c, uid: c}, spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1}}}]}}]
-      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}}, {podRef: {uid: c}, process_stats: {process_count: 0}, ephemeral-storage: {usedBytes: 2}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}, spec: {priorityClassName: high}}
+      - {metadata: {name: c, uid: c}, spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1}}}]}}
+      summary.pods:
+      - {podRef: {uid: a}, process_stats: {process_count: 5}}
+      - {podRef: {uid: b}, process_stats: {process_count: 4}}
+      - {podRef: {uid: c}, process_stats: {process_count: 0}, ephemeral-storage: {usedBytes: 2}}
     concludes:
       laterCycles:
-      - {index: 0, isCertain: false, signal: pid.available, message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"}
-      - {index: 1, isCertain: false, signal: pid.available, message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"}
+      - index: 0
+        isCertain: false
+        signal: pid.available
+        message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"
+      - index: 1
+        isCertain: false
+        signal: pid.available
+        message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"
   - about: so does a usage that no Pod has a figure for
     question: outlook
     given:
       at: 0s
       settings: {evictionHard: {pid.available: "4"}}
       measured: {rlimit: {maxpid: 20, curproc: 17}}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: c, uid: c}, spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1}}}]}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: c, uid: c}, spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1}}}]}}
       summary.pods: [{podRef: {uid: a}}, {podRef: {uid: c}, ephemeral-storage: {usedBytes: 2}}]
     concludes:
       laterCycles:
-      - {index: 0, isCertain: false, signal: pid.available, message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"}
+      - index: 0
+        isCertain: false
+        signal: pid.available
+        message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"
   - about: or that is not assumed
     question: outlook
     given:
       at: 0s
       settings: {evictionHard: {pid.available: "4"}}
       measured: {rlimit: {maxpid: 20, curproc: 17}}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}, {metadata: {name: c, uid: c}, spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1}}}]}}]
-      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: c}, process_stats: {process_count: 0}, ephemeral-storage: {usedBytes: 2}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}
+      - {metadata: {name: c, uid: c}, spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1}}}]}}
+      summary.pods:
+      - {podRef: {uid: a}, process_stats: {process_count: 5}}
+      - {podRef: {uid: c}, process_stats: {process_count: 0}, ephemeral-storage: {usedBytes: 2}}
       assumedUsage: {memory: "1"}
     concludes:
       laterCycles:
-      - {index: 0, isCertain: false, signal: pid.available, message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"}
-      - {index: 1, isCertain: false, signal: pid.available, message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"}
+      - index: 0
+        isCertain: false
+        signal: pid.available
+        message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"
+      - index: 1
+        isCertain: false
+        signal: pid.available
+        message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"
   - about: the Node reports a pressure that the summary does not explain
     question: outlook
     given:
@@ -379,7 +513,10 @@ examples of:
       node.status: {conditions: [{type: DiskPressure, status: "True"}]}
     concludes:
       laterCycles:
-      - {index: 1, isCertain: false, signal: pid.available, message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"}
+      - index: 1
+        isCertain: false
+        signal: pid.available
+        message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"
   - about: a Pod in a grace period has its answer from the first cycle
     question: outlook
     given:
@@ -396,7 +533,10 @@ examples of:
       settings: {evictionHard: {pid.available: "20"}}
       measured: {rlimit: {maxpid: 20, curproc: 17}}
       nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: c, uid: c}, podlaw: {presence: running}}]
-      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}}, {podRef: {uid: c}, process_stats: {process_count: 3}}]
+      summary.pods:
+      - {podRef: {uid: a}, process_stats: {process_count: 5}}
+      - {podRef: {uid: b}, process_stats: {process_count: 4}}
+      - {podRef: {uid: c}, process_stats: {process_count: 3}}
       onlyPod: true
     concludes:
       laterCycles:
@@ -405,7 +545,12 @@ examples of:
   evicted:
   - about: of two Pods that tie, one has that finding
     question: outlook
-    given: {at: 0s, settings: {evictionHard: {pid.available: "9"}}, measured: {rlimit: {maxpid: 20, curproc: 17}}, nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}], summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 4}}, {podRef: {uid: b}, process_stats: {process_count: 4}}]}
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "9"}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}]
+      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 4}}, {podRef: {uid: b}, process_stats: {process_count: 4}}]
     warns: ["the kubelet evicts the Pod before the pressure on pid.available ends"]
 
   victim:
@@ -415,40 +560,56 @@ examples of:
       at: 0s
       settings: {evictionHard: {memory.available: "10"}, evictionMinimumReclaim: {memory.available: "3"}}
       measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {priority: 1}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {priority: 1}}
       summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, memory: {workingSetBytes: 4}}]
       assumedUsage: {memory: "7"}
-    concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: true}, {pod: default/b, signal: memory.available, isCertain: false}]}
+    concludes:
+      victims: [{pod: default/a, signal: memory.available, isCertain: true}, {pod: default/b, signal: memory.available, isCertain: false}]
   - about: with one more byte, it crosses the threshold again
     question: outlook
     given:
       at: 0s
       settings: {evictionHard: {memory.available: "10"}, evictionMinimumReclaim: {memory.available: "3"}}
       measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {priority: 1}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {priority: 1}}
       summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, memory: {workingSetBytes: 4}}]
       assumedUsage: {memory: "8"}
-    concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: true}, {pod: default/b, signal: memory.available, isCertain: true}]}
+    concludes:
+      victims: [{pod: default/a, signal: memory.available, isCertain: true}, {pod: default/b, signal: memory.available, isCertain: true}]
   - about: the minimum reclaim alone takes both neighbours
     question: outlook
     given:
       at: 0s
       settings: {evictionHard: {memory.available: "10"}, evictionMinimumReclaim: {memory.available: "5"}}
       measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {priority: 1}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {priority: 1}}
       summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, memory: {workingSetBytes: 4}}]
       assumedUsage: {memory: "4"}
-    concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: true}, {pod: default/b, signal: memory.available, isCertain: true}]}
+    concludes:
+      victims: [{pod: default/a, signal: memory.available, isCertain: true}, {pod: default/b, signal: memory.available, isCertain: true}]
   - about: one byte less of it does not
     question: outlook
     given:
       at: 0s
       settings: {evictionHard: {memory.available: "10"}, evictionMinimumReclaim: {memory.available: "4"}}
       measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {priority: 1}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {priority: 1}}
       summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, memory: {workingSetBytes: 4}}]
       assumedUsage: {memory: "4"}
-    concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: true}, {pod: default/b, signal: memory.available, isCertain: false}]}
+    concludes:
+      victims: [{pod: default/a, signal: memory.available, isCertain: true}, {pod: default/b, signal: memory.available, isCertain: false}]
   - about: the Pod goes first, but at no usage does that free the minimum reclaim
     question: outlook
     given:
@@ -465,10 +626,16 @@ examples of:
       at: 0s
       settings: {evictionHard: {memory.available: "10"}}
       measured: {memory: {availableBytes: 12, workingSetBytes: 50}}
-      nodePods: [{metadata: {name: crashed, uid: crashed}, status: {containerStatuses: [{state: {terminated: {}}}]}}, {metadata: {name: a, uid: a}}, {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {priority: 1}}]
+      nodePods:
+      - {metadata: {name: crashed, uid: crashed}, status: {containerStatuses: [{state: {terminated: {}}}]}}
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: web, uid: web}, podlaw: {presence: new}, spec: {priority: 1}}
       summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}]
       assumedUsage: {memory: "3"}
-    concludes: {victims: [{pod: default/crashed, signal: memory.available, isCertain: false}, {pod: default/a, signal: memory.available, isCertain: true}]}
+    concludes:
+      victims:
+      - {pod: default/crashed, signal: memory.available, isCertain: false}
+      - {pod: default/a, signal: memory.available, isCertain: true}
   - about: a changed order that reads the same usage keeps the forecast
     question: outlook
     given:
@@ -476,7 +643,10 @@ examples of:
       at: 0s
       settings: {evictionHard: {pid.available: "8"}}
       measured: {rlimit: {maxpid: 20, curproc: 17}}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}
       summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}}]
       assumedUsage: {pids: "1"}
     concludes: {victims: [{pod: default/b, signal: pid.available, isCertain: true}]}
@@ -486,17 +656,24 @@ examples of:
       at: 0s
       settings: {evictionHard: {pid.available: "3"}, evictionMinimumReclaim: {pid.available: "5"}}
       measured: {rlimit: {maxpid: 20, curproc: 17}}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}
       summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}}]
       assumedUsage: {pids: "1"}
-    concludes: {victims: [{pod: default/a, signal: pid.available, isCertain: true}, {pod: default/b, signal: pid.available, isCertain: true}]}
+    concludes:
+      victims: [{pod: default/a, signal: pid.available, isCertain: true}, {pod: default/b, signal: pid.available, isCertain: true}]
   - about: below it, the first neighbour goes anyway
     question: outlook
     given:
       at: 0s
       settings: {evictionHard: {pid.available: "4"}}
       measured: {rlimit: {maxpid: 20, curproc: 17}}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}
       summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}}]
       assumedUsage: {pids: "1"}
     silent: true
@@ -505,18 +682,27 @@ examples of:
     given:
       at: 0s
       settings: {evictionHard: {memory.available: "1"}}
-      measured: {memory: {availableBytes: 6, workingSetBytes: 14}, systemContainers: [{name: pods, memory: {availableBytes: 2, workingSetBytes: 9}}]}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      measured:
+        memory: {availableBytes: 6, workingSetBytes: 14}
+        systemContainers: [{name: pods, memory: {availableBytes: 2, workingSetBytes: 9}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}
       summary.pods: [{podRef: {uid: a}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, memory: {workingSetBytes: 4}}]
       assumedUsage: {memory: "7"}
-    concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: true}, {pod: default/b, signal: memory.available, isCertain: true}]}
+    concludes:
+      victims: [{pod: default/a, signal: memory.available, isCertain: true}, {pod: default/b, signal: memory.available, isCertain: true}]
   - about: a grace period may end first
     question: outlook
     given:
       at: 0s
       settings: {evictionSoft: {pid.available: "3"}, evictionSoftGracePeriod: {pid.available: 1m}}
       measured: {rlimit: {maxpid: 20, curproc: 17}}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}
       summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}}]
       assumedUsage: {pids: "1"}
     concludes: {victims: [{pod: default/a, signal: pid.available, isCertain: false}]}
@@ -536,8 +722,13 @@ examples of:
       at: 0s
       settings: {evictionHard: {pid.available: "3", memory.available: "3"}}
       measured: {rlimit: {maxpid: 20, curproc: 17}, memory: {availableBytes: 3, workingSetBytes: 17}}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
-      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}, memory: {workingSetBytes: 4}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}
+      summary.pods:
+      - {podRef: {uid: a}, process_stats: {process_count: 5}, memory: {workingSetBytes: 5}}
+      - {podRef: {uid: b}, process_stats: {process_count: 4}, memory: {workingSetBytes: 4}}
       assumedUsage: {pids: "1", memory: "1"}
     concludes: {victims: [{pod: default/a, signal: memory.available, isCertain: true}]}
   - about: one that another shortage evicts anyway is none
@@ -546,8 +737,13 @@ examples of:
       at: 0s
       settings: {evictionHard: {pid.available: "3", memory.available: "4"}}
       measured: {rlimit: {maxpid: 20, curproc: 17}, memory: {availableBytes: 3, workingSetBytes: 17}}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
-      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}, memory: {workingSetBytes: 4}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}
+      summary.pods:
+      - {podRef: {uid: a}, process_stats: {process_count: 5}, memory: {workingSetBytes: 5}}
+      - {podRef: {uid: b}, process_stats: {process_count: 4}, memory: {workingSetBytes: 4}}
       assumedUsage: {pids: "1", memory: "0"}
     silent: true
   - about: nor is one that exceeds its own limit
@@ -556,7 +752,9 @@ examples of:
       at: 0s
       settings: {evictionHard: {pid.available: "3"}}
       measured: {rlimit: {maxpid: 20, curproc: 17}}
-      nodePods: [{metadata: {name: a, uid: a}, spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1}}}]}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}, spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1}}}]}}
+      - {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}
       summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}, ephemeral-storage: {usedBytes: 2}}]
       assumedUsage: {pids: "1"}
     silent: true
@@ -566,7 +764,11 @@ examples of:
       at: 0s
       settings: {evictionHard: {pid.available: "3"}}
       measured: {rlimit: {maxpid: 20, curproc: 17}}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1, containers: [{name: app, resources: {requests: {memory: 1}, limits: {memory: 1}}}]}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - metadata: {name: new}
+        podlaw: {presence: new}
+        spec: {priority: 1, containers: [{name: app, resources: {requests: {memory: 1}, limits: {memory: 1}}}]}
       summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}]
       assumedUsage: {pids: "1", memory: "2"}
     concludes: {victims: [{pod: default/a, signal: pid.available, isCertain: false}]}
@@ -576,17 +778,25 @@ examples of:
       at: 0s
       settings: {evictionHard: {pid.available: "3"}}
       measured: {rlimit: {maxpid: 20, curproc: 17}}
-      nodePods: [{metadata: {name: a, uid: a}, status: {phase: Pending}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}, status: {phase: Pending}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}
       summary.pods: [{podRef: {uid: b}, process_stats: {process_count: 4}}]
       assumedUsage: {pids: "1"}
-    concludes: {victims: [{pod: default/a, signal: pid.available, isCertain: false}, {pod: default/b, signal: pid.available, isCertain: true}]}
+    concludes:
+      victims: [{pod: default/a, signal: pid.available, isCertain: false}, {pod: default/b, signal: pid.available, isCertain: true}]
   - about: it may use all of its limit
     question: outlook
     given:
       at: 0s
       settings: {evictionHard: {pid.available: "3"}}
       measured: {rlimit: {maxpid: 20, curproc: 17}}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1, containers: [{name: app, resources: {requests: {memory: 1}, limits: {memory: 2}}}]}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - metadata: {name: new}
+        podlaw: {presence: new}
+        spec: {priority: 1, containers: [{name: app, resources: {requests: {memory: 1}, limits: {memory: 2}}}]}
       summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}]
       assumedUsage: {pids: "1", memory: "2"}
     concludes: {victims: [{pod: default/a, signal: pid.available, isCertain: true}]}
@@ -596,7 +806,10 @@ examples of:
       at: 0s
       settings: {evictionHard: {pid.available: "4"}}
       measured: {rlimit: {maxpid: 20, curproc: 17}}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}
       summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 4}}, {podRef: {uid: b}, process_stats: {process_count: 4}}]
       assumedUsage: {pids: "0"}
     silent: true
@@ -606,13 +819,23 @@ examples of:
       at: 0s
       settings: {evictionHard: {pid.available: "1", memory.available: "1"}}
       measured: {rlimit: {maxpid: 20, curproc: 17}, memory: {availableBytes: 10, workingSetBytes: 17}}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
-      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}, memory: {workingSetBytes: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}, memory: {workingSetBytes: 4}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}
+      summary.pods:
+      - {podRef: {uid: a}, process_stats: {process_count: 5}, memory: {workingSetBytes: 5}}
+      - {podRef: {uid: b}, process_stats: {process_count: 4}, memory: {workingSetBytes: 4}}
       assumedUsage: {pids: "7", memory: "9"}
     concludes: {victims: [{pod: default/a, signal: pid.available, isCertain: true}]}
   - about: without an assumed usage, nobody is to blame
     question: outlook
-    given: {at: 0s, settings: {evictionHard: {pid.available: "9"}}, measured: {rlimit: {maxpid: 20, curproc: 17}}, first: {}, statistics: {process_stats: {process_count: 9}}}
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "9"}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}}
+      first: {}
+      statistics: {process_stats: {process_count: 9}}
     silent: true
 
   causes pressure:
@@ -631,18 +854,29 @@ examples of:
       at: 0s
       settings: {evictionSoft: {pid.available: "3"}, evictionSoftGracePeriod: {pid.available: 1m}}
       measured: {rlimit: {maxpid: 20, curproc: 17}}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}
       summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}}, {podRef: {uid: b}, process_stats: {process_count: 4}}]
       assumedUsage: {pids: "1"}
-    warns: ["with the assumed usage, the node is short of process IDs; the kubelet may evict default/a. Use another node, or make the Pod use less"]
+    warns:
+    - >-
+      with the assumed usage, the node is short of process IDs; the kubelet may evict default/a. Use another node, or make the Pod use
+      less
   - about: each shortage names its own victims
     question: outlook
     given:
       at: 0s
       settings: {evictionHard: {pid.available: "3", memory.available: "3"}}
       measured: {rlimit: {maxpid: 20, curproc: 17}, memory: {availableBytes: 3, workingSetBytes: 17}}
-      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: b, uid: b}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
-      summary.pods: [{podRef: {uid: a}, process_stats: {process_count: 5}, memory: {workingSetBytes: 1}}, {podRef: {uid: b}, process_stats: {process_count: 4}, memory: {workingSetBytes: 4}}]
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}
+      summary.pods:
+      - {podRef: {uid: a}, process_stats: {process_count: 5}, memory: {workingSetBytes: 1}}
+      - {podRef: {uid: b}, process_stats: {process_count: 4}, memory: {workingSetBytes: 4}}
       assumedUsage: {pids: "1", memory: "1"}
     warns:
     - with the assumed usage, the node is short of memory; the kubelet evicts default/b. Use another node, or make the Pod use less
@@ -668,12 +902,25 @@ examples of:
     silent: true
   - about: there is enough
     question: outlook
-    given: {at: 0s, settings: {evictionHard: {pid.available: "2"}}, measured: {rlimit: {maxpid: 20, curproc: 17}}, first: {podlaw: {presence: new}}, assumedUsage: {pids: "1"}}
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "2"}}
+      measured: {rlimit: {maxpid: 20, curproc: 17}}
+      first: {podlaw: {presence: new}}
+      assumedUsage: {pids: "1"}
     silent: true
 
   assumed thresholds:
-  - {about: process IDs have no default, question: outlook, given: {at: 0s, fillIn: true, first: {}, measured: {rlimit: {maxpid: 20, curproc: 17}}}, silent: true}
+  - about: process IDs have no default
+    question: outlook
+    given: {at: 0s, fillIn: true, first: {}, measured: {rlimit: {maxpid: 20, curproc: 17}}}
+    silent: true
   - about: the only threshold that counts is configured
     question: outlook
-    given: {at: 0s, fillIn: true, first: {}, settings: {evictionHard: {memory.available: 1Ki}, mergeDefaultEvictionSettings: true}, measured: {memory: {availableBytes: 1, workingSetBytes: 1}}}
+    given:
+      at: 0s
+      fillIn: true
+      first: {}
+      settings: {evictionHard: {memory.available: 1Ki}, mergeDefaultEvictionSettings: true}
+      measured: {memory: {availableBytes: 1, workingSetBytes: 1}}
     silent: true

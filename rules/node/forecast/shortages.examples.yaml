@@ -4,16 +4,28 @@ examples of:
     question: outlook
     given:
       at: 0s
-      first: {}
+      first: {podlaw: {presence: running}}
+      statistics: {process_stats: {process_count: 1}}
       settings: {evictionHard: {pid.available: "5"}, evictionMinimumReclaim: {pid.available: "4"}}
       node.status: {conditions: [{type: PIDPressure, status: "True"}]}
       measured: {rlimit: {maxpid: 9, curproc: 1}}
       onlyPod: true
-    concludes: {}
+    concludes:
+      laterCycles:
+      - index: 0
+        isCertain: false
+        signal: pid.available
+        message: "the kubelet may evict the Pod before the pressure on pid.available ends: it depends on what is freed first"
 
   signal without a threshold:
-  - {question: outlook, given: {at: 0s, first: {}, measured: {rlimit: {maxpid: 9, curproc: 8}}, onlyPod: true}, silent: true}
-  - {question: outlook, given: {at: 0s, first: {}, settings: {evictionHard: {pid.available: "0"}}, measured: {rlimit: {maxpid: 9, curproc: 8}}}, silent: true}
+  - about: a question about a single Pod needs no report on the node
+    question: outlook
+    given: {at: 0s, first: {}, measured: {rlimit: {maxpid: 9, curproc: 8}}, onlyPod: true}
+    silent: true
+  - about: the kubelet rejects its settings
+    question: outlook
+    given: {at: 0s, first: {}, settings: {evictionHard: {pid.available: "0"}}, measured: {rlimit: {maxpid: 9, curproc: 8}}}
+    silent: true
 
   tally:
   - about: a single Pod needs none
@@ -28,15 +40,19 @@ examples of:
       at: 0s
       fillIn: true
       node.status: {conditions: [{type: DiskPressure, status: "False"}]}
-      measured: {fs: {availableBytes: 9216, capacityBytes: 102400}, runtime: {imageFs: {availableBytes: 9216, capacityBytes: 102400}}, rlimit: {maxpid: 9, curproc: 1}}
+      measured:
+        fs: {availableBytes: 9216, capacityBytes: 102400}
+        runtime: {imageFs: {availableBytes: 9216, capacityBytes: 102400}}
+        rlimit: {maxpid: 9, curproc: 1}
       first: {podlaw: {presence: new}}
       assumedUsage: {ephemeral-storage: 8Ki}
     concludes:
       shortages:
       - {signal: pid.available, signals: [pid.available], resource: pids, title: process IDs, state: none, available: 8, capacity: 9,
          isAssumed: false, summary: "pid.available is 8 of 9, and has no threshold.", pods: [], advice: []}
-      - {signal: nodefs.available, signals: [nodefs.available, imagefs.available, containerfs.available], resource: ephemeral-storage, title: disk space, state: none,
-         available: 1024, capacity: 102400, isAssumed: false, summary: "nodefs.available is 1Ki of 100Ki, and its threshold is not known.", pods: [], advice: []}
+      - {signal: nodefs.available, signals: [nodefs.available, imagefs.available, containerfs.available], resource: ephemeral-storage,
+         title: disk space, state: none, available: 1024, capacity: 102400, isAssumed: false,
+         summary: "nodefs.available is 1Ki of 100Ki, and its threshold is not known.", pods: [], advice: []}
   - about: an assumed usage has no parts
     question: outlook
     given:
@@ -48,9 +64,11 @@ examples of:
       signal: nodefs.inodesFree
     concludes:
       shortages:
-      - {signal: nodefs.inodesFree, signals: [nodefs.inodesFree, imagefs.inodesFree, containerfs.inodesFree], resource: inodes, title: inodes, state: none,
-         available: 85, capacity: 100, threshold: 1, isAssumed: false, summary: "nodefs.inodesFree is 85 of 100; the threshold is 1.",
-         pods: [{name: web, pod: web, usage: 5, parts: [], isNeeded: false}], outsidePods: {name: outside Pods, usage: 10, parts: []}, advice: []}
+      - {signal: nodefs.inodesFree, signals: [nodefs.inodesFree, imagefs.inodesFree, containerfs.inodesFree], resource: inodes,
+         title: inodes, state: none, available: 85, capacity: 100, threshold: 1, isAssumed: false,
+         summary: "nodefs.inodesFree is 85 of 100; the threshold is 1.",
+         pods: [{name: web, pod: web, usage: 5, parts: [], isNeeded: false}], outsidePods: {name: outside Pods, usage: 10, parts: []},
+         advice: []}
   - about: one eviction is enough
     question: outlook
     given:
@@ -58,10 +76,19 @@ examples of:
       fillIn: true
       measured:
         memory: {availableBytes: 94371840, workingSetBytes: 15728640}
-        systemContainers: [{name: kubelet, memory: {workingSetBytes: 4194304}}, {name: runtime, memory: {workingSetBytes: 4194305}}, {name: pods, memory: {workingSetBytes: 1}}, {name: misc}]
-      first: {metadata: {name: web, namespace: shop, uid: web}, spec: {volumes: [{name: cache, emptyDir: {medium: Memory}}, {name: disk, emptyDir: {}}]}}
+        systemContainers:
+        - {name: kubelet, memory: {workingSetBytes: 4194304}}
+        - {name: runtime, memory: {workingSetBytes: 4194305}}
+        - {name: pods, memory: {workingSetBytes: 1}}
+        - {name: misc}
+      first:
+        metadata: {name: web, namespace: shop, uid: web}
+        spec: {volumes: [{name: cache, emptyDir: {medium: Memory}}, {name: disk, emptyDir: {}}]}
       second: {}
-      statistics: {memory: {workingSetBytes: 10485760}, containers: [{name: app, memory: {workingSetBytes: 9}}, {name: log}], volume: [{name: cache, usedBytes: 5}, {name: disk, usedBytes: 7}]}
+      statistics:
+        memory: {workingSetBytes: 10485760}
+        containers: [{name: app, memory: {workingSetBytes: 9}}, {name: log}]
+        volume: [{name: cache, usedBytes: 5}, {name: disk, usedBytes: 7}]
       secondStatistics: {memory: {workingSetBytes: 1048576}}
     concludes:
       shortages:
@@ -76,7 +103,11 @@ examples of:
         isAssumed: true
         summary: memory.available is 90Mi of 105Mi, below the hard threshold of 100Mi (assumed). Pods are evicted to free 10Mi.
         pods:
-        - {name: web, pod: shop/web, usage: 10485760, parts: [{name: container app, usage: 9, parts: []}, {name: volume cache, usage: 5, parts: []}], isNeeded: true}
+        - name: web
+          pod: shop/web
+          usage: 10485760
+          parts: [{name: container app, usage: 9, parts: []}, {name: volume cache, usage: 5, parts: []}]
+          isNeeded: true
         - {name: api, pod: api, usage: 1048576, parts: [], isNeeded: false}
         outsidePods: {name: outside Pods, usage: 4194304, parts: [{name: kubelet, usage: 4194304, parts: []}]}
         advice:
@@ -92,7 +123,11 @@ examples of:
       first:
         spec:
           priority: 2000000000
-          volumes: [{name: a, hostPath: {path: /a}}, {name: b, hostPath: {path: /b}}, {name: c, hostPath: {path: /c}}, {name: d, hostPath: {path: /d}}]
+          volumes:
+          - {name: a, hostPath: {path: /a}}
+          - {name: b, hostPath: {path: /b}}
+          - {name: c, hostPath: {path: /c}}
+          - {name: d, hostPath: {path: /d}}
           containers: [{name: app, volumeMounts: [{name: a}, {name: b}, {name: c}, {name: d}]}]
       second: {spec: {containers: [{name: app, resources: {requests: {ephemeral-storage: 1Mi}}}], volumes: [{name: data, emptyDir: {}}]}}
       statistics: {containers: [{name: app, rootfs: {usedBytes: 2044}}]}
@@ -135,7 +170,9 @@ examples of:
       measured: {runtime: {imageFs: {inodesFree: 4, inodes: 6, usedBytes: 0}}}
       first: {spec: {volumes: [{name: data, emptyDir: {}}]}}
       second: {}
-      statistics: {containers: [{name: app, rootfs: {inodesUsed: 3}, logs: {inodesUsed: 1}}], volume: [{name: data, usedBytes: 0, inodesUsed: 7}]}
+      statistics:
+        containers: [{name: app, rootfs: {inodesUsed: 3}, logs: {inodesUsed: 1}}]
+        volume: [{name: data, usedBytes: 0, inodesUsed: 7}]
       secondStatistics: {}
     concludes:
       shortages:
@@ -163,7 +200,9 @@ examples of:
       node.status: {conditions: [{type: DiskPressure, status: "True"}, {type: PIDPressure, status: "False"}]}
       measured: {fs: {inodesFree: 50, inodes: 100, availableBytes: 10, capacityBytes: 10}}
       first: {spec: {volumes: [{name: data, emptyDir: {}}]}}
-      statistics: {containers: [{name: app, rootfs: {inodesUsed: 3}, logs: {inodesUsed: 20}}], volume: [{name: data, usedBytes: 0, inodesUsed: 7}]}
+      statistics:
+        containers: [{name: app, rootfs: {inodesUsed: 3}, logs: {inodesUsed: 20}}]
+        volume: [{name: data, usedBytes: 0, inodesUsed: 7}]
     concludes:
       shortages:
       - signal: nodefs.available
@@ -191,21 +230,30 @@ examples of:
           nodefs.inodesFree is 50 of 100; the threshold is 5. The Node still reports DiskPressure: the pressure has just ended, or the
           kubelet has other thresholds.
         pods:
-        - {name: web, pod: web, usage: 27, parts: [{name: logs of app, usage: 20, parts: []}, {name: volume data, usage: 7, parts: []}], isNeeded: false}
+        - name: web
+          pod: web
+          usage: 27
+          parts: [{name: logs of app, usage: 20, parts: []}, {name: volume data, usage: 7, parts: []}]
+          isNeeded: false
         outsidePods: {name: outside Pods, usage: 23, parts: []}
         advice: ['Of all Pods, web uses most. Make it keep fewer files, or keep them in a persistent volume.']
   - about: a met threshold comes before a deeper one that waits; no Pod has a figure
     question: outlook
     given:
       at: 0s
-      settings: {evictionHard: {pid.available: "2"}, evictionSoft: {pid.available: "5"}, evictionSoftGracePeriod: {pid.available: 1s}, evictionMinimumReclaim: {pid.available: "1"}}
+      settings:
+        evictionHard: {pid.available: "2"}
+        evictionSoft: {pid.available: "5"}
+        evictionSoftGracePeriod: {pid.available: 1s}
+        evictionMinimumReclaim: {pid.available: "1"}
       measured: {rlimit: {maxpid: 9, curproc: 8}}
       first: {}
       statistics: {}
     concludes:
       shortages:
-      - {signal: pid.available, signals: [pid.available], resource: pids, title: process IDs, state: evicting, available: 1, capacity: 9, threshold: 2, isAssumed: false,
-         summary: "pid.available is 1 of 9, below the hard threshold of 2. Pods are evicted to free 2.", pods: [], advice: []}
+      - {signal: pid.available, signals: [pid.available], resource: pids, title: process IDs, state: evicting, available: 1, capacity: 9,
+         threshold: 2, isAssumed: false, summary: "pid.available is 1 of 9, below the hard threshold of 2. Pods are evicted to free 2.",
+         pods: [], advice: []}
   - about: a default threshold of images on the only disk; a Pod is not measured
     question: outlook
     given:
@@ -244,11 +292,24 @@ examples of:
       statistics: {memory: {workingSetBytes: 84}}
     concludes:
       shortages:
-      - {signal: memory.available, signals: [memory.available, allocatableMemory.available], resource: memory, title: memory, state: evicting,
-         available: 512, capacity: 4096, threshold: 1024, isAssumed: false,
-         summary: "memory.available is 512 bytes of 4Ki, below the hard threshold of 1Ki. Pods are evicted to free 512 bytes. Evicting all Pods would not end it.",
-         pods: [{name: web, pod: web, usage: 84, isNeeded: true, parts: []}], outsidePods: {name: outside Pods, usage: 3500, parts: []},
-         advice: ["At least half is used outside Pods. Find it with `systemd-cgtop -m` on the node, and reserve it with the kubelet's systemReserved."]}
+      - signal: memory.available
+        signals: [memory.available, allocatableMemory.available]
+        resource: memory
+        title: memory
+        state: evicting
+        available: 512
+        capacity: 4096
+        threshold: 1024
+        isAssumed: false
+        summary: >-
+          memory.available is 512 bytes of 4Ki, below the hard threshold of 1Ki. Pods are evicted to free 512 bytes. Evicting all Pods
+          would not end it.
+        pods: [{name: web, pod: web, usage: 84, isNeeded: true, parts: []}]
+        outsidePods: {name: outside Pods, usage: 3500, parts: []}
+        advice:
+        - >-
+          At least half is used outside Pods. Find it with `systemd-cgtop -m` on the node, and reserve it with the kubelet's
+          systemReserved.
   - about: the system takes half of the node, and a Pod slightly less
     question: outlook
     given:
@@ -352,12 +413,18 @@ examples of:
         advice: [web fills the node. Find why it has so many processes or threads; the kubelet's podPidsLimit caps them.]
   - about: the signal of the request has details without pressure
     question: outlook
-    given: {at: 0s, signal: pid.available, measured: {rlimit: {maxpid: 9, curproc: 8}}, first: {}, statistics: {process_stats: {process_count: 2}}}
+    given:
+      at: 0s
+      signal: pid.available
+      measured: {rlimit: {maxpid: 9, curproc: 8}}
+      first: {}
+      statistics: {process_stats: {process_count: 2}}
     concludes:
       shortages:
-      - {signal: pid.available, signals: [pid.available], resource: pids, title: process IDs, state: none, available: 1, capacity: 9, isAssumed: false,
-         summary: "pid.available is 1 of 9, and has no threshold.", pods: [{name: web, pod: web, usage: 2, isNeeded: false, parts: []}],
-         outsidePods: {name: outside Pods, usage: 6, parts: []}, advice: []}
+      - {signal: pid.available, signals: [pid.available], resource: pids, title: process IDs, state: none, available: 1, capacity: 9,
+         isAssumed: false, summary: "pid.available is 1 of 9, and has no threshold.",
+         pods: [{name: web, pod: web, usage: 2, isNeeded: false, parts: []}], outsidePods: {name: outside Pods, usage: 6, parts: []},
+         advice: []}
   - about: without a threshold, all that is available is room; resources with the same share of room are both meant
     question: outlook
     given:
@@ -417,7 +484,12 @@ examples of:
         threshold: 5
         isAssumed: false
         summary: nodefs.inodesFree is 5 of 10; the threshold is 5.
-        pods: [{name: web, pod: web, usage: 3, isNeeded: false, parts: [{name: writable layer of app, usage: 2, parts: []}, {name: logs of log, usage: 1, parts: []}]}]
+        pods:
+        - name: web
+          pod: web
+          usage: 3
+          isNeeded: false
+          parts: [{name: writable layer of app, usage: 2, parts: []}, {name: logs of log, usage: 1, parts: []}]
         outsidePods: {name: outside Pods, usage: 2, parts: []}
         advice: []
   - about: a volume fills the disk
@@ -562,7 +634,12 @@ examples of:
       measured: {fs: {availableBytes: 90, capacityBytes: 1100}, systemContainers: [{name: pods, memory: {workingSetBytes: 900}}]}
       first:
         spec:
-          volumes: [{name: a, hostPath: {path: /a}}, {name: b, hostPath: {path: /b}}, {name: c, hostPath: {path: /c}}, {name: etc, hostPath: {path: /etc}}, {name: tmp}]
+          volumes:
+          - {name: a, hostPath: {path: /a}}
+          - {name: b, hostPath: {path: /b}}
+          - {name: c, hostPath: {path: /c}}
+          - {name: etc, hostPath: {path: /etc}}
+          - {name: tmp}
           containers: [{name: app, volumeMounts: [{name: a}, {name: b}, {name: c}, {name: tmp}, {name: etc, readOnly: true}]}]
       statistics: {containers: [{name: app, rootfs: {usedBytes: 1}}]}
     concludes:
@@ -591,8 +668,14 @@ examples of:
       at: 0s
       settings: {evictionHard: {nodefs.inodesFree: "100"}}
       measured: {fs: {inodesFree: 90, inodes: 1100}}
-      first: {spec: {volumes: [{name: new, emptyDir: {}}, {name: old, emptyDir: {}}, {name: none, emptyDir: {}}, {name: host, hostPath: {}}]}}
-      statistics: {containers: [{name: app, rootfs: {inodesUsed: 9}}], volume: [{name: new, usedBytes: 0, inodesFree: 90}, {name: old, usedBytes: 0, inodesFree: 990, availableBytes: 5}, {name: host, usedBytes: 0, inodesFree: 1000}]}
+      first:
+        spec: {volumes: [{name: new, emptyDir: {}}, {name: old, emptyDir: {}}, {name: none, emptyDir: {}}, {name: host, hostPath: {}}]}
+      statistics:
+        containers: [{name: app, rootfs: {inodesUsed: 9}}]
+        volume:
+        - {name: new, usedBytes: 0, inodesFree: 90}
+        - {name: old, usedBytes: 0, inodesFree: 990, availableBytes: 5}
+        - {name: host, usedBytes: 0, inodesFree: 1000}
     concludes:
       shortages:
       - signal: nodefs.inodesFree
@@ -612,7 +695,11 @@ examples of:
           pod: web
           usage: 9
           isNeeded: true
-          parts: [{name: writable layer of app, usage: 9, parts: []}, {name: volume new, usage: 0, parts: []}, {name: volume old, usage: 0, parts: []}, {name: volume host, usage: 0, parts: []}]
+          parts:
+          - {name: writable layer of app, usage: 9, parts: []}
+          - {name: volume new, usage: 0, parts: []}
+          - {name: volume old, usage: 0, parts: []}
+          - {name: volume host, usage: 0, parts: []}
         outsidePods: {name: outside Pods, usage: 101, parts: []}
         advice: [900 can be in Pods whose statistics are older or missing. Ask again in a minute.]
   - about: the same in bytes, of which Pods cannot have more than is used
@@ -645,7 +732,9 @@ examples of:
     given:
       at: 0s
       settings: {evictionHard: {memory.available: "100"}, enforceNodeAllocatable: []}
-      measured: {memory: {availableBytes: 90, workingSetBytes: 1010}, systemContainers: [{name: kubelet, memory: {workingSetBytes: 5}}, {name: pods, memory: {workingSetBytes: 254}}]}
+      measured:
+        memory: {availableBytes: 90, workingSetBytes: 1010}
+        systemContainers: [{name: kubelet, memory: {workingSetBytes: 5}}, {name: pods, memory: {workingSetBytes: 254}}]
       first: {}
       statistics: {memory: {workingSetBytes: 1}}
     concludes:
@@ -671,7 +760,10 @@ examples of:
       at: 0s
       settings: {evictionHard: {memory.available: "100"}, enforceNodeAllocatable: []}
       measured: {memory: {availableBytes: 90, workingSetBytes: 1010}, systemContainers: [{name: pods, memory: {workingSetBytes: 253}}]}
-      first: {spec: {volumes: [{name: out, hostPath: {path: /out}}, {name: etc, hostPath: {path: /etc}}, {name: tmp}], containers: [{name: app, volumeMounts: [{name: out}, {name: tmp}, {name: etc, readOnly: true}]}]}}
+      first:
+        spec:
+          volumes: [{name: out, hostPath: {path: /out}}, {name: etc, hostPath: {path: /etc}}, {name: tmp}]
+          containers: [{name: app, volumeMounts: [{name: out}, {name: tmp}, {name: etc, readOnly: true}]}]
       statistics: {memory: {workingSetBytes: 1}}
     concludes:
       shortages:
@@ -720,8 +812,8 @@ examples of:
         outsidePods: {name: outside Pods, usage: 262, parts: []}
         advice:
         - >-
-          In its manifest, let Pod api request the 1Ki of memory that it uses, and likewise the other Pods above their requests. This may leave a replica waiting
-          for a node.
+          In its manifest, let Pod api request the 1Ki of memory that it uses, and likewise the other Pods above their requests.
+          This may leave a replica waiting for a node.
   - about: another order may not count requests
     question: outlook
     given:
@@ -757,15 +849,28 @@ examples of:
     given:
       at: 0s
       settings: {evictionHard: {memory.available: "100"}}
-      measured: {memory: {availableBytes: 500, workingSetBytes: 950}, systemContainers: [{name: pods, memory: {availableBytes: 90, workingSetBytes: 900}}]}
+      measured:
+        memory: {availableBytes: 500, workingSetBytes: 950}
+        systemContainers: [{name: pods, memory: {availableBytes: 90, workingSetBytes: 900}}]
       first: {spec: {containers: [{name: app, resources: {requests: {memory: "891"}}}]}}
       statistics: {memory: {workingSetBytes: 900}}
     concludes:
       shortages:
-      - {signal: allocatableMemory.available, signals: [memory.available, allocatableMemory.available], resource: memory, title: memory, state: evicting,
-         available: 90, capacity: 990, threshold: 100, isAssumed: false, pods: [{name: web, pod: web, usage: 900, parts: [], isNeeded: true}],
-         summary: "allocatableMemory.available is 90 bytes of 990 bytes, below the hard threshold of 100 bytes. Pods are evicted to free 10 bytes.",
-         outsidePods: {name: outside Pods, usage: 50, parts: []}, advice: ["Move some Pods to another node."]}
+      - signal: allocatableMemory.available
+        signals: [memory.available, allocatableMemory.available]
+        resource: memory
+        title: memory
+        state: evicting
+        available: 90
+        capacity: 990
+        threshold: 100
+        isAssumed: false
+        pods: [{name: web, pod: web, usage: 900, parts: [], isNeeded: true}]
+        summary: >-
+          allocatableMemory.available is 90 bytes of 990 bytes, below the hard threshold of 100 bytes. Pods are evicted to free 10
+          bytes.
+        outsidePods: {name: outside Pods, usage: 50, parts: []}
+        advice: ["Move some Pods to another node."]
   - about: the Pods are within their requests, so the system uses more than is reserved
     question: outlook
     given:
@@ -776,8 +881,9 @@ examples of:
       statistics: {memory: {workingSetBytes: 600}}
     concludes:
       shortages:
-      - {signal: memory.available, signals: [memory.available, allocatableMemory.available], resource: memory, title: memory, state: evicting,
-         available: 90, capacity: 990, threshold: 100, isAssumed: false, pods: [{name: web, pod: web, usage: 600, parts: [], isNeeded: true}],
+      - {signal: memory.available, signals: [memory.available, allocatableMemory.available], resource: memory, title: memory,
+         state: evicting, available: 90, capacity: 990, threshold: 100, isAssumed: false,
+         pods: [{name: web, pod: web, usage: 600, parts: [], isNeeded: true}],
          summary: "memory.available is 90 bytes of 990 bytes, below the hard threshold of 100 bytes. Pods are evicted to free 10 bytes.",
          outsidePods: {name: outside Pods, usage: 300, parts: []},
          advice: ["Move some Pods to another node, and reserve what is used outside Pods with the kubelet's systemReserved."]}
@@ -786,16 +892,30 @@ examples of:
     given:
       at: 0s
       settings: {evictionHard: {memory.available: "100"}}
-      measured: {memory: {availableBytes: 500, workingSetBytes: 950}, systemContainers: [{name: pods, memory: {availableBytes: 99, workingSetBytes: 900}}]}
+      measured:
+        memory: {availableBytes: 500, workingSetBytes: 950}
+        systemContainers: [{name: pods, memory: {availableBytes: 99, workingSetBytes: 900}}]
       first: {spec: {containers: [{name: app, resources: {requests: {memory: "899"}}}]}}
       statistics: {memory: {workingSetBytes: 900}}
     concludes:
       shortages:
-      - {signal: allocatableMemory.available, signals: [memory.available, allocatableMemory.available], resource: memory, title: memory, state: evicting,
-         available: 99, capacity: 999, threshold: 100, isAssumed: false, pods: [{name: web, pod: web, usage: 900, parts: [], isNeeded: true}],
-         summary: "allocatableMemory.available is 99 bytes of 999 bytes, below the hard threshold of 100 bytes. Pods are evicted to free 1 byte.",
-         outsidePods: {name: outside Pods, usage: 50, parts: []},
-         advice: ["In its manifest, let Pod web request the 1Ki of memory that it uses, and likewise the other Pods above their requests. This may leave a replica waiting for a node."]}
+      - signal: allocatableMemory.available
+        signals: [memory.available, allocatableMemory.available]
+        resource: memory
+        title: memory
+        state: evicting
+        available: 99
+        capacity: 999
+        threshold: 100
+        isAssumed: false
+        pods: [{name: web, pod: web, usage: 900, parts: [], isNeeded: true}]
+        summary: >-
+          allocatableMemory.available is 99 bytes of 999 bytes, below the hard threshold of 100 bytes. Pods are evicted to free 1 byte.
+        outsidePods: {name: outside Pods, usage: 50, parts: []}
+        advice:
+        - >-
+          In its manifest, let Pod web request the 1Ki of memory that it uses, and likewise the other Pods above their requests. This
+          may leave a replica waiting for a node.
   - about: a Pod within its request is not blamed
     question: outlook
     given:
@@ -807,10 +927,21 @@ examples of:
       statistics: {memory: {workingSetBytes: 900}}
     concludes:
       shortages:
-      - {signal: memory.available, signals: [memory.available, allocatableMemory.available], resource: memory, title: memory, state: reported,
-         available: 110, capacity: 1010, threshold: 100, isAssumed: false, pods: [{name: web, pod: web, usage: 900, parts: [], isNeeded: false}],
-         summary: "memory.available is 110 bytes of 1010 bytes; the threshold is 100 bytes. The Node still reports MemoryPressure: the pressure has just ended, or the kubelet has other thresholds.",
-         outsidePods: {name: outside Pods, usage: 0, parts: []}, advice: ["Ask again later: by default, a condition outlasts its pressure by five minutes."]}
+      - signal: memory.available
+        signals: [memory.available, allocatableMemory.available]
+        resource: memory
+        title: memory
+        state: reported
+        available: 110
+        capacity: 1010
+        threshold: 100
+        isAssumed: false
+        pods: [{name: web, pod: web, usage: 900, parts: [], isNeeded: false}]
+        summary: >-
+          memory.available is 110 bytes of 1010 bytes; the threshold is 100 bytes. The Node still reports MemoryPressure: the pressure
+          has just ended, or the kubelet has other thresholds.
+        outsidePods: {name: outside Pods, usage: 0, parts: []}
+        advice: ["Ask again later: by default, a condition outlasts its pressure by five minutes."]
   - about: of two Pods below half of the node, the larger is named
     question: outlook
     given:
@@ -893,7 +1024,10 @@ examples of:
       settings: {evictionHard: {pid.available: "5"}, evictionMinimumReclaim: {pid.available: "10"}}
       node.status: {conditions: [{type: PIDPressure, status: "True"}]}
       measured: {rlimit: {maxpid: 100, curproc: 86}}
-      first: {spec: {volumes: [{name: out, hostPath: {path: /out}}, {name: etc, hostPath: {path: /etc}}, {name: tmp}], containers: [{name: app, volumeMounts: [{name: out}, {name: tmp}, {name: etc, readOnly: true}]}]}}
+      first:
+        spec:
+          volumes: [{name: out, hostPath: {path: /out}}, {name: etc, hostPath: {path: /etc}}, {name: tmp}]
+          containers: [{name: app, volumeMounts: [{name: out}, {name: tmp}, {name: etc, readOnly: true}]}]
       statistics: {process_stats: {process_count: 1}}
     concludes:
       shortages:
@@ -983,15 +1117,25 @@ examples of:
       statistics: {memory: {workingSetBytes: 500}}
     concludes:
       shortages:
-      - {signal: memory.available, signals: [memory.available, allocatableMemory.available], resource: memory, title: memory, state: unguarded,
-         available: 49, capacity: 1000, isAssumed: false, pods: [{name: web, pod: web, usage: 500, parts: [], isNeeded: false}],
-         summary: "memory.available is 49 bytes of 1000 bytes, and has no threshold. So nothing is evicted, and the kernel will kill processes.
-           Active page cache counts as used, so `free` shows more.",
-         outsidePods: {name: outside Pods, usage: 51, parts: []},
-         advice: [400 bytes are in Pods whose statistics are older or missing. Ask again in a minute.,
-           "web fills the node. It needs a memory limit below what it uses, or it needs a larger node. A higher request would only have its
-           neighbours evicted first.",
-           Add memory.available to the kubelet's evictionHard.]}
+      - signal: memory.available
+        signals: [memory.available, allocatableMemory.available]
+        resource: memory
+        title: memory
+        state: unguarded
+        available: 49
+        capacity: 1000
+        isAssumed: false
+        pods: [{name: web, pod: web, usage: 500, parts: [], isNeeded: false}]
+        summary: >-
+          memory.available is 49 bytes of 1000 bytes, and has no threshold. So nothing is evicted, and the kernel will kill processes.
+          Active page cache counts as used, so `free` shows more.
+        outsidePods: {name: outside Pods, usage: 51, parts: []}
+        advice:
+        - 400 bytes are in Pods whose statistics are older or missing. Ask again in a minute.
+        - >-
+          web fills the node. It needs a memory limit below what it uses, or it needs a larger node. A higher request would only have
+          its neighbours evicted first.
+        - Add memory.available to the kubelet's evictionHard.
   - about: slightly less does not
     question: outlook
     given:
@@ -1002,19 +1146,31 @@ examples of:
       statistics: {memory: {workingSetBytes: 500}}
     concludes:
       shortages:
-      - {signal: memory.available, signals: [memory.available, allocatableMemory.available], resource: memory, title: memory, state: unguarded,
-         available: 49, capacity: 1001, isAssumed: false, pods: [{name: web, pod: web, usage: 500, parts: [], isNeeded: false}],
-         summary: "memory.available is 49 bytes of 1001 bytes, and has no threshold. So nothing is evicted, and the kernel will kill processes.
-           Active page cache counts as used, so `free` shows more.",
-         outsidePods: {name: outside Pods, usage: 52, parts: []},
-         advice: [400 bytes are in Pods whose statistics are older or missing. Ask again in a minute.,
-           Add memory.available to the kubelet's evictionHard.]}
+      - signal: memory.available
+        signals: [memory.available, allocatableMemory.available]
+        resource: memory
+        title: memory
+        state: unguarded
+        available: 49
+        capacity: 1001
+        isAssumed: false
+        pods: [{name: web, pod: web, usage: 500, parts: [], isNeeded: false}]
+        summary: >-
+          memory.available is 49 bytes of 1001 bytes, and has no threshold. So nothing is evicted, and the kernel will kill processes.
+          Active page cache counts as used, so `free` shows more.
+        outsidePods: {name: outside Pods, usage: 52, parts: []}
+        advice:
+        - 400 bytes are in Pods whose statistics are older or missing. Ask again in a minute.
+        - Add memory.available to the kubelet's evictionHard.
   - about: less than a twentieth is left of resources without a threshold
     question: outlook
     given:
       at: 0s
       settings: {evictionHard: {}}
-      measured: {memory: {availableBytes: 49, workingSetBytes: 951}, rlimit: {maxpid: 100, curproc: 96}, fs: {availableBytes: 4, capacityBytes: 100, inodesFree: 5, inodes: 100}}
+      measured:
+        memory: {availableBytes: 49, workingSetBytes: 951}
+        rlimit: {maxpid: 100, curproc: 96}
+        fs: {availableBytes: 4, capacityBytes: 100, inodesFree: 5, inodes: 100}
       first: {}
       statistics: {memory: {workingSetBytes: 900}}
     concludes:
@@ -1118,6 +1274,15 @@ examples of:
       measured: {rlimit: {maxpid: 20, curproc: 19}}
       first: {}
       statistics: {process_stats: {process_count: 3}}
-      second: {}
+      second: {podlaw: {presence: running}}
       secondStatistics: {process_stats: {process_count: 2}}
-    concludes: {}
+      onlyPod: true
+    concludes:
+      outlooks:
+      - index: 1
+        eviction: {isProtected: false, message: it is evicted unless the pressure on pid.available ends within the grace period of 1s}
+        storage: {usageTerms: [], checks: []}
+        unknown:
+        - part: eviction
+          input: summary
+          reason: "crosses a soft threshold: evicted unless the pressure on pid.available ends within the grace period of 1s"
