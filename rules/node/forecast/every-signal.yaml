@@ -1,113 +1,117 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: every-signal
-version: 0.4.1
-about: Without a signal in the request, Pods are ranked for all. Signals that measure the same share one ranking.
+version: 0.4.2
+about: >-
+  Which eviction signals a forecast covers: the one that the request names, or else all. Signals that measure the same,
+  such as nodefs.available and imagefs.available on a node with one disk, share one eviction order.
+
 rules:
 - name: signals to rank for
+  about: ranking.yaml ranks the Pods once for each signal in `pressures`.
   source: eviction.buildSignalToRankFunc
   for each: {name: distinctSignals}
   choose: name
   into: pressures
   examples:
-  - {question: outlook, given: {first: {}, summary: {}}, concludes: {}}
+  - about: the request names no signal, and the Pod has a figure only for its processes
+    question: outlook
+    given: {first: {}, statistics: {process_stats: {process_count: 1}}}
+    concludes:
+      ranks:
+      - {index: 0, signals: [pid.available], rank: 1, podCount: 1, criterion: none, resource: pids, request: 0, priority: 0, usage: 1,
+         reason: uses 1 process ID}
 
 - name: signals under pressure
-  about: Their order says which Pods a soft threshold evicts, whatever the signal of the request.
+  about: Pods are also ranked for each crossed threshold, even if the request names another signal. That order says which of them go.
   source: eviction.thresholdsMet
   for each: {threshold: inForce}
   when: signal is present and threshold.isObserved
   choose: threshold.signal
   into: pressures
   examples:
-  - question: outlook
-    given: {at: 0s, signal: memory.available, settings: {evictionHard: {pid.available: "5"}}, measured: {rlimit: {maxpid: 9, curproc: 8}}, first: {}}
-    concludes: {}
-  - question: outlook
-    given: {at: 0s, signal: memory.available, settings: {evictionHard: {pid.available: "5"}}, measured: {rlimit: {maxpid: 9, curproc: 1}}, first: {}}
+  - about: the request asks about memory, but both Pods go for process IDs
+    question: outlook
+    given:
+      at: 0s
+      signal: memory.available
+      settings: {evictionHard: {pid.available: "5"}}
+      measured: {rlimit: {maxpid: 9, curproc: 8}}
+      first: {}
+      second: {}
+      statistics: {process_stats: {process_count: 2}}
+      secondStatistics: {process_stats: {process_count: 1}}
+    concludes:
+      laterCycles:
+      - {index: 1, isCertain: true, signal: pid.available, message: the kubelet evicts the Pod before the pressure on pid.available ends}
+  - about: the threshold is not crossed
+    question: outlook
+    given:
+      at: 0s
+      signal: memory.available
+      settings: {evictionHard: {pid.available: "5"}}
+      measured: {rlimit: {maxpid: 9, curproc: 1}}
+      first: {}
     silent: true
-  - question: outlook
+  - about: without a signal, the rule above has chosen all
+    question: outlook
     given: {at: 0s, settings: {evictionHard: {pid.available: "5"}}, measured: {rlimit: {maxpid: 9, curproc: 8}}, first: {}}
     silent: true
 
 - name: signals without a figure
   about: >-
-    The kubelet would skip their thresholds, but real summaries have all figures. The threshold for all Pods together is ruled
-    out if the whole node, or the sum of its Pods, is within the allocatable memory.
+    A threshold that the summary has no figure for stays open. The kubelet would skip it, but its real summary has all figures.
+    allocatableMemory.available needs none if the whole node, or the sum of its Pods, is within the allocatable memory.
   source: podlaw
   for each: {threshold: configured}
-  when: >-
-    (no seen in observationsIn(summary) where seen.signal = threshold.signal) and threshold.expectsFigure
-    and not (threshold.signal = "allocatableMemory.available" and isWithinAllocatable)
+  let:
+    lacksFigure: no seen in observationsIn(summary) where seen.signal = threshold.signal
+    isRuledOut: threshold.signal = "allocatableMemory.available" and isWithinAllocatable
+  when: lacksFigure and threshold.expectsFigure and not isRuledOut
   choose: threshold.signal
   into: unobservedSignals
   examples:
   - about: one figure of the disk does not stand for another
     question: outlook
-    given: {first: {}, settings: {evictionHard: {imagefs.available: "1"}}, measured: {fs: {availableBytes: 9, capacityBytes: 9}}}
-    concludes: {}
-  - about: the kubelet ignores a configured threshold for containers
-    question: outlook
-    given: {first: {}, settings: {evictionHard: {nodefs.available: "1", containerfs.available: "1"}}, measured: {fs: {availableBytes: 9, capacityBytes: 9}}}
-    silent: true
+    given:
+      first: {}
+      statistics: {memory: {workingSetBytes: 1}, ephemeral-storage: {usedBytes: 0}}
+      settings: {evictionHard: {imagefs.available: "1"}}
+      measured: {fs: {availableBytes: 9, capacityBytes: 9}}
+      signal: memory.available
+    concludes:
+      missingUsage:
+      - {index: 0, unknown: [{part: otherSignals, input: summary.node, reason: has no measurements of imagefs.available}]}
   - about: the node uses what is allocatable
     question: outlook
-    given: {first: {}, settings: {evictionHard: {memory.available: "1"}}, node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}, measured: {memory: {availableBytes: 40, workingSetBytes: 60}}}
-    silent: true
-  - about: it uses more
-    question: outlook
-    given: {first: {}, settings: {evictionHard: {memory.available: "1"}}, node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}, measured: {memory: {availableBytes: 39, workingSetBytes: 61}}}
-    concludes: {}
-  - about: but its Pods do not
-    question: outlook
-    given: {first: {}, statistics: {memory: {workingSetBytes: 50}}, second: {podlaw: {presence: new}}, assumedUsage: {memory: "10", pids: "1"},
-      settings: {evictionHard: {memory.available: "1"}}, node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}, measured: {memory: {availableBytes: 30, workingSetBytes: 70}}}
-    silent: true
-  - about: with one more byte, they do
-    question: outlook
-    given: {first: {}, statistics: {memory: {workingSetBytes: 50}}, second: {podlaw: {presence: new}}, assumedUsage: {memory: "11"},
-      settings: {evictionHard: {memory.available: "1"}}, node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}, measured: {memory: {availableBytes: 30, workingSetBytes: 70}}}
-    concludes: {}
-  - about: one Pod is not measured
-    question: outlook
-    given: {first: {}, statistics: {memory: {workingSetBytes: 50}}, second: {},
-      settings: {evictionHard: {memory.available: "1"}}, node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}, measured: {memory: {availableBytes: 30, workingSetBytes: 70}}}
-    concludes: {}
-  - about: the summary leaves out all Pods
-    question: outlook
-    given: {first: {podlaw: {presence: new}}, assumedUsage: {memory: "1"},
-      settings: {evictionHard: {memory.available: "1"}}, node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}, measured: {memory: {availableBytes: 30, workingSetBytes: 70}}}
-    concludes: {}
-  - about: that says nothing about other signals
-    question: outlook
-    given: {first: {}, settings: {evictionHard: {pid.available: "1"}}, node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}, measured: {memory: {availableBytes: 40, workingSetBytes: 60}}}
-    concludes: {}
-  - about: without a Node, there is no such bound
-    question: outlook
-    given: {first: {}, settings: {evictionHard: {memory.available: "1"}}, measured: {memory: {availableBytes: 40, workingSetBytes: 60}}}
-    concludes: {}
-  - about: on Windows, the memory is not missing, but not modelled
-    question: outlook
-    given: {first: {}, settings: {evictionHard: {memory.available: "1"}}, node.status: {capacity: {memory: 1Gi}, nodeInfo: {operatingSystem: windows}}, summary: {}}
+    given:
+      first: {}
+      settings: {evictionHard: {memory.available: "1"}}
+      node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
+      measured: {memory: {availableBytes: 40, workingSetBytes: 60}}
     silent: true
 
 internal: true
 define:
   expectsFigure:
-    about: Whether a threshold needs a figure. Memory on Windows is not modelled, and the kubelet ignores a configured threshold for containers.
+    about: Whether a threshold needs a figure in the summary.
     given: {threshold: Threshold}
-    is: not (isWindows and resourceOf[threshold.signal] = "memory") and not startsWith(threshold.signal, "containerfs")
+    let:
+      isNotModelled: isWindows and resourceOf[threshold.signal] = "memory"
+      isIgnoredByKubelet: startsWith(threshold.signal, "containerfs")
+    is: not isNotModelled and not isIgnoredByKubelet
   isWithinAllocatable:
     about: Whether all Pods together are known to use no more memory than is allocatable.
-    is: >-
-      memoryBeyondAllocatable is present and (memoryBeyondAllocatable <= 0 or (hasMemoryOfEachPod and not podsExceedAllocatable))
-  hasMemoryOfEachPod:
-    about: Whether the summary lists Pods, and the memory of each one on the node is known.
-    is: summary.pods is not empty and (every pod in activePods where hasFigure(pod.statistics, "memory"))
+    let:
+      isEachPodMeasured: summary.pods is not empty and (every pod in activePods where hasFigure(pod.statistics, "memory"))
+      podsAreWithin: isEachPodMeasured and not podsExceedAllocatable
+    is: memoryBeyondAllocatable is present and (memoryBeyondAllocatable <= 0 or podsAreWithin)
   podsExceedAllocatable:
     about: Whether the Pods of the summary, with the assumed usage, use more memory than is allocatable.
-    is: >-
-      node.allocatable["memory"] is present and (sum of plain(memoryOf(entry)) for entry in summary.pods)
-      + (sum of added.amount for added in addedUsage where added.signal = "memory.available") > plain(value(node.allocatable["memory"]))
+    let:
+      allocatable: node.allocatable["memory"]
+      measured: sum of plain(memoryOf(entry)) for entry in summary.pods
+      assumedOnTop: sum of added.amount for added in addedUsage where added.signal = "memory.available"
+    is: allocatable is present and measured + assumedOnTop > plain(value(allocatable))
   askedSignals:
     about: The signal of the request, or else all.
     is: if signal is present then [signal] else keys of resourceOf
@@ -119,6 +123,9 @@ define:
     given: {name: text}
     is: list of other for other in askedSignals where measureOf(other) = measureOf(name)
   measureOf:
-    about: The resource of a signal, and the parts of a Pod that count for it.
+    about: What a signal measures, as a text that is equal for signals with the same eviction order.
     given: {name: text}
-    is: join([resourceOf[name]] + measuredParts[layout, upTo(name, ".")], " ")
+    let:
+      fileSystem: upTo(name, ".")
+      partsOfPods: measuredParts[layout, fileSystem]     # such as rootfs and volumes; none for memory and process IDs
+    is: join([resourceOf[name]] + partsOfPods, " ")

@@ -1,7 +1,8 @@
 examples of:
   local storage:
-  - {question: outlook, given: {first: {}, statistics: {}, onlyPod: true}, silent: true}
-  - question: outlook
+  - {about: the request does not ask about this Pod, question: outlook, given: {first: {}, statistics: {}, onlyPod: true}, silent: true}
+  - about: the assumed usage leaves out local storage
+    question: outlook
     given: {first: {podlaw: {presence: new}}, summary: {}, assumedUsage: {memory: "1"}, signal: memory.available}
     concludes: {missingUsage: [{index: 0, unknown: [{part: storage, input: "assumedUsage[ephemeral-storage]", reason: is missing}]}]}
 
@@ -50,7 +51,8 @@ examples of:
       first: {podlaw: {presence: new}}
       assumedUsage: {memory: "0", ephemeral-storage: "1", inodes: "0", pids: "0"}
       metrics: [{kind: NodeMetrics}]
-    concludes: {missingUsage: [{index: 0, unknown: [{part: nodePressure, input: "metrics", reason: "has no measurements of nodefs.available"}]}]}
+    concludes:
+      missingUsage: [{index: 0, unknown: [{part: nodePressure, input: "metrics", reason: "has no measurements of nodefs.available"}]}]
   - about: the file system of containers has the threshold of the main one
     question: outlook
     given:
@@ -59,7 +61,10 @@ examples of:
       first: {podlaw: {presence: new}}
       assumedUsage: {memory: "0", ephemeral-storage: "0", inodes: "0", pids: "0"}
       signal: containerfs.available
-    concludes: {missingUsage: [{index: 0, unknown: [{part: nodePressure, input: "summary.node", reason: "has no measurements of nodefs.available"}]}, {index: 0, unknown: [{part: otherSignals, input: "summary.node", reason: "has no measurements of pid.available"}]}]}
+    concludes:
+      missingUsage:
+      - {index: 0, unknown: [{part: nodePressure, input: "summary.node", reason: "has no measurements of nodefs.available"}]}
+      - {index: 0, unknown: [{part: otherSignals, input: "summary.node", reason: "has no measurements of pid.available"}]}
   - about: a signal without a threshold needs no measurement at all
     question: outlook
     given:
@@ -68,7 +73,8 @@ examples of:
       first: {podlaw: {presence: new}}
       assumedUsage: {memory: "0", ephemeral-storage: "0", inodes: "0", pids: "0"}
       signal: pid.available
-    concludes: {missingUsage: [{index: 0, unknown: [{part: otherSignals, input: "summary.node", reason: "has no measurements of nodefs.available"}]}]}
+    concludes:
+      missingUsage: [{index: 0, unknown: [{part: otherSignals, input: "summary.node", reason: "has no measurements of nodefs.available"}]}]
   - about: the Pod is not asked about
     question: outlook
     given:
@@ -77,7 +83,8 @@ examples of:
       first: {}
       onlyPod: true
     silent: true
-  - question: outlook
+  - about: a signal with two thresholds is listed once, and not for a critical Pod
+    question: outlook
     given:
       settings: {evictionHard: {pid.available: "1"}, evictionSoft: {pid.available: "2"}, evictionSoftGracePeriod: {pid.available: 1s}}
       measured: {memory: {availableBytes: 1, workingSetBytes: 1}}
@@ -85,8 +92,12 @@ examples of:
       second: {spec: {priority: 2000000000}}
       statistics: {memory: {workingSetBytes: 0}, ephemeral-storage: {usedBytes: 0}}
       signal: memory.available
-    concludes: {missingUsage: [{index: 0, unknown: [{part: otherSignals, input: summary.node, reason: has no measurements of pid.available}]}]}
-  - {question: outlook, given: {fillIn: true, first: {}, summary: {}}, silent: true}
+    concludes:
+      missingUsage: [{index: 0, unknown: [{part: otherSignals, input: summary.node, reason: has no measurements of pid.available}]}]
+  - about: nothing of the node is measured, which outlook.yaml reports
+    question: outlook
+    given: {fillIn: true, first: {}, summary: {}}
+    silent: true
 
   all Pods together:
   - about: the Node reports no pressure
@@ -107,7 +118,12 @@ examples of:
       first: {}
       node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
       signal: pid.available
-    concludes: {missingUsage: [{index: 0, unknown: [{part: otherSignals, input: "metrics", reason: "leaves out running Pods, so all Pods together may exceed the allocatable memory"}]}, {index: 0, unknown: [{part: ranks, input: "summary.pods[*].process_stats", reason: "is missing, so there is no order for pids"}]}]}
+    concludes:
+      missingUsage:
+      - index: 0
+        unknown:
+        - {part: otherSignals, input: "metrics", reason: "leaves out running Pods, so all Pods together may exceed the allocatable memory"}
+      - {index: 0, unknown: [{part: ranks, input: "summary.pods[*].process_stats", reason: "is missing, so there is no order for pids"}]}
   - about: a volume in memory may hold what the containers do not use
     question: outlook
     given:
@@ -118,7 +134,13 @@ examples of:
       first: {spec: {volumes: [{name: v, emptyDir: {medium: Memory}}]}}
       statistics: {memory: {workingSetBytes: 50}, ephemeral-storage: {usedBytes: 0}}
       signal: memory.available
-    concludes: {missingUsage: [{index: 0, unknown: [{part: nodePressure, input: metrics, reason: "leaves out volumes in memory, so all Pods together may exceed the allocatable memory"}]}]}
+    concludes:
+      missingUsage:
+      - index: 0
+        unknown:
+        - part: nodePressure
+          input: metrics
+          reason: "leaves out volumes in memory, so all Pods together may exceed the allocatable memory"
   - about: two volumes can hold one byte too much
     question: outlook
     given:
@@ -127,11 +149,25 @@ examples of:
       metrics: [{kind: NodeMetrics}]
       measured: {memory: {availableBytes: 20, workingSetBytes: 80}}
       first: {spec: {volumes: [{name: v, emptyDir: {medium: Memory, sizeLimit: 3}}, {name: w, emptyDir: {medium: Memory, sizeLimit: 3}}]}}
-      statistics: {memory: {workingSetBytes: 50}, ephemeral-storage: {usedBytes: 0}}
+      statistics:
+        memory: {workingSetBytes: 50}
+        ephemeral-storage: {usedBytes: 0}
+        volume: [{name: v, usedBytes: 0}, {name: w, usedBytes: 0}]
       signal: memory.available
       second: {}
-      secondStatistics: {memory: {workingSetBytes: 5}}
-    concludes: {}
+      secondStatistics: {memory: {workingSetBytes: 5}, ephemeral-storage: {usedBytes: 0}}
+    concludes:
+      missingUsage:
+      - index: 0
+        unknown:
+        - part: nodePressure
+          input: metrics
+          reason: "leaves out volumes in memory, so all Pods together may exceed the allocatable memory"
+      - index: 1
+        unknown:
+        - part: nodePressure
+          input: metrics
+          reason: "leaves out volumes in memory, so all Pods together may exceed the allocatable memory"
   - about: the volume is too small
     question: outlook
     given:
@@ -238,39 +274,87 @@ examples of:
     silent: true
 
   volumes:
-  - {about: no total either, question: outlook, given: {first: {spec: {volumes: [{name: v, emptyDir: {sizeLimit: 1}}]}}, statistics: {}}, silent: true}
+  - about: no total either
+    question: outlook
+    given: {first: {spec: {volumes: [{name: v, emptyDir: {sizeLimit: 1}}]}}, statistics: {}}
+    silent: true
   - about: the kubelet does not limit local storage
     question: outlook
-    given: {first: {spec: {volumes: [{name: v, emptyDir: {sizeLimit: 1}}]}}, statistics: {ephemeral-storage: {usedBytes: 0}}, settings: {localStorageCapacityIsolation: false}}
+    given:
+      first: {spec: {volumes: [{name: v, emptyDir: {sizeLimit: 1}}]}}
+      statistics: {ephemeral-storage: {usedBytes: 0}}
+      settings: {localStorageCapacityIsolation: false}
     silent: true
   - about: the assumed usage has no volumes
     question: outlook
-    given: {first: {podlaw: {presence: new}, spec: {volumes: [{name: v, emptyDir: {sizeLimit: 1}}]}}, summary: {}, assumedUsage: {ephemeral-storage: "1"}}
+    given:
+      first: {podlaw: {presence: new}, spec: {volumes: [{name: v, emptyDir: {sizeLimit: 1}}]}}
+      summary: {}
+      assumedUsage: {ephemeral-storage: "1"}
     silent: true
   - about: a critical Pod stays in any case
     question: outlook
-    given: {first: {spec: {priority: 2000000000, volumes: [{name: v, emptyDir: {sizeLimit: 1}}]}}, statistics: {ephemeral-storage: {usedBytes: 0}}}
+    given:
+      first: {spec: {priority: 2000000000, volumes: [{name: v, emptyDir: {sizeLimit: 1}}]}}
+      statistics: {ephemeral-storage: {usedBytes: 0}}
     silent: true
   - about: another limit evicts it
     question: outlook
     given:
-      first: {spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1}}}], volumes: [{name: v, emptyDir: {sizeLimit: 1}}]}}
+      first:
+        spec: {containers: [{name: app, resources: {limits: {ephemeral-storage: 1}}}], volumes: [{name: v, emptyDir: {sizeLimit: 1}}]}
       statistics: {ephemeral-storage: {usedBytes: 2}}
     silent: true
 
   ranks:
-  - {question: outlook, given: {first: {}, statistics: {volume: [{usedBytes: 0}]}, signal: nodefs.available}, silent: true}
-  - {question: outlook, given: {first: {}, statistics: {containers: [{}, {rootfs: {inodesUsed: 0}}]}, signal: nodefs.inodesFree}, silent: true}
-  - {question: outlook, given: {first: {}, statistics: {containers: [{logs: {inodesUsed: 0}}]}, signal: nodefs.inodesFree}, silent: true}
-  - question: outlook
-    given: {first: {podlaw: {presence: new}}, second: {}, statistics: {podRef: {uid: api}, memory: {workingSetBytes: 1}}, assumedUsage: {ephemeral-storage: "1"}, signal: memory.available, onlyPod: true}
-    concludes: {missingUsage: [{index: 0, unknown: [{part: nodePressure, input: "assumedUsage[memory]", reason: is missing}]}, {index: 0, unknown: [{part: ranks, input: "assumedUsage[memory]", reason: is missing}]}]}
+  - about: the size of a volume is enough for an order
+    question: outlook
+    given: {first: {}, statistics: {volume: [{usedBytes: 0}]}, signal: nodefs.available}
+    silent: true
+  - about: so are the inodes of one writable layer
+    question: outlook
+    given: {first: {}, statistics: {containers: [{}, {rootfs: {inodesUsed: 0}}]}, signal: nodefs.inodesFree}
+    silent: true
+  - about: or those of the logs
+    question: outlook
+    given: {first: {}, statistics: {containers: [{logs: {inodesUsed: 0}}]}, signal: nodefs.inodesFree}
+    silent: true
+  - about: the assumed usage leaves out the resource that is asked about
+    question: outlook
+    given:
+      first: {podlaw: {presence: new}}
+      second: {}
+      statistics: {podRef: {uid: api}, memory: {workingSetBytes: 1}}
+      assumedUsage: {ephemeral-storage: "1"}
+      signal: memory.available
+      onlyPod: true
+    concludes:
+      missingUsage:
+      - {index: 0, unknown: [{part: nodePressure, input: "assumedUsage[memory]", reason: is missing}]}
+      - {index: 0, unknown: [{part: ranks, input: "assumedUsage[memory]", reason: is missing}]}
   - about: the deciding key reads a figure that cannot be assumed
     question: outlook
-    given: {changedRuleSets: [ranking, "rank by memory: excess"], first: {podlaw: {presence: new}}, second: {}, statistics: {podRef: {uid: api}, memory: {workingSetBytes: 1}}, assumedUsage: {memory: "2", ephemeral-storage: "0"}, signal: memory.available, onlyPod: true}
-    concludes: {missingUsage: [{index: 0, unknown: [{part: ranks, input: "assumedUsage[memory]", reason: is not the figure by which these rules rank Pods}]}]}
-  - question: outlook
-    given: {changedRuleSets: [ranking, "rank by memory: none"], first: {podlaw: {presence: new}}, second: {}, statistics: {podRef: {uid: api}, memory: {workingSetBytes: 1}}, assumedUsage: {memory: "2", ephemeral-storage: "0"}, signal: memory.available, onlyPod: true}
+    given:
+      changedRuleSets: [ranking, "rank by memory: excess"]
+      first: {podlaw: {presence: new}}
+      second: {}
+      statistics: {podRef: {uid: api}, memory: {workingSetBytes: 1}}
+      assumedUsage: {memory: "2", ephemeral-storage: "0"}
+      signal: memory.available
+      onlyPod: true
+    concludes:
+      missingUsage:
+      - {index: 0, unknown: [{part: ranks, input: "assumedUsage[memory]", reason: is not the figure by which these rules rank Pods}]}
+  - about: an added field only breaks ties, and these Pods do not tie
+    question: outlook
+    given:
+      changedRuleSets: [ranking, "rank by memory: none"]
+      first: {podlaw: {presence: new}}
+      second: {}
+      statistics: {podRef: {uid: api}, memory: {workingSetBytes: 1}}
+      assumedUsage: {memory: "2", ephemeral-storage: "0"}
+      signal: memory.available
+      onlyPod: true
     silent: true
 
   threshold:
@@ -283,7 +367,9 @@ examples of:
       first: {podlaw: {presence: new}}
       assumedUsage: {memory: "0", ephemeral-storage: "1", inodes: "0", pids: "0"}
       diskInfo: {hasDedicatedImageFs: true, hasDedicatedContainerFs: true}
-    concludes: {missingUsage: [{index: 0, unknown: [{part: nodePressure, input: "kubeletConfig", reason: "is needed for the threshold of nodefs.available"}]}]}
+    concludes:
+      missingUsage:
+      - {index: 0, unknown: [{part: nodePressure, input: "kubeletConfig", reason: "is needed for the threshold of nodefs.available"}]}
   - about: it writes nothing
     question: outlook
     given:
@@ -334,4 +420,7 @@ examples of:
       summary: {}
       assumedUsage: {ephemeral-storage: "1"}
       signal: pid.available
-    concludes: {missingUsage: [{index: 0, unknown: [{part: nodePressure, input: "assumedUsage[pids]", reason: "is missing"}]}, {index: 0, unknown: [{part: ranks, input: "assumedUsage[pids]", reason: "is missing"}]}]}
+    concludes:
+      missingUsage:
+      - {index: 0, unknown: [{part: nodePressure, input: "assumedUsage[pids]", reason: "is missing"}]}
+      - {index: 0, unknown: [{part: ranks, input: "assumedUsage[pids]", reason: "is missing"}]}

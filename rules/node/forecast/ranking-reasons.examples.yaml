@@ -8,8 +8,10 @@ examples of:
       statistics: {memory: {workingSetBytes: 1}}
       secondStatistics: {memory: {workingSetBytes: 1024}}
       signal: memory.available
-    concludes: {rankingReasons: [{signal: memory.available, first: web, second: api, key: aboveRequest, firstValue: "true", secondValue: "false"}]}
-  - question: rankingReasons
+    concludes:
+      rankingReasons: [{signal: memory.available, first: web, second: api, key: aboveRequest, firstValue: "true", secondValue: "false"}]
+  - about: the priority counts before the excess
+    question: rankingReasons
     given:
       first: {spec: {priority: 5}}
       second: {}
@@ -43,8 +45,14 @@ examples of:
       secondStatistics: {process_stats: {process_count: 1}}
       signal: pid.available
     concludes: {rankingReasons: [{signal: pid.available, first: api, second: web, key: priority, firstValue: "0", secondValue: "1"}]}
-  - question: rankingReasons
-    given: {first: {}, second: {}, statistics: {process_stats: {process_count: 1}}, secondStatistics: {process_stats: {process_count: 2}}, signal: pid.available}
+  - about: with equal priorities, the number of processes decides
+    question: rankingReasons
+    given:
+      first: {}
+      second: {}
+      statistics: {process_stats: {process_count: 1}}
+      secondStatistics: {process_stats: {process_count: 2}}
+      signal: pid.available
     concludes: {rankingReasons: [{signal: pid.available, first: api, second: web, key: usage, firstValue: "2", secondValue: "1"}]}
   - about: equal Pods keep their order
     question: rankingReasons
