@@ -9,6 +9,7 @@ from tests import builders
 from tests.diagnosis.crashes import edited, symptoms, without
 from tests.diagnosis.stored_pods import stored
 from tests.kubelet.replay import objects
+from tests.repositories.manifests import words
 
 NOW = datetime(2026, 12, 28, 14, 23, tzinfo=UTC)
 REQUESTS = ("spec", "template", "spec", "containers", 0, "resources", "requests")
@@ -40,7 +41,9 @@ def test_a_volume_in_memory_counts_for_its_own_pod(why, kubelet):
 @pytest.mark.parametrize(("amount", "status"), [("464Mi", 0), ("65Mi", 1)])
 def test_only_a_request_that_includes_the_volume_is_in_place(why, amount, status):
     found = edited(MODEL, "Deployment", (*REQUESTS, "memory"), amount)
-    assert why(found, "deploy/model", kubelet="volume-in-memory").status == status
+    ran = why(found, "deploy/model", kubelet="volume-in-memory")
+    assert ("✗ Deployment default/model" in words(ran)) == bool(status), ran.out
+    assert ran.status == status
 
 
 @pytest.mark.parametrize(("used", "is_fix"), [("2Mi", False), ("511Mi", False), ("512Mi", True)])

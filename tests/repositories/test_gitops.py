@@ -182,7 +182,9 @@ def test_a_workload_meets_the_limits_that_move_with_it(repository, limited, is_o
     }
     files |= {"apps/shop/limits.yaml": limit_range(namespace=limited)} if limited else {}
     pods = json.loads(repository(files, "-o", "json").out)["pods"]
-    assert [pod["outcome"] == "admitted" for pod in pods] == [not is_open, True]
+    first, second = (pod["outcome"] for pod in pods)
+    assert (first == "admitted") == (not is_open), first
+    assert second == "admitted"
 
 
 @pytest.mark.renderers
