@@ -24,16 +24,17 @@ rules:
 - name: type of an item
   source: validation.validateLimitRangeTypeName
   for each: {range: limitRanges, item: range.items}
-  let: {types: '["Container", "Pod", "PersistentVolumeClaim"]'}
+  let:
+    types: '["Container", "Pod", "PersistentVolumeClaim"]'
+    problem: if item.type is empty then "is required" else "cannot be " + quoted(item.type)
+    hint: didYouMean(item.type, types) otherwise ("; use one of " + join(types, ", "))
   explain:
-    summary: >-
-      item.path + ".type " + (if item.type is empty then "is required" else "cannot be " + quoted(item.type))
-      + (didYouMean(item.type, types) otherwise ("; use one of " + join(types, ", ")))
+    summary: item.path + ".type " + problem + hint
   first:
   - when: qualifiedNameErrors(item.type) is not empty
     deny: {field: "{item.path}.type", type: FieldValueInvalid, detail: "{error}"}
     each: {error: qualifiedNameErrors(item.type)}
-  - when: not contains(item.type, "/") and not item.type in types
+  - when: not contains(item.type, "/") and item.type not in types
     deny:
       field: "{item.path}.type"
       type: FieldValueInvalid
@@ -50,7 +51,8 @@ rules:
   when: any other in before(range.items, item) where other.type = item.type
   deny: {field: "{item.path}.type", type: FieldValueDuplicate, detail: ""}
   examples:
-  - given: {"limitRanges.0.spec.limits": [{type: Container}, {type: Container}]}
+  - about: an error about a duplicate has no detail
+    given: {"limitRanges.0.spec.limits": [{type: Container}, {type: Container}]}
     denies: [""]
   - given: {"limitRanges.0.spec.limits": [{type: Container}, {type: Pod}]}
     silent: true
@@ -62,18 +64,21 @@ rules:
     item: range.items
     list: '["max", "min", "default", "defaultRequest", "maxLimitRequestRatio"]'
     resource: keys of amountsIn(item, list)
+  let:
+    suggestions: if item.type = "PersistentVolumeClaim" then ["storage"] else containerResourceNames
   explain:
     resource: resource
     topic: '"resourceName"'
     # The summary names no list, because the API server copies the name from one list to the others.
+    # An empty summary leaves Kubernetes' own message.
     summary: >-
       if contains(resource, "/") then ""
-      else item.path + " has the unknown resource " + quoted(resource)
-      + resourceHint(resource, if item.type = "PersistentVolumeClaim" then ["storage"] else containerResourceNames)
+      else item.path + " has the unknown resource " + quoted(resource) + resourceHint(resource, suggestions)
   first:
   - when: itemNameErrors(item, resource) is not empty and not isLimitOnly(resource)
     deny: {field: "{item.path}.{list}[{resource}]", type: FieldValueInvalid, detail: "{error}"}
     each: {error: "itemNameErrors(item, resource)"}
+  # Only swap and pids, from 1.38.
   - when: isLimitOnly(resource)
     deny:
       field: "{item.path}.{list}[{resource}]"
@@ -124,9 +129,12 @@ define:
     about: The amounts in one list of an item. An item for Pods has no defaults.
     given: {item: LimitRangeItem, list: text}
     is: >-
-      if list = "max" then item.max else if list = "min" then item.min
+      if list = "max" then item.max
+      else if list = "min" then item.min
       else if list = "maxLimitRequestRatio" then item.maxLimitRequestRatio
-      else if item.type = "Pod" then {} else if list = "default" then item.default else item.defaultRequest
+      else if item.type = "Pod" then {}
+      else if list = "default" then item.default
+      else item.defaultRequest
   itemNameErrors:
     about: The errors in a resource name, by type of the item.
     given: {item: LimitRangeItem, name: text}

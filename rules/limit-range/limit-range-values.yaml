@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: limit-range-values
-version: 0.2.0
+version: 0.2.1
 about: API validation of the amounts in a LimitRange, per resource. Comparisons are exact, and all errors are reported.
 on: [CREATE, UPDATE, UPDATE/resize, UPDATE/status]
 
@@ -144,18 +144,20 @@ rules:
   about: Kubernetes divides in float64. If all three amounts are small enough, it uses thousandths.
   source: validation.ValidateLimitRange
   let:
-    # Earlier comparisons with these amounts can change how Kubernetes stores the minimum.
-    compared: >-
-      comparedWith(comparedWith(comparedWith(min otherwise 0, max otherwise 0), defaultRequest otherwise 0),
-      default otherwise 0)
-    inMilli: >-
-      value(ratio otherwise 0) < maxMilliValue and value(compared) < maxMilliValue
-      and value(max otherwise 0) < maxMilliValue
+    # An absent amount counts as 0 in these steps. The rule applies only if the ratio, min and max are all present.
+    # `storedMin` has the value of `min`, but earlier comparisons can change how Kubernetes stores it. That shows only near 2^63.
+    minAfterMax: comparedWith(min otherwise 0, max otherwise 0)
+    storedMin: comparedWith(comparedWith(minAfterMax, defaultRequest otherwise 0), default otherwise 0)
+    inMilli: value(ratio otherwise 0) < maxMilliValue and value(storedMin) < maxMilliValue and value(max otherwise 0) < maxMilliValue
+    # max / min
     allowed: >-
-      if inMilli then float64(milliValue(max otherwise 0)) / float64(milliValue(compared))
-      else float64(value(max otherwise 0)) / float64(value(compared))
-    asked: 'if inMilli then float64(milliValue(ratio otherwise 0)) / 1000 else float64(value(ratio otherwise 0))'
-    # The largest ratio that passes. Because of rounding in float64, it can be one thousandth less.
+      if inMilli then float64(milliValue(max otherwise 0)) / float64(milliValue(storedMin))
+      else float64(value(max otherwise 0)) / float64(value(storedMin))
+    # maxLimitRequestRatio
+    asked: >-
+      if inMilli then float64(milliValue(ratio otherwise 0)) / 1000
+      else float64(value(ratio otherwise 0))
+    # The largest ratio that passes, for a fix. Because of rounding in float64, it can be one thousandth less.
     thousandths: int64(allowed * 1000)
     mostMilli: if float64(thousandths) / 1000 <= allowed then thousandths else thousandths - 1
   explain:
@@ -185,6 +187,7 @@ rules:
     given: {limitRange: {min: {memory: 1500m}, max: {memory: 9223372036854775}, maxLimitRequestRatio: {memory: 5P}}}
     denies: [ratio 5P is greater than max/min = 4611686018427388.000000]
 
+# Devices and huge pages cannot be overcommitted.
 - name: default that must equal the default request
   source: validation.ValidateLimitRange
   explain:

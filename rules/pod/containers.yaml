@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: containers
-version: 0.2.0
-about: Definitions about containers and their place in the Pod.
+version: 0.2.1
+about: The kinds of containers in a Pod, and what messages call them.
 
 internal: true
 define:
@@ -34,4 +34,6 @@ define:
     internal: false
     about: What messages call a container.
     given: {container: Container}
-    is: 'if any other in pod.initContainers where other = container then "init container" else "container"'
+    let:
+      isInit: any other in pod.initContainers where other = container
+    is: if isInit then "init container" else "container"

@@ -5,6 +5,8 @@ about: >-
   After the patch of a mutating webhook, the API server decodes the Pod again: it sets the same defaults as at first,
   and rounds amounts. This follows the values that house rules set.
 
+# `mutations` has one entry if house rules or a webhook changed the Pod, and none otherwise. So the loop over it makes each rule apply
+# only after a patch. `copy` and `fill` leave an amount alone that is already set.
 rules:
 - name: patched limit becomes request
   source: v1.SetDefaults_Pod

@@ -11,7 +11,7 @@ rules:
   source: v1.SetDefaults_Pod
   for each:
     container: pod.allContainers
-    resource: keys of container.limits where not isLimitOnly(resource)
+    resource: keys of container.limits where not isLimitOnly(resource)  # from 1.38, swap and pids get no request
   when: container.requests[resource] is absent
   copy: container.limits[resource]
   to: container.requests[resource]

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: pod-level-defaulting
-version: 0.3.1
+version: 0.3.2
 about: >-
   Up to 1.36, the API server sets missing pod-level requests and limits when it decodes the Pod, before LimitRanger.
   From 1.37, this happens later (rule set pod-level-preparation).
@@ -87,16 +87,16 @@ define:
   writtenEffectiveRequests:
     about: The effective requests before rounding. Empty if the Pod has no pod-level resources.
     given: {pod: Pod}
-    is: >-
-      if pod.hasOwnResources then
-      withSidecars(sum of container.writtenRequestsWithLimits for container in pod.containers,
-      list of InitStep(amounts: container.writtenRequestsWithLimits, isSidecar: container.sidecar) for container in pod.initContainers)
-      else {}
+    let:
+      regular: sum of container.writtenRequestsWithLimits for container in pod.containers
+      steps: >-
+        list of InitStep(amounts: container.writtenRequestsWithLimits, isSidecar: container.sidecar) for container in pod.initContainers
+    is: if pod.hasOwnResources then withSidecars(regular, steps) else {}
   writtenEffectiveLimits:
     about: The effective limits before rounding. Empty if the Pod has no pod-level resources.
     given: {pod: Pod}
-    is: >-
-      if pod.hasOwnResources then
-      withSidecars(sum of container.writtenLimits for container in pod.containers,
-      list of InitStep(amounts: container.writtenLimits, isSidecar: container.sidecar) for container in pod.initContainers)
-      else {}
+    let:
+      regular: sum of container.writtenLimits for container in pod.containers
+      steps: >-
+        list of InitStep(amounts: container.writtenLimits, isSidecar: container.sidecar) for container in pod.initContainers
+    is: if pod.hasOwnResources then withSidecars(regular, steps) else {}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: storage-budget
-version: 0.1.0
+version: 0.1.1
 about: >-
   The limit on the local storage of a whole Pod. A container without a limit adds nothing to it, but its files count
   against it. A Pod has no budget only if none of its containers has a limit.
@@ -11,6 +11,7 @@ define:
     internal: false
     about: The sum of the containers' limits on ephemeral storage, with overhead unless that sum is 0.
     given: {pod: Pod}
-    is: >-
-      if (pod.effectiveLimits["ephemeral-storage"] otherwise 0) != 0
-      then (pod.effectiveLimits + pod.overhead)["ephemeral-storage"] else pod.effectiveLimits["ephemeral-storage"]
+    let:
+      sumOfLimits: pod.effectiveLimits["ephemeral-storage"]
+      sumWithOverhead: (pod.effectiveLimits + pod.overhead)["ephemeral-storage"]
+    is: if (sumOfLimits otherwise 0) != 0 then sumWithOverhead else sumOfLimits

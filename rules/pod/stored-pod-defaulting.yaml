@@ -19,6 +19,7 @@ rules:
   - given: {container: {}, oldContainer: {limits: {cpu: 600m}}}
     fills: {oldContainer.requests.cpu: 600m}
 
+# Up to 1.36, the next three rules do for the stored Pod what pod-level-defaulting.yaml does for the new one.
 - name: stored pod-level huge page limit
   source: v1.defaultHugePagePodLimits
   until: "1.37"

@@ -2,9 +2,10 @@
 ruleset: update-preparation
 version: 0.1.0
 about: >-
-  An update keeps the stored status, and an update of the status keeps the stored spec. LimitRanger ignores both for
-  Pods.
+  What an update cannot change. An update of a Pod or claim keeps the stored status, and an update of the status keeps the stored
+  spec.
 
+# Each rule takes the fields under `at` from the stored object, whatever the request says.
 rules:
 - name: status that an update leaves
   source: pod.podStrategy.PrepareForUpdate
