@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: names
 version: 0.3.0
-about: The names that Kubernetes accepts. Each definition returns the error messages for one kind of name.
+about: The names that Kubernetes accepts for objects and resources, with its error messages for the others.
 
 internal: true
 define:
@@ -10,12 +10,15 @@ define:
     about: The path of an entry in a list of amounts.
     given: {field: text, resource: text}
     is: message "{field}[{resource}]"
+
+  # Names of objects.
   subdomainErrors:
     about: The errors in a DNS subdomain. Kubernetes counts bytes, and its messages call them bytes or characters.
     given: {name: text, unit: text}
-    is: >-
-      (if bytes(name) > 253 then [message "must be no more than 253 {unit}"] else [])
-      + (if isSubdomain(name) then [] else [subdomainRule])
+    let:
+      lengthErrors: if bytes(name) > 253 then [message "must be no more than 253 {unit}"] else []
+      characterErrors: if isSubdomain(name) then [] else [subdomainRule]
+    is: lengthErrors + characterErrors
   isSubdomain:
     about: Whether a text has the characters of a DNS subdomain, whatever its length.
     given: {name: text}
@@ -26,6 +29,8 @@ define:
       "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and
       end with an alphanumeric character (e.g. 'example.com', regex used for validation is
       '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')"
+
+  # Qualified names, such as example.com/gpu.
   qualifiedNameErrors:
     about: The errors in a name of the form prefix/name, with an optional prefix.
     given: {name: text}
@@ -37,13 +42,13 @@ define:
   nameKind:
     about: What Kubernetes calls such a name in its messages.
     versions:
-    - {until: "1.35", is: '"a qualified name"'}
     - {since: "1.35", is: '"a valid label key"'}
+    - {until: "1.35", is: '"a qualified name"'}
   nameUnit:
     about: The unit in Kubernetes' messages about length.
     versions:
-    - {until: "1.35", is: '"characters"'}
     - {since: "1.35", is: '"bytes"'}
+    - {until: "1.35", is: '"characters"'}
   prefixErrors:
     about: The errors in the part before the slash.
     given: {prefix: text, unit: text}
@@ -53,16 +58,19 @@ define:
   namePartErrors:
     about: The errors in the part after the slash.
     given: {part: text, unit: text}
-    is: >-
-      (if part is empty then ["name part must be non-empty"] else [])
-      + (if bytes(part) > 63 then [message "name part must be no more than 63 {unit}"] else [])
-      + (if matches(part, "([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]") then [] else ["name part " + nameRule])
+    let:
+      emptyErrors: if part is empty then ["name part must be non-empty"] else []
+      lengthErrors: if bytes(part) > 63 then [message "name part must be no more than 63 {unit}"] else []
+      characterErrors: if matches(part, "([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]") then [] else ["name part " + nameRule]
+    is: emptyErrors + lengthErrors + characterErrors
   nameRule:
     about: The error message for a name with wrong characters.
     is: >-
       "must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character
       (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is
       '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')"
+
+  # Names of resources.
   isStandard:
     about: Whether a resource can have a name without a prefix.
     given: {name: text}
@@ -79,18 +87,22 @@ define:
   resourceNameErrors:
     about: The errors in a resource name.
     given: {name: text}
+    let:
+      formatErrors: qualifiedNameErrors(name)
     is: >-
-      if qualifiedNameErrors(name) is not empty then qualifiedNameErrors(name)
+      if formatErrors is not empty then formatErrors
       else if not contains(name, "/") and not isStandard(name) then ["must be a standard resource type or fully qualified"]
       else []
   containerResourceNameErrors:
-    about: The errors in the name of a container's resource. Kubernetes reports errors of both parts.
+    about: The errors in the name of a container's resource - those of any resource name, and those that only containers have.
     given: {name: text}
-    is: >-
-      resourceNameErrors(name)
-      + (if not contains(name, "/") and not isContainerStandard(name) then ["must be a standard resource for containers"]
-      else if contains(name, "/") and not isNative(name) and not isExtended(name)
-      then ["doesn't follow extended resource name standard"] else [])
+    let:
+      hasPrefix: contains(name, "/")
+      containerErrors: >-
+        if not hasPrefix and not isContainerStandard(name) then ["must be a standard resource for containers"]
+        else if hasPrefix and not isNative(name) and not isExtended(name) then ["doesn't follow extended resource name standard"]
+        else []
+    is: resourceNameErrors(name) + containerErrors
   isContainerStandard:
     about: Whether a container can use a resource without a prefix.
     given: {name: text}
@@ -112,24 +124,29 @@ define:
     about: Whether a resource can only be used in whole units.
     given: {name: text}
     versions:
-    - {until: "1.38", is: isCountable(name) or isExtended(name)}
     - {since: "1.38", is: isCountable(name) or isExtended(name) or name = "pids"}
+    - {until: "1.38", is: isCountable(name) or isExtended(name)}
   isLimitOnly:
-    about: Whether a resource can have a limit, but no request. Both need a feature gate that is off by default.
+    about: >-
+      Whether a resource can have a limit, but no request. From 1.38, these are swap and pids, each behind a feature gate that is off
+      by default.
     given: {name: text}
     versions:
-    - {until: "1.38", is: "false"}
     - {since: "1.38", is: 'name in ["swap", "pids"]'}
+    - {until: "1.38", is: "false"}
   allowsOvercommit:
     about: Whether the limit can exceed the request.
     given: {name: text}
     is: isNative(name) and not startsWith(name, "hugepages-")
+
+  # Hints about a wrong name.
   didYouMean:
     about: The end of a message that suggests the name behind a typo or an abbreviation. Absent if no name is similar.
     given: {name: text, known: list of text}
-    is: >-
-      "; did you mean " + quoted(closest(name, known)
-      otherwise (first other in known where bytes(name) > 2 and startsWith(other, lowercased(name)))) + "?"
+    let:
+      completed: first other in known where bytes(name) > 2 and startsWith(other, lowercased(name))
+      suggestion: closest(name, known) otherwise completed
+    is: '"; did you mean " + quoted(suggestion) + "?"'
   resourceHint:
     about: The end of a message about a wrong resource name.
     given: {name: text, known: list of text}

@@ -1,13 +1,16 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: resize-additions
 version: 0.1.1
-about: A resize can change amounts only. Kubernetes reports other additions only if there is no other error.
+about: >-
+  A resize cannot add, change or remove a block of pod-level resources that has no amounts, such as `resources: {}`. Kubernetes
+  reports this only if there is no other error.
 on: [UPDATE/resize]
 begin: unless something was denied
 
 rules:
 - name: pod-level resources without amounts changed
   source: validation.ValidatePodResize
+  # `differs` is absent if the stored Pod has no such block. Then the block is new, which is a change too.
   when: >-
     pod.resources is present and not pod.hasOwnResources
     and (differs(pod.resources, oldPod.resources, []) otherwise (oldPod.resources is absent))

@@ -19,10 +19,18 @@ examples of:
   regular container:
   - about: up to 1.36, a container with device claims always differs
     kubernetes: "1.36"
-    given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu}]}, oldPod.spec.resourceClaims: [{name: gpu}], oldContainer: {claims: [{name: gpu}]}}
+    given:
+      pod.spec.resourceClaims: [{name: gpu}]
+      container: {claims: [{name: gpu}]}
+      oldPod.spec.resourceClaims: [{name: gpu}]
+      oldContainer: {claims: [{name: gpu}]}
     denies: [only cpu and memory resources are mutable]
   - kubernetes: "1.37"
-    given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu}]}, oldPod.spec.resourceClaims: [{name: gpu}], oldContainer: {claims: [{name: gpu}]}}
+    given:
+      pod.spec.resourceClaims: [{name: gpu}]
+      container: {claims: [{name: gpu}]}
+      oldPod.spec.resourceClaims: [{name: gpu}]
+      oldContainer: {claims: [{name: gpu}]}
     silent: true
   - about: in 1.34, Kubernetes does not notice additions to a missing list
     kubernetes: "1.34"

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: resize-pod-level
-version: 0.2.0
+version: 0.2.1
 about: From 1.36, a resize can change pod-level cpu and memory. It cannot remove them.
 on: [UPDATE/resize]
 
@@ -60,10 +60,7 @@ rules:
 - name: pod-level resources besides cpu and memory
   source: validation.validatePodLevelResourcesResize
   since: "1.36"
-  when: >-
-    pod.resources is present and (pod.hasOwnResources or oldPod.hasOwnResources)
-    and (differs(pod.resources, oldPod.resources, ["requests.cpu", "requests.memory", "limits.cpu", "limits.memory"])
-    otherwise (any name in (keys of pod.resources.requests) + (keys of pod.resources.limits) where name not in ["cpu", "memory"]))
+  when: pod.resources is present and (pod.hasOwnResources or oldPod.hasOwnResources) and pod.resizesOtherPodLevelResources
   deny: {field: spec, type: FieldValueForbidden, detail: only cpu and memory resources are mutable at pod-level}
   examples:
   - given:
@@ -87,3 +84,15 @@ rules:
     kubernetes: "1.36"
     given: {container: {}, oldContainer: {}, oldPodLevel: {limits: {hugepages-2Mi: 2Mi, cpu: 1}}}
     silent: true
+
+internal: true
+define:
+  resizesOtherPodLevelResources:
+    about: Whether a resize changes anything in the pod-level resources except cpu and memory.
+    given: {pod: Pod}
+    let:
+      # Absent if the stored Pod has no pod-level resources.
+      changesOthers: differs(pod.resources, oldPod.resources, ["requests.cpu", "requests.memory", "limits.cpu", "limits.memory"])
+      names: (keys of (pod.resources.requests otherwise {})) + (keys of (pod.resources.limits otherwise {}))
+      hasOthers: any name in names where name not in ["cpu", "memory"]
+    is: changesOthers otherwise hasOthers

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: resize-policies
-version: 0.1.0
+version: 0.1.1
 about: API validation of the resize policies of containers.
 on: [CREATE, UPDATE, UPDATE/resize]
 
+# Many errors of Kubernetes have only a field and a type. Their detail is empty, so their examples expect `denies: [""]`.
 rules:
 - name: resize policy of a resource twice
   source: validation.validateResizePolicy
@@ -12,9 +13,17 @@ rules:
   when: any other in before(container.resizePolicies, policy) where other.resource = policy.resource
   deny: {field: "{policy.path}", type: FieldValueDuplicate, detail: ""}
   examples:
-  - given: {pod.spec.containers: [{name: a, image: b, resizePolicy: [{resourceName: cpu, restartPolicy: NotRequired}, {resourceName: cpu, restartPolicy: NotRequired}]}]}
+  - given:
+      pod.spec.containers:
+      - name: a
+        image: b
+        resizePolicy: [{resourceName: cpu, restartPolicy: NotRequired}, {resourceName: cpu, restartPolicy: NotRequired}]
     denies: [""]
-  - given: {pod.spec.containers: [{name: a, image: b, resizePolicy: [{resourceName: cpu, restartPolicy: NotRequired}, {resourceName: memory, restartPolicy: NotRequired}]}]}
+  - given:
+      pod.spec.containers:
+      - name: a
+        image: b
+        resizePolicy: [{resourceName: cpu, restartPolicy: NotRequired}, {resourceName: memory, restartPolicy: NotRequired}]
     silent: true
 
 - name: resource of a resize policy
@@ -97,7 +106,8 @@ rules:
   - about: a sidecar can restart
     given:
       container: {}
-      pod.spec.initContainers: [{name: a, image: b, restartPolicy: Always, resizePolicy: [{resourceName: cpu, restartPolicy: RestartContainer}]}]
+      pod.spec.initContainers:
+      - {name: a, image: b, restartPolicy: Always, resizePolicy: [{resourceName: cpu, restartPolicy: RestartContainer}]}
     silent: true
 
 - name: restart of an init container that the stored Pod does not have
@@ -146,5 +156,9 @@ define:
   neverRestarts:
     about: The error message for a restart that the Pod's restart policy excludes.
     versions:
-    - {until: "1.36", is: "\"must be 'NotRequired' when `restartPolicy` is 'Never'\""}
-    - {since: "1.36", is: "\"must be 'NotRequired' when pod `restartPolicy` is 'Never'\""}
+    - since: "1.36"
+      is: >-
+        "must be 'NotRequired' when pod `restartPolicy` is 'Never'"
+    - until: "1.36"
+      is: >-
+        "must be 'NotRequired' when `restartPolicy` is 'Never'"

@@ -5,6 +5,7 @@ about: Pods that cannot be resized at all. Kubernetes then reports no other erro
 on: [UPDATE/resize]
 stop after: this rule set
 
+# Kubernetes gives these errors no field, and prints that as `[]`.
 rules:
 - name: Pod that cannot be resized
   source: validation.ValidatePodResize
@@ -27,16 +28,28 @@ rules:
   - given: {container: {}, oldContainer: {}}
     silent: true
   - about: only the first reason is reported
-    given: {container: {}, oldContainer: {}, oldPod.metadata: {annotations: {kubernetes.io/config.mirror: a}}, oldPod.spec.os: {name: windows}}
+    given:
+      container: {}
+      oldContainer: {}
+      oldPod.metadata: {annotations: {kubernetes.io/config.mirror: a}}
+      oldPod.spec.os: {name: windows}
     denies: [static pods cannot be resized]
   - kubernetes: "1.34"
-    given: {container: {}, oldContainer: {}, oldPodLevel: {requests: {cpu: 1}}, oldPod.metadata: {annotations: {kubernetes.io/config.mirror: a}}}
+    given:
+      container: {}
+      oldContainer: {}
+      oldPodLevel: {requests: {cpu: 1}}
+      oldPod.metadata: {annotations: {kubernetes.io/config.mirror: a}}
     denies: [pods with pod-level resources cannot be resized]
   - kubernetes: "1.35"
     given: {container: {}, oldContainer: {}, oldPodLevel: {requests: {cpu: 1}}}
     silent: true
   - kubernetes: "1.33"
-    given: {container: {}, oldContainer: {}, oldPodLevel: {requests: {cpu: 1}}, oldPod.metadata: {annotations: {kubernetes.io/config.mirror: a}}}
+    given:
+      container: {}
+      oldContainer: {}
+      oldPodLevel: {requests: {cpu: 1}}
+      oldPod.metadata: {annotations: {kubernetes.io/config.mirror: a}}
     denies: [pods with pod-level resources cannot be resized]
   - kubernetes: "1.34"
     given: {container: {}, oldContainer: {}, oldPodLevel: {}}

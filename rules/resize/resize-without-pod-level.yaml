@@ -5,6 +5,7 @@ about: In 1.35, a Pod with pod-level resources cannot be resized. Kubernetes the
 on: [UPDATE/resize]
 stop after: this rule set
 
+# Kubernetes gives this error no field, and prints that as `[]`.
 rules:
 - name: Pod with resources of its own
   source: validation.ValidatePodResize

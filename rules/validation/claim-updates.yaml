@@ -1,7 +1,9 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: claim-updates
-version: 0.3.0
-about: API validation of updates of a claim and of its status.
+version: 0.3.1
+about: >-
+  API validation of updates of a claim. Its spec is fixed, except that a claim can be bound and get a storage class once, and a bound
+  one can change its size and its attributes class. An update of the status must have valid amounts.
 
 rules:
 - name: what an update of a claim may not change
@@ -11,7 +13,9 @@ rules:
     differs(persistentVolumeClaim, oldPersistentVolumeClaim, persistentVolumeClaim.updatableParts)
     or persistentVolumeClaim.modeOfVolume != oldPersistentVolumeClaim.modeOfVolume
     or persistentVolumeClaim.source != oldPersistentVolumeClaim.source
-    or persistentVolumeClaim.storageIsNew or not persistentVolumeClaim.keepsStorageClass or not persistentVolumeClaim.keepsAttributesClass
+    or persistentVolumeClaim.storageIsNew
+    or not persistentVolumeClaim.keepsStorageClass
+    or not persistentVolumeClaim.keepsAttributesClass
   deny:
     field: spec
     type: FieldValueForbidden
@@ -20,7 +24,6 @@ rules:
   examples:
   - given: {claim: {requests: {storage: 2Gi}}, oldClaim: {requests: {storage: 1Gi}}}
     denies: [spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims]
-
 
 - name: claim below its capacity
   source: validation.ValidatePersistentVolumeClaimUpdate
@@ -67,7 +70,7 @@ rules:
   source: validation.ValidatePersistentVolumeClaimStatusUpdate
   on: [UPDATE/status]
   when: persistentVolumeClaim.accessModes is empty
-  deny: {field: Spec.accessModes, type: FieldValueRequired, detail: ""}
+  deny: {field: Spec.accessModes, type: FieldValueRequired, detail: ""}  # the capital S is Kubernetes' own
   examples:
   - given: {claim: {}, oldPersistentVolumeClaim.spec: {accessModes: []}}
     denies: [""]
@@ -117,7 +120,8 @@ define:
     given: {claim: PersistentVolumeClaim}
     is: >-
       if claim.dataSourceRef is present then sourceText(claim.dataSourceRef)
-      else if claim.dataSource is present then sourceText(claim.dataSource) else ""
+      else if claim.dataSource is present then sourceText(claim.dataSource)
+      else ""
   sourceText:
     about: A data source as one text, for comparison.
     given: {source: DataSource}
@@ -127,19 +131,21 @@ define:
       Whether the storage class is unchanged. A claim without a class may get one; if an annotation names a class,
       only that one.
     given: {claim: PersistentVolumeClaim}
+    let:
+      old: oldPersistentVolumeClaim
+      isUnchanged: (claim.storageClassName otherwise "(none)") = (old.storageClassName otherwise "(none)")
     is: >-
-      if oldPersistentVolumeClaim.storageClassName is present or claim.storageClassName is absent
-      then (claim.storageClassName otherwise "(none)") = (oldPersistentVolumeClaim.storageClassName otherwise "(none)")
-      else claim.storageClassName = (oldPersistentVolumeClaim.annotatedClassName otherwise claim.storageClassName)
+      if old.storageClassName is present or claim.storageClassName is absent then isUnchanged
+      else claim.storageClassName = (old.annotatedClassName otherwise claim.storageClassName)
   keepsAttributesClass:
     about: Whether the volume attributes class is unchanged, which is required until the claim is bound.
     given: {claim: PersistentVolumeClaim}
     versions:
-    - {until: "1.34", is: "true"} # the API server drops the field
     - since: "1.34"
       is: >-
         oldPersistentVolumeClaim.phase = "Bound"
         or (claim.attributesClassName otherwise "(none)") = (oldPersistentVolumeClaim.attributesClassName otherwise "(none)")
+    - {until: "1.34", is: "true"} # the API server drops the field
   storageIsNew:
     about: Whether a bound claim has requests, but the stored one has none for storage. The request then counts as 0.
     given: {claim: PersistentVolumeClaim}
@@ -149,9 +155,11 @@ define:
   updatableParts:
     about: The fields of a claim that an update may change, or that are compared separately.
     given: {claim: PersistentVolumeClaim}
-    is: >-
-      ["metadata", "status", "apiVersion", "kind", "spec.volumeMode", "spec.dataSource", "spec.dataSourceRef",
-      "spec.storageClassName", "spec.volumeAttributesClassName"]
-      + (if oldPersistentVolumeClaim.volumeName is empty then ["spec.volumeName"] else [])
-      + (if oldPersistentVolumeClaim.phase = "Bound" and claim.requestList is present
-      then ["spec.resources.requests.storage"] else [])
+    let:
+      always: >-
+        ["metadata", "status", "apiVersion", "kind", "spec.volumeMode", "spec.dataSource", "spec.dataSourceRef",
+        "spec.storageClassName", "spec.volumeAttributesClassName"]
+      untilBound: if oldPersistentVolumeClaim.volumeName is empty then ["spec.volumeName"] else []
+      onceBound: >-
+        if oldPersistentVolumeClaim.phase = "Bound" and claim.requestList is present then ["spec.resources.requests.storage"] else []
+    is: always + untilBound + onceBound

@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: claims
-version: 0.5.0
+version: 0.5.1
 about: API validation of a claim's name, access modes and storage request.
 on: [CREATE, UPDATE]
 
+# `each` gives one error for each text in a list. Before 1.35, an update gets most errors twice: see `asOftenAsChecked`.
 rules:
 - name: name of the claim
   source: validation.ValidateObjectMeta
@@ -24,7 +25,11 @@ rules:
   - given: {persistentVolumeClaim: {metadata: {generateName: data-}}}
     silent: true
   - given: {persistentVolumeClaim: {metadata: {name: Data}}}
-    denies: ["a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character (e.g. 'example.com', regex used for validation is '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')"]
+    denies:
+    - >-
+      a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an
+      alphanumeric character (e.g. 'example.com', regex used for validation is
+      '[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*')
 
 - name: no access mode
   source: validation.ValidatePersistentVolumeClaimSpec
@@ -40,7 +45,9 @@ rules:
 - name: unknown access mode
   source: validation.ValidatePersistentVolumeClaimSpec
   on: [CREATE]
-  when: any mode in persistentVolumeClaim.accessModes where mode not in ["ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"]
+  let:
+    supported: '["ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"]'
+  when: any mode in persistentVolumeClaim.accessModes where mode not in supported
   deny:
     field: spec.accessModes
     type: FieldValueNotSupported
@@ -69,7 +76,8 @@ rules:
     deny: {field: "spec.resources[storage]", type: FieldValueInvalid, detail: "{error}"}
     each: {error: 'asOftenAsChecked(["must be greater than zero"])'}
   examples:
-  - given: {claim: {}}
+  - about: an error about a missing field has no detail
+    given: {claim: {}}
     denies: [""]
   - given: {claim: {requests: {storage: 0}}}
     denies: [must be greater than zero]
@@ -82,5 +90,5 @@ define:
     about: The errors, as often as Kubernetes reports them. Up to 1.34, it validates a claim twice on an update.
     given: {errors: list of text}
     versions:
-    - {until: "1.35", is: 'if operation = "UPDATE" then errors + errors else errors'}
     - {since: "1.35", is: errors}
+    - {until: "1.35", is: 'if operation = "UPDATE" then errors + errors else errors'}

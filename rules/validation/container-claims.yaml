@@ -1,19 +1,21 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: container-claims
-version: 0.3.0
+version: 0.3.1
 about: >-
-  API validation of device claims. A container can claim a device as a whole or by its requests, but not both, and
-  only devices that the Pod lists. Before 1.34, the API server drops all claims, unless the stored Pod lists some.
+  API validation of device claims. A container can claim a device as a whole or by its requests, but not both, and only devices that
+  the Pod lists.
 on: [CREATE, UPDATE, UPDATE/resize]
 
+# A claimant is a container, or the pod-level resources. A claim without a `request` claims the whole device.
 for each:
   claimant: pod.claimants where not dropsDeviceClaims
   claim: claimant.claims
 let:
-  wholeBefore: any other in before(claimant.claims, claim) where other.name = claim.name and other.request = ""
-  sameBefore: >-
+  isWholeClaimedBefore: any other in before(claimant.claims, claim) where other.name = claim.name and other.request = ""
+  isSameClaimedBefore: >-
     any other in before(claimant.claims, claim) where other.name = claim.name and other.request = claim.request
 
+# Many errors of Kubernetes have only a field and a type. Their detail is empty, so their examples expect `denies: [""]`.
 rules:
 - name: claim without a name
   source: validation.validateResourceClaimNames
@@ -34,7 +36,7 @@ rules:
 - name: request that is not a label
   source: validation.validateResourceClaimNames
   when: >-
-    claim.name is not empty and not wholeBefore and claim.request is not empty
+    claim.name is not empty and not isWholeClaimedBefore and claim.request is not empty
     and not matches(claim.request, "[a-z0-9]([-a-z0-9]{0,61}[a-z0-9])?")
   deny:
     field: "{claim.path}.request"
@@ -62,7 +64,7 @@ rules:
 
 - name: claimed before
   source: validation.validateResourceClaimNames
-  when: claim.name is not empty and (wholeBefore or sameBefore)
+  when: claim.name is not empty and (isWholeClaimedBefore or isSameClaimedBefore)
   deny: {field: "{claim.path}", type: FieldValueDuplicate, detail: ""}
   examples:
   - kubernetes: "1.34"
@@ -71,7 +73,9 @@ rules:
   - given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu, request: a}]}}
     silent: true
   - about: another claim, or another request of the same claim, is not a duplicate
-    given: {pod.spec.resourceClaims: [{name: nic}, {name: gpu}], container: {claims: [{name: nic, request: a}, {name: gpu, request: a}, {name: gpu, request: b}]}}
+    given:
+      pod.spec.resourceClaims: [{name: nic}, {name: gpu}]
+      container: {claims: [{name: nic, request: a}, {name: gpu, request: a}, {name: gpu, request: b}]}
     silent: true
   - kubernetes: "1.34"
     given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu, request: a}, {name: gpu, request: a}]}}
@@ -79,9 +83,12 @@ rules:
 
 - name: claimed whole after one of its requests
   source: validation.validateResourceClaimNames
-  when: claim.name is not empty and claim.request is empty and not wholeBefore
+  let:
+    earlierRequests: >-
+      list of other.request for other in before(claimant.claims, claim) where other.name = claim.name and other.request is not empty
+  when: claim.name is not empty and claim.request is empty and not isWholeClaimedBefore
   deny: {field: "{claim.path}", type: FieldValueDuplicate, detail: ""}
-  each: {request: 'distinct(list of other.request for other in before(claimant.claims, claim) where other.name = claim.name and other.request is not empty)'}
+  each: {request: distinct(earlierRequests)}  # one error for each, so none without such a request
   examples:
   - kubernetes: "1.34"
     given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu, request: a}, {name: gpu}]}}
@@ -91,6 +98,8 @@ rules:
 
 - name: claim that the Pod does not list
   source: validation.validateResourceClaimNames
+  let:
+    listedNames: list of listed.name for listed in pod.resourceClaims
   when: claim.name is not empty and (no listed in pod.resourceClaims where listed.name = claim.name)
   first:
   - when: pod.resourceClaims is empty
@@ -101,7 +110,7 @@ rules:
   - deny:
       field: "{claim.path}"
       type: FieldValueNotFound
-      detail: 'must be one of the names in pod.spec.resourceClaims: {join(sorted(list of listed.name for listed in pod.resourceClaims), ", ")}'
+      detail: 'must be one of the names in pod.spec.resourceClaims: {join(sorted(listedNames), ", ")}'
   examples:
   - kubernetes: "1.34"
     given: {container: {claims: [{name: gpu}]}}
@@ -129,14 +138,14 @@ define:
   claimants:
     about: Everything in a Pod that can claim devices.
     given: {pod: Pod}
-    is: >-
-      (list of Claimant(claims: container.claims) for container in pod.everyContainer)
-      + (if pod.resources is present and pod.osName != "windows"
-      then [Claimant(claims: pod.resources.claims)] else [])
+    let:
+      containers: 'list of Claimant(claims: container.claims) for container in pod.everyContainer'
+      podLevel: 'if pod.resources is present and pod.osName != "windows" then [Claimant(claims: pod.resources.claims)] else []'
+    is: containers + podLevel
   dropsDeviceClaims:
     about: >-
-      Whether the API server drops the device claims of the request. Before 1.34, it always drops those of a new Pod:
-      rules that use this then do not apply, because there is no stored Pod.
+      Whether the API server drops the device claims of the request. Before 1.34, it does unless the stored Pod lists some. A new Pod
+      has no stored one, so there the rules that use this do not apply at all.
     versions:
-    - {until: "1.34", is: oldPod.resourceClaims is empty}
     - {since: "1.34", is: "false"}
+    - {until: "1.34", is: oldPod.resourceClaims is empty}

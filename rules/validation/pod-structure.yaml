@@ -4,6 +4,7 @@ version: 0.5.0
 about: API validation of fields around the resources of a Pod, such as names and images.
 on: [CREATE, UPDATE, UPDATE/resize]
 
+# Many errors of Kubernetes have only a field and a type. Their detail is empty, so their examples expect `denies: [""]`.
 rules:
 - name: name of the Pod
   source: validation.ValidateObjectMeta
@@ -49,6 +50,7 @@ rules:
   source: validation.validateContainers, validateInitContainers, validateEphemeralContainers
   for each: {container: pod.everyContainer}
   explain: {subject: container.name}
+  # Two init containers without a name do not count as duplicates.
   when: >-
     any other in before(pod.everyContainer, container) where other.name = container.name
     and (container.name is not empty or container.role = "container" or other.role = "container")
@@ -206,10 +208,13 @@ define:
   labelErrors:
     about: The errors in a DNS label.
     given: {name: text}
-    is: >-
-      (if bytes(name) > 63 then ["must be no more than 63 characters"] else [])
-      + (if matches(name, "[a-z0-9]([-a-z0-9]*[a-z0-9])?") then []
-      else if isSubdomain(name) then ["must not contain dots"] else [labelRule])
+    let:
+      lengthErrors: if bytes(name) > 63 then ["must be no more than 63 characters"] else []
+      characterErrors: >-
+        if matches(name, "[a-z0-9]([-a-z0-9]*[a-z0-9])?") then []
+        else if isSubdomain(name) then ["must not contain dots"]
+        else [labelRule]
+    is: lengthErrors + characterErrors
   labelRule:
     about: The error message for a DNS label with wrong characters.
     is: >-

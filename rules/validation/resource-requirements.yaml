@@ -5,6 +5,8 @@ about: >-
   API validation of requests and limits of all containers, of the Pod, and of its overhead. All errors are reported.
 on: [CREATE, UPDATE, UPDATE/resize]
 
+# A `list` is one list of requests or of limits, and `requirements` are the two lists that belong together. A limit without a request
+# has become the request by now, so an example with one wrong limit can get each error twice.
 rules:
 - name: resource name
   about: >-
@@ -17,6 +19,7 @@ rules:
     resource: resource
     at: entry(list.field, resource)
     topic: '"resourceName"'
+    # An empty summary leaves Kubernetes' own message.
     summary: >-
       if contains(resource, "/") then ""
       else if list.level = "pod" then message "pod-level resources support only cpu, memory and huge pages, not {quoted(resource)}"
@@ -116,9 +119,10 @@ rules:
   on: [CREATE]
   for each: {list: pod.amountLists, resource: keys of list.quantities}
   let:
-    # An earlier comparison with the limit can change how Kubernetes stores the request.
+    # The amount itself. An earlier comparison with the limit can change how Kubernetes stores it, which shows only near 2^63.
     amount: comparedWith(list.quantities[resource], list.limits[resource] otherwise 0)
     size: pageSize(resource)
+    # For a fix: the amount rounded down to whole pages, but at least one page.
     isPageSize: size is present and size > 0 and isWhole(size)
     pages: larger(value(amount) div value(size), 1)
     multiple: 'quantity(if isPageSize then text(pages * value(size)) else "")'
@@ -168,9 +172,10 @@ rules:
   on: [UPDATE, UPDATE/resize]
   for each: {list: pod.amountLists, resource: keys of list.quantities}
   let:
-    # An earlier comparison with the limit can change how Kubernetes stores the request.
+    # The amount itself. An earlier comparison with the limit can change how Kubernetes stores it, which shows only near 2^63.
     amount: comparedWith(list.quantities[resource], list.limits[resource] otherwise 0)
     size: pageSize(resource)
+    # For a fix: the amount rounded down to whole pages, but at least one page.
     isPageSize: size is present and size > 0 and isWhole(size)
     pages: larger(value(amount) div value(size), 1)
     multiple: 'quantity(if isPageSize then text(pages * value(size)) else "")'
@@ -298,7 +303,7 @@ rules:
     summary: 'message "{requirements.owner} uses huge pages, but has neither cpu nor memory"'
     subject: requirements.owner
     at: requirements.field
-  when: (any name in names where startsWith(name, "hugepages-")) and not "cpu" in names and not "memory" in names
+  when: (any name in names where startsWith(name, "hugepages-")) and "cpu" not in names and "memory" not in names
   deny: {field: "{requirements.field}", type: FieldValueForbidden, detail: HugePages require cpu or memory}
   examples:
   - given: {container: {limits: {hugepages-2Mi: 4Mi}}}
@@ -311,25 +316,35 @@ define:
   requirements:
     about: Everything in a Pod that has requests and limits.
     given: {pod: Pod}
-    is: >-
-      (list of Requirements(owner: container.title, field: container.path + ".resources", level: "container",
-      requests: container.requests, limits: container.limits) for container in pod.everyContainer)
-      + (if pod.resources is present and pod.osName != "windows"
-      then [Requirements(owner: "the pod", field: "spec.resources", level: "pod", requests: pod.resources.requests,
-      limits: pod.resources.limits)]
-      else [])
-      + (if pod.overheadInForce is not empty
-      then [Requirements(owner: "the overhead", field: "spec.overhead", level: "container", requests: {},
-      limits: pod.overheadInForce)] else [])
+    let:
+      ofContainers: >-
+        list of Requirements(
+          owner: container.title, field: container.path + ".resources", level: "container",
+          requests: container.requests, limits: container.limits)
+        for container in pod.everyContainer
+      ofPod: >-
+        if pod.resources is present and pod.osName != "windows"
+        then [Requirements(
+          owner: "the pod", field: "spec.resources", level: "pod", requests: pod.resources.requests, limits: pod.resources.limits)]
+        else []
+      # Kubernetes validates the overhead like the limits of a container.
+      ofOverhead: >-
+        if pod.overheadInForce is not empty
+        then [Requirements(owner: "the overhead", field: "spec.overhead", level: "container", requests: {}, limits: pod.overheadInForce)]
+        else []
+    is: ofContainers + ofPod + ofOverhead
   amountLists:
     about: Every list of limits, then every list of requests.
     given: {pod: Pod}
-    is: >-
-      (list of Amounts(owner: each.owner, field: each.field + ".limits", quantities: each.limits, limits: {}, level: each.level)
-      for each in pod.requirements)
-      + (list of Amounts(owner: each.owner, field: each.field + ".requests", quantities: each.requests, limits: each.limits,
-      level: each.level)
-      for each in pod.requirements)
+    let:
+      limitLists: >-
+        list of Amounts(owner: each.owner, field: each.field + ".limits", quantities: each.limits, limits: {}, level: each.level)
+        for each in pod.requirements
+      requestLists: >-
+        list of Amounts(owner: each.owner, field: each.field + ".requests", quantities: each.requests, limits: each.limits, level:
+        each.level)
+        for each in pod.requirements
+    is: limitLists + requestLists
   pageSize:
     about: The page size in the name of a huge page resource. Absent if it is not a quantity.
     given: {name: text}
@@ -340,8 +355,8 @@ define:
       page size. From 1.38, its pod-level resources count too.
     given: {pod: Pod}
     versions:
-    - {until: "1.38", is: any list in pod.amountLists where list.level = "container" and list.hasPartOfPage}
     - {since: "1.38", is: any list in pod.amountLists where list.hasPartOfPage}
+    - {until: "1.38", is: any list in pod.amountLists where list.level = "container" and list.hasPartOfPage}
   hasPartOfPage:
     about: Whether a list has a huge page amount that is not a multiple of the page size.
     given: {list: Amounts}
@@ -349,6 +364,7 @@ define:
   isPartOfPage:
     about: Whether an amount is not a multiple of the page size in its name.
     given: {name: text, amount: quantity}
-    is: >-
-      startsWith(name, "hugepages-") and not (if pageSize(name) is present
-      then pageSize(name) > 0 and isWhole(pageSize(name)) and isMultipleOf(amount, pageSize(name)) else false)
+    let:
+      size: pageSize(name)
+      isWholePages: if size is present then size > 0 and isWhole(size) and isMultipleOf(amount, size) else false
+    is: startsWith(name, "hugepages-") and not isWholePages
