@@ -18,10 +18,13 @@ examples of:
           requests.example.com/gpu: 0, limits.cpu: 0, limits.memory: 0, limits.ephemeral-storage: 0,
           services: 0}
     denies:
-    - >-
-      exceeded quota: compute, requested: count/pods=1,cpu=1,ephemeral-storage=2Gi,hugepages-2Mi=4Mi,limits.cpu=2,limits.ephemeral-storage=3Gi,limits.memory=2Gi,memory=1Gi,pods=1,requests.cpu=1,requests.ephemeral-storage=2Gi,requests.example.com/gpu=1,requests.hugepages-2Mi=4Mi,requests.memory=1Gi,
-      used: count/pods=0,cpu=0,ephemeral-storage=0,hugepages-2Mi=0,limits.cpu=0,limits.ephemeral-storage=0,limits.memory=0,memory=0,pods=0,requests.cpu=0,requests.ephemeral-storage=0,requests.example.com/gpu=0,requests.hugepages-2Mi=0,requests.memory=0,
-      limited: count/pods=0,cpu=0,ephemeral-storage=0,hugepages-2Mi=0,limits.cpu=0,limits.ephemeral-storage=0,limits.memory=0,memory=0,pods=0,requests.cpu=0,requests.ephemeral-storage=0,requests.example.com/gpu=0,requests.hugepages-2Mi=0,requests.memory=0
+    - "exceeded quota: compute, requested: count/pods=1,cpu=1,ephemeral-storage=2Gi,hugepages-2Mi=4Mi,limits.cpu=2,\
+      limits.ephemeral-storage=3Gi,limits.memory=2Gi,memory=1Gi,pods=1,requests.cpu=1,requests.ephemeral-storage=2Gi,\
+      requests.example.com/gpu=1,requests.hugepages-2Mi=4Mi,requests.memory=1Gi, used: count/pods=0,cpu=0,ephemeral-storage=0,\
+      hugepages-2Mi=0,limits.cpu=0,limits.ephemeral-storage=0,limits.memory=0,memory=0,pods=0,requests.cpu=0,\
+      requests.ephemeral-storage=0,requests.example.com/gpu=0,requests.hugepages-2Mi=0,requests.memory=0, limited: count/pods=0,\
+      cpu=0,ephemeral-storage=0,hugepages-2Mi=0,limits.cpu=0,limits.ephemeral-storage=0,limits.memory=0,memory=0,pods=0,\
+      requests.cpu=0,requests.ephemeral-storage=0,requests.example.com/gpu=0,requests.hugepages-2Mi=0,requests.memory=0"
   - about: every name under which a claim counts
     given:
       claim: {requests: {storage: 1Gi}}
@@ -38,7 +41,9 @@ examples of:
           slow.storageclass.storage.k8s.io/persistentvolumeclaims: 0,
           slow.storageclass.storage.k8s.io/requests.storage: 0, pods: 0}
     denies:
-    - >-
-      exceeded quota: compute, requested: count/persistentvolumeclaims=1,fast.storageclass.storage.k8s.io/persistentvolumeclaims=1,fast.storageclass.storage.k8s.io/requests.storage=1Gi,persistentvolumeclaims=1,requests.storage=1Gi,
-      used: count/persistentvolumeclaims=0,fast.storageclass.storage.k8s.io/persistentvolumeclaims=0,fast.storageclass.storage.k8s.io/requests.storage=0,persistentvolumeclaims=0,requests.storage=0,
-      limited: count/persistentvolumeclaims=0,fast.storageclass.storage.k8s.io/persistentvolumeclaims=0,fast.storageclass.storage.k8s.io/requests.storage=0,persistentvolumeclaims=0,requests.storage=0
+    - "exceeded quota: compute, requested: count/persistentvolumeclaims=1,fast.storageclass.storage.k8s.io/persistentvolumeclaims=1,\
+      fast.storageclass.storage.k8s.io/requests.storage=1Gi,persistentvolumeclaims=1,requests.storage=1Gi, \
+      used: count/persistentvolumeclaims=0,fast.storageclass.storage.k8s.io/persistentvolumeclaims=0,\
+      fast.storageclass.storage.k8s.io/requests.storage=0,persistentvolumeclaims=0,requests.storage=0, \
+      limited: count/persistentvolumeclaims=0,fast.storageclass.storage.k8s.io/persistentvolumeclaims=0,\
+      fast.storageclass.storage.k8s.io/requests.storage=0,persistentvolumeclaims=0,requests.storage=0"

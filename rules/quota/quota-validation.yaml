@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quota-validation
-version: 0.1.2
+version: 0.1.3
 about: API validation of the names, amounts and scopes in a ResourceQuota.
 on: [CREATE, UPDATE, UPDATE/resize, UPDATE/status]
 
@@ -31,14 +31,16 @@ rules:
 - name: name of a limited resource
   source: validation.ValidateResourceQuotaResourceName
   for each: {quota: resourceQuotas, resource: keys of quota.specified}
+  let:
+    hint: didYouMean(resource, commonInQuotas) otherwise "; use a name such as requests.cpu or count/jobs.batch"
   when: quotaNameErrors(resource) is not empty
   deny: {field: "spec.hard[{resource}]", type: FieldValueInvalid, detail: "{error}"}
   each: {error: quotaNameErrors(resource)}
   explain:
+    # An empty summary leaves Kubernetes' own message.
     summary: >-
       if contains(resource, "/") then ""
-      else message "spec.hard[{resource}] is not a resource that a quota can limit" + (didYouMean(resource, commonInQuotas)
-      otherwise "; use a name such as requests.cpu or count/jobs.batch")
+      else message "spec.hard[{resource}] is not a resource that a quota can limit" + hint
   examples:
   - given: {quotaSpec: {hard: {cores: 1}}}
     denies: [must be a standard resource type or fully qualified, must be a standard resource for quota]
@@ -109,6 +111,7 @@ rules:
   - given: {quotaSpec: {scopes: [Terminating, BestEffort]}}
     silent: true
 
+# The remaining rules check the expressions of `spec.scopeSelector`, which are another way to write scopes.
 - name: scope in an expression
   source: validation.validateScopedResourceSelectorRequirement
   for each: {quota: resourceQuotas, one: quota.expressions}
@@ -234,10 +237,11 @@ define:
       scope in ["Terminating", "NotTerminating", "BestEffort", "NotBestEffort", "PriorityClass",
       "CrossNamespacePodAffinity", "VolumeAttributesClass"]
   isCountedIn:
-    about: Whether a ResourceQuota with a scope can limit a resource. Other names than the standard ones always can.
+    about: Whether a ResourceQuota with a scope can limit a resource. Only standard resources and known scopes are restricted.
     given: {resource: text, scope: text}
+    let:
+      isCpuOrMemory: resource in ["cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory"]
     is: >-
-      if not isStandardInQuotas(resource) or not isScope(scope) then 1 = 1
+      if not isStandardInQuotas(resource) or not isScope(scope) then true
       else if scope = "VolumeAttributesClass" then resource in ["persistentvolumeclaims", "requests.storage"]
-      else resource = "pods" or scope != "BestEffort"
-      and resource in ["cpu", "memory", "requests.cpu", "requests.memory", "limits.cpu", "limits.memory"]
+      else resource = "pods" or (scope != "BestEffort" and isCpuOrMemory)

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: huge-amounts
 version: 0.1.0
-about: From 1.38, Kubernetes rounds and prints huge amounts differently from podlaw.
+about: Warns about an amount above 9P. From 1.38, Kubernetes rounds and prints such amounts differently from podlaw.
 on: [CREATE, UPDATE, UPDATE/resize]
 
 rules:

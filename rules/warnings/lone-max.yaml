@@ -57,6 +57,8 @@ rules:
     given: {container: {}, limitRange: {max: {cpu: 0}}}
     silent: true
 
+# The next two rules only note in `limitedObjects` that the request has a Pod or a claim, so their examples expect just that they
+# fire. Warnings for the author of a LimitRange, such as the last rule, stay quiet then.
 - name: request about a pod
   source: limitranger.SupportsAttributes
   choose: pod.path
@@ -81,6 +83,7 @@ rules:
     item: range.items
     resource: keys of item.max
   let:
+    # The consequence is left out if a folder changes which defaults a container gets, because it could then be false.
     consequence: >-
       if "limit-range-injection" in changedRuleSets or "house defaults" in changedRuleSets then ""
       else if replacedIn(appliesTo(range, pod)) is present then ""
@@ -114,7 +117,12 @@ define:
       Whether the default request comes from the max, although less is allowed. A stored LimitRange does not show
       what its author wrote, so there it is enough that both are equal.
     given: {range: LimitRange, item: LimitRangeItem, resource: text}
+    let:
+      max: item.max[resource]
+      defaultRequest: item.defaultRequest[resource]
+      isStored: range.uid != ""
+      hasNoWrittenDefault: item.writtenDefault[resource] is absent and item.writtenDefaultRequest[resource] is absent
     is: >-
-      item.max[resource] is present and item.defaultRequest[resource] is present
-      and item.defaultRequest[resource] = item.max[resource] and item.max[resource] > (item.min[resource] otherwise 0)
-      and (range.uid != "" or (item.writtenDefault[resource] is absent and item.writtenDefaultRequest[resource] is absent))
+      max is present and defaultRequest is present and defaultRequest = max
+      and max > (item.min[resource] otherwise 0)
+      and (isStored or hasNoWrittenDefault)

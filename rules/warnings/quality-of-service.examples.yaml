@@ -1,9 +1,13 @@
 examples of:
   guaranteed class lost:
-  - {given: {changedRuleSets: [qos-class/*], container: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1, memory: 1Gi}}, sidecar: {}}, silent: true}
-  - {given: {changedRuleSets: [qos-class/class], container: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1, memory: 1Gi}}, sidecar: {}}, silent: true}
+  - given: {changedRuleSets: [qos-class/*], container: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1, memory: 1Gi}}, sidecar: {}}
+    silent: true
+  - given: {changedRuleSets: [qos-class/class], container: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1, memory: 1Gi}}, sidecar: {}}
+    silent: true
   - about: the request of the sidecar is lower than its limit
-    given: {container: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1, memory: 1Gi}}, sidecar: {requests: {cpu: 100m}, limits: {cpu: 1, memory: 1Gi}}}
+    given:
+      container: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1, memory: 1Gi}}
+      sidecar: {requests: {cpu: 100m}, limits: {cpu: 1, memory: 1Gi}}
     warns:
     - the pod is Burstable instead of Guaranteed, because container proxy does not have equal requests and limits of cpu
   - about: no container has equal requests and limits
@@ -44,7 +48,9 @@ examples of:
     silent: true
   - about: another regular container was forgotten, and gets defaults
     given:
-      pod.spec.containers: [{name: app, image: a, resources: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1, memory: 1Gi}}}, {name: logs, image: a}]
+      pod.spec.containers:
+      - {name: app, image: a, resources: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1, memory: 1Gi}}}
+      - {name: logs, image: a}
       limitRange: {default: {cpu: 1}, defaultRequest: {cpu: 100m}}
     warns:
     - the pod is Burstable instead of Guaranteed, because container logs does not have equal requests and limits of cpu and memory

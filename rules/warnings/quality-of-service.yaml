@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quality-of-service
-version: 0.5.0
-about: Containers that cost the Pod its class.
+version: 0.5.1
+about: Warns if a Pod was meant to be Guaranteed, but one of its containers makes it Burstable.
 on: [CREATE]
 
 rules:
@@ -11,9 +11,11 @@ rules:
   for each: {container: pod.allContainers}
   let:
     different: first name in classResources where not hasEqualAmounts(container, name)
-    cause: >-
-      (message "is {container.ownClass}: " + replacedIn(pod.computedClass)) otherwise
-      ("does not have equal requests and limits of " + join(list of name for name in classResources where not hasEqualAmounts(container, name), " and "))
+    allDifferent: list of name for name in classResources where not hasEqualAmounts(container, name)
+    # Absent unless a folder replaces how the class is computed.
+    replacedCause: 'message "is {container.ownClass}: " + replacedIn(pod.computedClass)'
+    cause: replacedCause otherwise ("does not have equal requests and limits of " + join(allDifferent, " and "))
+  # The last line keeps the warning quiet if a folder changes the rule that concludes the class, because it could then be false.
   when: >-
     pod.resources is absent and pod.computedClass = "Burstable" and container.ownClass != "Guaranteed"
     and different is present and pod.isMeantToBeGuaranteed
@@ -40,12 +42,18 @@ define:
       Whether the author gave the first container equal requests and limits of cpu and memory, and no regular container
       a request of these that differs from its limit. Who only sets limits asks for a cap, not for a class.
     given: {pod: Pod}
+    is: every container in pod.containers where (every name in classResources where isWrittenForGuaranteed(container, name))
+  isWrittenForGuaranteed:
+    about: >-
+      Whether what the author wrote for one resource fits that wish. The first container needs an equal request and limit.
+      Another one may also have only a limit, or nothing.
+    given: {container: Container, name: text}
+    let:
+      isHelper: container.position != 0
+      request: container.writtenRequests[name]
     is: >-
-      every container in pod.containers where
-      (every name in classResources where
-      (if container.writtenLimits[name] is present then hasEqualAmounts(container, name)
-      and (container.position != 0 or container.writtenRequests[name] is present)
-      else container.position != 0 and container.writtenRequests[name] is absent))
+      if container.writtenLimits[name] is present then hasEqualAmounts(container, name) and (isHelper or request is present)
+      else isHelper and request is absent
   hasEqualAmounts:
     about: Whether a container has a limit of a resource, and the same request.
     given: {container: Container, name: text}

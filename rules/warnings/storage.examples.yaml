@@ -1,16 +1,28 @@
 examples of:
   lone limit:
-  - {given: {changedRuleSets: [local-storage/over-its-own-limits], container: {limits: {ephemeral-storage: 1Gi}}, pod.spec.containers.1: {name: logs}}, silent: true}
-  - {given: {changedRuleSets: [storage-budget], container: {limits: {ephemeral-storage: 1Gi}}, pod.spec.containers.1: {name: logs}}, silent: true}
+  - given:
+      changedRuleSets: [local-storage/over-its-own-limits]
+      container: {limits: {ephemeral-storage: 1Gi}}
+      pod.spec.containers.1: {name: logs}
+    silent: true
+  - given: {changedRuleSets: [storage-budget], container: {limits: {ephemeral-storage: 1Gi}}, pod.spec.containers.1: {name: logs}}
+    silent: true
   - given:
       container: {limits: {ephemeral-storage: 6Gi}}
       "pod.spec.containers.1": {name: bar, image: b, resources: {limits: {ephemeral-storage: 6Gi}}}
     silent: true
 
   volume above budget:
-  - {given: {changedRuleSets: [local-storage/over-its-own-limits], container: {limits: {ephemeral-storage: 1Gi}}, pod.spec.volumes: [{name: data, emptyDir: {sizeLimit: 2Gi}}]}, silent: true}
+  - given:
+      changedRuleSets: [local-storage/over-its-own-limits]
+      container: {limits: {ephemeral-storage: 1Gi}}
+      pod.spec.volumes: [{name: data, emptyDir: {sizeLimit: 2Gi}}]
+    silent: true
   - about: overhead adds to the budget
-    given: {container: {requests: {ephemeral-storage: 0}, limits: {ephemeral-storage: 1Gi}}, pod.spec.overhead: {ephemeral-storage: 1Gi}, volume: {emptyDir: {sizeLimit: 5Gi}}}
+    given:
+      container: {requests: {ephemeral-storage: 0}, limits: {ephemeral-storage: 1Gi}}
+      pod.spec.overhead: {ephemeral-storage: 1Gi}
+      volume: {emptyDir: {sizeLimit: 5Gi}}
     warns:
     - >-
       spec.volumes[0] can never reach its sizeLimit of 5Gi: the kubelet evicts the pod above 2Gi, the total of its
@@ -87,20 +99,31 @@ examples of:
     - >-
       spec.volumes[0] has a sizeLimit of 4Ki in memory, but its files count against the memory limit of container app,
       which is killed at 1. Raise that limit, or lower the sizeLimit
-  - given: {container: {limits: {memory: 32Mi}}, pod.spec.containers.0.volumeMounts: [{name: scratch}], volume: {emptyDir: {medium: Memory, sizeLimit: 31Mi}}}
+  - given:
+      container: {limits: {memory: 32Mi}}
+      pod.spec.containers.0.volumeMounts: [{name: scratch}]
+      volume: {emptyDir: {medium: Memory, sizeLimit: 31Mi}}
     silent: true
   - given:
       container: {limits: {memory: 32Mi}}
       pod.spec.containers.0.volumeMounts: [{name: scratch, readOnly: true}, {name: other}]
       volume: {emptyDir: {medium: Memory, sizeLimit: 1Gi}}
     silent: true
-  - given: {container: {limits: {memory: 32Mi}}, pod.spec.containers.0.volumeMounts: [{name: scratch}], volume: {emptyDir: {sizeLimit: 1Gi}}}
+  - given:
+      container: {limits: {memory: 32Mi}}
+      pod.spec.containers.0.volumeMounts: [{name: scratch}]
+      volume: {emptyDir: {sizeLimit: 1Gi}}
     silent: true
-  - given: {container: {}, podLevel: {limits: {memory: 0}}, pod.spec.containers.0.volumeMounts: [{name: scratch}], volume: {emptyDir: {medium: Memory, sizeLimit: 1Gi}}}
+  - given:
+      container: {}
+      podLevel: {limits: {memory: 0}}
+      pod.spec.containers.0.volumeMounts: [{name: scratch}]
+      volume: {emptyDir: {medium: Memory, sizeLimit: 1Gi}}
     silent: true
 
   memory volume evicts when full:
-  - {given: {changedRuleSets: [local-storage/*], container: {}, pod.spec.volumes: [{name: data, emptyDir: {medium: Memory, sizeLimit: 1M}}]}, silent: true}
+  - given: {changedRuleSets: [local-storage/*], container: {}, pod.spec.volumes: [{name: data, emptyDir: {medium: Memory, sizeLimit: 1M}}]}
+    silent: true
   - given: {container: {limits: {memory: 2}}, volume: {emptyDir: {medium: Memory, sizeLimit: 1}}}
     warns:
     - >-
