@@ -1,51 +1,66 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/tests.schema.json
-tests: what a Kubernetes minor changed
+tests: what changed between versions of Kubernetes
 cases:
-- name: a name of three parts, up to 1.34 (N2)
+- name: the error for a resource name with two slashes, up to 1.34
   kubernetes: "1.34"
   given: {limitRange: {type: PersistentVolumeClaim, min: {storage: 1Gi, a/b/c: 1}}}
-  expect: {denies: ["a qualified name must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]') with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')"]}
-- name: a name of three parts, since 1.35 (N2)
+  expect:
+    denies:
+    - >-
+      a qualified name must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character
+      (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]') with an
+      optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')
+- name: the error for a resource name with two slashes, since 1.35
   kubernetes: "1.35"
   given: {limitRange: {type: PersistentVolumeClaim, min: {storage: 1Gi, a/b/c: 1}}}
-  expect: {denies: ["a valid label key must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]') with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')"]}
-- name: a name of 64 bytes, up to 1.34 (N2)
+  expect:
+    denies:
+    - >-
+      a valid label key must consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric
+      character (e.g. 'MyName',  or 'my.name',  or '123-abc', regex used for validation is '([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]')
+      with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')
+- name: the error for a resource name of 64 bytes, up to 1.34
   kubernetes: "1.34"
-  given: {limitRange: {type: PersistentVolumeClaim, min: {storage: 1Gi, aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa: 1}}}
+  given:
+    limitRange: {type: PersistentVolumeClaim, min: {storage: 1Gi, aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa: 1}}
   expect: {denies: [name part must be no more than 63 characters]}
-- name: a name of 64 bytes, since 1.35 (N2)
+- name: the error for a resource name of 64 bytes, since 1.35
   kubernetes: "1.35"
-  given: {limitRange: {type: PersistentVolumeClaim, min: {storage: 1Gi, aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa: 1}}}
+  given:
+    limitRange: {type: PersistentVolumeClaim, min: {storage: 1Gi, aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa: 1}}
   expect: {denies: [name part must be no more than 63 bytes]}
-- name: a name of 63 bytes (N2)
-  given: {limitRange: {type: PersistentVolumeClaim, min: {storage: 1Gi, example.com/aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa: 1}}}
+- name: a resource name of 63 bytes is valid
+  given:
+    limitRange:
+      type: PersistentVolumeClaim
+      min: {storage: 1Gi, example.com/aaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaaa: 1}
   expect: {allowed: true}
-- name: an empty block of pod-level resources hides the containers, up to 1.36 (C2, C4)
+- name: an empty block of pod-level resources hides the containers, up to 1.36
   kubernetes: "1.36"
   given: {container: {limits: {cpu: 1, memory: 1Gi}}, podLevel: {}}
   expect: {concludes: {qosClass: BestEffort}}
-- name: an empty block of pod-level resources hides nothing, since 1.37 (C5, C6)
+- name: an empty block of pod-level resources hides nothing, since 1.37
   since: "1.37"
   given: {container: {limits: {cpu: 1, memory: 1Gi}}, podLevel: {}}
   expect: {concludes: {qosClass: Guaranteed}}
-- name: the client's class is believed, up to 1.36 (A5)
+- name: a QoS class in the status of a new Pod is believed, up to 1.36
   kubernetes: "1.36"
   given: {container: {}, pod.status: {qosClass: Guaranteed}}
   expect: {concludes: {qosClass: Guaranteed}}
-- name: the client's class is ignored, since 1.37 (A5)
+- name: a QoS class in the status of a new Pod is ignored, since 1.37
   since: "1.37"
   given: {container: {}, pod.status: {qosClass: Guaranteed}}
   expect: {concludes: {qosClass: BestEffort}}
-- name: requests without limits are not guaranteed (C5)
+- name: requests without limits are not guaranteed
   given: {container: {requests: {cpu: 1, memory: 1Gi}}}
   expect: {concludes: {qosClass: Burstable}}
-- name: a plain init container may start again when it is resized, up to 1.35 (V18)
+- name: a plain init container may start again when it is resized, up to 1.35
   kubernetes: "1.35"
   given:
     container: {}
     pod.spec.initContainers: [{name: setup, image: a, resizePolicy: [{resourceName: cpu, restartPolicy: RestartContainer}]}]
   expect: {allowed: true}
-- name: a plain init container may not, since 1.36 (V18)
+- name: a plain init container may not start again when it is resized, since 1.36
   kubernetes: "1.36"
   given:
     container: {}

@@ -1,21 +1,21 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/tests.schema.json
-tests: what is said of a resize ends where nothing more can be said
+tests: which errors of a resize hide the others
 cases:
-- name: containers that are not the same are not compared (U13)
+- name: if a container is removed, the resources are not compared
   on: UPDATE/resize
   given:
     container: {limits: {example.com/gpu: 2}}
     oldContainer: {limits: {example.com/gpu: 1}}
     oldPod.spec.containers.1: {name: b, image: b}
   expect: {denies: [containers may not be added or removed on resize]}
-- name: of a static Pod nothing else is said (U8)
+- name: a static Pod gets no other error
   on: UPDATE/resize
   given:
     container: {limits: {example.com/gpu: 2}}
     oldContainer: {limits: {example.com/gpu: 1}}
     oldPod.metadata: {name: web, annotations: {kubernetes.io/config.mirror: a}}
   expect: {denies: [static pods cannot be resized]}
-- name: in 1.35 nothing else is said of a Pod with resources of its own (U12)
+- name: in 1.35, a Pod with pod-level resources gets no other error
   kubernetes: "1.35"
   on: UPDATE/resize
   given:
@@ -28,7 +28,7 @@ cases:
     - >-
       resize of pods with pod-level resources is forbidden when InPlacePodLevelResourcesVerticalScalingEnabled feature
       gate is disabled
-- name: empty pod-level resources are refused only where nothing else is (U17)
+- name: empty pod-level resources are reported only if nothing else is wrong
   kubernetes: "1.37"
   on: UPDATE/resize
   given: {container: {requests: {cpu: 2}}, oldContainer: {}, podLevel: {}}

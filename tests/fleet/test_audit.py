@@ -554,7 +554,7 @@ def test_rules_without_known_classes(audit, tmp_path):
     """A class that only one side knows is no change of a class."""
     new = shutil.copytree(RULES, tmp_path / "rules")
     facts = new / "facts.yaml"
-    facts.write_text(facts.read_text().replace("words: [Guaranteed, Burstable, BestEffort], ", ""))
+    facts.write_text(facts.read_text().replace("    words: [Guaranteed, Burstable, BestEffort]\n", ""))
     assert of(audit([pod("aaaaa")], "--rules", RULES, "--rules", new), "class") == []
 
 
