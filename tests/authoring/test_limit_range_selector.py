@@ -1,18 +1,13 @@
 """The selector for LimitRanges in docs/extending.md works as printed, and every part of an answer follows it."""
 
 import json
-import re
-import textwrap
 
 import pytest
 
-from tests.places import ROOT, RULES
+from tests.authoring.range_selector import MANIFEST, SELECTOR
+from tests.places import RULES
 from tests.repositories.manifests import words
 from tests.rule_folders import write
-
-PAGE = (ROOT / "docs" / "extending.md").read_text("utf-8")
-SELECTOR = textwrap.dedent(re.search(r"^ {4}ruleset: range-selector\n(?: {4}.*\n)+", PAGE, re.MULTILINE)[0])
-MANIFEST = "policy: selector\nversion: 1.0.0\nextends: kubernetes-resources\n"
 
 
 def limit_range(tier, key="labels", **item):

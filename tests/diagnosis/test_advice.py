@@ -7,7 +7,7 @@ import pytest
 
 from podlaw.manifests.json_path import changed
 from tests import builders
-from tests.authoring.test_limit_range_selector import MANIFEST, SELECTOR
+from tests.authoring.range_selector import MANIFEST, SELECTOR
 from tests.diagnosis.crashes import STATUS, crashed, edited, symptoms, without
 from tests.kubelet.replay import CAPTURED, capture, objects
 from tests.repositories.manifests import words

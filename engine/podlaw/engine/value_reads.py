@@ -1,13 +1,18 @@
 """Finds the fields whose values a folder's rules use, as opposed to only their presence, size or keys."""
 
 from collections import defaultdict
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping, Set
 from dataclasses import dataclass, field
+from functools import partial
+from typing import NamedTuple
 
 from podlaw.engine.checker.base import CheckedDefinition
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.reachability import named
 from podlaw.engine.checker.terms import Term
+from podlaw.engine.compiler import lower_needed
+from podlaw.engine.loading.policy_tree import PolicyTree
+from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.expression_tree import expressions
 
 Keys = frozenset[str] | None
@@ -22,6 +27,36 @@ class Use:
 
     needs_whole_value: bool = False
     entries: set[str] = field(default_factory=set)
+
+
+class RuleUses(NamedTuple):
+    """When a rule runs, and what it takes from each field; ``uses`` is by kind and field."""
+
+    operations: Collection[str]
+    needed_inputs: Set[str]
+    reads: Set[tuple[str, str]]
+    uses: Mapping[tuple[str, str], Use]
+
+
+def find_uses(policy: Policy, minor: str) -> list[RuleUses]:
+    """Return what the house rules read, and what other rules read through a definition that the folder replaces."""
+    tree = policy.rules.tree
+    if tree.extends and not tree.replacements:
+        tree = tree.with_rules(filter(tree.is_house, tree.rules()))
+    lowered = lower_needed(tree, minor, None, "")
+
+    found = []
+    for rule in lowered.rules:
+        reads = ValueReads(lowered.checker.definitions, partial(_is_house_read, tree, rule))
+        reads.visit_rule(rule)
+        operations = rule.rule.on or policy.operations[:1]
+        found.append(RuleUses(operations, rule.shape.inputs, rule.reads, reads.uses))
+    return found
+
+
+def _is_house_read(tree: PolicyTree, rule: CheckedRule, term: Term) -> bool:
+    """In a policy that extends none, any definition may have been edited."""
+    return not tree.extends or tree.is_house(rule.rule) or tree.is_added(term.tree.place.file)
 
 
 class ValueReads:
