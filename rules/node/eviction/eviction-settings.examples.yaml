@@ -1,6 +1,7 @@
 examples of:
   a percentage that is not a number:
-  - given: {kubeletConfig: {evictionMinimumReclaim: {memory.available: inf%}}}
+  - about: the kubelet would accept an infinite minimum reclaim
+    given: {kubeletConfig: {evictionMinimumReclaim: {memory.available: inf%}}}
     refuses: ["kubeletConfig.evictionMinimumReclaim[memory.available]: inf% is not a percentage"]
 
   a setting that the kubelet refuses:
@@ -51,11 +52,13 @@ examples of:
     concludes: {configError: "eviction threshold memory.available must be positive: 0"}
   - given: {settings: {evictionHard: {memory.available: -1Mi}}}
     concludes: {configError: "eviction threshold memory.available must be positive: -1Mi"}
-  - given: {settings: {evictionHard: {memory.available: 1n}}}
+  - about: the smallest positive amount is valid
+    given: {settings: {evictionHard: {memory.available: 1n}}}
     silent: true
   - given: {settings: {evictionMinimumReclaim: {memory.available: "-1"}}}
     concludes: {configError: negative eviction minimum reclaim specified for memory.available}
-  - given: {settings: {evictionMinimumReclaim: {memory.available: "0"}}}
+  - about: a minimum reclaim may be 0
+    given: {settings: {evictionMinimumReclaim: {memory.available: "0"}}}
     silent: true
   - about: the signal is checked first
     given: {settings: {evictionSoftGracePeriod: {disk.available: 1d}}}
@@ -118,7 +121,8 @@ examples of:
     silent: true
 
   the thresholds:
-  - given: {settings: {}}
+  - about: without `fillIn`, no defaults are added
+    given: {settings: {}}
     concludes: {thresholds: []}
 
   a threshold that is left out and filled in:
@@ -131,11 +135,14 @@ examples of:
         evictionHard[imagefs.available]: 15%
         evictionHard[imagefs.inodesFree]: 5%
         evictionPressureTransitionPeriod: 5m0s
-  - given: {fillIn: true, settings: {evictionHard: {}}}
+  - about: an empty map turns the defaults off
+    given: {fillIn: true, settings: {evictionHard: {}}}
     silent: true
-  - given: {settings: {}}
+  - about: without `fillIn`, no defaults are added
+    given: {settings: {}}
     silent: true
 
   other settings that are left out and filled in:
-  - given: {settings: {}}
+  - about: without `fillIn`, no default is added
+    given: {settings: {}}
     silent: true

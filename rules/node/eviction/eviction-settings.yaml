@@ -1,29 +1,18 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: eviction-settings
-version: 0.1.0
-about: >-
-  How the kubelet reads its eviction settings, which ones it rejects, and the resulting thresholds. It reads the maps
-  in a fixed order. If one map has several errors, it reports any of them.
-
-internal: true
-tables:
-  defaultHard:
-    about: The default hard thresholds of the kubelet.
-    by: [signal]
-    gives: text
-    rows:
-      memory.available: 100Mi
-      nodefs.available: 10%
-      nodefs.inodesFree: 5%
-      imagefs.available: 15%
-      imagefs.inodesFree: 5%
+version: 0.1.1
+about: The eviction thresholds that result from the kubelet's configuration, or the error with which it does not start.
 
 rules:
 - name: a percentage that is not a number
   about: The kubelet accepts such a percentage, but comparisons with it have no meaning.
   source: eviction.parsePercentage
   for each: {setting: settings where setting.isPercentage}
-  when: matches(setting.number, "[nN][aA][nN]") or (setting.map = "evictionMinimumReclaim" and matches(setting.number, "[+]?[iI][nN][fF]([iI][nN][iI][tT][yY])?"))
+  let:
+    # Go reads "NaN", "Inf" and "Infinity" as numbers, in upper or lower case.
+    isNaN: matches(setting.number, "[nN][aA][nN]")
+    isInfinite: matches(setting.number, "[+]?[iI][nN][fF]([iI][nN][iI][tT][yY])?")
+  when: isNaN or (setting.map = "evictionMinimumReclaim" and isInfinite)
   refuse: {field: "kubeletConfig.{setting.map}[{setting.signal}]", detail: "{setting.text} is not a percentage"}
   examples:
   - given: {kubeletConfig: {evictionHard: {memory.available: nan%}}}
@@ -43,18 +32,21 @@ rules:
     silent: true
 
 - name: a setting that the kubelet refuses
+  about: Each case adds the kubelet's own error message to the list `refusals`.
   source: eviction.parseThresholdStatement, parseGracePeriods, parseMinimumReclaims
   for each: {setting: settings}
   first:
   - when: resourceOf[setting.signal] is empty
     choose: 'message "unsupported eviction signal {setting.signal}"'
     into: refusals
+  # Grace periods
   - when: setting.isGrace and durationError(setting.text) is not empty
     choose: durationError(setting.text)
     into: refusals
   - when: setting.isGrace and (duration(setting.text) otherwise 0) < 0
     choose: 'message "invalid eviction grace period specified: {setting.text}, must be a positive value"'
     into: refusals
+  # Percentages
   - when: setting.isPercentage and not setting.isOff and float32Error(setting.number) is not empty
     choose: 'message "strconv.ParseFloat: parsing {quoted(setting.number)}: {float32Error(setting.number)}"'
     into: refusals
@@ -67,6 +59,7 @@ rules:
   - when: setting.isPercentage and setting.isReclaim and (setting.percentage otherwise 0) <= 0
     choose: 'message "eviction percentage minimum reclaim {setting.signal} must be positive: {setting.text}"'
     into: refusals
+  # Quantities
   - when: setting.isAmount and quantityError(setting.text) is not empty
     choose: quantityError(setting.text)
     into: refusals
@@ -98,7 +91,7 @@ rules:
     silent: true
 
 - name: the settings are refused
-  about: The kubelet reports the first error only.
+  about: The kubelet reports the first error only. It reads the maps in a fixed order, but the entries of one map in any order.
   source: eviction.ParseThresholdConfig
   when: refusals is not empty
   conclude: {configError: 'item(refusals, 0) otherwise ""'}
@@ -115,11 +108,14 @@ rules:
     silent: true
 
 - name: a threshold
+  about: Each entry of evictionHard and evictionSoft becomes a threshold. A soft one with a grace period of 0 acts as a hard one.
   source: eviction.parseThresholdStatement
   for each: {setting: settings where setting.isThreshold and not setting.isOff}
   let:
-    grace: 'if setting.map = "evictionSoft" then duration(softGraceSettings[setting.signal] otherwise "0") otherwise 0 else 0'
+    softGrace: duration(softGraceSettings[setting.signal] otherwise "0") otherwise 0
+    grace: if setting.map = "evictionSoft" then softGrace else 0
     reclaim: reclaimSettings[setting.signal]
+    reclaimsPercentage: endsWith(reclaim otherwise "", "%")
   when: refusals is empty
   note:
     configured:
@@ -130,8 +126,8 @@ rules:
       grace: grace
       quantity: if setting.isPercentage then absent else quantity(setting.text)
       percentage: if setting.isPercentage then setting.percentage else absent
-      reclaimQuantity: if endsWith(reclaim otherwise "", "%") then absent else quantity(reclaim)
-      reclaimPercentage: if endsWith(reclaim otherwise "", "%") then part(reclaim otherwise "") else absent
+      reclaimQuantity: if reclaimsPercentage then absent else quantity(reclaim)
+      reclaimPercentage: if reclaimsPercentage then part(reclaim otherwise "") else absent
   examples:
   - about: hard and soft thresholds of one signal have the same minimum reclaim
     given:
@@ -206,6 +202,7 @@ rules:
     silent: true
 
 - name: a threshold that is left out and filled in
+  about: A request with `fillIn` asks for the defaults that a kubelet adds when it starts. The answer lists them.
   source: eviction.DefaultEvictionHard
   for each: {signal: keys of defaultHard}
   when: fillsInHard and ownHard[signal] is absent
@@ -237,21 +234,41 @@ rules:
   - given: {fillIn: true, settings: {evictionPressureTransitionPeriod: 1m}}
     silent: true
 
+internal: true
+tables:
+  defaultHard:
+    about: The default hard thresholds of the kubelet.
+    by: [signal]
+    gives: text
+    rows:
+      memory.available: 100Mi
+      nodefs.available: 10%
+      nodefs.inodesFree: 5%
+      imagefs.available: 15%
+      imagefs.inodesFree: 5%
+
 define:
   settings:
     about: All entries of the eviction settings, in the order in which the kubelet reads them.
-    is: >-
-      (list of Setting(map: "evictionHard", signal: signal, text: hardSettings[signal]) for signal in keys of hardSettings)
-      + (list of Setting(map: "evictionSoft", signal: signal, text: softSettings[signal]) for signal in keys of softSettings)
-      + (list of Setting(map: "evictionSoftGracePeriod", signal: signal, text: softGraceSettings[signal])
-      for signal in keys of softGraceSettings)
-      + (list of Setting(map: "evictionMinimumReclaim", signal: signal, text: reclaimSettings[signal])
-      for signal in keys of reclaimSettings)
+    let:
+      hard: >-
+        list of Setting(map: "evictionHard", signal: signal, text: hardSettings[signal]) for signal in keys of hardSettings
+      soft: >-
+        list of Setting(map: "evictionSoft", signal: signal, text: softSettings[signal]) for signal in keys of softSettings
+      gracePeriods: >-
+        list of Setting(map: "evictionSoftGracePeriod", signal: signal, text: softGraceSettings[signal])
+        for signal in keys of softGraceSettings
+      minimumReclaims: >-
+        list of Setting(map: "evictionMinimumReclaim", signal: signal, text: reclaimSettings[signal])
+        for signal in keys of reclaimSettings
+    is: hard + soft + gracePeriods + minimumReclaims
   hardSettings:
     about: The hard thresholds, including the defaults of a starting kubelet.
-    is: >-
-      if fillsInHard then map of signal: (ownHard[signal] otherwise (defaultHard[signal] otherwise ""))
-      for signal in sorted(distinct(keys of ownHard + keys of defaultHard)) else ownHard
+    let:
+      allSignals: sorted(distinct(keys of ownHard + keys of defaultHard))
+      withDefaults: >-
+        map of signal: (ownHard[signal] otherwise (defaultHard[signal] otherwise "")) for signal in allSignals
+    is: if fillsInHard then withDefaults else ownHard
   ownHard:
     about: The configured hard thresholds.
     is: kubeletConfig.hard otherwise {}
@@ -271,16 +288,20 @@ define:
     is: kubeletConfig.reclaim otherwise {}
   transitionText:
     about: The configured transition period of conditions.
-    is: if (kubeletConfig.transitionPeriod otherwise "") is empty then "5m" else kubeletConfig.transitionPeriod otherwise ""
+    let:
+      written: kubeletConfig.transitionPeriod otherwise ""
+    is: if written is empty then "5m" else written
   transitionPeriod:
     about: The transition period of conditions. A starting kubelet changes 0 to 5 minutes.
     is: >-
-      if fillsInTransition then duration("5m") otherwise 0 else duration(transitionText) otherwise 0
+      if fillsInTransition then duration("5m") otherwise 0
+      else duration(transitionText) otherwise 0
   fillsInTransition:
     about: Whether the default transition period applies, because none or 0 is set.
-    is: >-
-      (fillIn otherwise false) and ((kubeletConfig.transitionPeriod otherwise "") = ""
-      or (duration(transitionText) otherwise 0) = 0)
+    let:
+      isUnset: (kubeletConfig.transitionPeriod otherwise "") = ""
+      isZero: (duration(transitionText) otherwise 0) = 0
+    is: (fillIn otherwise false) and (isUnset or isZero)
   enforcesPods:
     about: Whether the kubelet limits the total usage of all Pods to the node's allocatable resources.
     is: '"pods" in (kubeletConfig.enforced otherwise ["pods"])'

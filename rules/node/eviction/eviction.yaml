@@ -1,8 +1,8 @@
 ruleset: eviction
 version: 0.3.0
 about: >-
-  Which Pod would go first for the signal of a request: the first of the ranking that is not protected. Whether the
-  kubelet evicts one now is decided in node-pressure-eviction.yaml.
+  Which Pod would go first if the signal that a request asks about ran short: the first of the ranking that is not protected.
+  Whether the kubelet evicts one now is decided in node-pressure-eviction.yaml.
 
 rules:
 - name: eviction
@@ -25,7 +25,7 @@ rules:
     concludes: {ranking: [web, api], evicted: api, skipped: [web]}
 
 - name: no figures
-  about: The ranking then counts 0 for all Pods, and says nothing about the real node.
+  about: Without measurements of the resource, the ranking counts 0 for all Pods, and says nothing about the real node.
   source: podlaw
   when: signal is present and ranked is not empty and resourceOf[signal] in unmeasuredResources
   conclude: {unknown: '[withoutFigures(resourceOf[signal], "ranks")]'}

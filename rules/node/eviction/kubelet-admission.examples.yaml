@@ -33,9 +33,11 @@ examples of:
       at: 0s
       settings: {evictionHard: {memory.available: 1Gi}, enforceNodeAllocatable: []}
       measured: {memory: {availableBytes: 1048576, workingSetBytes: 1}}
-      first: {spec: {containers: [{name: app}], tolerations: [{key: node.kubernetes.io/memory-pressure, operator: Equal, effect: NoSchedule}]}}
+      first:
+        spec: {containers: [{name: app}], tolerations: [{key: node.kubernetes.io/memory-pressure, operator: Equal, effect: NoSchedule}]}
     concludes: {admit: {web: true}}
-  - given:
+  - about: an empty operator means Equal
+    given:
       at: 0s
       settings: {evictionHard: {memory.available: 1Gi}, enforceNodeAllocatable: []}
       measured: {memory: {availableBytes: 1048576, workingSetBytes: 1}}
@@ -55,13 +57,15 @@ examples of:
       measured: {memory: {availableBytes: 1048576, workingSetBytes: 1}}
       first: {spec: {containers: [{name: app}], tolerations: [{key: node.kubernetes.io/memory-pressure, operator: Exists, value: much}]}}
     concludes: {admit: {web: true}}
-  - given:
+  - about: another operator does not match
+    given:
       at: 0s
       settings: {evictionHard: {memory.available: 1Gi}, enforceNodeAllocatable: []}
       measured: {memory: {availableBytes: 1048576, workingSetBytes: 1}}
       first: {spec: {containers: [{name: app}], tolerations: [{key: node.kubernetes.io/memory-pressure, operator: Gt}]}}
     concludes: {admit: {web: false}}
-  - given:
+  - about: nor does a toleration of another taint
+    given:
       at: 0s
       settings: {evictionHard: {memory.available: 1Gi}, enforceNodeAllocatable: []}
       measured: {memory: {availableBytes: 1048576, workingSetBytes: 1}}

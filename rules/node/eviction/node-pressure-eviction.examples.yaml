@@ -17,7 +17,14 @@ examples of:
         - {name: start, memory: {workingSetBytes: 1}}
         - {name: unknown, memory: {workingSetBytes: 9}}
         - {name: app}
-    concludes: {evictions: [{signal: memory.available, pod: web, message: "The node was low on resource: memory. Threshold quantity: 1Gi, available: 1Mi. Container app was using 2Ki, request is 1Ki, has larger consumption of memory. Container start was using 1, request is 0, has larger consumption of memory. ", gracePeriodSeconds: 1}]}
+    concludes:
+      evictions:
+      - signal: memory.available
+        pod: web
+        message:
+          "The node was low on resource: memory. Threshold quantity: 1Gi, available: 1Mi. Container app was using 2Ki, request is
+          1Ki, has larger consumption of memory. Container start was using 1, request is 0, has larger consumption of memory. "
+        gracePeriodSeconds: 1
   - about: a Pod with a pod-level memory request is always named, even if it uses less
     given:
       at: 0s
@@ -25,7 +32,14 @@ examples of:
       measured: {memory: {availableBytes: 1048576, workingSetBytes: 1}}
       first: {spec: {containers: [{name: app}], resources: {requests: {memory: 3Gi}}}}
       statistics: {memory: {}}
-    concludes: {evictions: [{signal: memory.available, pod: web, message: "The node was low on resource: memory. Threshold quantity: 1Gi, available: 1Mi. Pod web was using 0, request is 3Gi, has larger consumption of memory. ", gracePeriodSeconds: 1}]}
+    concludes:
+      evictions:
+      - signal: memory.available
+        pod: web
+        message:
+          "The node was low on resource: memory. Threshold quantity: 1Gi, available: 1Mi. Pod web was using 0, request is 3Gi, has
+          larger consumption of memory. "
+        gracePeriodSeconds: 1
   - about: but not without memory statistics
     given:
       at: 0s
@@ -33,7 +47,12 @@ examples of:
       measured: {memory: {availableBytes: 1048576, workingSetBytes: 1}}
       first: {spec: {containers: [{name: app}], resources: {requests: {memory: 3Gi}}}}
       statistics: {containers: []}
-    concludes: {evictions: [{signal: memory.available, pod: web, message: "The node was low on resource: memory. Threshold quantity: 1Gi, available: 1Mi. ", gracePeriodSeconds: 1}]}
+    concludes:
+      evictions:
+      - signal: memory.available
+        pod: web
+        message: "The node was low on resource: memory. Threshold quantity: 1Gi, available: 1Mi. "
+        gracePeriodSeconds: 1
   - about: nor with a pod-level request for cpu only
     given:
       at: 0s
@@ -41,7 +60,12 @@ examples of:
       measured: {memory: {availableBytes: 1048576, workingSetBytes: 1}}
       first: {spec: {containers: [{name: app}], resources: {requests: {cpu: 1}}}}
       statistics: {memory: {}}
-    concludes: {evictions: [{signal: memory.available, pod: web, message: "The node was low on resource: memory. Threshold quantity: 1Gi, available: 1Mi. ", gracePeriodSeconds: 1}]}
+    concludes:
+      evictions:
+      - signal: memory.available
+        pod: web
+        message: "The node was low on resource: memory. Threshold quantity: 1Gi, available: 1Mi. "
+        gracePeriodSeconds: 1
   - about: for disks, writable layer and logs are added if both were measured
     given:
       at: 0s
@@ -54,7 +78,14 @@ examples of:
         - {name: app, rootfs: {usedBytes: 1000}, logs: {usedBytes: 24}}
         - {name: log, logs: {usedBytes: 2000}}
         - {name: new, rootfs: {usedBytes: 2000}}
-    concludes: {evictions: [{signal: imagefs.available, pod: web, message: "The node was low on resource: ephemeral-storage. Threshold quantity: 1Gi, available: 1k. Container app was using 1Ki, request is 0, has larger consumption of ephemeral-storage. ", gracePeriodSeconds: 1}]}
+    concludes:
+      evictions:
+      - signal: imagefs.available
+        pod: web
+        message:
+          "The node was low on resource: ephemeral-storage. Threshold quantity: 1Gi, available: 1k. Container app was using 1Ki,
+          request is 0, has larger consumption of ephemeral-storage. "
+        gracePeriodSeconds: 1
   - about: for inodes and processes, no container is named; amounts are plain counts
     given:
       at: 0s
@@ -62,7 +93,12 @@ examples of:
       measured: {runtime: {imageFs: {inodesFree: 1000, inodes: 4096}}}
       first: {spec: {containers: [{name: app}]}}
       statistics: {containers: [{name: app, memory: {workingSetBytes: 9}, rootfs: {usedBytes: 1, inodesUsed: 9}, logs: {usedBytes: 1}}]}
-    concludes: {evictions: [{signal: imagefs.inodesFree, pod: web, message: "The node was low on resource: inodes. Threshold quantity: 2Ki, available: 1k. ", gracePeriodSeconds: 1}]}
+    concludes:
+      evictions:
+      - signal: imagefs.inodesFree
+        pod: web
+        message: "The node was low on resource: inodes. Threshold quantity: 2Ki, available: 1k. "
+        gracePeriodSeconds: 1
   - about: protected Pods are skipped
     given:
       at: 0s
@@ -78,7 +114,12 @@ examples of:
       measured: {memory: {availableBytes: 1048576, workingSetBytes: 1}}
       history: [{name: evictionSoft memory.available, since: -1, met: false}]
       first: {spec: {terminationGracePeriodSeconds: 29, containers: [{name: app}]}}
-    concludes: {evictions: [{signal: memory.available, pod: web, message: "The node was low on resource: memory. Threshold quantity: 1Gi, available: 1Mi. ", gracePeriodSeconds: 29}]}
+    concludes:
+      evictions:
+      - signal: memory.available
+        pod: web
+        message: "The node was low on resource: memory. Threshold quantity: 1Gi, available: 1Mi. "
+        gracePeriodSeconds: 29
   - about: but not more than the configured maximum
     given:
       at: 0s
@@ -86,7 +127,12 @@ examples of:
       measured: {memory: {availableBytes: 1048576, workingSetBytes: 1}}
       history: [{name: evictionSoft memory.available, since: -1, met: false}]
       first: {spec: {terminationGracePeriodSeconds: 31, containers: [{name: app}]}}
-    concludes: {evictions: [{signal: memory.available, pod: web, message: "The node was low on resource: memory. Threshold quantity: 1Gi, available: 1Mi. ", gracePeriodSeconds: 30}]}
+    concludes:
+      evictions:
+      - signal: memory.available
+        pod: web
+        message: "The node was low on resource: memory. Threshold quantity: 1Gi, available: 1Mi. "
+        gracePeriodSeconds: 30
   - about: which is 0 by default
     given:
       at: 0s
@@ -94,4 +140,9 @@ examples of:
       measured: {memory: {availableBytes: 1048576, workingSetBytes: 1}}
       history: [{name: evictionSoft memory.available, since: -1, met: false}]
       first: {spec: {containers: [{name: app}]}}
-    concludes: {evictions: [{signal: memory.available, pod: web, message: "The node was low on resource: memory. Threshold quantity: 1Gi, available: 1Mi. ", gracePeriodSeconds: 0}]}
+    concludes:
+      evictions:
+      - signal: memory.available
+        pod: web
+        message: "The node was low on resource: memory. Threshold quantity: 1Gi, available: 1Mi. "
+        gracePeriodSeconds: 0

@@ -1,7 +1,10 @@
 examples of:
   the amount that must be left:
   - about: 10% of 100Gi
-    given: {at: 0s, settings: {evictionHard: {imagefs.available: 10%}}, measured: {runtime: {imageFs: {availableBytes: 1, capacityBytes: 107374182400}}}}
+    given:
+      at: 0s
+      settings: {evictionHard: {imagefs.available: 10%}}
+      measured: {runtime: {imageFs: {availableBytes: 1, capacityBytes: 107374182400}}}
     concludes: {quantities: {imagefs.available/hard: 10737418400}}
   - about: a quantity is rounded up
     given: {at: 0s, settings: {evictionHard: {pid.available: 1500m}}, measured: {rlimit: {maxpid: 1000, curproc: 995}}}
@@ -80,29 +83,55 @@ examples of:
       history: [{name: evictionHard pid.available, since: 0, met: true}]
     concludes: {observed: [memory.available/soft, pid.available/hard], met: [pid.available/hard]}
   - about: without an observation, the threshold loses its history
-    given: {at: 50s, settings: {evictionHard: {pid.available: "100"}}, measured: {}, history: [{name: evictionHard pid.available, since: 0, met: true}]}
+    given:
+      at: 50s
+      settings: {evictionHard: {pid.available: "100"}}
+      measured: {}
+      history: [{name: evictionHard pid.available, since: 0, met: true}]
     concludes: {observed: [], met: []}
 
   when a condition was last observed:
   - about: not observed any more, but remembered
-    given: {at: 10s, settings: {evictionHard: {pid.available: "100"}}, measured: {rlimit: {maxpid: 1000, curproc: 500}}, conditionsSeen: [{condition: DiskPressure, last: 7}, {condition: MemoryPressure, last: 8}]}
+    given:
+      at: 10s
+      settings: {evictionHard: {pid.available: "100"}}
+      measured: {rlimit: {maxpid: 1000, curproc: 500}}
+      conditionsSeen: [{condition: DiskPressure, last: 7}, {condition: MemoryPressure, last: 8}]
     concludes: {conditionsSeen: [{condition: DiskPressure, last: 7}, {condition: MemoryPressure, last: 8}]}
 
   conditions:
   - about: bytes and inodes of a disk cause the same condition
-    given: {at: 0s, settings: {evictionHard: {imagefs.available: "5"}}, measured: {runtime: {imageFs: {availableBytes: 1, capacityBytes: 9}}}}
+    given:
+      at: 0s
+      settings: {evictionHard: {imagefs.available: "5"}}
+      measured: {runtime: {imageFs: {availableBytes: 1, capacityBytes: 9}}}
     concludes: {nodeConditions: [DiskPressure]}
   - about: last observed within the transition period
-    given: {at: 339s, settings: {evictionHard: {pid.available: "100"}}, measured: {rlimit: {maxpid: 1000, curproc: 500}}, conditionsSeen: [{condition: PIDPressure, last: 40000000000}]}
+    given:
+      at: 339s
+      settings: {evictionHard: {pid.available: "100"}}
+      measured: {rlimit: {maxpid: 1000, curproc: 500}}
+      conditionsSeen: [{condition: PIDPressure, last: 40000000000}]
     concludes: {nodeConditions: [PIDPressure]}
   - about: last observed exactly one transition period ago
-    given: {at: 340s, settings: {evictionHard: {pid.available: "100"}}, measured: {rlimit: {maxpid: 1000, curproc: 500}}, conditionsSeen: [{condition: PIDPressure, last: 40000000000}]}
+    given:
+      at: 340s
+      settings: {evictionHard: {pid.available: "100"}}
+      measured: {rlimit: {maxpid: 1000, curproc: 500}}
+      conditionsSeen: [{condition: PIDPressure, last: 40000000000}]
     concludes: {nodeConditions: []}
   - about: a period of 0 means that no condition is reported
-    given: {at: 0s, settings: {evictionHard: {pid.available: "100"}, evictionPressureTransitionPeriod: 0s}, measured: {rlimit: {maxpid: 1000, curproc: 995}}}
+    given:
+      at: 0s
+      settings: {evictionHard: {pid.available: "100"}, evictionPressureTransitionPeriod: 0s}
+      measured: {rlimit: {maxpid: 1000, curproc: 995}}
     concludes: {nodeConditions: []}
   - about: a starting kubelet changes 0 to 5 minutes
-    given: {at: 0s, fillIn: true, settings: {evictionHard: {pid.available: "100"}, evictionPressureTransitionPeriod: 0s}, measured: {rlimit: {maxpid: 1000, curproc: 995}}}
+    given:
+      at: 0s
+      fillIn: true
+      settings: {evictionHard: {pid.available: "100"}, evictionPressureTransitionPeriod: 0s}
+      measured: {rlimit: {maxpid: 1000, curproc: 995}}
     concludes: {nodeConditions: [PIDPressure]}
 
   what may be handled:
@@ -111,15 +140,31 @@ examples of:
       at: 0s
       settings: {evictionHard: {imagefs.available: "100", pid.available: "100", nodefs.available: "100"}}
       first: {spec: {containers: [{name: app}]}}
-      measured: {rlimit: {maxpid: 1000, curproc: 950}, fs: {availableBytes: 1, capacityBytes: 9}, runtime: {imageFs: {availableBytes: 1, capacityBytes: 9}}}
+      measured:
+        rlimit: {maxpid: 1000, curproc: 950}
+        fs: {availableBytes: 1, capacityBytes: 9}
+        runtime: {imageFs: {availableBytes: 1, capacityBytes: 9}}
     concludes: {signals: [imagefs.available, nodefs.available, pid.available]}
   - about: a new measurement
-    given: {at: 10s, settings: {evictionHard: {pid.available: "100"}}, measured: {rlimit: {maxpid: 1000, curproc: 995, time: "2026-01-01T00:00:01Z"}}, observationsSeen: [{signal: pid.available, time: "2026-01-01T00:00:00Z"}]}
+    given:
+      at: 10s
+      settings: {evictionHard: {pid.available: "100"}}
+      measured: {rlimit: {maxpid: 1000, curproc: 995, time: "2026-01-01T00:00:01Z"}}
+      observationsSeen: [{signal: pid.available, time: "2026-01-01T00:00:00Z"}]
     concludes: {starved: [pids]}
   - about: a measurement without a time counts as new
-    given: {at: 10s, settings: {evictionHard: {pid.available: "100"}}, measured: {rlimit: {maxpid: 1000, curproc: 995, time: "0001-01-01T00:00:00Z"}}, observationsSeen: [{signal: pid.available, time: "2026-01-01T00:00:00Z"}]}
+    given:
+      at: 10s
+      settings: {evictionHard: {pid.available: "100"}}
+      measured: {rlimit: {maxpid: 1000, curproc: 995, time: "0001-01-01T00:00:00Z"}}
+      observationsSeen: [{signal: pid.available, time: "2026-01-01T00:00:00Z"}]
     concludes: {starved: [pids]}
-  - given: {at: 10s, settings: {evictionHard: {pid.available: "100"}}, measured: {rlimit: {maxpid: 1000, curproc: 995, time: "2026-01-01T00:00:00Z"}}, observationsSeen: [{signal: pid.available}]}
+  - about: if the earlier measurement has no time, this one counts as new
+    given:
+      at: 10s
+      settings: {evictionHard: {pid.available: "100"}}
+      measured: {rlimit: {maxpid: 1000, curproc: 995, time: "2026-01-01T00:00:00Z"}}
+      observationsSeen: [{signal: pid.available}]
     concludes: {starved: [pids]}
   - about: a Pod is evicted because of its own limits
     given:
@@ -145,7 +190,9 @@ examples of:
       at: 0s
       settings: {evictionHard: {imagefs.available: "100", nodefs.available: "100"}}
       diskInfo: {hasDedicatedImageFs: true}
-      measured: {fs: {availableBytes: 1, capacityBytes: 9}, runtime: {imageFs: {availableBytes: 1, capacityBytes: 9}, containerFs: {availableBytes: 1, capacityBytes: 9}}}
+      measured:
+        fs: {availableBytes: 1, capacityBytes: 9}
+        runtime: {imageFs: {availableBytes: 1, capacityBytes: 9}, containerFs: {availableBytes: 1, capacityBytes: 9}}
     concludes:
       nodeReclaim:
         imagefs.available: [DeleteAllUnusedContainers, DeleteUnusedImages]
@@ -185,7 +232,10 @@ examples of:
       summaryAfterReclaim: {node: {runtime: {imageFs: {availableBytes: 149, capacityBytes: 900}}}}
     concludes:
       evictions:
-      - {signal: imagefs.available, pod: web, message: "The node was low on resource: ephemeral-storage. Threshold quantity: 100, available: 1. ", gracePeriodSeconds: 1}
+      - signal: imagefs.available
+        pod: web
+        message: "The node was low on resource: ephemeral-storage. Threshold quantity: 100, available: 1. "
+        gracePeriodSeconds: 1
   - about: without new statistics, the previous ones count
     given:
       at: 0s
@@ -194,7 +244,10 @@ examples of:
       measured: {runtime: {imageFs: {availableBytes: 1, capacityBytes: 900}}}
     concludes:
       evictions:
-      - {signal: imagefs.available, pod: web, message: "The node was low on resource: ephemeral-storage. Threshold quantity: 100, available: 1. ", gracePeriodSeconds: 1}
+      - signal: imagefs.available
+        pod: web
+        message: "The node was low on resource: ephemeral-storage. Threshold quantity: 100, available: 1. "
+        gracePeriodSeconds: 1
   - about: a signal without a new measurement does not cross its threshold
     given:
       at: 0s

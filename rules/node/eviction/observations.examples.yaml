@@ -8,27 +8,52 @@ examples of:
   - about: huge pages are not available
     kubernetes: "1.37"
     question: nodePressure
-    given: {at: 0s, first: {}, metrics: [{kind: NodeMetrics}], node.status: {capacity: {memory: 100, hugepages-2Mi: 10, hugepages-1Gi: 20}}, measured: {memory: {availableBytes: 40, workingSetBytes: 60}}}
+    given:
+      at: 0s
+      first: {}
+      metrics: [{kind: NodeMetrics}]
+      node.status: {capacity: {memory: 100, hugepages-2Mi: 10, hugepages-1Gi: 20}}
+      measured: {memory: {availableBytes: 40, workingSetBytes: 60}}
     concludes: {observations: {memory.available: {signal: memory.available, available: 10, capacity: 70, time: ""}}}
   - about: nothing is left beside them
     kubernetes: "1.37"
     question: nodePressure
-    given: {at: 0s, first: {}, metrics: [{kind: NodeMetrics}], node.status: {capacity: {memory: 100, hugepages-2Mi: 10, hugepages-1Gi: 20}}, measured: {memory: {availableBytes: 20, workingSetBytes: 80}}}
+    given:
+      at: 0s
+      first: {}
+      metrics: [{kind: NodeMetrics}]
+      node.status: {capacity: {memory: 100, hugepages-2Mi: 10, hugepages-1Gi: 20}}
+      measured: {memory: {availableBytes: 20, workingSetBytes: 80}}
     concludes: {observations: {memory.available: {signal: memory.available, available: 0, capacity: 80, time: ""}}}
   - about: earlier kubelets overlook them
     kubernetes: "1.36"
     question: nodePressure
-    given: {at: 0s, first: {}, metrics: [{kind: NodeMetrics}], node.status: {capacity: {memory: 100, hugepages-2Mi: 10, hugepages-1Gi: 20}}, measured: {memory: {availableBytes: 40, workingSetBytes: 60}}}
+    given:
+      at: 0s
+      first: {}
+      metrics: [{kind: NodeMetrics}]
+      node.status: {capacity: {memory: 100, hugepages-2Mi: 10, hugepages-1Gi: 20}}
+      measured: {memory: {availableBytes: 40, workingSetBytes: 60}}
     concludes: {observations: {memory.available: {signal: memory.available, available: 40, capacity: 100, time: ""}}}
   - about: so does one without the feature gate
     kubernetes: "1.37"
     question: nodePressure
-    given: {at: 0s, first: {}, metrics: [{kind: NodeMetrics}], settings: {featureGates: {HugepageAwareEviction: false}}, node.status: {capacity: {memory: 100, hugepages-2Mi: 10, hugepages-1Gi: 20}}, measured: {memory: {availableBytes: 40, workingSetBytes: 60}}}
+    given:
+      at: 0s
+      first: {}
+      metrics: [{kind: NodeMetrics}]
+      settings: {featureGates: {HugepageAwareEviction: false}}
+      node.status: {capacity: {memory: 100, hugepages-2Mi: 10, hugepages-1Gi: 20}}
+      measured: {memory: {availableBytes: 40, workingSetBytes: 60}}
     concludes: {observations: {memory.available: {signal: memory.available, available: 40, capacity: 100, time: ""}}}
   - about: a summary has left them out already
     kubernetes: "1.37"
     question: nodePressure
-    given: {at: 0s, first: {}, node.status: {capacity: {memory: 100, hugepages-2Mi: 10, hugepages-1Gi: 20}}, measured: {memory: {availableBytes: 40, workingSetBytes: 60}}}
+    given:
+      at: 0s
+      first: {}
+      node.status: {capacity: {memory: 100, hugepages-2Mi: 10, hugepages-1Gi: 20}}
+      measured: {memory: {availableBytes: 40, workingSetBytes: 60}}
     concludes: {observations: {memory.available: {signal: memory.available, available: 40, capacity: 100, time: ""}}}
   - about: no less than nothing is left
     question: nodePressure
@@ -126,7 +151,8 @@ examples of:
       observations:
         memory.available: {signal: memory.available, available: 100, capacity: 100, time: ""}
         pid.available: {signal: pid.available, available: 96, capacity: 100, time: ""}
-  - given: {at: 0s, first: {podlaw: {presence: new}}, assumedUsage: {memory: "4"}, measured: {rlimit: {maxpid: 10, curproc: 12}}}
+  - about: an assumed usage of memory leaves other signals as measured, even below 0
+    given: {at: 0s, first: {podlaw: {presence: new}}, assumedUsage: {memory: "4"}, measured: {rlimit: {maxpid: 10, curproc: 12}}}
     concludes: {observations: {pid.available: {signal: pid.available, available: -2, capacity: 10, time: ""}}}
 
   all Pods together:

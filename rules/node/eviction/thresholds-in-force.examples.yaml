@@ -5,14 +5,18 @@ examples of:
       at: 0s
       fillIn: true
       node.status: {capacity: {memory: 1073741825}, allocatable: {memory: 968884223}}
-      measured: {memory: {availableBytes: 1, workingSetBytes: 1}, systemContainers: [{name: pods, memory: {availableBytes: 536870912, workingSetBytes: 536870912}}]}
+      measured:
+        memory: {availableBytes: 1, workingSetBytes: 1}
+        systemContainers: [{name: pods, memory: {availableBytes: 536870912, workingSetBytes: 536870912}}]
     concludes: {quantities: {memory.available/hard: 104857601, allocatableMemory.available/hard: 104857601}}
   - about: a limit that is the whole memory says nothing about the node itself
     given:
       at: 0s
       fillIn: true
       node.status: {capacity: {memory: 1Gi}, allocatable: {memory: 824Mi}}
-      measured: {memory: {availableBytes: 1, workingSetBytes: 1}, systemContainers: [{name: pods, memory: {availableBytes: 536870912, workingSetBytes: 536870912}}]}
+      measured:
+        memory: {availableBytes: 1, workingSetBytes: 1}
+        systemContainers: [{name: pods, memory: {availableBytes: 536870912, workingSetBytes: 536870912}}]
     concludes: {quantities: {memory.available/hard: 104857600, allocatableMemory.available/hard: 209715200}}
   - about: the pressure ends at the implied threshold
     given:
@@ -27,7 +31,9 @@ examples of:
       at: 0s
       fillIn: true
       node.status: {capacity: {memory: 2Gi}, allocatable: {memory: 1Gi}}
-      measured: {memory: {availableBytes: 1, workingSetBytes: 1}, systemContainers: [{name: pods, memory: {availableBytes: 536870912, workingSetBytes: 536870912}}]}
+      measured:
+        memory: {availableBytes: 1, workingSetBytes: 1}
+        systemContainers: [{name: pods, memory: {availableBytes: 536870912, workingSetBytes: 536870912}}]
     concludes: {quantities: {memory.available/hard: 104857600, allocatableMemory.available/hard: 104857600}}
   - about: a threshold that was sent is never raised
     given:
@@ -35,7 +41,9 @@ examples of:
       fillIn: true
       settings: {evictionHard: {memory.available: "5"}}
       node.status: {capacity: {memory: 2Gi}, allocatable: {memory: 824Mi}}
-      measured: {memory: {availableBytes: 1, workingSetBytes: 1}, systemContainers: [{name: pods, memory: {availableBytes: 536870912, workingSetBytes: 536870912}}]}
+      measured:
+        memory: {availableBytes: 1, workingSetBytes: 1}
+        systemContainers: [{name: pods, memory: {availableBytes: 536870912, workingSetBytes: 536870912}}]
     concludes: {quantities: {memory.available/hard: 5, allocatableMemory.available/hard: 5}}
   - about: of the defaults, only the one that the Node contradicts is left out
     given:
@@ -50,7 +58,9 @@ examples of:
         evictionHard: {containerfs.available: "100", nodefs.inodesFree: "4", pid.available: "5"}
         evictionSoft: {nodefs.available: "300"}
         evictionSoftGracePeriod: {nodefs.available: 1m}
-      measured: {runtime: {containerFs: {availableBytes: 1000, capacityBytes: 2000, inodesFree: 10, inodes: 20}}, rlimit: {maxpid: 10, curproc: 1}}
+      measured:
+        runtime: {containerFs: {availableBytes: 1000, capacityBytes: 2000, inodesFree: 10, inodes: 20}}
+        rlimit: {maxpid: 10, curproc: 1}
       at: 0s
     concludes: {quantities: {pid.available/hard: 5, containerfs.available/soft: 300, containerfs.inodesFree/hard: 4}}
   - about: of two hard thresholds, the last is replaced by the last
@@ -116,7 +126,10 @@ examples of:
 
   a default that the Node contradicts:
   - about: a threshold that was sent stays, since the Node may lag behind
-    given: {settings: {evictionHard: {nodefs.available: 10%}}, node.status: {capacity: {memory: 1Gi}, conditions: [{type: DiskPressure, status: "False"}]}, measured: {fs: {availableBytes: 9, capacityBytes: 100}}}
+    given:
+      settings: {evictionHard: {nodefs.available: 10%}}
+      node.status: {capacity: {memory: 1Gi}, conditions: [{type: DiskPressure, status: "False"}]}
+      measured: {fs: {availableBytes: 9, capacityBytes: 100}}
     silent: true
   - about: so does a soft one beside the default
     given:
