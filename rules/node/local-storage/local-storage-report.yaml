@@ -1,9 +1,9 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: local-storage-report
-version: 0.9.0
+version: 0.9.1
 about: >-
-  The numbers behind the checks of local storage - the limit and the usage of each Pod as sums, the space that is
-  left, and what to change.
+  A report on the local storage of each running Pod: what its limit and its usage consist of, how much space is left, and what to
+  change. It explains the checks of local-storage.yaml, and evicts nothing itself.
 
 rules:
 - name: local storage of a Pod
@@ -43,7 +43,13 @@ rules:
         - {part: logs of bar, amount: 1Gi, isCounted: true, because: logs}
         - {part: volume scratch, amount: 7Gi, isCounted: true, because: an emptyDir on disk}
         checks:
-        - {check: pod, part: the Pod, most: 6Gi, used: 8Gi, left: -2Gi, isOver: true, toChange: "a limit of at least 8Gi, or it must use 2Gi less"}
+        - check: pod
+          part: the Pod
+          most: 6Gi
+          used: 8Gi
+          left: -2Gi
+          isOver: true
+          toChange: "a limit of at least 8Gi, or it must use 2Gi less"
         - {check: container, part: container bar, most: 6Gi, used: 1Gi, left: 5Gi, isOver: false, toChange: ""}
 
 internal: true
@@ -53,24 +59,31 @@ define:
     given: {pod: Pod}
     is: >-
       if pod.budgetChange is absent then pod.limitTerms
-      else if pod.storageBudget is absent then [] else [budgetTerm("the Pod", pod.storageBudget, pod.budgetChange)]
+      else if pod.storageBudget is absent then []
+      else [budgetTerm("the Pod", pod.storageBudget, pod.budgetChange)]
   budgetChange:
     about: How a folder has changed the limit of the Pod. Absent if none has.
     given: {pod: Pod}
-    is: if "storage-budget" in changedRuleSets then "the rule set storage-budget is changed" else replacedIn(pod.storageBudget)
+    is: >-
+      if "storage-budget" in changedRuleSets then "the rule set storage-budget is changed"
+      else replacedIn(pod.storageBudget)
   limitTerms:
     about: What the limits of the containers and the overhead add to the limit of the Pod.
     given: {pod: Pod}
-    is: >-
-      (list of budgetTerm(message "container {container.name}", container.limits["ephemeral-storage"], "its limit")
-      for container in pod.containers)
-      + (list of (if container.sidecar
-      then budgetTerm(message "sidecar {container.name}", container.limits["ephemeral-storage"], "its limit")
-      else budgetTerm(message "init container {container.name}", container.limits["ephemeral-storage"],
-      "starts before the others: counts where that is more than what runs together"))
-      for container in pod.initContainers)
-      + (if (pod.overhead["ephemeral-storage"] otherwise 0) != 0 and (pod.effectiveLimits["ephemeral-storage"] otherwise 0) != 0
-      then [budgetTerm("overhead", pod.overhead["ephemeral-storage"], "added to a budget that is not zero")] else [])
+    let:
+      ofContainers: >-
+        list of budgetTerm(message "container {container.name}", container.limits["ephemeral-storage"], "its limit")
+        for container in pod.containers
+      whenInitCounts: '"starts before the others: counts where that is more than what runs together"'
+      ofInitContainers: >-
+        list of (if container.sidecar
+        then budgetTerm(message "sidecar {container.name}", container.limits["ephemeral-storage"], "its limit")
+        else budgetTerm(message "init container {container.name}", container.limits["ephemeral-storage"], whenInitCounts))
+        for container in pod.initContainers
+      overhead: pod.overhead["ephemeral-storage"]
+      addsOverhead: (overhead otherwise 0) != 0 and (pod.effectiveLimits["ephemeral-storage"] otherwise 0) != 0
+      ofOverhead: if addsOverhead then [budgetTerm("overhead", overhead, "added to a budget that is not zero")] else []
+    is: ofContainers + ofInitContainers + ofOverhead
   budgetTerm:
     about: The limit of one container, or the overhead.
     given: {name: text, declared: optional quantity, because: text}
@@ -80,16 +93,20 @@ define:
   usageTerms:
     about: The measured parts of a Pod's usage, and whether each counts.
     given: {pod: Pod}
-    is: >-
-      (list of StorageTerm(part: message "writable layer of {entry.name}", amount: binaryQuantity(entry.rootfsBytes),
-      isCounted: true, because: "a writable layer")
-      for entry in containersOf(pod.statistics) where entry.measuredRootfs is present)
-      + (list of StorageTerm(part: message "logs of {entry.name}", amount: binaryQuantity(entry.logsBytes),
-      isCounted: true, because: "logs")
-      for entry in containersOf(pod.statistics) where entry.measuredLogs is present)
-      + (list of StorageTerm(part: message "volume {entry.name}", amount: binaryQuantity(entry.usedBytes otherwise 0),
-      isCounted: isDisk(pod, entry.name), because: whatIs(pod, entry.name))
-      for entry in measured(pod.statistics))
+    let:
+      layers: >-
+        list of StorageTerm(part: message "writable layer of {entry.name}", amount: binaryQuantity(entry.rootfsBytes),
+        isCounted: true, because: "a writable layer")
+        for entry in containersOf(pod.statistics) where entry.measuredRootfs is present
+      logs: >-
+        list of StorageTerm(part: message "logs of {entry.name}", amount: binaryQuantity(entry.logsBytes),
+        isCounted: true, because: "logs")
+        for entry in containersOf(pod.statistics) where entry.measuredLogs is present
+      volumes: >-
+        list of StorageTerm(part: message "volume {entry.name}", amount: binaryQuantity(entry.usedBytes otherwise 0),
+        isCounted: isDisk(pod, entry.name), because: whatIs(pod, entry.name))
+        for entry in measured(pod.statistics)
+    is: layers + logs + volumes
   isDisk:
     about: Whether a volume counts as local storage.
     given: {pod: Pod, name: text}
@@ -97,25 +114,36 @@ define:
   whatIs:
     about: The type of a volume, as far as local storage is concerned.
     given: {pod: Pod, name: text}
+    let:
+      isOnDisk: any volume in pod.volumes where volume.name = name and volume.emptyDir is present and volume.emptyDir.medium = ""
+      isEmptyDir: any volume in pod.volumes where volume.name = name and volume.emptyDir is present
+      isConfigMap: any volume in pod.volumes where volume.name = name and volume.configMap is present
+      isGitRepo: any volume in pod.volumes where volume.name = name and volume.gitRepo is present
+      isHostPath: any volume in pod.volumes where volume.name = name and volume.hostPath is present
     is: >-
-      if any volume in pod.volumes where volume.name = name and volume.emptyDir is present and volume.emptyDir.medium = ""
-      then "an emptyDir on disk"
-      else if any volume in pod.volumes where volume.name = name and volume.emptyDir is present then "in memory"
-      else if any volume in pod.volumes where volume.name = name and volume.configMap is present then "files of a ConfigMap"
-      else if any volume in pod.volumes where volume.name = name and volume.gitRepo is present then "a repository"
-      else if any volume in pod.volumes where volume.name = name and volume.hostPath is present
-      then "the folder of the node is not the Pod's"
+      if isOnDisk then "an emptyDir on disk"
+      else if isEmptyDir then "in memory"
+      else if isConfigMap then "files of a ConfigMap"
+      else if isGitRepo then "a repository"
+      else if isHostPath then "the folder of the node is not the Pod's"
       else "not local storage"
   storageLimits:
     about: All limits, in the order of the checks.
     given: {pod: Pod}
-    is: >-
-      (list of storageLimit("emptyDir", message "volume {volume.name}", volume.volumeLimit, binaryQuantity(volumeUsage(pod.statistics, volume)))
-      for volume in pod.volumes where volume.volumeLimit is present and volumeUsage(pod.statistics, volume) is present)
-      + (if pod.storageBudget is present
-      then [forLogs(storageLimit("pod", "the Pod", pod.storageBudget, pod.storageInUse), containersOf(pod.statistics))] else [])
-      + (list of forLogs(storageLimit("container", message "container {entry.name}", containerLimit(pod, entry.name), ownUsage(entry)), [entry])
-      for entry in containersOf(pod.statistics) where containerLimit(pod, entry.name) is present)
+    let:
+      ofVolumes: >-
+        list of storageLimit("emptyDir", message "volume {volume.name}",
+        volume.volumeLimit, binaryQuantity(volumeUsage(pod.statistics, volume)))
+        for volume in pod.volumes where volume.volumeLimit is present and volumeUsage(pod.statistics, volume) is present
+      ofPod: >-
+        if pod.storageBudget is present
+        then [forLogs(storageLimit("pod", "the Pod", pod.storageBudget, pod.storageInUse), containersOf(pod.statistics))]
+        else []
+      ofContainers: >-
+        list of forLogs(storageLimit("container", message "container {entry.name}",
+        containerLimit(pod, entry.name), ownUsage(entry)), [entry])
+        for entry in containersOf(pod.statistics) where containerLimit(pod, entry.name) is present
+    is: ofVolumes + ofPod + ofContainers
   ownUsage:
     about: The usage that counts against the container's own limit.
     given: {entry: ContainerStats}
@@ -123,31 +151,40 @@ define:
   storageLimit:
     about: A limit with the space that is left.
     given: {check: text, name: text, most: quantity, used: quantity}
+    let:
+      isExceeded: exceeds(amount(used), most)
+      advice: message "a limit of at least {roundedUp(used)}, or it must use {roundedUp(used - most)} less"
     is: >-
-      if exceeds(amount(used), most)
-      then StorageLimit(check: check, part: name, most: most, used: used, left: most - used, isOver: true,
-      toChange: message "a limit of at least {roundedUp(used)}, or it must use {roundedUp(used - most)} less")
-      else StorageLimit(check: check, part: name, most: most, used: used, left: most - used, isOver: false, toChange: "")
+      StorageLimit(check: check, part: name, most: most, used: used, left: most - used, isOver: isExceeded,
+      toChange: if isExceeded then advice else "")
   forLogs:
-    about: A limit that is exceeded mostly by logs needs room for all files that their rotation keeps.
+    about: >-
+      The same limit, with other advice if mostly logs exceed it: they need room for all files that their rotation keeps.
     given: {limit: StorageLimit, entries: list of ContainerStats}
-    is: >-
-      if limit.isOver and logsOf(entries) * 2 >= limit.used
-      then StorageLimit(check: limit.check, part: limit.part, most: limit.most, used: limit.used, left: limit.left, isOver: limit.isOver,
-      toChange: message "a limit of at least {roundedUp(limit.used + growthOf(entries))}, because logs grow to {mostLogs} until they rotate, or a
-      smaller containerLogMaxSize in the kubelet")
-      else limit
+    let:
+      isMostlyLogs: logsOf(entries) * 2 >= limit.used
+      enough: roundedUp(limit.used + growthOf(entries))
+      advice: >-
+        message "a limit of at least {enough}, because logs grow to {mostLogs} until they rotate,
+        or a smaller containerLogMaxSize in the kubelet"
+      withAdvice: >-
+        StorageLimit(check: limit.check, part: limit.part, most: limit.most, used: limit.used, left: limit.left, isOver: limit.isOver,
+        toChange: advice)
+    is: if limit.isOver and isMostlyLogs then withAdvice else limit
   logsOf:
     about: The size of the logs of containers.
     given: {entries: list of ContainerStats}
     is: sum of binaryQuantity(entry.logsBytes) for entry in entries
   growthOf:
-    about: How much they can still grow.
+    about: How much the logs of containers can still grow.
     given: {entries: list of ContainerStats}
     is: sum of mostLogs - smaller(mostLogs, binaryQuantity(entry.logsBytes)) for entry in entries
   mostLogs:
-    about: The bound of the logs of one container.
-    is: (quantity(kubeletConfig.logSize otherwise "") otherwise 10Mi) * (kubeletConfig.logFiles otherwise 5)
+    about: The most that the logs of one container can take, by containerLogMaxSize and containerLogMaxFiles.
+    let:
+      fileSize: quantity(kubeletConfig.logSize otherwise "") otherwise 10Mi
+      fileCount: kubeletConfig.logFiles otherwise 5
+    is: fileSize * fileCount
   roundedUp:
     about: Bytes, rounded up to whole Mi, or to whole Ki below 1Mi.
     given: {size: quantity}
@@ -155,4 +192,6 @@ define:
   inWhole:
     about: Bytes, rounded up to a multiple of a unit. An amount too large for that stays as it is.
     given: {size: quantity, unit: quantity}
-    is: if size > 1Ei then size else binaryQuantity(roundUp(amount(size) / amount(unit) otherwise 0) * value(unit))
+    let:
+      units: roundUp(amount(size) / amount(unit) otherwise 0)
+    is: if size > 1Ei then size else binaryQuantity(units * value(unit))
