@@ -12,7 +12,8 @@ examples of:
     question: placement
     given: {other: {requests: {memory: 4Gi}}, otherContainerStatus: {resources: {}}, nodePods.0.podlaw: {presence: running}}
     silent: true
-  - question: placement
+  - about: the Pod of the request is resizing if it has the condition
+    question: placement
     given:
       other: {requests: {cpu: 2}}
       otherContainerStatus: {resources: {requests: {cpu: 1}}}
@@ -21,7 +22,9 @@ examples of:
     fills: {nodePods.0.spec.containers.0.podlaw.requests.cpu: 2}
   - about: the runtime reports a request that it derived from the pod-level limit
     question: placement
-    given: {other: {requests: {memory: 1Mi}}, otherContainerStatus: {allocatedResources: {memory: 1Mi}, resources: {requests: {cpu: 1, memory: 1Mi}}}}
+    given:
+      other: {requests: {memory: 1Mi}}
+      otherContainerStatus: {allocatedResources: {memory: 1Mi}, resources: {requests: {cpu: 1, memory: 1Mi}}}
     silent: true
   - about: only the limit changes
     question: placement
@@ -38,7 +41,8 @@ examples of:
     silent: true
 
   pod-level request that waits:
-  - question: placement
+  - about: in 1.34, pod-level requests cannot be resized
+    question: placement
     kubernetes: "1.34"
     given:
       other: {}
@@ -54,7 +58,8 @@ examples of:
       otherPodLevel: {requests: {memory: 1Gi}, limits: {memory: 4Gi}}
       nodePods.0.status: {resources: {limits: {memory: 4Gi}}, conditions: [{type: PodResizePending}]}
     silent: true
-  - question: placement
+  - about: in 1.34, pod-level limits cannot be resized
+    question: placement
     kubernetes: "1.34"
     given:
       other: {}
@@ -63,7 +68,8 @@ examples of:
     silent: true
 
   limit in force:
-  - question: placement
+  - about: only the limit waits
+    question: placement
     given:
       other: {requests: {cpu: 1}, limits: {cpu: 3}}
       otherContainerStatus: {resources: {requests: {cpu: 1}, limits: {cpu: 2}}}

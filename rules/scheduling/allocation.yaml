@@ -1,10 +1,9 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: allocation
-version: 0.1.0
+version: 0.1.1
 about: >-
-  The kubelet works with the resources that it allocated to a Pod. While a resize waits, they differ from the spec, and
-  the status reports them. The spec is set aside as `wantedRequests` and `wantedLimits`. An amount that a resize adds
-  is 0 until then.
+  Which requests and limits count for a Pod on the node while its resize has not finished. The kubelet works with those that it
+  has allocated, which the status reports. An amount that a resize adds is 0 until then.
 
 for each:
   other: nodePods where other.isResizing
@@ -12,6 +11,7 @@ for each:
   resource: '["cpu", "memory"]'
 
 rules:
+# First, each amount of the spec that still waits is set aside, in `wantedRequests` or `wantedLimits`.
 - name: request that waits
   source: allocation.updatePodFromAllocation
   when: container.requests[resource] is present and isWaiting(container.requests[resource], grantedRequest(other, container, resource))
@@ -35,7 +35,8 @@ rules:
       otherContainerStatus: {resources: {requests: {memory: 40Mi}, limits: {cpu: 1, memory: 64Mi}}}
       nodePods.0.status.conditions: [{type: PodResizeInProgress}]
     fills: {nodePods.0.spec.containers.0.podlaw.limits.memory: 40Mi}
-  - question: placement
+  - about: a limit that the runtime has rounded is no resize
+    question: placement
     given: {other: {limits: {memory: 300M}}, otherContainerStatus: {resources: {requests: {memory: 300M}, limits: {memory: 299999232}}}}
     silent: true
 
@@ -72,6 +73,7 @@ rules:
       nodePods.0.status: {resources: {limits: {cpu: 1, memory: 1Gi}}, conditions: [{type: PodResizePending}]}
     fills: {nodePods.0.spec.resources.podlaw.limits.memory: 4Gi}
 
+# Then the amount from the status takes its place in the spec.
 - name: allocated request
   source: allocation.updatePodFromAllocation
   for each: {other: nodePods where other.isResizing, container: other.allContainers, resource: keys of container.wantedRequests}
@@ -81,7 +83,9 @@ rules:
   with: granted
   examples:
   - question: placement
-    given: {other: {requests: {cpu: 1, memory: 4Gi}}, otherContainerStatus: {allocatedResources: {memory: 16Mi}, resources: {requests: {memory: 8Mi}}}}
+    given:
+      other: {requests: {cpu: 1, memory: 4Gi}}
+      otherContainerStatus: {allocatedResources: {memory: 16Mi}, resources: {requests: {memory: 8Mi}}}
     fills: {other.requests.memory: 16Mi, other.requests.cpu: 0}
 
 - name: limit in force
@@ -133,14 +137,16 @@ internal: true
 define:
   isResizing:
     about: >-
-      Whether a resize of a Pod has not finished. A kubelet that has just restarted reports no condition for it. The Pod
-      of the request needs one, because its spec may be an experiment.
+      Whether a resize of a Pod has not finished. A kubelet that has just restarted reports no condition for it, so a request that
+      differs from the status is enough. That does not hold for the Pod of the request, whose spec may be an experiment.
     given: {listed: Pod}
-    is: >-
-      not listed.isFinished
-      and ((any condition in listed.conditions where condition.type in ["PodResizePending", "PodResizeInProgress"])
-      or (listed.presence not in ["new", "running"] and (any container in listed.allContainers where any name in ["cpu", "memory"]
-      where isWaiting(container.requests[name], grantedRequest(listed, container, name)))))
+    let:
+      reportsResize: any condition in listed.conditions where condition.type in ["PodResizePending", "PodResizeInProgress"]
+      isPodOfRequest: listed.presence in ["new", "running"]
+      hasWaitingRequest: >-
+        any container in listed.allContainers where any name in ["cpu", "memory"]
+        where isWaiting(container.requests[name], grantedRequest(listed, container, name))
+    is: not listed.isFinished and (reportsResize or (not isPodOfRequest and hasWaitingRequest))
   isWaiting:
     about: >-
       Whether the node reports another amount than the spec has. A resize removes none, so one that only the status has
@@ -150,15 +156,19 @@ define:
   grantedRequest:
     about: The request that the node allocated to a container. Absent if the node reports no resources for it.
     given: {listed: Pod, container: Container, name: text}
+    let:
+      status: lastStatus(listed, container)
     is: >-
-      if lastStatus(listed, container).resources is present
-      then (if lastStatus(listed, container).allocated is empty then lastStatus(listed, container).requests[name]
-      else lastStatus(listed, container).allocated[name]) otherwise 0 else absent
+      if status.resources is present
+      then (if status.allocated is empty then status.requests[name] else status.allocated[name]) otherwise 0
+      else absent
   grantedLimit:
     about: The limit in force for a container. Absent if the node reports no resources for it.
     given: {listed: Pod, container: Container, name: text}
-    is: if lastStatus(listed, container).resources is present then lastStatus(listed, container).limits[name] otherwise 0 else absent
+    let:
+      status: lastStatus(listed, container)
+    is: if status.resources is present then status.limits[name] otherwise 0 else absent
   withoutOverhead:
-    about: A pod-level amount of the status, which includes the overhead, without it.
+    about: A pod-level amount of the status, minus the overhead that it includes.
     given: {listed: Pod, amounts: quantities, name: text}
     is: amounts[name] - (listed.overhead[name] otherwise 0)

@@ -9,7 +9,8 @@ examples of:
   - about: its own size limit as written, if it is the smallest
     given: {container: {}, volume: {emptyDir: {medium: Memory, sizeLimit: 15Gi}}, allocatable: {memory: 16106127360}}
     concludes: {emptyDirMemorySize: {scratch: 15Gi}}
-  - given: {container: {}, volume: {emptyDir: {medium: Memory, sizeLimit: 16Gi}}, allocatable: {memory: 15Gi}}
+  - about: a sizeLimit above the allocatable memory has no effect
+    given: {container: {}, volume: {emptyDir: {medium: Memory, sizeLimit: 16Gi}}, allocatable: {memory: 15Gi}}
     concludes: {emptyDirMemorySize: {scratch: 15Gi}}
   - about: a size of 0 counts as none
     given: {container: {}, volume: {emptyDir: {medium: Memory, sizeLimit: 0}}, allocatable: {memory: 15Gi}}
@@ -18,7 +19,11 @@ examples of:
     given: {container: {limits: {memory: 3Gi}}, volume: {emptyDir: {medium: Memory}}, allocatable: {memory: 15Gi}}
     concludes: {emptyDirMemorySize: {scratch: 3Gi}}
   - about: if one container has no limit, the Pod has none
-    given: {container: {limits: {memory: 3Gi}}, "pod.spec.containers.1": {name: b, image: b}, volume: {emptyDir: {medium: Memory}}, allocatable: {memory: 15Gi}}
+    given:
+      container: {limits: {memory: 3Gi}}
+      "pod.spec.containers.1": {name: b, image: b}
+      volume: {emptyDir: {medium: Memory}}
+      allocatable: {memory: 15Gi}
     concludes: {emptyDirMemorySize: {scratch: 15Gi}}
   - about: a pod-level limit counts for all containers
     given: {container: {}, podLevel: {limits: {memory: 2Gi}}, volume: {emptyDir: {medium: Memory}}, allocatable: {memory: 15Gi}}
@@ -32,7 +37,8 @@ examples of:
       volume: {emptyDir: {medium: Memory}}
       allocatable: {memory: 15Gi}
     concludes: {emptyDirMemorySize: {scratch: 2Gi}}
-  - since: "1.37"
+  - about: from 1.37, an init container after a sidecar needs a limit of its own
+    since: "1.37"
     given:
       container: {limits: {memory: 1Gi}}
       sidecar: {limits: {memory: 1Gi}}
@@ -42,13 +48,25 @@ examples of:
     concludes: {emptyDirMemorySize: {scratch: 15Gi}}
   - about: an unknown class has no limit; from 1.37, the status of a new Pod is ignored
     kubernetes: "1.36"
-    given: {container: {limits: {memory: 3Gi}}, pod.status: {qosClass: Best}, volume: {emptyDir: {medium: Memory}}, allocatable: {memory: 15Gi}}
+    given:
+      container: {limits: {memory: 3Gi}}
+      pod.status: {qosClass: Best}
+      volume: {emptyDir: {medium: Memory}}
+      allocatable: {memory: 15Gi}
     concludes: {emptyDirMemorySize: {scratch: 15Gi}}
-  - since: "1.37"
-    given: {container: {limits: {memory: 3Gi}}, pod.status: {qosClass: Best}, volume: {emptyDir: {medium: Memory}}, allocatable: {memory: 15Gi}}
+  - about: from 1.37, the class in the status is ignored
+    since: "1.37"
+    given:
+      container: {limits: {memory: 3Gi}}
+      pod.status: {qosClass: Best}
+      volume: {emptyDir: {medium: Memory}}
+      allocatable: {memory: 15Gi}
     concludes: {emptyDirMemorySize: {scratch: 3Gi}}
   - about: the memory limit of the Pod, if it is not above the allocatable memory; a request is not a limit
-    given: {container: {requests: {memory: 1Gi}, limits: {memory: 15Gi}}, volume: {emptyDir: {medium: Memory}}, allocatable: {memory: 16106127360}}
+    given:
+      container: {requests: {memory: 1Gi}, limits: {memory: 15Gi}}
+      volume: {emptyDir: {medium: Memory}}
+      allocatable: {memory: 16106127360}
     concludes: {emptyDirMemorySize: {scratch: 15Gi}}
   - about: a limit of 0 counts as none
     given: {container: {}, pod.status: {qosClass: Guaranteed}, volume: {emptyDir: {medium: Memory}}, allocatable: {memory: 15Gi}}
@@ -63,7 +81,11 @@ examples of:
       allocatable: {memory: 15Gi}
     concludes: {emptyDirMemorySize: {scratch: 15Gi}}
   - about: neither does a pod-level request, nor a request of the containers
-    given: {container: {requests: {memory: 1Gi}}, podLevel: {requests: {memory: 1Gi, cpu: 1}}, volume: {emptyDir: {medium: Memory}}, allocatable: {memory: 15Gi}}
+    given:
+      container: {requests: {memory: 1Gi}}
+      podLevel: {requests: {memory: 1Gi, cpu: 1}}
+      volume: {emptyDir: {medium: Memory}}
+      allocatable: {memory: 15Gi}
     concludes: {emptyDirMemorySize: {scratch: 15Gi}}
   - about: requests alone limit nothing
     given:
@@ -72,18 +94,26 @@ examples of:
       volume: {emptyDir: {medium: Memory}}
       allocatable: {memory: 15Gi}
     concludes: {emptyDirMemorySize: {scratch: 15Gi}}
-  - given:
+  - about: one container without a limit leaves the Pod unlimited
+    given:
       container: {limits: {memory: 1Gi}}
       "pod.spec.containers.1": {name: b, image: b}
       podLevel: {requests: {memory: 2Gi}}
       volume: {emptyDir: {medium: Memory}}
       allocatable: {memory: 15Gi}
     concludes: {emptyDirMemorySize: {scratch: 15Gi}}
-  - given: {container: {limits: {memory: 1}}, volume: {emptyDir: {medium: Memory}}, allocatable: {memory: 15Gi}}
+  - about: a limit of one byte
+    given: {container: {limits: {memory: 1}}, volume: {emptyDir: {medium: Memory}}, allocatable: {memory: 15Gi}}
     concludes: {emptyDirMemorySize: {scratch: "1"}}
-  - given: {container: {limits: {memory: 1Gi}}, sidecar: {requests: {memory: 1Gi}}, volume: {emptyDir: {medium: Memory}}, allocatable: {memory: 15Gi}}
+  - about: a sidecar without a limit leaves the Pod unlimited
+    given:
+      container: {limits: {memory: 1Gi}}
+      sidecar: {requests: {memory: 1Gi}}
+      volume: {emptyDir: {medium: Memory}}
+      allocatable: {memory: 15Gi}
     concludes: {emptyDirMemorySize: {scratch: 15Gi}}
-  - kubernetes: "1.36"
+  - about: up to 1.36, a sidecar's limit of one byte covers the init container after it
+    kubernetes: "1.36"
     given:
       container: {limits: {memory: 1Gi}}
       sidecar: {requests: {memory: 0}, limits: {memory: 1}}

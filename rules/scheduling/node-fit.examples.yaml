@@ -1,7 +1,10 @@
 examples of:
   too many Pods:
   - about: a finished Pod does not count
-    given: {container: {}, nodePods: [{metadata: {name: a}, status: {phase: Succeeded}}, {metadata: {name: b}, status: {phase: Failed}}], allocatable: {pods: 1}}
+    given:
+      container: {}
+      nodePods: [{metadata: {name: a}, status: {phase: Succeeded}}, {metadata: {name: b}, status: {phase: Failed}}]
+      allocatable: {pods: 1}
     silent: true
   - about: a node without a limit for Pods accepts none
     given: {container: {}, allocatable: {cpu: 1}}
@@ -79,10 +82,20 @@ examples of:
       pod.spec.priority: 1
     concludes: {fits: false}
   - about: the kubelet ignores a device that its Node does not list
-    given: {container: {requests: {example.com/gpu: 1}}, pod.metadata: {uid: u}, pod.spec.nodeName: a, node.metadata: {name: a}, allocatable: {pods: 9}}
+    given:
+      container: {requests: {example.com/gpu: 1}}
+      pod.metadata: {uid: u}
+      pod.spec.nodeName: a
+      node.metadata: {name: a}
+      allocatable: {pods: 9}
     silent: true
   - about: but not one that it lists
-    given: {container: {requests: {example.com/gpu: 1}}, pod.metadata: {uid: u}, pod.spec.nodeName: a, node.metadata: {name: a}, allocatable: {pods: 9, example.com/gpu: 0}}
+    given:
+      container: {requests: {example.com/gpu: 1}}
+      pod.metadata: {uid: u}
+      pod.spec.nodeName: a
+      node.metadata: {name: a}
+      allocatable: {pods: 9, example.com/gpu: 0}
     concludes: {fits: false}
   - about: nor a resource of Kubernetes
     given: {container: {requests: {cpu: 1}}, pod.metadata: {uid: u}, pod.spec.nodeName: a, node.metadata: {name: a}, allocatable: {pods: 9}}
@@ -91,10 +104,20 @@ examples of:
     given: {container: {requests: {example.com/gpu: 1}}, pod.spec.nodeName: a, node.metadata: {name: a}, allocatable: {pods: 9}}
     concludes: {fits: false}
   - about: nor for one that waits
-    given: {container: {requests: {example.com/gpu: 1}}, pod.metadata: {uid: u}, pod.spec.nodeName: "", node.metadata: {name: ""}, allocatable: {pods: 9}}
+    given:
+      container: {requests: {example.com/gpu: 1}}
+      pod.metadata: {uid: u}
+      pod.spec.nodeName: ""
+      node.metadata: {name: ""}
+      allocatable: {pods: 9}
     concludes: {fits: false}
   - about: the device of another node does not help
-    given: {container: {requests: {example.com/gpu: 1}}, pod.metadata: {uid: u}, pod.spec.nodeName: b, node.metadata: {name: a}, allocatable: {pods: 9}}
+    given:
+      container: {requests: {example.com/gpu: 1}}
+      pod.metadata: {uid: u}
+      pod.spec.nodeName: b
+      node.metadata: {name: a}
+      allocatable: {pods: 9}
     concludes: {fits: false}
   - about: without allocatable, the capacity counts
     given: {container: {requests: {cpu: 2}}, node.status: {capacity: {pods: 9, cpu: 1}}}
@@ -108,11 +131,17 @@ examples of:
   - about: a request of 0 needs nothing
     given: {container: {requests: {cpu: 0, example.com/gpu: 0}}, allocatable: {pods: 9}}
     silent: true
-  - given: {container: {requests: {example.com/gpu: 2}}, other: {requests: {example.com/gpu: 1}}, allocatable: {pods: 9, example.com/gpu: 2}}
+  - about: extended resources count
+    given:
+      container: {requests: {example.com/gpu: 2}}
+      other: {requests: {example.com/gpu: 1}}
+      allocatable: {pods: 9, example.com/gpu: 2}
     concludes: {fits: false, fitReasons: [Insufficient example.com/gpu]}
-  - given: {container: {requests: {hugepages-2Mi: 4Mi}}, allocatable: {pods: 9, hugepages-2Mi: 2Mi}}
+  - about: so do huge pages
+    given: {container: {requests: {hugepages-2Mi: 4Mi}}, allocatable: {pods: 9, hugepages-2Mi: 2Mi}}
     concludes: {fits: false, fitReasons: [Insufficient hugepages-2Mi]}
-  - given: {container: {requests: {kubernetes.io/batch: 1, attachable-volumes-x: 1}}, allocatable: {pods: 9}}
+  - about: so do resources of kubernetes.io and attachable volumes
+    given: {container: {requests: {kubernetes.io/batch: 1, attachable-volumes-x: 1}}, allocatable: {pods: 9}}
     concludes: {fits: false, fitReasons: [Insufficient attachable-volumes-x, Insufficient kubernetes.io/batch]}
   - about: resources that the scheduler does not know are ignored
     given: {container: {requests: {storage: 1, pods: 5}}, allocatable: {pods: 9}}
@@ -147,16 +176,26 @@ examples of:
     kubernetes: "1.36"
     given:
       container: {requests: {cpu: 300m}}
-      nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 500m}}}, {name: b, image: a, resources: {requests: {cpu: 100m}}}]
-      nodePods.0.status: {containerStatuses: [{name: a, resources: {requests: {cpu: 100m}}, allocatedResources: {cpu: 100m}}, {name: b, resources: {requests: {cpu: 800m}}, allocatedResources: {cpu: 800m}}]}
+      nodePods.0.spec.containers:
+      - {name: a, image: a, resources: {requests: {cpu: 500m}}}
+      - {name: b, image: a, resources: {requests: {cpu: 100m}}}
+      nodePods.0.status:
+        containerStatuses:
+        - {name: a, resources: {requests: {cpu: 100m}}, allocatedResources: {cpu: 100m}}
+        - {name: b, resources: {requests: {cpu: 800m}}, allocatedResources: {cpu: 800m}}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
   - about: from 1.37, the largest total counts, here 600m or 900m
     since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
-      nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 500m}}}, {name: b, image: a, resources: {requests: {cpu: 100m}}}]
-      nodePods.0.status: {containerStatuses: [{name: a, resources: {requests: {cpu: 100m}}, allocatedResources: {cpu: 100m}}, {name: b, resources: {requests: {cpu: 800m}}, allocatedResources: {cpu: 800m}}]}
+      nodePods.0.spec.containers:
+      - {name: a, image: a, resources: {requests: {cpu: 500m}}}
+      - {name: b, image: a, resources: {requests: {cpu: 100m}}}
+      nodePods.0.status:
+        containerStatuses:
+        - {name: a, resources: {requests: {cpu: 100m}}, allocatedResources: {cpu: 100m}}
+        - {name: b, resources: {requests: {cpu: 800m}}, allocatedResources: {cpu: 800m}}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
   - about: the actual resources, if they are the largest
@@ -175,14 +214,16 @@ examples of:
       nodePods.0.status: {containerStatuses: [{name: a, resources: {requests: {cpu: 400m}}, allocatedResources: {cpu: 1}}]}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
-  - since: "1.37"
+  - about: from 1.37, the actual total counts if it is the largest
+    since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
       nodePods.0.status: {containerStatuses: [{name: a, resources: {requests: {cpu: 1}}, allocatedResources: {cpu: 400m}}]}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
-  - since: "1.37"
+  - about: from 1.37, the allocated total counts if it is the largest
+    since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}, limits: {cpu: 1}}}]
@@ -194,14 +235,21 @@ examples of:
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
-      nodePods.0.status: {containerStatuses: [{name: a, resources: {requests: {cpu: 1}}, allocatedResources: {cpu: 1}}, {name: a, resources: {requests: {cpu: 200m}}, allocatedResources: {cpu: 200m}}]}
+      nodePods.0.status:
+        containerStatuses:
+        - {name: a, resources: {requests: {cpu: 1}}, allocatedResources: {cpu: 1}}
+        - {name: a, resources: {requests: {cpu: 200m}}, allocatedResources: {cpu: 200m}}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
-  - since: "1.37"
+  - about: from 1.37, the first of two statuses with one name counts
+    since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
-      nodePods.0.status: {containerStatuses: [{name: a, resources: {requests: {cpu: 1}}, allocatedResources: {cpu: 1}}, {name: a, resources: {requests: {cpu: 200m}}, allocatedResources: {cpu: 200m}}]}
+      nodePods.0.status:
+        containerStatuses:
+        - {name: a, resources: {requests: {cpu: 1}}, allocatedResources: {cpu: 1}}
+        - {name: a, resources: {requests: {cpu: 200m}}, allocatedResources: {cpu: 200m}}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
   - about: without a status, the requests of a container count, not its limits
@@ -214,7 +262,9 @@ examples of:
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
-      nodePods.0.spec.initContainers: [{name: s, image: a, resources: {requests: {cpu: 100m}}, restartPolicy: Always}, {name: i, image: a, resources: {requests: {cpu: 500m}}}]
+      nodePods.0.spec.initContainers:
+      - {name: s, image: a, resources: {requests: {cpu: 100m}}, restartPolicy: Always}
+      - {name: i, image: a, resources: {requests: {cpu: 500m}}}
       nodePods.0.status: {initContainerStatuses: [{name: s, resources: {requests: {cpu: 500m}}, allocatedResources: {cpu: 50m}}]}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
@@ -222,7 +272,9 @@ examples of:
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
-      nodePods.0.spec.initContainers: [{name: s, image: a, resources: {requests: {cpu: 100m}}, restartPolicy: Always}, {name: i, image: a, resources: {requests: {cpu: 500m}}}]
+      nodePods.0.spec.initContainers:
+      - {name: s, image: a, resources: {requests: {cpu: 100m}}, restartPolicy: Always}
+      - {name: i, image: a, resources: {requests: {cpu: 500m}}}
       nodePods.0.status: {initContainerStatuses: [{name: s, resources: {requests: {cpu: 50m}}, allocatedResources: {cpu: 500m}}]}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
@@ -235,7 +287,8 @@ examples of:
       nodePods.0.status: {initContainerStatuses: [{name: i, resources: {requests: {cpu: 50m}}, allocatedResources: {cpu: 1}}]}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
-  - since: "1.37"
+  - about: from 1.37, the actual request of an init container counts
+    since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
@@ -243,7 +296,8 @@ examples of:
       nodePods.0.status: {initContainerStatuses: [{name: i, resources: {requests: {cpu: 1}}, allocatedResources: {cpu: 50m}}]}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
-  - kubernetes: "1.36"
+  - about: in 1.36, the status of an init container is ignored
+    kubernetes: "1.36"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
@@ -259,7 +313,8 @@ examples of:
       nodePods.0.status: {resources: {requests: {cpu: 1}}, allocatedResources: {cpu: 200m}}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
-  - since: "1.37"
+  - about: from 1.37, what is allocated to the whole Pod counts
+    since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
@@ -278,8 +333,12 @@ examples of:
     since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
-      nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 1}}}, {name: b, image: a, resources: {requests: {cpu: 1}}}]
-      nodePods.0.status: {containerStatuses: [{name: a, resources: {requests: {cpu: 200m}}, allocatedResources: {cpu: 200m}}], conditions: [{type: PodResizePending, reason: Infeasible}]}
+      nodePods.0.spec.containers:
+      - {name: a, image: a, resources: {requests: {cpu: 1}}}
+      - {name: b, image: a, resources: {requests: {cpu: 1}}}
+      nodePods.0.status:
+        containerStatuses: [{name: a, resources: {requests: {cpu: 200m}}, allocatedResources: {cpu: 200m}}]
+        conditions: [{type: PodResizePending, reason: Infeasible}]
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
   - about: from 1.36, the pod-level status counts if it is above the pod-level requests
@@ -291,7 +350,8 @@ examples of:
       nodePods.0.status: {resources: {requests: {cpu: 1}}, allocatedResources: {cpu: 200m}}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
-  - since: "1.37"
+  - about: from 1.37, the actual pod-level request counts if it is the largest
+    since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
@@ -299,7 +359,8 @@ examples of:
       nodePods.0.status: {resources: {requests: {cpu: 1}}, allocatedResources: {cpu: 200m}}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
-  - kubernetes: "1.36"
+  - about: in 1.36, the allocated pod-level request counts if it is the largest
+    kubernetes: "1.36"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
@@ -307,7 +368,8 @@ examples of:
       nodePods.0.status: {resources: {requests: {cpu: 200m}}, allocatedResources: {cpu: 1}}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
-  - kubernetes: "1.35"
+  - about: in 1.35, the pod-level status is ignored
+    kubernetes: "1.35"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
@@ -332,7 +394,8 @@ examples of:
       nodePods.0.status: {allocatedResources: {cpu: 1}}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
-  - kubernetes: "1.37"
+  - about: in 1.37, an allocated pod-level request counts only if the status has actual resources too
+    kubernetes: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
@@ -358,7 +421,8 @@ examples of:
       nodePods.0.status: {resources: {requests: {cpu: 500m, memory: 1Gi}}}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
-  - since: "1.37"
+  - about: from 1.37, the pod-level status counts also for a resource without a pod-level request
+    since: "1.37"
     given:
       container: {requests: {memory: 1536Mi}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m, memory: 256Mi}}}]
@@ -375,7 +439,8 @@ examples of:
       nodePods.0.status: {resources: {requests: {cpu: 100m}}, conditions: [{type: PodResizePending, reason: Infeasible}]}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
-  - since: "1.37"
+  - about: from 1.37, too
+    since: "1.37"
     given:
       container: {requests: {memory: 2Gi}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {memory: 256Mi}}}]
@@ -387,15 +452,22 @@ examples of:
     since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
-      nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}, {name: b, image: a, resources: {requests: {cpu: 500m}}}]
-      nodePods.0.status: {containerStatuses: [{name: a, resources: {requests: {cpu: 100m}}, allocatedResources: {cpu: 500m}}, {name: b, resources: {requests: {cpu: 100m}}}]}
+      nodePods.0.spec.containers:
+      - {name: a, image: a, resources: {requests: {cpu: 100m}}}
+      - {name: b, image: a, resources: {requests: {cpu: 500m}}}
+      nodePods.0.status:
+        containerStatuses:
+        - {name: a, resources: {requests: {cpu: 100m}}, allocatedResources: {cpu: 500m}}
+        - {name: b, resources: {requests: {cpu: 100m}}}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
   - about: the actual resources if the status has them, otherwise the allocated ones
     since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
-      nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}, {name: b, image: a, resources: {requests: {cpu: 100m}}}]
+      nodePods.0.spec.containers:
+      - {name: a, image: a, resources: {requests: {cpu: 100m}}}
+      - {name: b, image: a, resources: {requests: {cpu: 100m}}}
       nodePods.0.status: {containerStatuses: [{name: a, allocatedResources: {cpu: 500m}}, {name: b, resources: {requests: {cpu: 600m}}}]}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
@@ -408,11 +480,14 @@ examples of:
       nodePods.0.status: {initContainerStatuses: [{name: i, allocatedResources: {cpu: 1}}]}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
-  - since: "1.37"
+  - about: a sidecar's allocated request adds to the init container after it
+    since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
-      nodePods.0.spec.initContainers: [{name: s, image: a, resources: {requests: {cpu: 100m}}, restartPolicy: Always}, {name: i, image: a, resources: {requests: {cpu: 500m}}}]
+      nodePods.0.spec.initContainers:
+      - {name: s, image: a, resources: {requests: {cpu: 100m}}, restartPolicy: Always}
+      - {name: i, image: a, resources: {requests: {cpu: 500m}}}
       nodePods.0.status: {initContainerStatuses: [{name: s, allocatedResources: {cpu: 600m}}]}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     concludes: {fits: false, fitReasons: [Insufficient cpu]}
@@ -425,7 +500,8 @@ examples of:
       nodePods.0.status: {}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
-  - kubernetes: "1.36"
+  - about: in 1.36, a pod-level limit takes no room
+    kubernetes: "1.36"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
@@ -433,7 +509,8 @@ examples of:
       nodePods.0.status: {resources: {requests: {cpu: 100m}}}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
-  - since: "1.37"
+  - about: nor does it from 1.37, with an empty status
+    since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
@@ -441,7 +518,8 @@ examples of:
       nodePods.0.status: {}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
-  - since: "1.37"
+  - about: nor with the request in the status
+    since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 100m}}}]
@@ -458,7 +536,8 @@ examples of:
       nodePods.0.status: {resources: {requests: {cpu: 500m, hugepages-2Mi: 4Mi}}}
       allocatable: {pods: 9, cpu: 1200m, hugepages-2Mi: 6Mi}
     concludes: {fits: false, fitReasons: [Insufficient hugepages-2Mi]}
-  - kubernetes: "1.36"
+  - about: in 1.36, the pod-level status counts only for resources with a pod-level request
+    kubernetes: "1.36"
     given:
       container: {requests: {hugepages-2Mi: 4Mi}}
       nodePods.0.spec.containers: [{name: a, image: a}]
@@ -480,16 +559,27 @@ examples of:
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 50m}}}]
-      nodePods.0.spec.initContainers: [{name: s, image: a, resources: {requests: {cpu: 50m}}, restartPolicy: Always}, {name: i, image: a, resources: {requests: {cpu: 50m}}}]
-      nodePods.0.status: {initContainerStatuses: [{name: s, resources: {requests: {cpu: 500m}}, allocatedResources: {cpu: 100m}}, {name: i, resources: {requests: {cpu: 50m}}, allocatedResources: {cpu: 600m}}]}
+      nodePods.0.spec.initContainers:
+      - {name: s, image: a, resources: {requests: {cpu: 50m}}, restartPolicy: Always}
+      - {name: i, image: a, resources: {requests: {cpu: 50m}}}
+      nodePods.0.status:
+        initContainerStatuses:
+        - {name: s, resources: {requests: {cpu: 500m}}, allocatedResources: {cpu: 100m}}
+        - {name: i, resources: {requests: {cpu: 50m}}, allocatedResources: {cpu: 600m}}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
-  - since: "1.37"
+  - about: nor the other way round
+    since: "1.37"
     given:
       container: {requests: {cpu: 300m}}
       nodePods.0.spec.containers: [{name: a, image: a, resources: {requests: {cpu: 50m}}}]
-      nodePods.0.spec.initContainers: [{name: s, image: a, resources: {requests: {cpu: 50m}}, restartPolicy: Always}, {name: i, image: a, resources: {requests: {cpu: 50m}}}]
-      nodePods.0.status: {initContainerStatuses: [{name: s, resources: {requests: {cpu: 50m}}, allocatedResources: {cpu: 600m}}, {name: i, resources: {requests: {cpu: 500m}}, allocatedResources: {cpu: 100m}}]}
+      nodePods.0.spec.initContainers:
+      - {name: s, image: a, resources: {requests: {cpu: 50m}}, restartPolicy: Always}
+      - {name: i, image: a, resources: {requests: {cpu: 50m}}}
+      nodePods.0.status:
+        initContainerStatuses:
+        - {name: s, resources: {requests: {cpu: 50m}}, allocatedResources: {cpu: 600m}}
+        - {name: i, resources: {requests: {cpu: 500m}}, allocatedResources: {cpu: 100m}}
       allocatable: {pods: 9, cpu: 1200m, memory: 2Gi}
     silent: true
   - about: the status includes the overhead, and 1.37 adds it again
@@ -532,7 +622,8 @@ examples of:
       nodePods.1: {metadata: {name: second}, spec: {containers: [{name: a, image: a, resources: {requests: {memory: 5E}}}]}}
       allocatable: {pods: 9, cpu: 1, memory: 2Gi}
     silent: true
-  - since: "1.38"
+  - about: from 1.38, a total beyond int64 does not overflow
+    since: "1.38"
     given:
       container: {requests: {memory: 1Gi}}
       other: {requests: {memory: 5E}}
@@ -579,23 +670,40 @@ examples of:
   - about: the API server resets the status of a new Pod
     given: {container: {requests: {cpu: 2}}, pod.spec: {nodeName: a}, pod.status: {phase: Succeeded}, allocatable: {pods: 9, cpu: 1}}
     warns: [Insufficient cpu]
-  - {given: {container: {requests: {cpu: 2}}, allocatable: {pods: 0}}, warns: ["Too many pods, Insufficient cpu"]}
-  - {given: {container: {requests: {cpu: 2}}, allocatable: {cpu: 1}}, warns: [Insufficient cpu]}
-  - {given: {container: {}, pod.metadata: {uid: u}, pod.spec: {nodeName: a}, pod.status: {phase: Failed}, allocatable: {pods: 0}}, silent: true}
+  - about: every shortage is reported
+    given: {container: {requests: {cpu: 2}}, allocatable: {pods: 0}}
+    warns: ["Too many pods, Insufficient cpu"]
+  - about: a Node that does not say how many Pods it allows is not called full
+    given: {container: {requests: {cpu: 2}}, allocatable: {cpu: 1}}
+    warns: [Insufficient cpu]
+  - about: a Pod that has finished on its node needs no room
+    given: {container: {}, pod.metadata: {uid: u}, pod.spec: {nodeName: a}, pod.status: {phase: Failed}, allocatable: {pods: 0}}
+    silent: true
   - about: a Pod that never had a node has not run
     given: {container: {}, pod.metadata: {uid: u}, pod.status: {phase: Failed}, allocatable: {pods: 0}}
     warns: [Too many pods]
-  - {given: {container: {requests: {cpu: 1}}, node: {}}, silent: true}
+  - about: a Node without resources shows no shortage
+    given: {container: {requests: {cpu: 1}}, node: {}}
+    silent: true
 
   incomplete Node:
   - {given: {container: {}, node.status: {capacity: {cpu: 1}}}, concludes: {missingForFit: node.status.capacity.pods}}
-  - {given: {container: {requests: {cpu: 2}}, allocatable: {cpu: 1}}, concludes: {missingForFit: node.status.allocatable.pods, knownFitReasons: [Insufficient cpu]}}
+  - given: {container: {requests: {cpu: 2}}, allocatable: {cpu: 1}}
+    concludes: {missingForFit: node.status.allocatable.pods, knownFitReasons: [Insufficient cpu]}
 
   unknown overhead:
-  - {given: {container: {}, pod.spec: {runtimeClassName: kata}, node: {}}, silent: true}
-  - {given: {container: {}, pod.spec: {runtimeClassName: kata, overhead: {cpu: 1}}, allocatable: {pods: 9}}, silent: true}
-  - {given: {container: {}, pod.spec: {runtimeClassName: kata}, pod.metadata: {uid: u}, allocatable: {pods: 9}}, silent: true}
-  - {given: {container: {}, pod.spec: {runtimeClassName: kata}, runtimeClass: {metadata: {name: kata}}, allocatable: {pods: 9}}, silent: true}
+  - about: an incomplete Node is reported instead
+    given: {container: {}, pod.spec: {runtimeClassName: kata}, node: {}}
+    silent: true
+  - about: the Pod states its overhead
+    given: {container: {}, pod.spec: {runtimeClassName: kata, overhead: {cpu: 1}}, allocatable: {pods: 9}}
+    silent: true
+  - about: a stored Pod has its overhead already
+    given: {container: {}, pod.spec: {runtimeClassName: kata}, pod.metadata: {uid: u}, allocatable: {pods: 9}}
+    silent: true
+  - about: the RuntimeClass is given
+    given: {container: {}, pod.spec: {runtimeClassName: kata}, runtimeClass: {metadata: {name: kata}}, allocatable: {pods: 9}}
+    silent: true
 
   bound elsewhere:
   - {about: no node yet, given: {container: {}, node.metadata: {name: a}}, silent: true}

@@ -1,9 +1,12 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: placement
-version: 0.4.0
+version: 0.4.1
 about: >-
-  How the Pod of the request and the Pods on the node reach the kubelet - each once, with the class and the priority
-  that the API server stores.
+  Which Pods count as being on the node, each once, with the QoS class and the priority that the API server stores. A request may
+  list Pods of other nodes, duplicates, or the Pod that it asks about.
+
+# A `Placement` says what to change in a Pod before the kubelet's rules see it. Its `presence` says how the Pod counts.
+# The `twin` is the entry among the Pods of the node that stands for the Pod of the request.
 rules:
 - name: Pod of another node
   source: podlaw
@@ -18,11 +21,15 @@ rules:
     concludes:
       arrival: {patch: {podlaw: {presence: new}, status: {qosClass: BestEffort}}}
       placements: [{index: 0, patch: {podlaw: {presence: elsewhere}}}]
-  - {about: a Pod without a node may be on this one, question: placement, given: {node.metadata: {name: a}, nodePods: [{spec: {nodeName: a}}, {}]}, silent: true}
+  - about: a Pod without a node may be on this one
+    question: placement
+    given: {node.metadata: {name: a}, nodePods: [{spec: {nodeName: a}}, {}]}
+    silent: true
 
 - name: bound elsewhere
   source: podlaw
   for each: {other: nodePods}
+  # Only the first of these Pods gets the warning, which counts them all.
   when: other.isElsewhere and (no earlier in before(nodePods, other) where earlier.position in elsewhere)
   warn: 'Pods of other nodes do not count: {size(elsewhere)}, such as {other.name} on {other.chosenNode}'
   explain: {at: 'message "nodePods[{other.position}].spec.nodeName"'}
@@ -33,15 +40,20 @@ rules:
     warns: ["Pods of other nodes do not count: 2, such as api on b"]
 
 - name: the Pod of the request
-  about: If the node has this Pod already, it takes that place, and the identity that its author could not write. A manifest alone does not show that it runs.
+  about: >-
+    If the node has this Pod already, it takes that place, and the identity that its author could not write. A manifest alone does
+    not show that it runs.
   source: pod.podStrategy.PrepareForCreate, priority.admitPod
+  let:
+    presence: if twinRuns and (twin.presence otherwise "") is empty then "running" else "new"
+    uid: if pod.uid is empty then twin.uid else absent
+    mirror: if not twinRuns or (twin.mirrorAnnotation otherwise "") is empty then absent else twin.mirrorAnnotation
+    priority: pod.priority otherwise (if pod.priorityClassName is empty then twin.writtenPriority else pod.priorityOfClass)
+    isDaemon: if (owner.kind otherwise "") = "DaemonSet" then true else absent
   conclude:
     arrival: >-
-      Placement(index: twin.position, presence: if twinRuns and (twin.presence otherwise "") is empty then "running" else "new",
-      uid: if pod.uid is empty then twin.uid else absent,
-      mirror: if not twinRuns or (twin.mirrorAnnotation otherwise "") is empty then absent else twin.mirrorAnnotation,
-      priority: pod.priority otherwise (if pod.priorityClassName is empty then twin.writtenPriority else pod.priorityOfClass),
-      qosClass: qosClass, isDaemon: if (owner.kind otherwise "") = "DaemonSet" then true else absent)
+      Placement(index: twin.position, presence: presence, uid: uid, mirror: mirror, priority: priority,
+      qosClass: qosClass, isDaemon: isDaemon)
   examples:
   - question: placement
     given: {container: {}}
@@ -52,7 +64,9 @@ rules:
   for each: {other: nodePods}
   when: twin is present and twin.position = other.position and other.presence is empty
   conclude:
-    placements: 'Placement(index: other.position, presence: "replaced", uid: absent, mirror: absent, priority: absent, qosClass: absent, isDaemon: absent)'
+    placements: >-
+      Placement(index: other.position, presence: "replaced",
+      uid: absent, mirror: absent, priority: absent, qosClass: absent, isDaemon: absent)
   keep: each
   examples:
   - question: placement
@@ -63,7 +77,9 @@ rules:
 - name: not scheduled
   source: podlaw
   let:
-    waiting: list of other for other in nodePods where other.isUnscheduled and other.presence is empty and (arrival.index is absent or other.position != arrival.index)
+    waiting: >-
+      list of other for other in nodePods
+      where other.isUnscheduled and other.presence is empty and (arrival.index is absent or other.position != arrival.index)
     example: item(waiting, 0)
   when: example is present
   warn: 'Pods that the scheduler has not placed do not count: {size(waiting)}, such as {example.name}; set spec.nodeName to count one'
@@ -82,13 +98,17 @@ rules:
     silent: true
 
 - name: a Pod on the node
+  about: A Pod is marked if it does not count, and gets the priority of its class if it states none.
   source: priority.admitPod
   for each: {other: nodePods}
   let: {isAway: other.position in elsewhere or other.isUnscheduled}
   when: isAway or other.original is present or (other.writtenPriority is absent and other.priorityOfClass is present)
   conclude:
     placements: >-
-      Placement(index: other.position, presence: if isAway then "elsewhere" else if other.original is present then "duplicate" else absent,
+      Placement(index: other.position,
+      presence: if isAway then "elsewhere"
+      else if other.original is present then "duplicate"
+      else absent,
       uid: absent, mirror: absent, priority: other.priorityOfClass, qosClass: absent, isDaemon: absent)
   keep: each
   examples:
@@ -150,19 +170,27 @@ internal: true
 define:
   twin:
     about: The Pod on the node that has the UID of the Pod of the request, or else its namespace and name.
-    is: >-
-      (if pod.uid is empty then absent else (first other in nodePods where other.uid = pod.uid and other.position not in elsewhere))
-      otherwise (first other in nodePods where other.name = pod.name and areNamesakes(other, pod) and other.position not in elsewhere)
+    let:
+      byUid: first other in nodePods where other.uid = pod.uid and other.position not in elsewhere
+      byName: first other in nodePods where other.name = pod.name and areNamesakes(other, pod) and other.position not in elsewhere
+    is: (if pod.uid is empty then absent else byUid) otherwise byName
   twinRuns:
-    about: Whether the node has the Pod of the request as more than a manifest, and more than a Pod that waits for a node.
-    is: twin is present and (twin.phase = "Running" or (twin.uid is not empty and (twin.phase != "Pending" or twin.boundNode is not empty)))
+    about: >-
+      Whether the Pod of the request is on the node already: it runs, or it is stored and no longer waits for a node.
+    is: >-
+      twin is present
+      and (twin.phase = "Running" or (twin.uid is not empty and (twin.phase != "Pending" or twin.boundNode is not empty)))
   original:
     about: The earlier Pod on the node of which a Pod is a duplicate.
     given: {listed: Pod}
+    let:
+      byUid: first other in before(nodePods, listed) where other.uid = listed.uid and not other.isUnscheduled
+      byName: >-
+        first other in before(nodePods, listed)
+        where other.name = listed.name and areNamesakes(other, listed) and not other.isUnscheduled
     is: >-
-      (if nodeRepeatsUids and listed.uid is not empty then (first other in before(nodePods, listed) where other.uid = listed.uid and not other.isUnscheduled) else absent)
-      otherwise (if nodeRepeatsNames
-      then (first other in before(nodePods, listed) where other.name = listed.name and areNamesakes(other, listed) and not other.isUnscheduled) else absent)
+      (if nodeRepeatsUids and listed.uid is not empty then byUid else absent)
+      otherwise (if nodeRepeatsNames then byName else absent)
   nodeRepeatsUids:
     about: Whether two Pods on the node have the same UID.
     is: size(distinct(list of other.uid for other in nodePods)) != size(nodePods)
@@ -170,7 +198,7 @@ define:
     about: Whether two Pods on the node have the same name. On most nodes, this saves a search for each Pod.
     is: size(distinct(list of other.name for other in nodePods)) != size(nodePods)
   isElsewhere:
-    about: Whether a Pod belongs to another node. Its rules need the Node, so replicas on different nodes can share an answer without one.
+    about: Whether a Pod belongs to another node. Rules that use this run only with a Node, so other requests can share a cached answer.
     given: {listed: Pod}
     is: node.nodeName is not empty and listed.chosenNode is not empty and listed.chosenNode != node.nodeName
   isUnscheduled:
@@ -195,9 +223,12 @@ define:
   priorityOfClass:
     about: The priority that the class of a Pod stands for. Absent if neither the request nor a Pod on the node tells it.
     given: {listed: Pod}
+    let:
+      podOfSameClass: >-
+        first other in nodePods where other.priorityClassName = listed.priorityClassName and other.writtenPriority is present
     is: >-
       if listed.priorityClassName is empty then absent
       else if priorityClass is present and priorityClass.name = listed.priorityClassName then priorityClass.value
       else if listed.priorityClassName = "system-node-critical" then 2000001000
       else if listed.priorityClassName = "system-cluster-critical" then 2000000000
-      else (first other in nodePods where other.priorityClassName = listed.priorityClassName and other.writtenPriority is present).writtenPriority
+      else podOfSameClass.writtenPriority
