@@ -1,7 +1,10 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: cgroup-files
-version: 0.1.1
-about: The cgroup values under the names of their files. A quota of 0 or -1 and a memory limit of 0 mean no limit.
+version: 0.1.2
+about: >-
+  The values of cgroups.yaml as they appear in the files of a cgroup, such as cpu.max and memory.max. A quota of 0 or -1 and a
+  memory limit of 0 mean no limit.
+
 rules:
 - name: files of the Pod
   source: cm.ResourceConfigForPod
@@ -41,7 +44,14 @@ rules:
     given: {container: {limits: {cpu: 500m, memory: 1Gi}}, secondContainer: {}}
     concludes:
       containerCgroupFiles:
-        app: {cpuMax: 50000 100000, memoryMax: 1Gi, cpuQuota: 50000, cpuPeriod: 100000, memoryMaxBytes: 1073741824, cpuShares: 512, cpuWeight: 59}
+        app:
+          cpuMax: 50000 100000
+          memoryMax: 1Gi
+          cpuQuota: 50000
+          cpuPeriod: 100000
+          memoryMaxBytes: 1073741824
+          cpuShares: 512
+          cpuWeight: 59
         log: {cpuMax: no limit, memoryMax: no limit, cpuShares: 2, cpuWeight: 1}
   - kubernetes: "1.37"
     given:
@@ -57,12 +67,24 @@ internal: true
 define:
   cgroupFiles:
     about: The files of a cgroup with these values.
-    given: {shares: int64, weight: int64, quota: optional int64, period: optional int64, memory: optional int64, reserved: optional int64, low: optional int64, high: optional int64}
+    given:
+      shares: int64
+      weight: int64
+      quota: optional int64
+      period: optional int64
+      memory: optional int64
+      reserved: optional int64
+      low: optional int64
+      high: optional int64
+    let:
+      cpuMax: if quota is present and period is present and isLimit(quota) then message "{quota} {period}" else "no limit"
+      memoryMax: if memory is present and isLimit(memory) then text(binaryQuantity(memory)) else "no limit"
     is: >-
-      CgroupFiles(cpuMax: if quota is present and period is present and isLimit(quota) then message "{quota} {period}" else "no limit",
-      memoryMax: if memory is present and isLimit(memory) then text(binaryQuantity(memory)) else "no limit", cpuShares: shares, cpuWeight: weight,
-      cpuQuota: if isLimit(quota) then quota else absent, cpuPeriod: if isLimit(quota) then period else absent,
-      memoryMaxBytes: if isLimit(memory) then memory else absent, memoryMinBytes: reserved, memoryLowBytes: low, memoryHighBytes: high)
+      CgroupFiles(cpuMax: cpuMax, memoryMax: memoryMax, cpuShares: shares, cpuWeight: weight,
+      cpuQuota: if isLimit(quota) then quota else absent,
+      cpuPeriod: if isLimit(quota) then period else absent,
+      memoryMaxBytes: if isLimit(memory) then memory else absent,
+      memoryMinBytes: reserved, memoryLowBytes: low, memoryHighBytes: high)
   isLimit:
     about: Whether a value limits anything.
     given: {number: optional int64}

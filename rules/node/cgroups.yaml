@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: cgroups
-version: 0.3.2
+version: 0.3.3
 about: >-
   The cgroup values of a Pod and of its containers. Shares and weights divide the CPU between containers. Quotas and
   memory.max are limits; the Pod has them only if all of its containers are limited.
@@ -9,14 +9,16 @@ rules:
 - name: cgroup of the Pod
   source: cm.ResourceConfigForPod
   let:
-    cpu: milliValue(pod.requestsOfPod["cpu"] otherwise 0)
-    mostCpu: milliValue(pod.limitsOfPod["cpu"] otherwise 0)
-    shares: 'if pod.class in ["Guaranteed", "Burstable"] then sharesOf(cpu) else 2'
+    cpuRequest: milliValue(pod.requestsOfPod["cpu"] otherwise 0)
+    cpuLimit: milliValue(pod.limitsOfPod["cpu"] otherwise 0)
+    shares: 'if pod.class in ["Guaranteed", "Burstable"] then sharesOf(cpuRequest) else 2'
     isCpuLimited: pod.class = "Guaranteed" or (pod.class = "Burstable" and isCapped(pod, "cpu"))
   conclude:
     podCgroup: >-
       PodCgroup(cpuShares: shares, cpuWeight: linearWeight(shares), cpuWeightQuadratic: runtimeWeight(shares),
-      cpuQuota: if not isCpuLimited then absent else if enforcesCpu then quotaOf(mostCpu, usedPeriod) else -1,
+      cpuQuota: if not isCpuLimited then absent
+      else if enforcesCpu then quotaOf(cpuLimit, usedPeriod)
+      else -1,
       cpuPeriod: if isCpuLimited then setPeriod else absent,
       memoryMax: pod.memoryCap,
       memoryMin: if pod.memoryRequest > 0 and reservedAsMin(pod) then pod.memoryRequest else absent,
@@ -27,21 +29,22 @@ rules:
   - about: requests equal to limits - Guaranteed
     given: {container: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1, memory: 1Gi}}, node.status: {capacity: {memory: 16Gi}}}
     kubernetes: "1.35"
-    concludes: {podCgroup: {cpuShares: 1024, cpuWeight: 39, cpuWeightQuadratic: 100, cpuQuota: 100000, cpuPeriod: 100000, memoryMax: 1073741824}}
+    concludes:
+      podCgroup: {cpuShares: 1024, cpuWeight: 39, cpuWeightQuadratic: 100, cpuQuota: 100000, cpuPeriod: 100000, memoryMax: 1073741824}
 
 - name: cgroup of a container
   source: kuberuntime.generateLinuxContainerResources
   for each: {container: pod.allContainers}
   let:
-    shares: sharesOf(milliValue(container.requests["cpu"] otherwise (limitFor(pod, container, "cpu") otherwise 0)))
-    mostCpu: milliValue(limitFor(pod, container, "cpu") otherwise 0)
-    mostMemory: value(limitFor(pod, container, "memory") otherwise 0)
+    cpuLimit: limitFor(pod, container, "cpu") otherwise 0
+    shares: sharesOf(milliValue(container.requests["cpu"] otherwise cpuLimit))
+    memoryLimit: value(limitFor(pod, container, "memory") otherwise 0)
   conclude:
     containerCgroups[container.name]: >-
       ContainerCgroup(cpuShares: shares, cpuWeight: runtimeWeight(shares), cpuWeightLinear: linearWeight(shares),
-      cpuQuota: if enforcesCpu then quotaOf(mostCpu, usedPeriod) else absent,
+      cpuQuota: if enforcesCpu then quotaOf(milliValue(cpuLimit), usedPeriod) else absent,
       cpuPeriod: if enforcesCpu then usedPeriod else absent,
-      memoryMax: if mostMemory = 0 then absent else mostMemory,
+      memoryMax: if memoryLimit = 0 then absent else memoryLimit,
       memoryMin: minFor(pod, container.memoryRequested), memoryLow: lowFor(pod, container.memoryRequested),
       memoryHigh: highFor(pod, container),
       unlimitedHigh: noHigh,
@@ -51,7 +54,16 @@ rules:
   - about: requests equal to limits
     kubernetes: "1.35"
     given: {container: {requests: {cpu: 1, memory: 1Gi}, limits: {cpu: 1, memory: 1Gi}}, node.status: {capacity: {memory: 16Gi}}}
-    concludes: {containerCgroups: {app: {cpuShares: 1024, cpuWeight: 100, cpuWeightLinear: 39, cpuQuota: 100000, cpuPeriod: 100000, memoryMax: 1073741824, memoryOomGroup: 1}}}
+    concludes:
+      containerCgroups:
+        app:
+          cpuShares: 1024
+          cpuWeight: 100
+          cpuWeightLinear: 39
+          cpuQuota: 100000
+          cpuPeriod: 100000
+          memoryMax: 1073741824
+          memoryOomGroup: 1
 
 - name: node without memory
   source: qos.GetContainerOOMScoreAdjust
@@ -101,9 +113,12 @@ define:
     - {since: "1.34", until: "1.35", is: linearWeight(shares)}
     - {since: "1.35", is: quadraticWeight(shares)}
   quadraticWeight:
-    about: The CPU weight by the newer formula of that library.
+    about: The CPU weight by the newer formula of container runtimes. 2 shares give 1, 1024 give 100, and 262144 give 10000.
     given: {shares: int64}
-    is: int64(ceiling(power(float64(10), weightExponent(log2(float64(shares)) otherwise float64(0))) otherwise float64(0)))
+    let:
+      logarithm: log2(float64(shares)) otherwise float64(0)
+      weight: power(float64(10), weightExponent(logarithm)) otherwise float64(0)
+    is: int64(ceiling(weight))
   weightExponent:
     about: The exponent in that formula, for the logarithm of the shares.
     given: {logarithm: float64}
@@ -111,22 +126,23 @@ define:
   memoryCap:
     about: The memory limit of the Pod. Absent if it is not limited.
     given: {pod: Pod}
-    is: >-
-      if pod.class = "Guaranteed" or (pod.class = "Burstable" and isCapped(pod, "memory"))
-      then value(pod.limitsOfPod["memory"] otherwise 0) else absent
+    let:
+      isLimited: pod.class = "Guaranteed" or (pod.class = "Burstable" and isCapped(pod, "memory"))
+    is: if isLimited then value(pod.limitsOfPod["memory"] otherwise 0) else absent
   hugePages:
     about: Bytes of huge pages by page size, from the requests. Different spellings of one size are added.
     given: {pod: Pod}
+    let:
+      pageSizes: distinct(list of pageBytes(name) for name in keys of pod.requestsOfPod where pageBytes(name) is not empty)
     is: >-
-      map of size: (sum of value(pod.requestsOfPod[name]) for name in keys of pod.requestsOfPod
-      where pageBytes(name) = size) for size in distinct(list of pageBytes(name) for name in keys of pod.requestsOfPod
-      where pageBytes(name) is not empty)
+      map of size: (sum of value(pod.requestsOfPod[name]) for name in keys of pod.requestsOfPod where pageBytes(name) = size)
+      for size in pageSizes
   pageBytes:
     about: The page size in the name of a huge page resource. Empty for other resources.
     given: {name: text}
-    is: >-
-      if startsWith(name, "hugepages-") and quantity(after(name, "hugepages-")) is present
-      then text(value(quantity(after(name, "hugepages-")))) else ""
+    let:
+      pageSize: quantity(after(name, "hugepages-"))
+    is: if startsWith(name, "hugepages-") and pageSize is present then text(value(pageSize)) else ""
   reservedAsMin:
     about: >-
       Whether the memory request is protected by memory.min. From 1.36, only for Guaranteed Pods with tiered
@@ -149,7 +165,8 @@ define:
     - since: "1.36"
       is: >-
         if not hasMemoryQos or (memory != 0 and reservedAsLow(pod)) then absent
-        else if reservedAsMin(pod) then memory else 0
+        else if reservedAsMin(pod) then memory
+        else 0
   lowFor:
     about: The memory.low of a container with this request.
     given: {pod: Pod, memory: int64}
@@ -158,7 +175,8 @@ define:
     - since: "1.36"
       is: >-
         if not hasMemoryQos or (memory != 0 and reservedAsMin(pod)) then absent
-        else if reservedAsLow(pod) then memory else 0
+        else if reservedAsLow(pod) then memory
+        else 0
   limitFor:
     about: The limit of a container, its own or the one at pod level.
     given: {pod: Pod, container: Container, name: text}
@@ -174,7 +192,7 @@ define:
     - {until: "1.37", is: hasMemoryQos}
     - {since: "1.37", is: hasMemoryQos and kubeletConfig.throttlingFactor is present}
   noHigh:
-    about: From 1.37, the kubelet resets values of earlier kubelets if the feature is off.
+    about: The value that resets memory.high. From 1.37, the kubelet writes it if MemoryQoS is off, to undo what an earlier kubelet set.
     versions:
     - {until: "1.37", is: absent}
     - {since: "1.37", is: 'if hasMemoryQos then absent else "max"'}
@@ -185,19 +203,23 @@ define:
       if factor is present and pagesBetween(request, limit, factor) > request
       then pagesBetween(request, limit, factor) else absent
   pagesBetween:
-    about: The same number, rounded down to whole pages.
+    about: The point between a request and a limit that the factor gives, rounded down to whole pages.
     given: {request: int64, limit: int64, factor: float64}
-    is: >-
-      int64(floor(float64(request) + (float64(limit) - float64(request)) * factor) / float64(4096)) * 4096
+    let:
+      point: float64(request) + (float64(limit) - float64(request)) * factor
+    is: int64(floor(point) / float64(4096)) * 4096
   slowsDownAbove:
     about: The memory.high of the Pod, from 1.37.
     given: {pod: Pod}
     versions:
     - {until: "1.37", is: absent}
     - since: "1.37"
+      let:
+        usesPodLevel: pod.podLevelRequests is not empty or pod.podLevelLimits is not empty
       is: >-
-        if hasMemoryQos and (pod.podLevelRequests is not empty or pod.podLevelLimits is not empty) and isCapped(pod, "memory")
-        then between(pod.memoryRequest, pod.memoryLimit, throttlingFactor) else absent
+        if hasMemoryQos and usesPodLevel and isCapped(pod, "memory")
+        then between(pod.memoryRequest, pod.memoryLimit, throttlingFactor)
+        else absent
   memoryRequest:
     about: The memory request of the Pod in bytes.
     given: {pod: Pod}
@@ -213,10 +235,10 @@ define:
     - until: "1.37"
       is: if hasMemoryQos and container.memoryRequested != container.memoryLimited then container.highest else absent
     - since: "1.37"
-      is: >-
-        if hasMemoryQos and not (container.memoryLimited = 0 and (pod.podLevelLimits["memory"] otherwise 0) != 0)
-        and (container.memoryRequested != container.memoryLimited or container.memoryRequested = 0)
-        then container.highest else absent
+      let:
+        hasOnlyPodLevelLimit: container.memoryLimited = 0 and (pod.podLevelLimits["memory"] otherwise 0) != 0
+        canBurst: container.memoryRequested != container.memoryLimited or container.memoryRequested = 0
+      is: if hasMemoryQos and not hasOnlyPodLevelLimit and canBurst then container.highest else absent
   highest:
     about: >-
       The memory.high between the container's own request and limit. Without a limit, the allocatable memory of

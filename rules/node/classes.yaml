@@ -1,24 +1,21 @@
 ruleset: classes
-version: 0.4.0
+version: 0.4.1
 about: >-
   The QoS class as the kubelet sees it - the one in the status, or else the one that the resources give. An unknown
   class in the status is treated as none of the three.
-internal: true
-tables:
-  tierOf:
-    about: The parent of the cgroups of Pods of a class.
-    by: [class]
-    gives: text
-    rows: {Guaranteed: kubepods, Burstable: kubepods/burstable, BestEffort: kubepods/besteffort}
-    otherwise: ""
+
 rules:
 - name: reason and tier
   source: qos.ComputePodQOS, cm.GetPodContainerName
+  let:
+    # The usual reason restates qos-class.yaml, so it could be wrong under a folder that changes that rule.
+    isRuleChanged: any name in changedRuleSets where name in ["qos-class/*", "qos-class/class"]
   conclude:
     cgroupTier: tierOf[pod.class]
     qosReason: >-
-      if (any name in changedRuleSets where name in ["qos-class/*", "qos-class/class"]) then "the rule set qos-class is changed"
-      else if pod.class != pod.computedClass then message "the class in its status is fixed for life; its resources would give {pod.computedClass}"
+      if isRuleChanged then "the rule set qos-class is changed"
+      else if pod.class != pod.computedClass
+      then message "the class in its status is fixed for life; its resources would give {pod.computedClass}"
       else pod.classReason
   examples:
   - given: {container: {}}
@@ -37,10 +34,21 @@ rules:
     concludes: {qosReason: "container app has a cpu request of 0 and a limit of 1"}
   - given: {container: {}, pod.status: {qosClass: Guaranteed}}
     concludes: {qosReason: the class in its status is fixed for life; its resources would give BestEffort}
-  - {kubernetes: "1.36", given: {container: {}, podLevel: {}}, concludes: {qosReason: the pod-level resources set no cpu or memory request or limit}}
+  - kubernetes: "1.36"
+    given: {container: {}, podLevel: {}}
+    concludes: {qosReason: the pod-level resources set no cpu or memory request or limit}
   - {kubernetes: "1.37", given: {container: {}, podLevel: {}}, concludes: {qosReason: no container sets a cpu or memory request or limit}}
   - {given: {changedRuleSets: [qos-class/*], container: {}}, concludes: {qosReason: the rule set qos-class is changed}}
   - {given: {changedRuleSets: [qos-class/class], container: {}}, concludes: {qosReason: the rule set qos-class is changed}}
+
+internal: true
+tables:
+  tierOf:
+    about: The parent of the cgroups of Pods of a class.
+    by: [class]
+    gives: text
+    rows: {Guaranteed: kubepods, Burstable: kubepods/burstable, BestEffort: kubepods/besteffort}
+    otherwise: ""
 
 define:
   class:

@@ -49,14 +49,17 @@ examples of:
     kubernetes: "1.36"
     given: {container: {requests: {memory: 2Gi}}, podLevel: {requests: {memory: 1Gi}}, node.status: {capacity: {memory: 16Gi}}}
     concludes: {oomScoreAdj: {app: 938}}
-  - kubernetes: "1.37"
+  - about: from 1.37, a pod-level request below that of the containers changes nothing
+    kubernetes: "1.37"
     given: {container: {requests: {memory: 2Gi}}, podLevel: {requests: {memory: 1Gi}}, node.status: {capacity: {memory: 16Gi}}}
     concludes: {oomScoreAdj: {app: 875}}
   - about: exact to the byte
     given: {container: {requests: {memory: 500}}, node.status: {capacity: {memory: 1000}}}
     concludes: {oomScoreAdj: {app: 500}}
-  - given: {container: {}, podLevel: {requests: {memory: 500}}, node.status: {capacity: {memory: 1000}}}
+  - about: a single container gets all of the pod-level request
+    given: {container: {}, podLevel: {requests: {memory: 500}}, node.status: {capacity: {memory: 1000}}}
     concludes: {oomScoreAdj: {app: 500}}
-  - kubernetes: "1.37"
+  - about: from 1.37, the share of a container is never negative
+    kubernetes: "1.37"
     given: {container: {requests: {memory: 500}}, podLevel: {requests: {memory: 400}}, node.status: {capacity: {memory: 1000}}}
     concludes: {oomScoreAdj: {app: 500}}

@@ -13,7 +13,10 @@ rules:
   keep: each
   examples:
   - question: usage
-    given: {first: {}, second: {}, statistics: {memory: {workingSetBytes: 1048576}, ephemeral-storage: {usedBytes: 2048}, process_stats: {process_count: 3}}}
+    given:
+      first: {}
+      second: {}
+      statistics: {memory: {workingSetBytes: 1048576}, ephemeral-storage: {usedBytes: 2048}, process_stats: {process_count: 3}}
     concludes: {usage: [{pod: web, amounts: {memory: 1Mi, ephemeral-storage: 2Ki, pids: "3"}}]}
   - about: an assumed usage replaces all statistics of the Pod of the request
     question: usage
@@ -24,7 +27,9 @@ rules:
       secondStatistics: {memory: {workingSetBytes: 9}}
       assumedUsage: {ephemeral-storage: 2Ki, pids: "3"}
     concludes:
-      usage: [{pod: web, amounts: {memory: "0", ephemeral-storage: 2Ki, pids: "3"}}, {pod: api, amounts: {memory: "9", ephemeral-storage: "0", pids: "0"}}]
+      usage:
+      - {pod: web, amounts: {memory: "0", ephemeral-storage: 2Ki, pids: "3"}}
+      - {pod: api, amounts: {memory: "9", ephemeral-storage: "0", pids: "0"}}
   - question: usage
     given: {first: {podlaw: {presence: new}}, summary: {}, assumedUsage: {memory: 1Mi}}
     concludes: {usage: [{pod: web, amounts: {memory: 1Mi, ephemeral-storage: "0", pids: "0"}}]}

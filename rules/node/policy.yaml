@@ -37,6 +37,7 @@ shares:
 - classLimits
 - isLimitedThroughout
 
+# What a request can ask. A question runs its `stages`, and `needs` these inputs of facts.yaml.
 questions:
 - question: totals
   about: The requests, the limits and the QoS class of a stored Pod, as the kubelet sees them.
@@ -98,7 +99,9 @@ questions:
   about: >-
     One cycle of the eviction manager - thresholds, conditions and possible evictions. The answer contains the state
     for the next cycle.
-  stages: [kubeletSettings, summaryOrigin, assumedUsage, statistics, evictionSettings, localStorage, nodePressure, ranking, nodePressureEviction, evicted, kubeletAdmission]
+  stages:
+    [kubeletSettings, summaryOrigin, assumedUsage, statistics, evictionSettings, localStorage, nodePressure, ranking,
+     nodePressureEviction, evicted, kubeletAdmission]
   needs: [nodePods, summary, at]
   answers:
   - configError
@@ -120,9 +123,13 @@ questions:
 - question: outlook
   internal: true
   about: For each Pod, whether the kubelet evicts it, and its rank for each signal with the reason.
-  stages: [kubeletSettings, summaryOrigin, assumedUsage, statistics, evictionSettings, localStorage, nodePressure, everySignal, ranking, nodePressureEviction, evicted, outlook, laterCycles, newPod]
+  stages:
+    [kubeletSettings, summaryOrigin, assumedUsage, statistics, evictionSettings, localStorage, nodePressure, everySignal, ranking,
+     nodePressureEviction, evicted, outlook, laterCycles, newPod]
   needs: [nodePods, summary]
-  answers: [outlooks, laterCycles, victims, hasAssumedThresholds, fitDoubts, missingUsage, ranks, usageThresholds, nodeConditions, shortages, obstacle]
+  answers:
+    [outlooks, laterCycles, victims, hasAssumedThresholds, fitDoubts, missingUsage, ranks, usageThresholds, nodeConditions,
+     shortages, obstacle]
   in reports: false
 - question: newPod
   internal: true
@@ -139,6 +146,7 @@ questions:
   needs: [pod, assumedUsage]
   in reports: false
 
+# The steps of the kubelet, in order, each with its rule sets.
 stages:
 - stage: kubeletSettings
   about: The kubelet checks its settings.

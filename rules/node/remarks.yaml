@@ -2,8 +2,8 @@
 ruleset: remarks
 version: 0.2.0
 about: >-
-  Where a node differs from what the spec of a Pod suggests - during a resize, after one, and because the kernel counts
-  memory in pages. Pages are taken to have 4Ki.
+  Remarks on where a node differs from what the spec of a Pod suggests: during a resize, after one, and because the kernel counts
+  memory in pages, which are taken to have 4Ki.
 
 rules:
 - name: resize that waits
@@ -30,7 +30,8 @@ rules:
   - about: an amount that the resize adds is 0 until then
     given: {container: {}, pod.spec.containers.0.podlaw: {requests: {cpu: 1}}}
     concludes:
-      remarks: [{kind: pendingResize, part: the Pod, text: "its resize has not finished, so the kubelet uses a cpu request of 0 for app, not 1"}]
+      remarks:
+      - {kind: pendingResize, part: the Pod, text: "its resize has not finished, so the kubelet uses a cpu request of 0 for app, not 1"}
 
 - name: score after a resize
   about: The runtime sets the score when it starts a container. Nothing in a Pod tells its earlier request.
@@ -44,17 +45,38 @@ rules:
   examples:
   - given: {container: {requests: {memory: 1Mi}}, pod.metadata: {generation: 2}, pod.status: {phase: Running}}
     concludes:
-      remarks: [{kind: keptAfterResize, part: the Pod, text: "if a resize changed a memory request, containers keep their old OOM score until they restart"}]
+      remarks:
+      - kind: keptAfterResize
+        part: the Pod
+        text: "if a resize changed a memory request, containers keep their old OOM score until they restart"
   - about: of two changes, one has finished
-    given: {container: {requests: {memory: 1Mi}}, pod.spec.containers.0.podlaw: {requests: {cpu: 1}}, pod.metadata: {generation: 3}, pod.status: {phase: Running}}
-    concludes: {}
+    given:
+      container: {requests: {memory: 1Mi}}
+      pod.spec.containers.0.podlaw: {requests: {cpu: 1}}
+      pod.metadata: {generation: 3}
+      pod.status: {phase: Running}
+    concludes:
+      remarks:
+      - {kind: pendingResize, part: the Pod, text: "its resize has not finished, so the kubelet uses a cpu request of 0 for app, not 1"}
+      - kind: keptAfterResize
+        part: the Pod
+        text: "if a resize changed a memory request, containers keep their old OOM score until they restart"
   - about: its only change still waits
-    given: {container: {requests: {memory: 1Mi}}, pod.spec.containers.0.podlaw: {requests: {cpu: 1}}, pod.metadata: {generation: 2}, pod.status: {phase: Running}}
+    given:
+      container: {requests: {memory: 1Mi}}
+      pod.spec.containers.0.podlaw: {requests: {cpu: 1}}
+      pod.metadata: {generation: 2}
+      pod.status: {phase: Running}
     silent: true
   - {given: {container: {requests: {memory: 1Mi}}, pod.metadata: {generation: 1}, pod.status: {phase: Running}}, silent: true}
   - {given: {container: {requests: {memory: 1Mi}}, pod.metadata: {generation: 2}, pod.status: {phase: Pending}}, silent: true}
   - {given: {container: {}, pod.metadata: {generation: 2}, pod.status: {phase: Running}}, silent: true}
-  - given: {container: {requests: {memory: 1Mi}}, pod.spec.priority: 2000001000, pod.spec.priorityClassName: system-node-critical, pod.metadata: {generation: 2}, pod.status: {phase: Running}}
+  - given:
+      container: {requests: {memory: 1Mi}}
+      pod.spec.priority: 2000001000
+      pod.spec.priorityClassName: system-node-critical
+      pod.metadata: {generation: 2}
+      pod.status: {phase: Running}
     silent: true
 
 - name: volume after a resize
@@ -75,7 +97,10 @@ rules:
       pod.metadata: {generation: 2}
       pod.status: {phase: Running}
     concludes:
-      remarks: [{kind: keptAfterResize, part: volume ram, text: "if a resize changed the memory limit, volume ram keeps its old size until the Pod is replaced"}]
+      remarks:
+      - kind: keptAfterResize
+        part: volume ram
+        text: "if a resize changed the memory limit, volume ram keeps its old size until the Pod is replaced"
   - kubernetes: "1.38"
     given:
       container: {requests: {cpu: 1, memory: 1Mi}, limits: {cpu: 1, memory: 1Mi}}
@@ -83,7 +108,12 @@ rules:
       pod.metadata: {generation: 2}
       pod.status: {phase: Running}
     silent: true
-  - {given: {container: {}, pod.spec.volumes: [{name: ram, emptyDir: {medium: Memory}}], pod.metadata: {generation: 2}, pod.status: {phase: Running}}, silent: true}
+  - given:
+      container: {}
+      pod.spec.volumes: [{name: ram, emptyDir: {medium: Memory}}]
+      pod.metadata: {generation: 2}
+      pod.status: {phase: Running}
+    silent: true
   - {given: {container: {limits: {memory: 1Mi}}, pod.spec.volumes: [{name: ram, emptyDir: {medium: Memory}}]}, silent: true}
 
 - name: limit of a container in pages
@@ -96,7 +126,11 @@ rules:
   examples:
   - given: {container: {limits: {memory: 300M}}, secondContainer: {}}
     concludes:
-      remarks: [{kind: pageRounding, part: container app, bytes: 299999232, text: "the kernel rounds memory.max of container app down to whole pages: 299999232 bytes"}]
+      remarks:
+      - kind: pageRounding
+        part: container app
+        bytes: 299999232
+        text: "the kernel rounds memory.max of container app down to whole pages: 299999232 bytes"
   - {given: {container: {limits: {memory: 4Ki}}}, silent: true}
 
 - name: limit of the Pod in pages
@@ -108,35 +142,48 @@ rules:
   examples:
   - given: {container: {limits: {memory: 8Ki}}, pod.spec.overhead: {memory: 1}}
     concludes:
-      remarks: [{kind: pageRounding, part: the Pod, bytes: 8192, text: "the kernel rounds memory.max of the Pod down to whole pages: 8192 bytes"}]
+      remarks:
+      - {kind: pageRounding, part: the Pod, bytes: 8192, text: "the kernel rounds memory.max of the Pod down to whole pages: 8192 bytes"}
   - {given: {container: {limits: {memory: 4Ki}}}, silent: true}
 
 - name: size of a volume in pages
   source: Linux, shmem_parse_one
   for each: {name: keys of emptyDirMemorySize}
-  let: {written: "value(quantity(emptyDirMemorySize[name]))"}
+  let:
+    written: value(quantity(emptyDirMemorySize[name]))
   when: written is present and pastPage(written) != 0
-  conclude:
-    remarks: >-
-      Remark(kind: "pageRounding", part: "volume " + name, bytes: written - pastPage(written) + kernelPageSize,
-      text: message "the kernel rounds the size of volume {name} up to whole pages: {written - pastPage(written) + kernelPageSize} bytes")
+  conclude: {remarks: 'volumeInWholePages(name, written)'}
   keep: each
   examples:
-  - given: {container: {}, pod.spec.volumes: [{name: ram, emptyDir: {medium: Memory, sizeLimit: 10M}}], node.status: {capacity: {memory: 1Gi}}}
+  - given:
+      container: {}
+      pod.spec.volumes: [{name: ram, emptyDir: {medium: Memory, sizeLimit: 10M}}]
+      node.status: {capacity: {memory: 1Gi}}
     concludes:
-      remarks: [{kind: pageRounding, part: volume ram, bytes: 10002432, text: "the kernel rounds the size of volume ram up to whole pages: 10002432 bytes"}]
-  - {given: {container: {}, pod.spec.volumes: [{name: ram, emptyDir: {medium: Memory}}], node.status: {capacity: {memory: 1Gi}}}, silent: true}
+      remarks:
+      - kind: pageRounding
+        part: volume ram
+        bytes: 10002432
+        text: "the kernel rounds the size of volume ram up to whole pages: 10002432 bytes"
+  - given: {container: {}, pod.spec.volumes: [{name: ram, emptyDir: {medium: Memory}}], node.status: {capacity: {memory: 1Gi}}}
+    silent: true
 
 internal: true
 define:
   waitingAmounts:
     about: The amounts of a Pod that a resize has not changed yet, in words.
     given: {pod: Pod}
-    is: >-
-      (list of words for container in pod.allContainers
-      for words in notYet(container.name, "request", container.requests, container.wantedRequests) + notYet(container.name, "limit", container.limits, container.wantedLimits))
-      + (if pod.resources is present then notYet("the Pod", "request", pod.resources.requests, pod.resources.wantedRequests)
-      + notYet("the Pod", "limit", pod.resources.limits, pod.resources.wantedLimits) else [])
+    let:
+      ofContainers: >-
+        list of words for container in pod.allContainers
+        for words in notYet(container.name, "request", container.requests, container.wantedRequests)
+        + notYet(container.name, "limit", container.limits, container.wantedLimits)
+      ofPod: >-
+        if pod.resources is present
+        then notYet("the Pod", "request", pod.resources.requests, pod.resources.wantedRequests)
+        + notYet("the Pod", "limit", pod.resources.limits, pod.resources.wantedLimits)
+        else []
+    is: ofContainers + ofPod
   notYet:
     about: The same for one list of requests or limits.
     given: {holder: text, side: text, current: quantities, future: quantities}
@@ -145,9 +192,12 @@ define:
   mayBeResized:
     about: Whether the spec of a running Pod has changed, apart from a resize of requests that waits.
     given: {pod: Pod}
-    is: >-
-      pod.generation > 1 and pod.phase = "Running"
-      and (pod.generation > 2 or (no container in pod.allContainers where container.wantedRequests is not empty))
+    let:
+      # The generation of a Pod is 1 at first, and rises with each change of its spec.
+      hasChanged: pod.generation > 1
+      hasChangedAgain: pod.generation > 2
+      noRequestWaits: no container in pod.allContainers where container.wantedRequests is not empty
+    is: hasChanged and pod.phase = "Running" and (hasChangedAgain or noRequestWaits)
   kernelPageSize:
     about: The bytes of a memory page.
     is: value(4Ki)
@@ -158,6 +208,16 @@ define:
   inWholePages:
     about: The remark about a memory limit that is not a whole number of pages.
     given: {part: text, written: int64}
+    let:
+      size: written - pastPage(written)
     is: >-
-      Remark(kind: "pageRounding", part: part, bytes: written - pastPage(written),
-      text: message "the kernel rounds memory.max of {part} down to whole pages: {written - pastPage(written)} bytes")
+      Remark(kind: "pageRounding", part: part, bytes: size,
+      text: message "the kernel rounds memory.max of {part} down to whole pages: {size} bytes")
+  volumeInWholePages:
+    about: The remark about a volume whose size is not a whole number of pages.
+    given: {name: text, written: int64}
+    let:
+      size: written - pastPage(written) + kernelPageSize
+    is: >-
+      Remark(kind: "pageRounding", part: "volume " + name, bytes: size,
+      text: message "the kernel rounds the size of volume {name} up to whole pages: {size} bytes")

@@ -1,15 +1,20 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: statistics
-version: 0.4.0
-about: Statistics and Pods that do not belong together. The definition `summaryEntry` says how they are matched.
+version: 0.4.1
+about: >-
+  Warnings about statistics that belong to no Pod, and about Pods that have none. `summaryEntry` in pods.yaml says how the two are
+  matched.
+
 rules:
 - name: without Pod
   source: podlaw
   for each: {entry: unmatchedEntries}
   let:
     problem: >-
-      if entry.name is empty and entry.uid is empty then message "an entry are not used: pods[{entry.position}].podRef.name is missing in the summary"
-      else message "Pod {quoted(entry.name)} (namespace {quoted(entry.namespace)}, UID {quoted(entry.uid)}) are not used: they match no Pod, or a later entry replaces them"
+      if entry.name is empty and entry.uid is empty
+      then message "an entry are not used: pods[{entry.position}].podRef.name is missing in the summary"
+      else message "Pod {quoted(entry.name)} (namespace {quoted(entry.namespace)}, UID {quoted(entry.uid)}) are not used:
+      they match no Pod, or a later entry replaces them"
   warn: the statistics of {problem}
   explain: {at: 'message "summary.pods[{entry.position}].podRef"'}
   examples:
@@ -22,14 +27,18 @@ rules:
   - about: an entry that names no Pod belongs to none of several
     given: {nodePods: [{metadata: {name: web}}, {metadata: {name: api}}], summary: {pods: [{podRef: {}}]}}
     warns: ["the statistics of an entry are not used: pods[0].podRef.name is missing in the summary"]
-  - {given: {nodePods: [{metadata: {name: web}}], summary: {pods: [{podRef: {}}]}}, silent: true}
+  - {about: but to a single one, given: {nodePods: [{metadata: {name: web}}], summary: {pods: [{podRef: {}}]}}, silent: true}
   - given: {nodePods: [{metadata: {name: web}}], summary: {pods: [{podRef: {name: api}}]}}
     warns: ['the statistics of Pod "api" (namespace "", UID "") are not used: they match no Pod, or a later entry replaces them']
-  - {given: {first: {}, statistics: {}}, silent: true}
-  - {given: {first: {}, statistics: {podRef: {name: web, namespace: default}}}, silent: true}
-  - {given: {first: {metadata: {name: web}}, statistics: {podRef: {name: web, uid: u}}}, silent: true}
-  - {given: {first: {metadata: {uid: u, annotations: {kubernetes.io/config.mirror: web}}}, statistics: {}}, silent: true}
-  - {given: {first: {podlaw: {presence: running}}, statistics: {}, assumedUsage: {memory: "1"}}, silent: true}
+  - {about: matched by UID, given: {first: {}, statistics: {}}, silent: true}
+  - {about: by name if the entry has no UID, given: {first: {}, statistics: {podRef: {name: web, namespace: default}}}, silent: true}
+  - {about: or if the Pod has none, given: {first: {metadata: {name: web}}, statistics: {podRef: {name: web, uid: u}}}, silent: true}
+  - about: by the annotation of a mirror Pod
+    given: {first: {metadata: {uid: u, annotations: {kubernetes.io/config.mirror: web}}}, statistics: {}}
+    silent: true
+  - about: an assumed usage keeps the match
+    given: {first: {podlaw: {presence: running}}, statistics: {}, assumedUsage: {memory: "1"}}
+    silent: true
 
 - name: missing
   source: eviction.cachedStatsFunc
@@ -68,7 +77,9 @@ rules:
     given: {first: {status: {containerStatuses: [{state: {waiting: {}}}, {state: {running: {}}}]}}, summary: {}}
     silent: true
   - {about: an init container is measured, given: {first: {status: {phase: Pending}}, statistics: {}}, silent: true}
-  - {about: the Pod of the request is no neighbour, given: {first: {status: {phase: Pending}, podlaw: {presence: running}}, summary: {}}, silent: true}
+  - about: the Pod of the request is no neighbour
+    given: {first: {status: {phase: Pending}, podlaw: {presence: running}}, summary: {}}
+    silent: true
 
 internal: true
 define:
@@ -77,8 +88,10 @@ define:
     is: list of pod for pod in activePods where pod.statistics is absent
   unmatchedEntries:
     about: The statistics that belong to no Pod. On most nodes, counting the UIDs that are matched saves a search for each.
+    let:
+      matchedUids: distinct(list of pod.summaryEntry.uid for pod in nodePods where pod.summaryEntry is present)
     is: >-
-      if size(distinct(list of pod.summaryEntry.uid for pod in nodePods where pod.summaryEntry is present)) = size(summary.pods) then []
+      if size(matchedUids) = size(summary.pods) then []
       else list of entry for entry in summary.pods where entry.position not in matchedEntries
   matchedEntries:
     about: The positions of the statistics that belong to a Pod.
