@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: apply
-version: 0.4.0
+version: 0.4.1
 about: What the API server rejects when the objects are applied in order.
 for each: {object: objects}
 
@@ -50,13 +50,15 @@ rules:
   source: resourcequota.CheckRequest
   for each: {object: objects, demand: demands where demand.object = object}
   let:
+    # A key is QUOTA/RESOURCE. Kubernetes reports only the first ResourceQuota that is exceeded, with all its exceeded keys.
     key: item(demand.exceededAtOnce, 0) otherwise ""
     exceeded: list of other for other in demand.exceededAtOnce where quotaOf(other) = quotaOf(key)
     need: larger(restNeed, demand.usedBefore + demand.applied)
+    used: amountOf(demand.usedBefore, key)
+    inUse: if used > 0 then message ", with {used} in use by then" else ""
     cause: >-
-      message "`kubectl apply` rejects this {object.kind}: "
-      + message "it needs {amountOf(demand.applied, key)} {resourceOf(key)}, but ResourceQuota {scopedQuota(key)} allows {amountOf(hard, key)}"
-      + (if amountOf(demand.usedBefore, key) > 0 then message ", with {amountOf(demand.usedBefore, key)} in use by then" else "")
+      message "`kubectl apply` rejects this {object.kind}: it needs {amountOf(demand.applied, key)} {resourceOf(key)}, "
+      + message "but ResourceQuota {scopedQuota(key)} allows {amountOf(hard, key)}{inUse}"
   when: key is not empty
   deny: >-
     exceeded quota: {quotaOf(key)}, requested: {listed(demand.applied, exceeded)}, used: {listed(demand.usedBefore, exceeded)},
@@ -67,6 +69,7 @@ rules:
     resource: resourceOf(key)
     observed: amountOf(demand.applied, key)
     atLeast: restNeed[key]
+    # For screens that show several keys as a table: see "Effects" in docs/rule-language.md.
     table: quotaTable(demand.exceededAtOnce, need)
     inTable: raises(demand.exceededAtOnce, need)
     besideTable: besideTable(demand.exceededAtOnce, cause + ". " + setOrRaise(object, demand.exceededAtOnce), "")
@@ -75,24 +78,36 @@ rules:
   - about: a rejected object leaves its quota to the next
     given:
       hard: {requests.storage: 10Gi}
-      object: {kind: PersistentVolumeClaim, metadata: {name: a}, templates: [{object: {kind: PersistentVolumeClaim}, quotaUsage: {q/requests.storage: 6Gi}}]}
-      second: {kind: PersistentVolumeClaim, metadata: {name: b}, templates: [{object: {kind: PersistentVolumeClaim}, quotaUsage: {q/requests.storage: 6Gi}}]}
-      third: {kind: PersistentVolumeClaim, metadata: {name: c}, templates: [{object: {kind: PersistentVolumeClaim}, quotaUsage: {q/requests.storage: 4Gi}}]}
+      object:
+        kind: PersistentVolumeClaim
+        metadata: {name: a}
+        templates: [{object: {kind: PersistentVolumeClaim}, quotaUsage: {q/requests.storage: 6Gi}}]
+      second:
+        kind: PersistentVolumeClaim
+        metadata: {name: b}
+        templates: [{object: {kind: PersistentVolumeClaim}, quotaUsage: {q/requests.storage: 6Gi}}]
+      third:
+        kind: PersistentVolumeClaim
+        metadata: {name: c}
+        templates: [{object: {kind: PersistentVolumeClaim}, quotaUsage: {q/requests.storage: 4Gi}}]
     denies: ["exceeded quota: q, requested: requests.storage=6Gi, used: requests.storage=6Gi, limited: requests.storage=10Gi"]
   - given: {hard: {count/serviceaccounts: 1}, object: {kind: ServiceAccount, metadata: {name: default}}}
     silent: true
 
 internal: true
 define:
+  # Validation
   templateErrors:
     about: Why the templates of a workload are invalid. Nothing validates those of custom resources, or the name of a future Pod.
     given: {object: Object}
-    is: >-
-      if not object.isBuiltIn or object.kind = "Pod" then []
-      else (list of (if error.field is empty then "" else error.field + ": ") + error.message
-      for template in object.created for error in template.errors where isAboutTemplate(error, template, object))
-      + (list of message "spec.activeDeadlineSeconds: activeDeadlineSeconds in {object.controllerKind} is not Supported"
-      for template in object.created where template.deadline is present and object.kind not in ["Job", "CronJob", "PodTemplate"])
+    let:
+      invalidFields: >-
+        list of (if error.field is empty then "" else error.field + ": ") + error.message
+        for template in object.created for error in template.errors where isAboutTemplate(error, template, object)
+      forbiddenDeadlines: >-
+        list of message "spec.activeDeadlineSeconds: activeDeadlineSeconds in {object.controllerKind} is not Supported"
+        for template in object.created where template.deadline is present and object.kind not in ["Job", "CronJob", "PodTemplate"]
+    is: if not object.isBuiltIn or object.kind = "Pod" then [] else invalidFields + forbiddenDeadlines
   controllerKind:
     about: The kind that owns the Pods of a workload.
     given: {object: Object}
@@ -102,12 +117,20 @@ define:
       Whether the template has the error of its Pod, too. Only a Pod gets requests from its limits, and pod-level defaults,
       which can make its pod-level requests invalid.
     given: {error: Error, template: Template, object: Object}
-    is: >-
-      error.stage in ["defaulting", "validation"] and not startsWith(error.field, "metadata")
-      and not (template.kind = "Pod" and startsWith(error.field, "spec.resources.requests")
-      and (no name in object.written.requests where contains(error.message, name + " limit")
-      or error.field = message "spec.resources.requests[{name}]" and (not contains(error.message, "aggregate")
-      or amountOf(writtenTotal(template, object.written), name) > amountOf(template.resources.requests, name))))
+    let:
+      isInvalidSpec: error.stage in ["defaulting", "validation"] and not startsWith(error.field, "metadata")
+      isAboutPodRequests: template.kind = "Pod" and startsWith(error.field, "spec.resources.requests")
+      comesFromDefaults: no name in object.written.requests where isAboutWrittenRequest(error, template, object, name)
+    is: isInvalidSpec and not (isAboutPodRequests and comesFromDefaults)
+  isAboutWrittenRequest:
+    about: Whether a pod-level request that the template sets has an error even without defaults.
+    given: {error: Error, template: Template, object: Object, resource: text}
+    let:
+      isAboveLimit: contains(error.message, resource + " limit")
+      namesRequest: error.field = message "spec.resources.requests[{resource}]"
+      isAboutTotal: contains(error.message, "aggregate")
+      containersRequestMore: amountOf(writtenTotal(template, object.written), resource) > amountOf(template.resources.requests, resource)
+    is: isAboveLimit or (namesRequest and (not isAboutTotal or containersRequestMore))
   written:
     about: The Pod template of a workload before any defaults.
     given: {object: Object}
@@ -115,18 +138,23 @@ define:
   writtenRequests:
     about: The requests that a container has in its template already.
     given: {container: Container, originals: list of WrittenContainer}
-    is: sum of only(container.resources.requests, original.requests) for original in originals where original.position = container.position
+    # At most one of the originals has the position of the container.
+    is: >-
+      sum of only(container.resources.requests, original.requests)
+      for original in originals where original.position = container.position
   writtenTotal:
     about: What the containers of a template request together (resource.AggregateContainerRequests).
     given: {pod: Template, original: WrittenPod}
-    is: >-
-      withSidecars(sum of writtenRequests(container, original.containers) for container in pod.containers,
-      list of InitStep(amounts: writtenRequests(init, original.initContainers), isSidecar: init.restartPolicy = "Always")
-      for init in pod.initContainers)
+    let:
+      ofContainers: sum of writtenRequests(container, original.containers) for container in pod.containers
+      initSteps: >-
+        list of InitStep(amounts: writtenRequests(init, original.initContainers), isSidecar: init.restartPolicy = "Always")
+        for init in pod.initContainers
+    is: withSidecars(ofContainers, initSteps)
   cannotProgress:
     about: Whether a Deployment may neither add nor remove a Pod.
     given: {object: Object}
-    is: matches((object.strategy.maxSurge + " " + object.strategy.maxUnavailable) otherwise "", "0%? 0%?")
+    is: (object.strategy.maxSurge otherwise "") in ["0", "0%"] and (object.strategy.maxUnavailable otherwise "") in ["0", "0%"]
   isInvalid:
     about: Whether the API server rejects a workload before it checks the ResourceQuotas.
     given: {object: Object}
@@ -135,16 +163,23 @@ define:
     about: Whether admission rejects a Pod or claim of an object even if it comes alone.
     given: {object: Object}
     is: any template in object.templates where template.rejection is not empty
+
+  # Quota usage, object by object
   charged:
     about: What the API server tries to add to the usage when the object is applied. The ResourceQuotas exist already.
     given: {demand: Demand}
-    is: >-
-      if demand.invalid or demand.hookPhases is not empty or demand.object.kind = "ResourceQuota"
-      or (any template in demand.object.templates where template.kind = demand.object.kind and template.rejection is not empty)
-      then {} else demand.applied
+    let:
+      object: demand.object
+      isHelmHook: demand.hookPhases is not empty
+      isRejectedItself: any template in object.templates where template.kind = object.kind and template.rejection is not empty
+    is: if demand.invalid or isHelmHook or object.kind = "ResourceQuota" or isRejectedItself then {} else demand.applied
   chargedBefore:
     about: For each demand, what the accepted objects before it have added.
-    is: sumsWithin(list of demand.charged for demand in demands, minus(hard, only(usedNow, list of key for key in keys of hard)))
+    let:
+      charges: list of demand.charged for demand in demands
+      room: minus(hard, only(usedNow, list of key for key in keys of hard))
+    # The running total leaves out each charge that does not fit into the room.
+    is: sumsWithin(charges, room)
   usedBefore:
     about: The usage when an object is applied, if no controller has acted yet.
     given: {demand: Demand}
