@@ -4,11 +4,13 @@ examples of:
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, atRest: 1, duringUpdates: 2, atFullScale: 4, peak: 5, raiseTo: 5}
-  - given: {template: {copies: 9}, autoscaler: {maxReplicas: 4}}
+  - about: the maximum wins against the replicas
+    given: {template: {copies: 9}, autoscaler: {maxReplicas: 4}}
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, atRest: 4, duringUpdates: 5, atFullScale: 4, peak: 5, raiseTo: 5}
-  - given: {template: {}, autoscaler: {}}
+  - about: both bounds default to 1
+    given: {template: {}, autoscaler: {}}
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, atRest: 1, duringUpdates: 2, atFullScale: 1, peak: 2, raiseTo: 2}
@@ -23,11 +25,15 @@ examples of:
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, atRest: 1, duringUpdates: 1, atFullScale: 3, peak: 3, raiseTo: 3}
-  - given: {object: {kind: ScaledJob, byKind: {ScaledJob: {spec: {maxReplicaCount: 1, jobTargetRef: {completions: 5}}}}}, template: {copies: 2}}
+  - given:
+      object: {kind: ScaledJob, byKind: {ScaledJob: {spec: {maxReplicaCount: 1, jobTargetRef: {completions: 5}}}}}
+      template: {copies: 2}
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1, raiseTo: 1}
-  - given: {object: {kind: ScaledJob, byKind: {ScaledJob: {spec: {maxReplicaCount: 3, jobTargetRef: {parallelism: 2}}}}}, template: {copies: 2}}
+  - given:
+      object: {kind: ScaledJob, byKind: {ScaledJob: {spec: {maxReplicaCount: 3, jobTargetRef: {parallelism: 2}}}}}
+      template: {copies: 2}
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, atRest: 2, duringUpdates: 2, atFullScale: 6, peak: 6, raiseTo: 6}
@@ -62,12 +68,16 @@ examples of:
   - about: a workload stands for what it owns
     given:
       template: {}
-      second: {kind: ReplicaSet, metadata: {ownerReferences: [{kind: Deployment, name: web}]}, templates: [{copies: 1, quotaUsage: {q/cpu: 1}}]}
+      second:
+        kind: ReplicaSet
+        metadata: {ownerReferences: [{kind: Deployment, name: web}]}
+        templates: [{copies: 1, quotaUsage: {q/cpu: 1}}]
       third: {kind: Pod, metadata: {ownerReferences: [{kind: ReplicaSet, name: web-5d8f}]}, templates: [{object: {kind: Pod}}]}
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, atRest: 1, duringUpdates: 2, atFullScale: 1, peak: 2, raiseTo: 2}
-  - given: {object: {kind: Job, metadata: {name: web, ownerReferences: [{kind: CronJob, name: gone}]}}, template: {}}
+  - about: an owner that is not in the input stands for nothing
+    given: {object: {kind: Job, metadata: {name: web, ownerReferences: [{kind: CronJob, name: gone}]}}, template: {}}
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1, raiseTo: 1}
@@ -76,15 +86,18 @@ examples of:
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, hard: 9, atRest: 6, duringUpdates: 7, atFullScale: 6, peak: 7}
-  - given: {hard: {cpu: 9}, used: {cpu: 1}, object: {kind: StatefulSet}, template: {}}
+  - about: a new workload adds to the usage
+    given: {hard: {cpu: 9}, used: {cpu: 1}, object: {kind: StatefulSet}, template: {}}
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, hard: 9, atRest: 2, duringUpdates: 2, atFullScale: 2, peak: 2}
-  - given: {hard: {cpu: 9}, used: {cpu: 0}, object: {metadata: {name: web, uid: a}}, template: {copies: 3}, status: {replicas: 2}}
+  - about: the status does not show the existing Pods yet
+    given: {hard: {cpu: 9}, used: {cpu: 0}, object: {metadata: {name: web, uid: a}}, template: {copies: 3}, status: {replicas: 2}}
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, hard: 9, atRest: 3, duringUpdates: 4, atFullScale: 3, peak: 4}
-  - given:
+  - about: a stored custom resource is taken to have all its Pods
+    given:
       hard: {cpu: 9}
       used: {cpu: 5}
       object: {apiVersion: argoproj.io/v1alpha1, kind: Rollout, metadata: {name: web, uid: a}}
@@ -92,7 +105,8 @@ examples of:
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, hard: 9, atRest: 5, duringUpdates: 5, atFullScale: 5, peak: 5}
-  - given: {object: {kind: DaemonSet}, template: {}, nodeCount: 3}
+  - about: a DaemonSet has a Pod on each node
+    given: {object: {kind: DaemonSet}, template: {}, nodeCount: 3}
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, atRest: 3, duringUpdates: 3, atFullScale: 3, peak: 3, raiseTo: 3}
@@ -124,7 +138,8 @@ examples of:
     concludes:
       quotaNeeds:
       - {quota: q, resource: count/jobs.batch, hard: 9, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1}
-  - given:
+  - about: this Job is still there when the next one starts
+    given:
       hard: {count/jobs.batch: 9}
       object: {kind: CronJob}
       template: {quotaUsage: {}}
@@ -148,7 +163,8 @@ examples of:
     concludes:
       quotaNeeds:
       - {quota: q, resource: count/jobs.batch, hard: 9, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1}
-  - given:
+  - about: 12 finished Jobs and a running one
+    given:
       hard: {count/jobs.batch: 20}
       object: {kind: CronJob}
       template: {quotaUsage: {}}
@@ -156,7 +172,8 @@ examples of:
     concludes:
       quotaNeeds:
       - {quota: q, resource: count/jobs.batch, hard: 20, atRest: 1, duringUpdates: 13, atFullScale: 1, peak: 13}
-  - given:
+  - about: without a schedule, the history limits decide
+    given:
       hard: {count/jobs.batch: 9}
       object: {kind: CronJob}
       template: {quotaUsage: {}}
@@ -174,7 +191,8 @@ examples of:
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, atRest: 1, duringUpdates: 1, atFullScale: 1, peak: 1, raiseTo: 1}
-  - given: {hard: {cpu: 1}, object: {kind: Job}, template: {copies: 4}, spec: {managedBy: kueue.x-k8s.io/multikueue}}
+  - about: another controller runs the Pods elsewhere
+    given: {hard: {cpu: 1}, object: {kind: Job}, template: {copies: 4}, spec: {managedBy: kueue.x-k8s.io/multikueue}}
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, hard: 1, atRest: 0, duringUpdates: 0, atFullScale: 0, peak: 0}
@@ -197,7 +215,8 @@ examples of:
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, atRest: 14, duringUpdates: 14, atFullScale: 14, peak: 14, raiseTo: 14}
-  - given:
+  - about: these run one after the other, so the largest counts
+    given:
       object:
         kind: JobSet
         byKind:
@@ -220,11 +239,13 @@ examples of:
     concludes:
       quotaNeeds:
       - {quota: q, resource: count/pods, hard: 9, atRest: 0, duringUpdates: 0, atFullScale: 0, peak: 0}
-  - given: {hard: {count/pods: 9}, object: {kind: Job}, template: {copies: 2, quotaUsage: {q/count/pods: 1}}, spec: {completions: 5}}
+  - about: finished Pods still count
+    given: {hard: {count/pods: 9}, object: {kind: Job}, template: {copies: 2, quotaUsage: {q/count/pods: 1}}, spec: {completions: 5}}
     concludes:
       quotaNeeds:
       - {quota: q, resource: count/pods, hard: 9, atRest: 2, duringUpdates: 5, atFullScale: 2, peak: 5}
-  - given: {hard: {count/replicasets.apps: 12}, used: {count/replicasets.apps: 4}, object: {metadata: {name: web, uid: a}}}
+  - about: the ReplicaSets that are in use are taken to be its history
+    given: {hard: {count/replicasets.apps: 12}, used: {count/replicasets.apps: 4}, object: {metadata: {name: web, uid: a}}}
     concludes:
       quotaNeeds:
       - {quota: q, resource: count/replicasets.apps, hard: 12, atRest: 4, duringUpdates: 12, atFullScale: 4, peak: 12}

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: demands
-version: 0.2.0
+version: 0.2.1
 about: What each object needs of the ResourceQuotas, with all that its controller creates.
+# The first four rules note autoscalers and claims. The last one uses these notes to work out the demand of each object.
 for each: {object: objects}
 
 rules:
@@ -42,6 +43,7 @@ rules:
     silent: true
 
 - name: own maximum
+  about: A ScaledJob and a Knative Service are their own autoscalers.
   source: KEDA, ScaledJob.MaxReplicaCount; Knative, scale bounds
   let:
     most: if object.scaledJob is present then (object.scaledJob.maxJobs otherwise 100) * object.podsPerJob else object.maxScale
@@ -53,10 +55,13 @@ rules:
     concludes:
       quotaNeeds:
       - {quota: q, resource: cpu, atRest: 2, duringUpdates: 2, atFullScale: 200, peak: 200, raiseTo: 200}
-  - given: {object: {apiVersion: serving.knative.dev/v1, kind: Service}, podMetadata: {annotations: {autoscaling.knative.dev/max-scale: many}}}
+  - given:
+      object: {apiVersion: serving.knative.dev/v1, kind: Service}
+      podMetadata: {annotations: {autoscaling.knative.dev/max-scale: many}}
     silent: true
 
 - name: numbered claim
+  about: A StatefulSet uses an existing claim such as data-web-1 instead of creating it.
   source: statefulset.createPersistentVolumeClaims
   let: {ordinal: value(quantity(lastPart(object.name)))}
   when: object.kind = "PersistentVolumeClaim" and ordinal is present
@@ -101,6 +106,7 @@ rules:
 internal: true
 tables:
   controlledResource:
+    about: The object count to which the controller of a workload adds.
     by: [kind]
     gives: text
     rows:
@@ -111,6 +117,7 @@ tables:
     otherwise: none
 
 define:
+  # Amounts by key. A key is QUOTA/RESOURCE, such as compute/requests.cpu.
   minus:
     about: The difference of amounts.
     given: {amounts: quantities, others: quantities}
@@ -126,23 +133,30 @@ define:
   prefixed:
     about: Amounts with a text before each name.
     given: {prefix: text, amounts: quantities}
-    is: 'map of key: amounts[after(key, prefix)] for key in (list of prefix + name for name in keys of amounts)'
+    let:
+      prefixedNames: list of prefix + name for name in keys of amounts
+    is: 'map of key: amounts[after(key, prefix)] for key in prefixedNames'
   lastPart:
     about: What follows the last dash in a name.
     given: {name: text}
-    is: item(split(name, "-"), size(split(name, "-")) - 1) otherwise ""
+    let:
+      parts: split(name, "-")
+    is: item(parts, size(parts) - 1) otherwise ""
   stemOf:
     about: A name up to its last dash.
     given: {name: text}
     is: withoutEnd(name, lastPart(name))
+
+  # Object counts
   hasScopes:
     about: Whether a ResourceQuota counts only some Pods or claims, and nothing else.
     given: {quota: ResourceQuota}
     is: quota.scopes is not empty or quota.expressions is not empty
   unscopedKeys:
     about: The keys that can count objects of any kind.
-    is: >-
-      list of key for key in keys of (sum of prefixed(quota.name + "/", quota.hard) for quota in resourceQuotas where not quota.hasScopes)
+    let:
+      limits: sum of prefixed(quota.name + "/", quota.hard) for quota in resourceQuotas where not quota.hasScopes
+    is: list of key for key in keys of limits
   counted:
     about: A number of objects, under the keys of some resources.
     given: {resources: list of text, number: int64}
@@ -155,22 +169,27 @@ define:
     about: The resource name of a kind in lower case, by the rules of English.
     given: {kind: text}
     is: >-
-      if kind = "endpoints" then kind else if matches(kind, ".*(s|x|ch|sh)") then kind + "es"
-      else if matches(kind, ".*[^aeiou]y") then withoutEnd(kind, "y") + "ies" else kind + "s"
+      if kind = "endpoints" then kind
+      else if matches(kind, ".*(s|x|ch|sh)") then kind + "es"
+      else if matches(kind, ".*[^aeiou]y") then withoutEnd(kind, "y") + "ies"
+      else kind + "s"
   countNames:
     about: The resources under which a ResourceQuota counts the objects of a kind.
     given: {plural: text, apiGroup: text}
     is: >-
       if plural in neverCounted then []
-      else if apiGroup is empty then [plural, "count/" + plural] else [message "count/{plural}.{apiGroup}"]
+      else if apiGroup is empty then [plural, "count/" + plural]
+      else [message "count/{plural}.{apiGroup}"]
   ownCountNames:
-    about: The same for an object.
+    about: The resources under which a ResourceQuota counts an object.
     given: {object: Object}
     is: countNames(pluralOf(lowercased(object.kind)), object.group)
   isBuiltIn:
-    about: Whether an object is not a custom resource with the kind of a workload or Service.
+    about: Whether a workload or Service is Kubernetes' own. The group of a custom resource with the same kind has a dot.
     given: {object: Object}
     is: not contains(object.group, ".")
+
+  # Which objects count
   isLastOfItsName:
     about: Whether no later object of the input replaces this one.
     given: {object: Object}
@@ -180,32 +199,44 @@ define:
   isCountedByOwner:
     about: Whether a workload of the input stands for this object, directly or through a ReplicaSet or Job.
     given: {object: Object}
-    is: >-
-      object.templates is not empty and (any owner in object.owners where isWorkload(owner.kind, owner.name)
-      or owner.kind in ["ReplicaSet", "Job"]
-      and isWorkload(if owner.kind = "Job" then "CronJob" else "Deployment", withoutEnd(stemOf(owner.name), "-")))
+    is: object.templates is not empty and (any owner in object.owners where leadsToWorkload(owner))
+  leadsToWorkload:
+    about: Whether an owner is a workload of the input, or a ReplicaSet or Job that is named after one, as web-5d8f is after web.
+    given: {owner: Reference}
+    let:
+      parentKind: if owner.kind = "Job" then "CronJob" else "Deployment"
+      parentName: withoutEnd(stemOf(owner.name), "-")
+    is: isWorkload(owner.kind, owner.name) or (owner.kind in ["ReplicaSet", "Job"] and isWorkload(parentKind, parentName))
   isWorkload:
     internal: false
     about: Whether the input has such an object, and it creates Pods or claims.
     given: {kind: text, name: text}
     is: any other in objects where other.kind = kind and other.name = name and other.templates is not empty
   existing:
-    about: The object as the cluster has it now.
+    about: The object as the cluster has it now. Absent for a new one.
     given: {object: Object}
-    is: if object.stored is present or object.uid is empty and object.currentReplicas = 0 then object.stored else object
+    let:
+      isNew: object.uid is empty and object.currentReplicas = 0
+    is: if object.stored is present or isNew then object.stored else object
+
+  # How many Pods a workload has
   autoscaler:
     internal: false
     about: What scales a workload. A HorizontalPodAutoscaler leaves one with 0 replicas alone.
     given: {object: Object}
+    let:
+      canScale: object.kind not in ["Job", "CronJob", "DaemonSet"]
+      hasReplicas: any template in object.templates where template.copies > 0
     is: >-
-      last scaler in autoscalers where scaler.kind = object.kind and scaler.name = object.name and object.kind not in ["Job", "CronJob", "DaemonSet"]
-      and (scaler.object.keda is present or (any template in object.templates where template.copies > 0))
+      last scaler in autoscalers
+      where scaler.kind = object.kind and scaler.name = object.name and canScale and (scaler.object.keda is present or hasReplicas)
   podsPerJob:
     about: How many Pods each Job of a ScaledJob runs at once.
     given: {object: Object}
-    is: >-
-      if object.scaledJob.completions is absent then object.scaledJob.parallelism otherwise 1
-      else smaller(object.scaledJob.parallelism otherwise 1, object.scaledJob.completions)
+    let:
+      parallelism: object.scaledJob.parallelism otherwise 1
+      completions: object.scaledJob.completions
+    is: if completions is absent then parallelism else smaller(parallelism, completions)
   isKnative:
     about: Whether an object belongs to Knative Serving.
     given: {object: Object}
@@ -213,9 +244,13 @@ define:
   maxScale:
     about: The most Pods of a Knative Service. With 0, the settings of the cluster decide.
     given: {object: Object}
-    is: >-
-      sum of (value(quantity(pod.annotations["autoscaling.knative.dev/max-scale"]
-      otherwise pod.annotations["autoscaling.knative.dev/maxScale"] otherwise "0")) otherwise 0) for pod in object.templates where object.isKnative
+    is: sum of pod.annotatedMaxScale for pod in object.templates where object.isKnative
+  annotatedMaxScale:
+    about: The maximum in the annotations of a template, in either spelling, or 0.
+    given: {pod: Template}
+    let:
+      annotation: pod.annotations["autoscaling.knative.dev/max-scale"] otherwise pod.annotations["autoscaling.knative.dev/maxScale"]
+    is: value(quantity(annotation)) otherwise 0
   nodes:
     about: On how many nodes a DaemonSet runs, if that is known.
     given: {object: Object}
@@ -223,12 +258,16 @@ define:
   isIdle:
     about: Whether a workload gets no Pods, because it is a Deployment that starts paused, or a Job of another controller.
     given: {object: Object}
-    is: object.isPaused and object.existing is absent or object.manager not in ["", "kubernetes.io/job-controller"]
+    let:
+      startsPaused: object.isPaused and object.existing is absent
+      hasOtherController: object.manager not in ["", "kubernetes.io/job-controller"]
+    is: startsPaused or hasOtherController
   copiesOf:
     about: How many copies of a template exist at rest.
     given: {object: Object, template: Template}
     is: >-
-      if object.isIdle then 0 else if object.kind = "DaemonSet" then object.nodes otherwise 1
+      if object.isIdle then 0
+      else if object.kind = "DaemonSet" then object.nodes otherwise 1
       else if object.autoscaler is present then smaller(larger(template.copies, object.autoscaler.least), object.autoscaler.most)
       else template.copies
   created:
@@ -245,14 +284,19 @@ define:
     about: How many it has at full scale.
     given: {object: Object}
     is: object.autoscaler.most otherwise object.replicas
+
+  # What Pods and claims need
   usage:
     internal: false
     about: What a Pod or claim adds to the ResourceQuotas and to the whole namespace.
     given: {template: Template}
-    is: >-
-      template.quotaUsage + prefixed("/requests.", template.podRequests + only(template.resources.requests, ["storage"]))
-      + prefixed("/limits.", only(template.podLimits, ["cpu", "memory", "ephemeral-storage"]))
-      + (map of key: decimalQuantity(1) for key in ["/" + pluralOf(lowercased(template.kind))] where template.kind is not empty)
+    let:
+      # A key without the name of a quota, such as /requests.cpu, stands for the whole namespace.
+      requests: prefixed("/requests.", template.podRequests + only(template.resources.requests, ["storage"]))
+      limits: prefixed("/limits.", only(template.podLimits, ["cpu", "memory", "ephemeral-storage"]))
+      countKey: '"/" + pluralOf(lowercased(template.kind))'
+      objectCount: 'map of key: decimalQuantity(1) for key in [countKey] where template.kind is not empty'
+    is: template.quotaUsage + requests + limits + objectCount
   replicaUsage:
     about: What one Pod of a workload needs, with its claims.
     given: {object: Object}
@@ -260,10 +304,13 @@ define:
   usageOfCopies:
     about: What copies of a template need. A StatefulSet creates no claim that the input has already.
     given: {template: Template, copies: int64}
-    is: >-
-      multipliedBy(template.usage, copies - (count of claim in numberedClaims where claim.stem = stemOf(template.name)
-      and template.ordinal is present and claim.ordinal >= template.ordinal and claim.ordinal - template.ordinal < copies
-      and template.kind = "PersistentVolumeClaim"))
+    let:
+      start: template.ordinal
+      existingClaims: >-
+        count of claim in numberedClaims where claim.stem = stemOf(template.name)
+        and start is present and claim.ordinal >= start and claim.ordinal - start < copies
+        and template.kind = "PersistentVolumeClaim"
+    is: multipliedBy(template.usage, copies - existingClaims)
   ordinal:
     about: The number in the name of the first claim of a StatefulSet, which is its ordinals.start. Absent for other names.
     given: {template: Template}
@@ -271,23 +318,35 @@ define:
   replicasUsage:
     about: What all Pods of a workload need, with their claims.
     given: {object: Object}
+    let:
+      ofAllTemplates: sum of usageOfCopies(template, copiesOf(object, template)) for template in object.created
+      # Each group of a JobSet has one template, and groups that wait for each other never run together.
+      isJobSet: object.replicatedJobs is not empty and size(object.replicatedJobs) = size(object.created)
+    is: if isJobSet then (max of usageBeside(object, job) for job in object.replicatedJobs) else ofAllTemplates
+  usageBeside:
+    about: What a group of a JobSet needs together with the groups that can run at the same time.
+    given: {object: Object, job: ReplicatedJob}
     is: >-
-      if object.replicatedJobs is empty or size(object.replicatedJobs) != size(object.created)
-      then (sum of usageOfCopies(template, copiesOf(object, template)) for template in object.created)
-      else max of (sum of usageOfCopies(template, copiesOf(object, template)) for template in object.created for other in object.replicatedJobs
-      where other.position = template.position and not waitsFor(object, job, other) and not waitsFor(object, other, job))
-      for job in object.replicatedJobs
+      sum of usageOfCopies(template, copiesOf(object, template)) for template in object.created for other in object.replicatedJobs
+      where other.position = template.position and not waitsFor(object, job, other) and not waitsFor(object, other, job)
   followsDirectly:
     about: Whether a group of a JobSet starts only when another one that it names is complete.
     given: {job: ReplicatedJob, earlier: ReplicatedJob}
     is: any dependency in job.dependencies where dependency.name = earlier.name and dependency.state = "Complete"
   waitsFor:
-    about: The same, or through all groups between them.
+    about: Whether a group starts only when an earlier one is complete, directly or through all groups between them.
     given: {object: Object, job: ReplicatedJob, earlier: ReplicatedJob}
-    is: >-
-      followsDirectly(job, earlier) or job.position > earlier.position
-      and (no later in object.replicatedJobs where later.position > earlier.position and later.position <= job.position
-      and (no previous in before(object.replicatedJobs, later) where previous.position >= earlier.position and followsDirectly(later, previous)))
+    let:
+      isChainUnbroken: >-
+        no later in object.replicatedJobs
+        where later.position > earlier.position and later.position <= job.position and not continuesChain(object, later, earlier)
+    is: followsDirectly(job, earlier) or (job.position > earlier.position and isChainUnbroken)
+  continuesChain:
+    about: Whether a group follows the start of a chain, or a group between the two.
+    given: {object: Object, job: ReplicatedJob, start: ReplicatedJob}
+    is: any previous in before(object.replicatedJobs, job) where previous.position >= start.position and followsDirectly(job, previous)
+
+  # What other objects need
   controlledUsage:
     about: What a number of the ReplicaSets, ControllerRevisions or Jobs of a workload need.
     given: {object: Object, number: int64}
@@ -295,26 +354,32 @@ define:
   ownUsage:
     about: What the object itself needs (generic.objectCountEvaluator, core.serviceEvaluator).
     given: {object: Object}
+    let:
+      asPodOrClaim: sum of template.usage for template in object.templates where template.kind = object.kind
+      isInEveryNamespace: object.kind + "/" + object.name in ["ConfigMap/kube-root-ca.crt", "ServiceAccount/default"]
+      loadBalancers: if object.serviceType = "LoadBalancer" then counted(["services.loadbalancers"], 1) else {}
+      ports: if object.serviceType in ["LoadBalancer", "NodePort"] then counted(["services.nodeports"], object.nodePorts) else {}
     is: >-
-      if object.kind in ["Pod", "PersistentVolumeClaim"]
-      then (sum of template.usage for template in object.templates where template.kind = object.kind)
-      else if object.kind + "/" + object.name in ["ConfigMap/kube-root-ca.crt", "ServiceAccount/default"] then {}
-      else counted(object.ownCountNames, 1)
-      + (if object.serviceType = "LoadBalancer" then counted(["services.loadbalancers"], 1) else {})
-      + (if object.serviceType in ["LoadBalancer", "NodePort"] then counted(["services.nodeports"], object.nodePorts) else {})
+      if object.kind in ["Pod", "PersistentVolumeClaim"] then asPodOrClaim
+      else if isInEveryNamespace then {}
+      else counted(object.ownCountNames, 1) + loadBalancers + ports
   nodePorts:
     about: How many node ports a Service of a type with node ports gets.
     given: {object: Object}
     is: count of port in object.ports where (object.allocatesNodePorts otherwise true) or port.nodePort != 0
+
+  # What stored objects hold already
   currentCopies:
     about: How many copies of a template a stored object has. A custom resource is taken to have all.
     given: {object: Object, template: Template}
-    is: >-
-      if object.kind = "Pod" or not object.isBuiltIn then template.copies
-      else object.currentReplicas + object.currentNodes + object.activePods + size(object.activeJobs) * template.copies
+    let:
+      # Each kind has only one of these in its status.
+      reported: object.currentReplicas + object.currentNodes + object.activePods + size(object.activeJobs) * template.copies
+    is: if object.kind = "Pod" or not object.isBuiltIn then template.copies else reported
   currentUsage:
     about: What a stored object holds.
     given: {object: Object}
-    is: >-
-      object.ownUsage + controlledUsage(object, if object.kind = "CronJob" then size(object.activeJobs) else 1)
-      + (sum of usageOfCopies(template, currentCopies(object, template)) for template in object.created)
+    let:
+      controlledObjects: if object.kind = "CronJob" then size(object.activeJobs) else 1
+      ofPodsAndClaims: sum of usageOfCopies(template, currentCopies(object, template)) for template in object.created
+    is: object.ownUsage + controlledUsage(object, controlledObjects) + ofPodsAndClaims

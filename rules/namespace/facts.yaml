@@ -23,9 +23,11 @@ conclusions:
   largestPods: {type: list of ResizedPod, internal: true, about: The largest ones.}
 
 kinds:
+  # The objects of the input, and their parts.
   Object:
     about: An object of any kind. A custom resource has its spec and status only under byKind.
     fields:
+      # Every object
       apiVersion: {type: text, path: apiVersion, about: Its API group and version.}
       kind: {type: text, path: kind, about: Its kind.}
       name: {type: text, path: metadata.name, about: Its name.}
@@ -36,7 +38,12 @@ kinds:
       owners: {type: list of Reference, path: metadata.ownerReferences, about: Its owners.}
       stored: {type: optional Object, path: stored, about: The stored object that it replaces.}
       templates: {type: list of Template, path: templates, about: "The Pods and claims that it creates. For a Pod or claim, also itself."}
-      hasUnknownUsage: {type: boolean, path: unknownUsage, internal: true, about: Whether it may create Pods or claims that these do not show in full.}
+      hasUnknownUsage:
+        type: boolean
+        path: unknownUsage
+        internal: true
+        about: Whether it may create Pods or claims that these do not show in full.
+      # Workloads
       writtenPod: {type: WrittenPod, path: spec.template.spec, internal: true, about: Its template before any defaults.}
       writtenJobPod: {type: optional WrittenPod, path: spec.jobTemplate.spec.template.spec, internal: true, about: The same for a CronJob.}
       strategy: {type: Strategy, path: spec.strategy, about: How a Deployment replaces its Pods.}
@@ -44,15 +51,29 @@ kinds:
       revisionHistoryLimit: {type: optional int64, path: spec.revisionHistoryLimit, about: How many old revisions it keeps.}
       writtenReplicas: {type: text, path: spec.replicas, reading: number or text, internal: true, about: Its replicas as they are written.}
       minReady: {type: text, path: spec.minReadySeconds, reading: number or text, internal: true, about: How long a new Pod must be ready.}
-      progressDeadline: {type: text, path: spec.progressDeadlineSeconds, reading: number or text, internal: true, about: How long a step of an update may take.}
+      progressDeadline:
+        type: text
+        path: spec.progressDeadlineSeconds
+        reading: number or text
+        internal: true
+        about: How long a step of an update may take.
       selectedLabels: {type: map of text, path: spec.selector.matchLabels, about: The labels that its Pods must have.}
       requirements: {type: list of Requirement, path: spec.selector.matchExpressions, internal: true, about: The same as expressions.}
-      controllerSelector: {type: map of text, path: byKind.ReplicationController.spec.selector, internal: true, about: The same for a ReplicationController.}
-      jobPodLabels: {type: map of text, path: spec.jobTemplate.spec.template.metadata.labels, internal: true, about: The labels of the template of a CronJob.}
+      controllerSelector:
+        type: map of text
+        path: byKind.ReplicationController.spec.selector
+        internal: true
+        about: The same for a ReplicationController.
+      jobPodLabels:
+        type: map of text
+        path: spec.jobTemplate.spec.template.metadata.labels
+        internal: true
+        about: The labels of the template of a CronJob.
       podManagement: {type: text, path: spec.podManagementPolicy, about: Whether a StatefulSet starts its Pods in order.}
       firstOrdinal: {type: text, path: spec.ordinals.start, reading: number or text, about: The number of its first Pod.}
       serviceName: {type: text, path: spec.serviceName, about: Its headless Service.}
       podLabels: {type: map of text, path: spec.template.metadata.labels, about: The labels of its template.}
+      # Jobs and CronJobs
       ownSettings: {type: JobSettings, path: spec, internal: true, about: The numbers of a Job.}
       jobSettings: {type: JobSettings, path: spec.jobTemplate.spec, internal: true, about: The same for a CronJob.}
       concurrency: {type: text, path: spec.concurrencyPolicy, about: Whether the runs of a CronJob may overlap.}
@@ -63,25 +84,43 @@ kinds:
       jobCompletions: {type: optional int64, path: spec.jobTemplate.spec.completions, about: How many Pods of each Job must succeed.}
       lifetime: {type: optional int64, path: spec.ttlSecondsAfterFinished, about: For how many seconds a finished Job is kept.}
       completions: {type: optional int64, path: spec.completions, about: How many Pods of a Job must succeed.}
+      # Services
       serviceType: {type: text, path: spec.type, about: The type of a Service.}
       ports: {type: list of Port, path: spec.ports, about: Its ports.}
-      allocatesNodePorts: {type: optional boolean, path: spec.allocateLoadBalancerNodePorts, about: Whether a load balancer gets node ports.}
+      allocatesNodePorts:
+        type: optional boolean
+        path: spec.allocateLoadBalancerNodePorts
+        about: Whether a load balancer gets node ports.
+      # Autoscalers
       target: {type: Reference, path: spec.scaleTargetRef, about: What a HorizontalPodAutoscaler scales.}
       minReplicas: {type: optional int64, path: spec.minReplicas, about: Its minimum.}
       maxReplicas: {type: optional int64, path: spec.maxReplicas, about: Its maximum.}
       metrics: {type: list of Metric, path: spec.metrics, about: Its metrics.}
       keda: {type: optional ScaledObject, path: byKind.ScaledObject.spec, internal: true, about: The spec of a ScaledObject.}
       scaledJob: {type: optional ScaledJob, path: byKind.ScaledJob.spec, internal: true, about: The spec of a ScaledJob.}
-      rayScales: {type: boolean, path: byKind.RayCluster.spec.enableInTreeAutoscaling, internal: true, about: Whether a RayCluster adds workers itself.}
-      resized: {type: Reference, path: byKind.VerticalPodAutoscaler.spec.targetRef, internal: true, about: What a VerticalPodAutoscaler resizes.}
+      rayScales:
+        type: boolean
+        path: byKind.RayCluster.spec.enableInTreeAutoscaling
+        internal: true
+        about: Whether a RayCluster adds workers itself.
+      resized:
+        type: Reference
+        path: byKind.VerticalPodAutoscaler.spec.targetRef
+        internal: true
+        about: What a VerticalPodAutoscaler resizes.
       containerPolicies:
         type: list of ContainerPolicy
         path: byKind.VerticalPodAutoscaler.spec.resourcePolicy.containerPolicies
         about: Its bounds.
-      updateMode: {type: text, path: byKind.VerticalPodAutoscaler.spec.updatePolicy.updateMode, about: Off if a VerticalPodAutoscaler only recommends.}
+      updateMode:
+        type: text
+        path: byKind.VerticalPodAutoscaler.spec.updatePolicy.updateMode
+        about: Off if a VerticalPodAutoscaler only recommends.
+      # What keeps Pods from starting
       isPaused: {type: boolean, path: spec.paused, about: Whether a Deployment is paused.}
       manager: {type: text, path: spec.managedBy, about: "The controller of a Job, if it names one."}
       replicatedJobs: {type: list of ReplicatedJob, path: byKind.JobSet.spec.replicatedJobs, internal: true, about: The groups of a JobSet.}
+      # The status of a stored object
       phase: {type: text, path: byKind.Pod.status.phase, internal: true, about: The phase of a Pod.}
       currentReplicas: {type: int64, path: status.replicas, about: How many Pods a workload has.}
       currentNodes: {type: int64, path: status.currentNumberScheduled, about: How many Pods a DaemonSet has.}
@@ -194,7 +233,11 @@ kinds:
       volumes: {type: list of Volume, path: object.spec.volumes, about: Its volumes.}
       deviceClaims: {type: list of Reference, path: object.spec.resourceClaims, about: The claims of a Pod for devices.}
       deadline: {type: optional int64, path: object.spec.activeDeadlineSeconds, about: How long a Pod may run.}
-      gracePeriod: {type: text, path: object.spec.terminationGracePeriodSeconds, reading: number or text, about: How long it may take to end.}
+      gracePeriod:
+        type: text
+        path: object.spec.terminationGracePeriodSeconds
+        reading: number or text
+        about: How long it may take to end.
       podRequests: {type: quantities, path: podRequests, about: "The requests of the whole Pod, with its overhead."}
       podLimits: {type: quantities, path: podLimits, about: Its limits.}
       copies: {type: int64, path: copies, about: How many of it the workload asks for.}
@@ -256,8 +299,16 @@ kinds:
       scopes: {type: list of text, path: spec.scopes, about: The scopes that limit which objects count.}
       expressions: {type: list of ScopeExpression, path: spec.scopeSelector.matchExpressions, about: The same as expressions.}
       used: {type: quantities, path: status.used, about: "What the namespace uses, by resource."}
-      finishedPods: {type: optional int64, path: status.finishedPods, internal: true, about: How many Pods of its namespace have finished. podlaw adds it in a cluster.}
-      usedByReplacements: {type: quantities, path: status.usedByReplacements, internal: true, about: What the running Pods would use with new defaults. podlaw adds it to preview LimitRanges.}
+      finishedPods:
+        type: optional int64
+        path: status.finishedPods
+        internal: true
+        about: How many Pods of its namespace have finished. podlaw adds it in a cluster.
+      usedByReplacements:
+        type: quantities
+        path: status.usedByReplacements
+        internal: true
+        about: What the running Pods would use with new defaults. podlaw adds it to preview LimitRanges.
   ScopeExpression:
     about: A condition of a ResourceQuota on the objects that count.
     fields:
@@ -278,6 +329,7 @@ kinds:
       least: {type: quantities, path: min, about: The minimums.}
       most: {type: quantities, path: max, about: The maximums.}
       ratios: {type: list of text, path: maxLimitRequestRatio, reading: names, about: The resources with a maximum ratio.}
+  # What the rules note and conclude.
   Autoscaler:
     about: What scales a workload.
     fields:
@@ -332,9 +384,12 @@ kinds:
       atFullScale: {type: quantity, about: With each autoscaler at its maximum.}
       peak: {type: quantity, about: During updates at full scale.}
       raiseTo: {type: optional quantity, about: "The peak, if the ResourceQuota allows less or a new one can limit the resource."}
-      unsetIn: {type: optional text, about: "An object that a ResourceQuota for this resource rejects, because a container does not set it."}
+      unsetIn:
+        type: optional text
+        about: "An object that a ResourceQuota for this resource rejects, because a container does not set it."
 
 examples:
+  # Examples begin with the ResourceQuota q, the Deployment web whose Pod needs 1 cpu, and its autoscaler, which is called second.
   shorthands:
     hard: resourceQuotas.0.spec.hard
     used: resourceQuotas.0.status.used

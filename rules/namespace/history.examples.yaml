@@ -1,6 +1,7 @@
 examples of:
   Jobs:
-  - given:
+  - about: the Pods of a finished Job count, too
+    given:
       hard: {count/pods: 3}
       object: {kind: CronJob}
       template: {quotaUsage: {q/count/pods: 1}}
@@ -9,7 +10,8 @@ examples of:
     - >-
       it keeps up to 1 finished Job, so later runs will not start: they need 4 count/pods, but ResourceQuota q allows 3. Raise
       count/pods of quota q to 4, or lower successfulJobsHistoryLimit and failedJobsHistoryLimit
-  - given:
+  - about: the Job is gone a second before the next run
+    given:
       hard: {count/jobs.batch: 1}
       object: {kind: CronJob}
       template: {}
@@ -116,10 +118,12 @@ examples of:
     silent: true
 
   revisions:
-  - given: {hard: {count/replicasets.apps: 1}, spec: {revisionHistoryLimit: 0}}
+  - about: an update needs a second ReplicaSet even without a history
+    given: {hard: {count/replicasets.apps: 1}, spec: {revisionHistoryLimit: 0}}
     warns:
     - >-
       it keeps 0 old revisions, and a later update will be stuck: it needs 2 count/replicasets.apps, but ResourceQuota q allows 1.
       Raise count/replicasets.apps of quota q to 2
-  - given: {hard: {count/replicasets.apps: 12}, used: {count/replicasets.apps: 11}, object: {metadata: {name: web, uid: a}}}
+  - about: the usage includes the history of a stored workload
+    given: {hard: {count/replicasets.apps: 12}, used: {count/replicasets.apps: 11}, object: {metadata: {name: web, uid: a}}}
     silent: true

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: history
-version: 0.3.0
-about: Finished Jobs, their Pods and old revisions count until they are deleted.
+version: 0.3.1
+about: Whether the ResourceQuotas have room for finished Jobs, their Pods and old revisions, which count until they are deleted.
+# `demand` is what the object needs (demands.yaml). Amounts are listed by key, QUOTA/RESOURCE; `short` has the keys that lack room.
 for each: {object: objects, demand: demands where demand.object = object}
 explain:
   topic: '"leftovers"'
@@ -9,6 +10,7 @@ explain:
   resource: resourceOf(firstOf(short))
   bound: hard[firstOf(short)]
   atLeast: need[firstOf(short)]
+  # For screens that show several keys as a table: see "Effects" in docs/rule-language.md.
   table: quotaTable(short, need)
   inTable: raises(short, need)
   keys: join(short, " ")
@@ -65,40 +67,11 @@ rules:
 
 internal: true
 define:
+  # What workloads keep
   keptRevisions:
     about: How many old ReplicaSets or ControllerRevisions a workload keeps.
     given: {object: Object}
     is: object.revisionHistoryLimit otherwise 10
-  isAmong:
-    about: Whether a part of a schedule, such as 5, 8-17 or */15, includes a minute or an hour.
-    given: {number: int64, part: text}
-    is: >-
-      any range in [upTo(part + "/", "/")] where any least in [wholeNumber(upTo(range + "-", "-")) otherwise 0]
-      where number >= least and ((number - least) mod wholeNumber(after(part, "/")) otherwise 0) = 0
-      and number <= (wholeNumber(after(range, "-")) otherwise (if matches(part, "[0-9]+") then least else number))
-  timesOf:
-    about: The minutes or hours that a field of a schedule names.
-    given: {field: text, period: int64}
-    is: >-
-      list of 10 * tens + ones for tens in [0, 1, 2, 3, 4, 5] for ones in [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]
-      where 10 * tens + ones < period and (any part in split(field, ",") where isAmong(10 * tens + ones, part))
-  leastGap:
-    about: The least distance between two such times, also into the next period.
-    given: {times: list of int64, period: int64}
-    is: (min of (if later > time then later - time else later + period - time) for time in times for later in times) otherwise 1
-  intervalOf:
-    about: The seconds between the runs at some minutes of some hours.
-    given: {minutes: list of int64, hourGap: int64}
-    is: 60 * leastGap(minutes, 60 * hourGap)
-  interval:
-    about: A number of seconds that lies between any two runs of a schedule.
-    given: {schedule: text}
-    is: >-
-      if startsWith(schedule, "@every ") then larger((duration(after(schedule, " ")) otherwise 0) div 1000000000, 1)
-      else if schedule = "@hourly" then 3600 else if startsWith(schedule, "@") then 86400
-      else if not matches(schedule, "[-0-9*/,]+ +[-0-9*/,?]+ .*") then 60
-      else intervalOf(timesOf(upTo(schedule, " "), 60),
-      leastGap(timesOf(item(list of field for field in split(schedule, " ") where field is not empty, 1) otherwise "*", 24), 24))
   historyLimit:
     about: How many finished Jobs a CronJob keeps if they do not expire.
     given: {object: Object}
@@ -106,26 +79,75 @@ define:
   keptJobs:
     about: How many finished Jobs can exist when the next one starts.
     given: {object: Object}
-    is: smaller(object.historyLimit, (object.jobLifetime div interval(object.schedule)) otherwise object.historyLimit)
+    let:
+      notYetExpired: object.jobLifetime div interval(object.schedule)
+    is: smaller(object.historyLimit, notYetExpired otherwise object.historyLimit)
   finishedPods:
-    about: What a number of finished Pods of a workload need.
+    about: What a number of finished Pods of a workload need. Only count/pods includes them.
     given: {object: Object, number: int64}
-    is: >-
-      multipliedBy(only(object.replicaUsage, list of key for key in keys of hard where resourceOf(key) = "count/pods"), number)
+    let:
+      podCounts: list of key for key in keys of hard where resourceOf(key) = "count/pods"
+    is: multipliedBy(only(object.replicaUsage, podCounts), number)
   keptUsage:
     about: What the objects that a workload keeps need at most.
     given: {object: Object}
+    let:
+      podsOfJob: object.completions otherwise object.replicas
+      podsOfCronJob: (object.keptJobs + 1) * (object.jobCompletions otherwise object.replicas)
     is: >-
       if object.kind not in ["Job", "CronJob"] then controlledUsage(object, object.keptRevisions + 1)
       else if object.replicas = 0 then {}
-      else if object.kind = "Job" then finishedPods(object, (object.completions otherwise object.replicas) - object.replicas)
-      else controlledUsage(object, object.keptJobs)
-      + finishedPods(object, (object.keptJobs + 1) * (object.jobCompletions otherwise object.replicas) - object.replicas)
+      else if object.kind = "Job" then finishedPods(object, podsOfJob - object.replicas)
+      else controlledUsage(object, object.keptJobs) + finishedPods(object, podsOfCronJob - object.replicas)
   storedHistory:
     about: What the stored workloads may keep.
     is: sum of demand.history for demand in lasting where demand.object.existing is present
   historyGrowth:
     about: What kept objects can still add. Usage that the input does not explain is taken to be the history of stored workloads.
+    let:
+      atMost: sum of demand.history for demand in lasting
+      keptAlready: 'map of key: smaller(storedHistory[key], amountOf(usedByOthers, key)) for key in keys of storedHistory'
+    is: minus(atMost, keptAlready) + releaseSecrets
+
+  # How often a CronJob runs
+  isAmong:
+    about: Whether a part of a schedule, such as 5, 8-17 or */15, includes a minute or an hour.
+    given: {number: int64, part: text}
+    let:
+      span: upTo(part, "/")
+      step: wholeNumber(after(part, "/"))
+      least: wholeNumber(upTo(span, "-")) otherwise 0
+      # A lone number ends where it begins. * and 20/25 have no end.
+      impliedEnd: if matches(part, "[0-9]+") then least else number
+      most: wholeNumber(after(span, "-")) otherwise impliedEnd
+      offset: (number - least) mod step otherwise 0
+    is: number >= least and offset = 0 and number <= most
+  timesOf:
+    about: The minutes or hours that a field of a schedule names. The period is 60 or 24.
+    given: {field: text, period: int64}
+    let:
+      zeroTo59: list of 10 * tens + ones for tens in [0, 1, 2, 3, 4, 5] for ones in [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]
+    is: list of time for time in zeroTo59 where time < period and (any part in split(field, ",") where isAmong(time, part))
+  leastGap:
+    about: The least distance between two minutes or hours, also into the next period.
+    given: {times: list of int64, period: int64}
+    is: (min of (if later > time then later - time else later + period - time) for time in times for later in times) otherwise 1
+  intervalOf:
+    about: The seconds between the runs at some minutes of some hours.
+    given: {minutes: list of int64, hourGap: int64}
+    is: 60 * leastGap(minutes, 60 * hourGap)
+  interval:
+    about: The seconds that lie at least between two runs of a schedule. One that cannot be read may run every minute.
+    given: {schedule: text}
+    let:
+      nanoseconds: duration(after(schedule, " ")) otherwise 0
+      isReadable: matches(schedule, "[-0-9*/,]+ +[-0-9*/,?]+ .*")
+      fields: list of field for field in split(schedule, " ") where field is not empty
+      minutes: timesOf(upTo(schedule, " "), 60)
+      hours: timesOf(item(fields, 1) otherwise "*", 24)
     is: >-
-      minus(sum of demand.history for demand in lasting,
-      map of key: smaller(storedHistory[key], amountOf(usedByOthers, key)) for key in keys of storedHistory) + releaseSecrets
+      if startsWith(schedule, "@every ") then larger(nanoseconds div 1000000000, 1)
+      else if schedule = "@hourly" then 3600
+      else if startsWith(schedule, "@") then 86400
+      else if not isReadable then 60
+      else intervalOf(minutes, leastGap(hours, 24))

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: lingering-pods
-version: 0.3.1
+version: 0.3.2
 about: Pods that still count when their successors start. How long they run is unknown, so these rules go by their settings.
+# `demand` is what the object needs (demands.yaml). Amounts are listed by key, QUOTA/RESOURCE; `short` has the keys that lack room.
 for each: {object: objects, demand: demands where demand.object = object}
 explain:
   shownAs: '"minor"'
@@ -9,6 +10,7 @@ explain:
   resource: resourceOf(firstOf(short))
   bound: hard[firstOf(short)]
   atLeast: need[firstOf(short)]
+  # For screens that show several keys as a table: see "Effects" in docs/rule-language.md.
   table: quotaTable(short, need)
   inTable: raises(short, need)
   besideTable: besideTable(short, cause + ". Raise ", otherWay)
@@ -32,7 +34,11 @@ rules:
     - >-
       a run can start before the previous one ends, and two runs need 2 cpu, but ResourceQuota q allows 1. Raise cpu of quota q to 2, or
       set concurrencyPolicy: Forbid, which delays or skips such a run
-  - given: {hard: {cpu: 1}, object: {kind: CronJob}, template: {}, spec: {schedule: "0 */6 * * *", jobTemplate: {spec: {activeDeadlineSeconds: 21600}}}}
+  - given:
+      hard: {cpu: 1}
+      object: {kind: CronJob}
+      template: {}
+      spec: {schedule: "0 */6 * * *", jobTemplate: {spec: {activeDeadlineSeconds: 21600}}}
     silent: true
 
 - name: terminating
@@ -44,8 +50,8 @@ rules:
   when: object.drainsSlowly and demand.hasAllPods and short is not empty
   let:
     cause: >-
-      message "old Pods count for up to {object.gracePeriod} seconds while they terminate, so a rolling update can miss its progress deadline:
-      it needs {shortage(short, need)}"
+      message "old Pods count for up to {object.gracePeriod} seconds while they terminate,
+      so a rolling update can miss its progress deadline: it needs {shortage(short, need)}"
     otherWay: message ", or set progressDeadlineSeconds above {2 * object.gracePeriod}"
   warn: "{cause}. {raiseQuota(short, need)}{otherWay}"
   examples:
@@ -62,9 +68,10 @@ define:
   mayOverlap:
     about: Whether a CronJob can run twice at once. A run without a deadline is taken to end within an hour.
     given: {object: Object}
-    is: >-
-      object.schedule is not empty and object.concurrency not in ["Forbid", "Replace"]
-      and (wholeNumber(object.jobSettings.deadline) otherwise 3600) > interval(object.schedule)
+    let:
+      allowsOverlap: object.concurrency not in ["Forbid", "Replace"]
+      longestRun: wholeNumber(object.jobSettings.deadline) otherwise 3600
+    is: object.schedule is not empty and allowsOverlap and longestRun > interval(object.schedule)
   gracePeriod:
     about: How long the Pods of a workload may take to terminate, if its template says so.
     given: {object: Object}
@@ -76,8 +83,9 @@ define:
       object.kind = "Deployment" and object.strategy.type != "Recreate"
       and object.deadlineSeconds is present and 2 * object.gracePeriod >= object.deadlineSeconds
   lingering:
-    about: What such Pods add to a number of replicas and the extra Pods of their update.
+    about: What overlapping runs or terminating Pods add to a number of replicas and the extra Pods of their update.
     given: {demand: Demand, number: int64}
-    is: >-
-      if demand.object.mayOverlap or demand.object.drainsSlowly
-      then multipliedBy(demand.perReplica, number - surgeOf(demand.object, number)) else {}
+    let:
+      # Up to twice the replicas exist, and the extra Pods of the update are among them.
+      lingeringPods: number - surgeOf(demand.object, number)
+    is: if demand.object.mayOverlap or demand.object.drainsSlowly then multipliedBy(demand.perReplica, lingeringPods) else {}

@@ -24,4 +24,15 @@ stages:
   rulesets: [apply, workload-settings]
 - stage: controllers
   about: What runs short later, or depends on timing.
-  rulesets: [quota-room, rolling-updates, autoscalers, vertical-autoscalers, references, history, lingering-pods, quota-keys, uncounted, sidecars, unknown-usage]
+  rulesets:
+  - quota-room
+  - rolling-updates
+  - autoscalers
+  - vertical-autoscalers
+  - references
+  - history
+  - lingering-pods
+  - quota-keys
+  - uncounted
+  - sidecars
+  - unknown-usage
