@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quota-keys
-version: 0.2.0
+version: 0.2.1
 about: Limits of a ResourceQuota that do not do what their author expects.
 for each: {quota: resourceQuotas, name: keys of quota.hard}
 explain:
@@ -45,9 +45,11 @@ rules:
   let:
     short: list of key for key in outgrownKeys where quotaOf(key) = quota.name
     cause: message "once the running Pods are replaced, the namespace needs {shortage(short, restNeed)}"
+  # One warning for each ResourceQuota, at the first of its keys (QUOTA/RESOURCE) that lack room.
   when: firstOf(short) = quota.name + "/" + name
   warn: "{cause}. {raiseQuota(short, restNeed)}"
   explain:
+    # For screens that show several keys as a table: see "Effects" in docs/rule-language.md.
     table: quotaTable(short, restNeed)
     besideTable: besideTable(short, cause + ". Raise ", "")
   examples:
@@ -88,6 +90,7 @@ rules:
 internal: true
 tables:
   groupOfResource:
+    about: The API group of each built-in resource that has one.
     by: [plural]
     gives: text
     rows:
@@ -129,27 +132,37 @@ define:
   meantName:
     about: The name of an object count with the plural and the group of a built-in resource. Empty if there is none.
     given: {name: text}
-    is: countName(countedWord(name)) otherwise countName(pluralOf(countedWord(name))) otherwise ""
+    let:
+      word: countedWord(name)
+    is: countName(word) otherwise countName(pluralOf(word)) otherwise ""
   countError:
     about: Why an object count counts nothing, or empty. The group of a custom resource has a dot.
     given: {quota: ResourceQuota, name: text}
+    let:
+      word: countedWord(name)
+      meant: meantName(name)
+      apiGroup: after(name, ".")
+      meansBuiltIn: not contains(apiGroup, ".") or apiGroup = after(meant, ".")
+      fitsCustomResource: matches(name, "count/[a-z0-9-]+([.][a-z0-9-]+){2,}")
+      isOutOfScope: quota.hasScopes and name not in ["count/pods", "count/persistentvolumeclaims"]
     is: >-
-      if countedWord(name) in neverCounted then "quotas do not apply to " + countedWord(name)
-      else if meantName(name) not in ["", name] and (not contains(after(name, "."), ".") or after(name, ".") = after(meantName(name), "."))
-      then "write " + meantName(name)
-      else if meantName(name) is empty and not matches(name, "count/[a-z0-9-]+([.][a-z0-9-]+){2,}")
-      then "write count/PLURAL.GROUP in lower case"
-      else if quota.hasScopes and name not in ["count/pods", "count/persistentvolumeclaims"]
-      then "a ResourceQuota with scopes counts only Pods and claims" else ""
+      if word in neverCounted then "quotas do not apply to " + word
+      else if meant not in ["", name] and meansBuiltIn then "write " + meant
+      else if meant is empty and not fitsCustomResource then "write count/PLURAL.GROUP in lower case"
+      else if isOutOfScope then "a ResourceQuota with scopes counts only Pods and claims"
+      else ""
   resourceError:
     about: Why another name with a slash counts nothing, or empty.
     given: {quota: ResourceQuota, name: text}
+    let:
+      isForStorageClass: matches(name, ".+[.]storageclass[.]storage[.]k8s[.]io/(requests[.]storage|persistentvolumeclaims)")
+      isForDevicesOrOpenShift: matches(name, ".+[.]deviceclass[.]resource[.]k8s[.]io/devices|openshift[.]io/.+")
+      meansStorageClass: contains(lowercased(name), "storageclass") or endsWith(name, "/requests.storage")
+      requestName: '"requests." + after(name, ".")'
     is: >-
-      if matches(name, ".+[.]storageclass[.]storage[.]k8s[.]io/(requests[.]storage|persistentvolumeclaims)")
-      or matches(name, ".+[.]deviceclass[.]resource[.]k8s[.]io/devices|openshift[.]io/.+") then ""
-      else if contains(lowercased(name), "storageclass") or endsWith(name, "/requests.storage")
-      then "write CLASS.storageclass.storage.k8s.io/ and then requests.storage or persistentvolumeclaims"
+      if isForStorageClass or isForDevicesOrOpenShift then ""
+      else if meansStorageClass then "write CLASS.storageclass.storage.k8s.io/ and then requests.storage or persistentvolumeclaims"
       else if startsWith(name, "requests.") then ""
       else if not startsWith(name, "limits.") then "write requests." + name
-      else if quota.hard["requests." + after(name, ".")] is present then ""
-      else "add requests." + after(name, ".") + ", unless an add-on such as HAMi reads this key"
+      else if quota.hard[requestName] is present then ""
+      else "add " + requestName + ", unless an add-on such as HAMi reads this key"

@@ -7,8 +7,16 @@ examples of:
       resourceQuotas.0.spec.scopes: [BestEffort]
       object: {kind: Job}
       template: {quotaUsage: {q/count/pods: 1}, rejection: quota-limits/exceeded}
-      objects.1: {kind: Pod, metadata: {uid: a}, byKind: {Pod: {status: {phase: Succeeded}}}, templates: [{copies: 1, quotaUsage: {q/count/pods: 1}}]}
-      objects.2: {kind: Pod, metadata: {uid: b}, byKind: {Pod: {status: {phase: Failed}}}, templates: [{copies: 1, quotaUsage: {q/count/pods: 1}}]}
+      objects.1:
+        kind: Pod
+        metadata: {uid: a}
+        byKind: {Pod: {status: {phase: Succeeded}}}
+        templates: [{copies: 1, quotaUsage: {q/count/pods: 1}}]
+      objects.2:
+        kind: Pod
+        metadata: {uid: b}
+        byKind: {Pod: {status: {phase: Failed}}}
+        templates: [{copies: 1, quotaUsage: {q/count/pods: 1}}]
       objects.3: {kind: Pod, metadata: {uid: c}, byKind: {Pod: {status: {phase: Failed}}}, templates: [{}]}
       objects.4: {kind: Pod, byKind: {Pod: {status: {phase: Failed}}}, templates: [{copies: 1, quotaUsage: {q/count/pods: 1}}]}
     warns:
@@ -16,17 +24,27 @@ examples of:
       the namespace needs 4 count/pods, but ResourceQuota q (scope BestEffort) allows 3. The count includes 2 finished Pods, which you can
       delete. If that is not enough, raise count/pods of quota q to 4
   - about: a cluster has told their number
-    given: {hard: {count/pods: 1}, resourceQuotas.0.status: {used: {count/pods: 1}, finishedPods: 1}, object: {kind: Job}, template: {quotaUsage: {q/count/pods: 1}, rejection: quota-limits/exceeded}}
+    given:
+      hard: {count/pods: 1}
+      resourceQuotas.0.status: {used: {count/pods: 1}, finishedPods: 1}
+      object: {kind: Job}
+      template: {quotaUsage: {q/count/pods: 1}, rejection: quota-limits/exceeded}
     warns:
     - >-
       the namespace needs 2 count/pods, but ResourceQuota q allows 1. The count includes 1 finished Pod, which you can delete. If that is
       not enough, raise count/pods of quota q to 2
   - about: none has finished
-    given: {hard: {count/pods: 1}, used: {count/pods: 1}, object: {kind: Job}, template: {quotaUsage: {q/count/pods: 1}, rejection: quota-limits/exceeded}}
+    given:
+      hard: {count/pods: 1}
+      used: {count/pods: 1}
+      object: {kind: Job}
+      template: {quotaUsage: {q/count/pods: 1}, rejection: quota-limits/exceeded}
     warns: ["the namespace needs 2 count/pods, but ResourceQuota q allows 1. Raise count/pods of quota q to 2"]
   - about: a limit of 0 is a ban, and its scope shows the way out
     given:
-      resourceQuotas: [{metadata: {name: q}, spec: {hard: {pods: 0}, scopes: [BestEffort]}}, {metadata: {name: r}, spec: {scopes: [Terminating]}}]
+      resourceQuotas:
+      - {metadata: {name: q}, spec: {hard: {pods: 0}, scopes: [BestEffort]}}
+      - {metadata: {name: r}, spec: {scopes: [Terminating]}}
       template: {quotaUsage: {q/pods: 1}, rejection: quota-limits/exceeded}
     warns: ["ResourceQuota q (scope BestEffort) allows no pods. Set a cpu or memory request"]
   - given:
@@ -36,7 +54,8 @@ examples of:
       - {scopeName: Terminating, operator: Exists}
       template: {rejection: quota-limits/exceeded}
     warns: ["ResourceQuota q (scope PriorityClass In high/urgent, Terminating) allows no cpu. Ask the owner of quota q what to use instead"]
-  - given:
+  - about: the default of an init container sets the amount of the Pod
+    given:
       hard: {cpu: 2}
       object: {kind: Job}
       template:
@@ -88,7 +107,8 @@ examples of:
     warns: ["ResourceQuota q allows 1 of 2 replicas. Raise cpu of quota q to 3 (with updates and scaling)"]
   - given: {hard: {cpu: 2, pods: 1}, object: {kind: StatefulSet}, template: {copies: 3, quotaUsage: {q/cpu: 1, q/pods: 1}}}
     warns: ["ResourceQuota q allows 1 of 3 replicas. Raise cpu of quota q to 3 and pods of quota q to 3, or run 1 replica"]
-  - given:
+  - about: a stored StatefulSet may have its claims already
+    given:
       hard: {requests.storage: 1Gi}
       object: {kind: StatefulSet, metadata: {name: web, uid: a}}
       template: {copies: 2}
@@ -97,7 +117,8 @@ examples of:
     - >-
       ResourceQuota q allows 1 of 2 replicas, if their claims do not exist yet. Raise requests.storage of quota q to 2Gi, or run 1
       replica
-  - given: {hard: {cpu: 3}, used: {cpu: 3}, object: {metadata: {name: web, uid: a}}, template: {copies: 3}, status: {replicas: 3}}
+  - about: the usage is that of its own Pods
+    given: {hard: {cpu: 3}, used: {cpu: 3}, object: {metadata: {name: web, uid: a}}, template: {copies: 3}, status: {replicas: 3}}
     silent: true
   - given: {hard: {cpu: 1000}, template: {copies: 1001}, rollingUpdate: {maxSurge: 100%}}
     warns:
@@ -112,7 +133,8 @@ examples of:
       object: {kind: Pod, templates: [{object: {kind: Pod}, quotaUsage: {q/cpu: 1}}]}
       second: {kind: Job, templates: [{copies: 2, quotaUsage: {q/cpu: 1}}]}
     warns: ["all objects together need 3 cpu, but ResourceQuota q allows 2, so what is created last is rejected. Raise cpu of quota q to 3"]
-  - given: {hard: {resourcequotas: 0}, object: {kind: ResourceQuota, metadata: {name: q}}}
+  - about: no quota rejects itself
+    given: {hard: {resourcequotas: 0}, object: {kind: ResourceQuota, metadata: {name: q}}}
     silent: true
   - about: fewer replicas do not help here
     given: {hard: {count/controllerrevisions.apps: 0}, object: {kind: StatefulSet}, template: {}}
@@ -122,7 +144,8 @@ examples of:
       rejected. Ask the owner of quota q what to use instead
 
   Helm hook:
-  - given:
+  - about: before the installation, the Deployment does not exist
+    given:
       hard: {cpu: 2}
       template: {}
       second: {kind: Job, metadata: {name: a, annotations: {helm.sh/hook: "pre-install"}}, templates: [{copies: 2, quotaUsage: {q/cpu: 1}}]}
@@ -130,14 +153,22 @@ examples of:
   - about: hooks run one after the other
     given:
       hard: {cpu: 2}
-      object: {kind: Job, metadata: {name: a, annotations: {helm.sh/hook: "post-install"}}, templates: [{copies: 2, quotaUsage: {q/cpu: 1}}]}
-      second: {kind: Job, metadata: {name: b, annotations: {helm.sh/hook: "post-install"}}, templates: [{copies: 2, quotaUsage: {q/cpu: 1}}]}
+      object:
+        kind: Job
+        metadata: {name: a, annotations: {helm.sh/hook: "post-install"}}
+        templates: [{copies: 2, quotaUsage: {q/cpu: 1}}]
+      second:
+        kind: Job
+        metadata: {name: b, annotations: {helm.sh/hook: "post-install"}}
+        templates: [{copies: 2, quotaUsage: {q/cpu: 1}}]
     silent: true
   - given:
       hard: {count/jobs.batch: 0}
       object: {apiVersion: batch/v1, kind: Job, metadata: {name: a, annotations: {helm.sh/hook: "test"}}}
     warns:
-    - "with this Helm hook, the namespace needs 1 count/jobs.batch, but ResourceQuota q allows 0. Ask the owner of quota q what to use instead"
+    - >-
+      with this Helm hook, the namespace needs 1 count/jobs.batch, but ResourceQuota q allows 0. Ask the owner of quota q what to use
+      instead
   - about: a finished hook stays by default
     given:
       hard: {count/jobs.batch: 1}
@@ -145,9 +176,14 @@ examples of:
       second: {apiVersion: batch/v1, kind: Job, spec: {template: {spec: {restartPolicy: Never}}}}
     warns:
     - "with this Helm hook, the namespace needs 2 count/jobs.batch, but ResourceQuota q allows 1. Raise count/jobs.batch of quota q to 2"
-  - given:
+  - about: this one is deleted when it ends
+    given:
       hard: {count/jobs.batch: 1}
-      object: {apiVersion: batch/v1, kind: Job, metadata: {name: a, annotations: {helm.sh/hook: pre-install}}, spec: {ttlSecondsAfterFinished: 0}}
+      object:
+        apiVersion: batch/v1
+        kind: Job
+        metadata: {name: a, annotations: {helm.sh/hook: pre-install}}
+        spec: {ttlSecondsAfterFinished: 0}
       second: {apiVersion: batch/v1, kind: Job, spec: {template: {spec: {restartPolicy: Never}}}}
     silent: true
   - given: {hard: {cpu: 1}, object: {kind: Job, metadata: {name: a, annotations: {helm.sh/hook: pre-install}}}, template: {copies: 2}}

@@ -2,6 +2,7 @@
 ruleset: quota-room
 version: 0.6.0
 about: Whether the ResourceQuotas allow all replicas, and all objects together.
+# `demand` is what the object needs (demands.yaml). Amounts are listed by key, QUOTA/RESOURCE; `short` has the keys that lack room.
 for each: {object: objects, demand: demands where demand.object = object}
 explain:
   topic: '"room"'
@@ -9,11 +10,13 @@ explain:
   resource: resourceOf(firstOf(short))
   bound: hard[firstOf(short)]
   atLeast: need[firstOf(short)]
+  # For screens that show several keys as a table: see "Effects" in docs/rule-language.md.
   table: quotaTable(short, need)
   inTable: raises(short, need)
   besideTable: besideTable(short, cause + ". " + setOrRaise(object, short), otherWay)
   keys: join(short, " ")
   forUpdates: peakAbove(short, need)
+# Each rule names its `short` and its `cause`. It can also set another `need`, and an `otherWay` than a larger quota.
 let: {need: restNeed, otherWay: '""'}
 
 rules:
@@ -51,6 +54,7 @@ rules:
   source: replicaset.manageReplicas, resourcequota.CheckRequest
   let:
     short: exceededBy(demand.growth, usedAtRest)
+    # The key that limits the number of replicas.
     tightest: >-
       (first key in short where roomIn(only(demand.perReplica, [key]), usedNow + demand.growth, demand.replicas) = demand.roomAlone)
       otherwise ""
@@ -72,6 +76,7 @@ rules:
 - name: together
   about: Controllers compete for what is left, also with the objects that are applied after their workloads. No quota rejects itself.
   let:
+    # An object that is applied before the first workload that adds to a key is safe.
     short: >-
       list of key for key in exceededBy(demand.growth, usedAtRest)
       where (if object.kind = "ResourceQuota" then quotaOf(key) != object.name
@@ -81,6 +86,7 @@ rules:
   when: demand.isRunning and not demand.isShortAlone and short is not empty
   warn: "{cause}. {makeRoom(object, short, need)}{otherWay}"
   explain:
+    # Minor if `kubectl apply` already rejects an object for each of these keys.
     shownAs: if (no key in short where (no other in demands where key in other.exceededAtOnce)) then "minor" else absent
   examples:
   - given:
@@ -110,11 +116,13 @@ rules:
   - given:
       hard: {cpu: 2}
       template: {}
-      second: {kind: Job, metadata: {name: a, annotations: {helm.sh/hook: "pre-install,pre-upgrade"}}, templates: [{copies: 2, quotaUsage: {q/cpu: 1}}]}
+      second:
+        kind: Job
+        metadata: {name: a, annotations: {helm.sh/hook: "pre-install,pre-upgrade"}}
+        templates: [{copies: 2, quotaUsage: {q/cpu: 1}}]
     warns:
     - >-
       with this Helm hook, the namespace needs 3 cpu, but ResourceQuota q allows 2. Raise cpu of quota q to 4 (with updates and scaling)
-     
 
 - name: nodes
   about: Few clusters have fewer than 3 nodes. If the quota suffices for 3 or more, a DaemonSet gets no warning.
@@ -144,6 +152,8 @@ define:
     about: A number with its noun.
     given: {number: int64, noun: text}
     is: message "{number} {noun}" + (if number = 1 then "" else "s")
+
+  # What fits
   growth:
     about: What an object needs beyond what it holds.
     given: {demand: Demand}
@@ -163,57 +173,81 @@ define:
     is: demand.isRunning and exceededBy(demand.growth, usedAtRest) is empty
   firstToCreate:
     about: By key, the position of the first demand whose controller adds to it.
-    is: >-
-      map of key: decimalQuantity(min of demand.position for demand in lasting
-      where amountOf(demand.growth, key) > amountOf(demand.applied, key)) for key in keys of hard
+    is: 'map of key: decimalQuantity(firstCreatorOf(key)) for key in keys of hard'
+  firstCreatorOf:
+    about: That position for one key. Absent if no controller adds to it.
+    given: {key: text}
+    is: min of demand.position for demand in lasting where amountOf(demand.growth, key) > amountOf(demand.applied, key)
   leftOf:
     about: What a usage leaves of the ResourceQuotas.
     given: {total: quantities}
     is: 'map of key: hard[key] - amountOf(total, key) for key in keys of hard'
   roomIn:
-    about: How many replicas fit, if a total includes a number of them.
+    about: How many replicas fit into the ResourceQuotas. `total` is the usage, which includes `number` of them.
     given: {replica: quantities, total: quantities, number: int64}
-    is: copiesWithin(replica, leftOf(minus(total, multipliedBy(replica, number)))) otherwise number
+    let:
+      withoutReplicas: minus(total, multipliedBy(replica, number))
+    is: copiesWithin(replica, leftOf(withoutReplicas)) otherwise number
   tightestKey:
     about: The first of some keys whose quota allows the fewest replicas.
     given: {names: list of text, replica: quantities, total: quantities}
-    is: >-
-      (first key in names where roomIn(replica, total, 0)
-      = roomIn(only(replica, list of other for other in names where quotaOf(other) = quotaOf(key)), total, 0)) otherwise firstOf(names)
+    let:
+      room: roomIn(replica, total, 0)
+    is: (first key in names where room = roomIn(only(replica, keysOfSameQuota(names, key)), total, 0)) otherwise firstOf(names)
+  keysOfSameQuota:
+    about: Those of some keys that belong to the ResourceQuota of a key.
+    given: {names: list of text, key: text}
+    is: list of other for other in names where quotaOf(other) = quotaOf(key)
   roomAlone:
     about: How many replicas fit if no other object grows.
     given: {demand: Demand}
-    is: roomIn(only(demand.perReplica, exceededBy(demand.growth, usedAtRest)), usedNow + demand.growth, demand.replicas)
+    let:
+      short: exceededBy(demand.growth, usedAtRest)
+    is: roomIn(only(demand.perReplica, short), usedNow + demand.growth, demand.replicas)
   isShortAlone:
-    about: Whether a workload with one kind of Pod exceeds a quota even then.
+    about: Whether a workload with one kind of Pod exceeds a quota even if no other object grows.
     given: {demand: Demand}
-    is: >-
-      demand.roomAlone < demand.replicas
-      and (count of template in demand.object.created where template.kind != "PersistentVolumeClaim") = 1
+    let:
+      kindsOfPods: count of template in demand.object.created where template.kind != "PersistentVolumeClaim"
+    is: demand.roomAlone < demand.replicas and kindsOfPods = 1
+
+  # The words for the cause
   unlessClaimsExist:
     about: A stored StatefulSet may have kept the claims of earlier replicas.
     given: {demand: Demand}
-    is: >-
-      if demand.object.kind = "StatefulSet" and demand.object.existing is present and (any template in demand.object.created
-      where template.kind = "PersistentVolumeClaim" and exceededBy(template.quotaUsage, usedAtRest) is not empty)
-      then ", if their claims do not exist yet" else ""
+    let:
+      isStoredStatefulSet: demand.object.kind = "StatefulSet" and demand.object.existing is present
+      claimsLackRoom: >-
+        any template in demand.object.created
+        where template.kind = "PersistentVolumeClaim" and exceededBy(template.quotaUsage, usedAtRest) is not empty
+    is: if isStoredStatefulSet and claimsLackRoom then ", if their claims do not exist yet" else ""
   shortage:
     about: What is needed of the first of some keys, and what is allowed.
     given: {short: list of text, total: quantities}
-    is: >-
-      message "{amountOf(total, firstOf(short))} {resourceOf(firstOf(short))}, but ResourceQuota {scopedQuota(firstOf(short))} "
-      + message "allows {amountOf(hard, firstOf(short))}"
+    let:
+      key: firstOf(short)
+    is: message "{amountOf(total, key)} {resourceOf(key)}, but ResourceQuota {scopedQuota(key)} allows {amountOf(hard, key)}"
   scopesOf:
     about: The scopes of the ResourceQuota of a key.
     given: {key: text}
     is: >-
-      list of scope for quota in resourceQuotas for scope in quota.scopes
-      + (list of (if one.operator = "Exists" then one.scope else withoutEnd(message "{one.scope} {one.operator} " + join(one.values, "/"), " "))
-      for one in quota.expressions) where quota.name = quotaOf(key)
+      list of scope for quota in resourceQuotas
+      for scope in quota.scopes + (list of expression.inWords for expression in quota.expressions)
+      where quota.name = quotaOf(key)
+  inWords:
+    about: An expression of a scopeSelector, such as "PriorityClass In high/urgent".
+    given: {expression: ScopeExpression}
+    let:
+      whole: message "{expression.scope} {expression.operator} " + join(expression.values, "/")
+    is: if expression.operator = "Exists" then expression.scope else withoutEnd(whole, " ")
   scopedQuota:
-    about: The name of that quota, with its scopes.
+    about: The name of the ResourceQuota of a key, with its scopes.
     given: {key: text}
-    is: quotaOf(key) + (if scopesOf(key) is empty then "" else " (scope " + join(scopesOf(key), ", ") + ")")
+    let:
+      scopes: scopesOf(key)
+    is: quotaOf(key) + (if scopes is empty then "" else " (scope " + join(scopes, ", ") + ")")
+
+  # The advice to raise a quota
   banIn:
     about: The first of some keys with a limit of 0. That is meant as a ban, so no advice raises it.
     given: {short: list of text}
@@ -221,9 +255,12 @@ define:
   wayAroundBan:
     about: The advice if one of some keys is a ban.
     given: {short: list of text}
+    let:
+      ban: banIn(short)
     is: >-
-      if banIn(short) is absent then absent else if "BestEffort" in scopesOf(banIn(short)) then "Set a cpu or memory request"
-      else "Ask the owner of quota " + quotaOf(banIn(short)) + " what to use instead"
+      if ban is absent then absent
+      else if "BestEffort" in scopesOf(ban) then "Set a cpu or memory request"
+      else "Ask the owner of quota " + quotaOf(ban) + " what to use instead"
   raiseQuota:
     about: The advice to raise some keys to what is needed.
     given: {short: list of text, need: quantities}
@@ -231,10 +268,11 @@ define:
   raises:
     about: The keys and the amounts of that advice. They are those of the whole namespace, so that all findings agree.
     given: {short: list of text, need: quantities}
-    is: >-
-      join(list of message "{resourceOf(key)} of quota {quotaOf(key)} to {toWrite(total, key)}"
-      for total in [larger(need, peakNeed)] for key in short, " and ")
-      + (if (any key in short where amountOf(peakNeed, key) > amountOf(need, key)) then " (with updates and scaling)" else "")
+    let:
+      total: larger(need, peakNeed)
+      newLimits: list of message "{resourceOf(key)} of quota {quotaOf(key)} to {toWrite(total, key)}" for key in short
+      isPeakHigher: any key in short where amountOf(peakNeed, key) > amountOf(need, key)
+    is: join(newLimits, " and ") + (if isPeakHigher then " (with updates and scaling)" else "")
   hasTable:
     about: Whether the advice for some keys is easier to read as a table.
     given: {short: list of text}
@@ -242,10 +280,12 @@ define:
   quotaTable:
     about: That table. It has all keys that the namespace exceeds, so that its findings can share it.
     given: {short: list of text, need: quantities}
-    is: >-
-      if not hasTable(short) then absent else "quota,key,now,needed at peak;"
-      + join(list of message "{quotaOf(key)},{resourceOf(key)},{amountOf(hard, key)},{toWrite(total, key)}"
-      for total in [larger(need, peakNeed)] for key in exceededBy(hard, total), ";")
+    let:
+      total: larger(need, peakNeed)
+      rows: >-
+        list of message "{quotaOf(key)},{resourceOf(key)},{amountOf(hard, key)},{toWrite(total, key)}"
+        for key in exceededBy(hard, total)
+    is: if not hasTable(short) then absent else "quota,key,now,needed at peak;" + join(rows, ";")
   besideTable:
     about: A finding as it reads beside that table.
     given: {short: list of text, opening: text, ending: text}
@@ -255,19 +295,30 @@ define:
       An amount for a quota. The sum of decimal and binary units is a long number of bytes, and 1.1Gi one of thousandths, so these are
       rounded up to whole Mi.
     given: {need: quantities, key: text}
-    is: >-
-      if matches(resourceOf(key) + " " + text(amountOf(need, key)), ".*(memory|storage) [0-9]{7,}m?")
-      then text(1Mi * roundUp(amount(amountOf(need, key)) / amount(1Mi) otherwise 0)) else text(amountOf(need, key))
+    let:
+      needed: amountOf(need, key)
+      isLongNumberOfBytes: matches(resourceOf(key), ".*(memory|storage)") and matches(text(needed), "[0-9]{7,}m?")
+      mebibytes: roundUp(amount(needed) / amount(1Mi) otherwise 0)
+    is: if isLongNumberOfBytes then text(1Mi * mebibytes) else text(needed)
+
+  # Other ways to make room
   defaultsIn:
-    about: The defaults that count under a key. That of an init container that is not a sidecar counts only if it sets the amount of the Pod.
+    about: The defaults from LimitRanges that count under a key.
     given: {template: Template, key: text}
-    is: >-
-      list of filled for filled in template.defaults
-      where resourceOf(key) in [filled.side + "." + filled.resource, if filled.side = "requests" then filled.resource else ""]
-      and (not startsWith(filled.field, "spec.initContainers") or filled.amount >= amountOf(template.quotaUsage, key)
-      or (any container in template.initContainers where container.name = filled.container and container.restartPolicy = "Always"))
+    is: list of filled for filled in template.defaults where countsUnder(filled, template, key)
+  countsUnder:
+    about: Whether one default does. That of an init container that is not a sidecar counts only if it sets the amount of the Pod.
+    given: {filled: Default, template: Template, key: text}
+    let:
+      # In a ResourceQuota, cpu is short for requests.cpu.
+      shortName: if filled.side = "requests" then filled.resource else ""
+      hasResource: resourceOf(key) in [filled.side + "." + filled.resource, shortName]
+      isOfInitContainer: startsWith(filled.field, "spec.initContainers")
+      setsAmountOfPod: filled.amount >= amountOf(template.quotaUsage, key)
+      isOfSidecar: any container in template.initContainers where container.name = filled.container and container.restartPolicy = "Always"
+    is: hasResource and (not isOfInitContainer or setsAmountOfPod or isOfSidecar)
   mainDefaults:
-    about: The same for an object, if they are most of the amount of a Pod.
+    about: The defaults of an object that count under a key, if together they are more than half the amount of a Pod.
     given: {object: Object, key: text}
     is: >-
       list of filled for template in object.templates for filled in defaultsIn(template, key)
@@ -275,19 +326,24 @@ define:
   finishedUnder:
     about: How many Pods that have succeeded or failed are known to count under a key (core.PodUsageFunc).
     given: {key: text}
-    is: >-
-      (first quota in resourceQuotas where quota.name = quotaOf(key) and not quota.hasScopes).finishedPods
-      otherwise (count of object in objects where object.phase in ["Succeeded", "Failed"] and object.uid is not empty
-      and (any template in object.templates where template.quotaUsage[key] is present))
+    let:
+      unscopedQuota: first quota in resourceQuotas where quota.name = quotaOf(key) and not quota.hasScopes
+      inInput: >-
+        count of object in objects where object.phase in ["Succeeded", "Failed"] and object.uid is not empty
+        and (any template in object.templates where template.quotaUsage[key] is present)
+    is: unscopedQuota.finishedPods otherwise inInput
   setOrRaise:
     about: How the advice to raise some keys begins. It names the default or the finished Pods that fill the first, if there are any.
     given: {object: Object, short: list of text}
+    let:
+      key: firstOf(short)
+      filled: item(mainDefaults(object, key), 0)
+      finished: finishedUnder(key)
     is: >-
-      item(list of message "Container {filled.container} has no {filled.resource} " + withoutEnd(filled.side, "s")
+      if filled is present then message "Container {filled.container} has no {filled.resource} " + withoutEnd(filled.side, "s")
       + message " of its own: LimitRange {filled.limitRange} adds {filled.amount}. Set what it needs, or raise "
-      for filled in mainDefaults(object, firstOf(short)), 0)
-      otherwise (if resourceOf(firstOf(short)) != "count/pods" or finishedUnder(firstOf(short)) = 0 then "Raise "
-      else "The count includes " + numberOf(finishedUnder(firstOf(short)), "finished Pod") + ", which you can delete. If that is not enough, raise ")
+      else if resourceOf(key) != "count/pods" or finished = 0 then "Raise "
+      else "The count includes " + numberOf(finished, "finished Pod") + ", which you can delete. If that is not enough, raise "
   makeRoom:
     about: That advice as a whole.
     given: {object: Object, short: list of text, need: quantities}
@@ -299,14 +355,18 @@ define:
   updatable:
     about: A number of replicas that fits into a number of Pods together with the extra Pods of an update.
     given: {object: Object, room: int64}
+    let:
+      surgePercent: surgeOf(object, 100)
     is: >-
-      if endsWith(object.maxSurge, "%") then (room * 100 div (100 + surgeOf(object, 100))) otherwise room
+      if endsWith(object.maxSurge, "%") then (room * 100 div (100 + surgePercent)) otherwise room
       else room - surgeOf(object, room)
   fewerReplicas:
     about: The advice to run fewer replicas, if that is enough and they can still be updated.
     given: {demand: Demand}
-    is: >-
-      join(list of ", or run " + numberOf(number, "replica") + (if number < room then " so that an update has room" else "")
-      for room in [roomIn(demand.perReplica, restNeed, demand.replicas)] for number in [updatable(demand.object, room)]
-      where number > 0 and number < demand.replicas and demand.object.autoscaler is absent
-      and demand.object.kind in ["Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"], "")
+    let:
+      object: demand.object
+      room: roomIn(demand.perReplica, restNeed, demand.replicas)
+      fewer: updatable(object, room)
+      isScaledByHand: object.autoscaler is absent and object.kind in ["Deployment", "StatefulSet", "ReplicaSet", "ReplicationController"]
+      reason: if fewer < room then " so that an update has room" else ""
+    is: if fewer > 0 and fewer < demand.replicas and isScaledByHand then ", or run " + numberOf(fewer, "replica") + reason else ""

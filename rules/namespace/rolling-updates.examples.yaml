@@ -9,7 +9,12 @@ examples of:
     - >-
       a rolling update gets stuck while Jobs run: ResourceQuota q allows no extra Pod, and maxUnavailable comes to 0.
       Raise cpu of quota q to 3, or set maxSurge: 0 and maxUnavailable: 1, which stops the only Pod first
-  - given: {hard: {cpu: 4}, object: {kind: DaemonSet}, template: {}, spec: {updateStrategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}}, nodeCount: 4}
+  - given:
+      hard: {cpu: 4}
+      object: {kind: DaemonSet}
+      template: {}
+      spec: {updateStrategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}}
+      nodeCount: 4
     warns:
     - >-
       a rolling update gets stuck: ResourceQuota q allows no extra Pod, and maxUnavailable comes to 0. Raise cpu of quota q
@@ -24,13 +29,15 @@ examples of:
     - >-
       a rolling update gets stuck: ResourceQuota q allows no extra Pod, and maxUnavailable comes to 0. Raise cpu of quota q
       to 5, or set maxSurge: 0 and maxUnavailable: 1, which stops one Pod first
-  - given: {hard: {cpu: 4}, template: {copies: 4}}
+  - about: with 4 replicas, maxUnavailable comes to 1
+    given: {hard: {cpu: 4}, template: {copies: 4}}
     silent: true
   - given: {hard: {cpu: 1}, template: {}, spec: {strategy: {type: Recreate}}}
     silent: true
   - given: {hard: {cpu: 1}, template: {}, rollingUpdate: {maxSurge: 0}}
     silent: true
-  - given: {hard: {cpu: 1}, object: {kind: StatefulSet}, template: {}}
+  - about: a StatefulSet deletes a Pod before it replaces it
+    given: {hard: {cpu: 1}, object: {kind: StatefulSet}, template: {}}
     silent: true
   - given: {hard: {cpu: 1}, object: {kind: StatefulSet}, template: {copies: 2}, status: {replicas: 2}}
     silent: true
@@ -58,14 +65,16 @@ examples of:
     - >-
       a rolling update will be slow: ResourceQuota small allows no extra Pod. Raise cpu of quota q to 4 and cpu of quota small to 4,
       or set maxSurge: 0 and maxUnavailable: 1, which stops one Pod first
-  - given: {hard: {cpu: 4}, template: {copies: 2}, rollingUpdate: {maxSurge: 5}}
+  - about: there are never more extra Pods than replicas
+    given: {hard: {cpu: 4}, template: {copies: 2}, rollingUpdate: {maxSurge: 5}}
     silent: true
   - given: {hard: {cpu: 4}, template: {copies: 3}}
     silent: true
 
   not checked:
   - given: {hard: {cpu: 1}, template: {}, rollingUpdate: {maxSurge: $SURGE}}
-    warns: ["its update strategy was not checked, and ResourceQuota q allows only 0 of up to 1 extra Pod. Raise cpu of quota q to 2 to be safe"]
+    warns:
+    - "its update strategy was not checked, and ResourceQuota q allows only 0 of up to 1 extra Pod. Raise cpu of quota q to 2 to be safe"
   - about: the second quota has less left
     given:
       hard: {cpu: 3}
