@@ -1,17 +1,22 @@
 examples of:
   maximum:
-  - given:
+  - about: two autoscalers share the quota
+    given:
       hard: {cpu: 3}
       template: {}
       autoscaler: {maxReplicas: 2}
       third: {kind: StatefulSet, templates: [{copies: 1, quotaUsage: {q/cpu: 1}}]}
-      objects.3: {kind: HorizontalPodAutoscaler, metadata: {name: db}, spec: {scaleTargetRef: {kind: StatefulSet, name: third}, maxReplicas: 3}}
+      objects.3:
+        kind: HorizontalPodAutoscaler
+        metadata: {name: db}
+        spec: {scaleTargetRef: {kind: StatefulSet, name: third}, maxReplicas: 3}
     warns:
     - >-
       HorizontalPodAutoscaler second scales to 2 replicas, but ResourceQuota q does not allow that if the other autoscalers scale
       up, too. Raise cpu of quota q to 6 (with updates and scaling)
     - >-
-      HorizontalPodAutoscaler db scales to 3 replicas, but ResourceQuota q allows only 2. Raise cpu of quota q to 6 (with updates and scaling)
+      HorizontalPodAutoscaler db scales to 3 replicas, but ResourceQuota q allows only 2. Raise cpu of quota q to 6 (with updates and
+      scaling)
   - about: the second quota has less left
     given:
       hard: {cpu: 3}
@@ -29,11 +34,14 @@ examples of:
     - >-
       with the autoscalers at their maximum, a rolling update will be slow: it needs 5 cpu, but ResourceQuota q allows 4. Raise cpu
       of quota q to 5, or lower the maximum to 2
-  - given: {hard: {cpu: 3}, template: {}, autoscaler: {maxReplicas: 4}}
+  - about: the rule `maximum` warns instead
+    given: {hard: {cpu: 3}, template: {}, autoscaler: {maxReplicas: 4}}
     silent: true
-  - given: {hard: {cpu: 1}, template: {}}
+  - about: the update lacks room even at rest
+    given: {hard: {cpu: 1}, template: {}}
     silent: true
-  - given: {hard: {cpu: 4}, template: {copies: 3}, autoscaler: {maxReplicas: 4}}
+  - about: no lower maximum leaves room to scale
+    given: {hard: {cpu: 4}, template: {copies: 3}, autoscaler: {maxReplicas: 4}}
     warns:
     - >-
       with the autoscalers at their maximum, a rolling update will be slow: it needs 5 cpu, but ResourceQuota q allows 4. Raise cpu
@@ -50,7 +58,8 @@ examples of:
       cpu of quota q to 4
 
   not checked:
-  - given: {hard: {secrets: 5}, object: {kind: RayCluster, byKind: {RayCluster: {spec: {enableInTreeAutoscaling: true}}}}, template: {}}
+  - about: the quota does not count its Pods
+    given: {hard: {secrets: 5}, object: {kind: RayCluster, byKind: {RayCluster: {spec: {enableInTreeAutoscaling: true}}}}, template: {}}
     silent: true
 
   missing request:
@@ -58,11 +67,14 @@ examples of:
       podSpec: {containers: [{name: app}]}
       second:
         kind: ScaledObject
-        byKind: {ScaledObject: {spec: {scaleTargetRef: {name: web}, triggers: [{type: cpu, metadata: {type: Utilization}}, {type: memory}]}}}
+        byKind:
+          ScaledObject: {spec: {scaleTargetRef: {name: web}, triggers: [{type: cpu, metadata: {type: Utilization}}, {type: memory}]}}
     warns: ["ScaledObject second cannot scale on cpu utilization: container app has no cpu request. Set one"]
-  - given: {podSpec: {containers: [{name: app}]}, autoscaler: {}}
+  - about: without metrics, the target is a share of the cpu request
+    given: {podSpec: {containers: [{name: app}]}, autoscaler: {}}
     warns: ["HorizontalPodAutoscaler second cannot scale on cpu utilization: container app has no cpu request. Set one"]
-  - given:
+  - about: a sidecar is measured, another init container is not
+    given:
       podSpec: {initContainers: [{name: init}, {name: proxy, restartPolicy: Always}]}
       autoscaler: {metrics: [{resource: {name: memory, target: {averageUtilization: 70}}}]}
     warns: ["HorizontalPodAutoscaler second cannot scale on memory utilization: container proxy has no memory request. Set one"]
@@ -72,10 +84,12 @@ examples of:
       podSpec: {containers: [{name: app}]}
       autoscaler: {metrics: [{containerResource: {name: cpu, container: main, target: {averageUtilization: 70}}}]}
     warns: ["HorizontalPodAutoscaler second cannot scale on cpu utilization: the Pod has no container main"]
-  - given:
+  - about: a pod-level request is enough
+    given:
       template: {podRequests: {cpu: 1}}
       podSpec: {resources: {requests: {cpu: 1}}, containers: [{name: app}]}
       autoscaler: {}
     silent: true
-  - given: {podSpec: {containers: [{name: app}]}, autoscaler: {metrics: [{resource: {name: cpu, target: {averageValue: 1}}}]}}
+  - about: an absolute target needs no request
+    given: {podSpec: {containers: [{name: app}]}, autoscaler: {metrics: [{resource: {name: cpu, target: {averageValue: 1}}}]}}
     silent: true

@@ -1,7 +1,8 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: autoscalers
-version: 0.3.0
+version: 0.3.1
 about: Whether an autoscaler can measure its workload, and scale it to its maximum.
+# `demand` is what the object needs (demands.yaml). Amounts are listed by key, QUOTA/RESOURCE; `short` has the keys that lack room.
 for each: {object: objects, demand: demands where demand.object = object}
 
 rules:
@@ -20,9 +21,13 @@ rules:
     subject: quotaOf(tightest)
     resource: resourceOf(tightest)
     atLeast: scaleNeed[tightest]
+    # If autoscalers exceed the quota only together, the first warning stands for all.
     shownAs: >-
-      if room < object.mostReplicas or (no other in demands where other.position < demand.position and other.hasAllPods
-      and amountOf(other.scaling, tightest) > 0) then absent else "minor"
+      if room < object.mostReplicas then absent
+      else if (any other in demands where other.position < demand.position and other.hasAllPods and amountOf(other.scaling, tightest) > 0)
+      then "minor"
+      else absent
+    # For screens that show several keys as a table: see "Effects" in docs/rule-language.md.
     table: quotaTable(short, scaleNeed)
     inTable: raises(short, scaleNeed)
     besideTable: besideTable(short, cause + ". Raise ", demand.lowerMaximum)
@@ -31,8 +36,8 @@ rules:
   - given: {hard: {cpu: 5}, template: {}, autoscaler: {maxReplicas: 10}}
     warns:
     - >-
-      HorizontalPodAutoscaler second scales to 10 replicas, but ResourceQuota q allows only 5. Raise cpu of quota q to 13 (with updates and scaling),
-      or lower the maximum to 4
+      HorizontalPodAutoscaler second scales to 10 replicas, but ResourceQuota q allows only 5. Raise cpu of quota q to 13 (with
+      updates and scaling), or lower the maximum to 4
   - given: {hard: {cpu: 5}, template: {}, autoscaler: {maxReplicas: 5}}
     silent: true
 
@@ -44,6 +49,7 @@ rules:
     isStuck: roomIn(demand.perReplica, usedAtFullScale, 0) = 0 and unavailableOf(object, object.mostReplicas) = 0
     result: if isStuck then "stuck" else "slow"
     cause: 'message "with the autoscalers at their maximum, a rolling update will be {result}: it needs {shortage(short, need)}"'
+  # Other rules warn if scaling alone exceeds the quota, or if an update lacks room even at rest.
   when: >-
     demand.hasAllPods and short is not empty and exceededBy(demand.perReplica, usedAtFullScale) is empty
     and roomIn(demand.perReplica, usedAtRest, 0) >= surgeOf(object, demand.replicas)
@@ -85,9 +91,8 @@ rules:
     metric: object.utilizations
     pod: object.created where pod.kind = "Pod"
   let:
-    measured: >-
-      list of container for container in pod.containers + (list of init for init in pod.initContainers where init.restartPolicy = "Always")
-      where metric.container in ["", container.name]
+    sidecars: list of init for init in pod.initContainers where init.restartPolicy = "Always"
+    measured: list of container for container in pod.containers + sidecars where metric.container in ["", container.name]
     lacking: first container in measured where container.resources.requests[metric.name] is absent
     usesPodLevel: metric.container is empty and pod.resources.requests is not empty
     problem: message "{object.autoscalerTitle} cannot scale on {metric.name} utilization"
@@ -113,24 +118,34 @@ define:
     given: {object: Object}
     is: (object.autoscaler.object.kind + " " + object.autoscaler.object.name) otherwise ""
   utilizations:
-    about: The metrics of a workload that are relative to requests. Without any metric, the target is a share of the cpu request.
+    about: The metrics of a workload that are relative to requests. One that scales itself has none.
     given: {object: Object}
+    let:
+      scaler: object.autoscaler.object
+    is: if scaler is absent or scaler = object then [] else scaler.utilizationTargets
+  utilizationTargets:
+    about: Those metrics of a ScaledObject or HorizontalPodAutoscaler. Without any metric, the target is a share of the cpu request.
+    given: {scaler: Object}
+    let:
+      ofTriggers: >-
+        list of ResourceMetric(name: trigger.type, container: trigger.container, utilization: absent)
+        for trigger in (scaler.keda.triggers otherwise [])
+        where trigger.type in ["cpu", "memory"] and "Utilization" in [trigger.metricType, trigger.oldMetricType]
+      ofPods: list of metric.ofPod for metric in scaler.metrics where metric.ofPod.utilization is present
+      ofContainers: list of metric.ofContainer for metric in scaler.metrics where metric.ofContainer.utilization is present
     is: >-
-      if object.autoscaler is absent or object.autoscaler.object = object then []
-      else if object.autoscaler.object.keda is present
-      then (list of ResourceMetric(name: trigger.type, container: trigger.container, utilization: absent)
-      for trigger in object.autoscaler.object.keda.triggers
-      where trigger.type in ["cpu", "memory"] and "Utilization" in [trigger.metricType, trigger.oldMetricType])
-      else if object.autoscaler.object.metrics is empty then [ResourceMetric(name: "cpu", container: "", utilization: absent)]
-      else (list of metric.ofPod for metric in object.autoscaler.object.metrics where metric.ofPod.utilization is present)
-      + (list of metric.ofContainer for metric in object.autoscaler.object.metrics where metric.ofContainer.utilization is present)
+      if scaler.keda is present then ofTriggers
+      else if scaler.metrics is empty then [ResourceMetric(name: "cpu", container: "", utilization: absent)]
+      else ofPods + ofContainers
   usedAtFullScale:
     about: The usage with each autoscaler at its maximum.
     is: usedAtRest + (sum of demand.scaling for demand in demands where demand.isRunning)
   lowerMaximum:
     about: The advice to lower the maximum to what fits and can still be updated.
     given: {demand: Demand}
-    is: >-
-      join(list of message ", or lower the maximum to {number}"
-      for number in [updatable(demand.object, roomIn(demand.perReplica, scaleNeed, demand.object.mostReplicas))]
-      where number > demand.replicas and demand.object.podsPerJob = 1, "")
+    let:
+      room: roomIn(demand.perReplica, scaleNeed, demand.object.mostReplicas)
+      maximum: updatable(demand.object, room)
+      # The maximum of a ScaledJob counts Jobs, which may have several Pods.
+      countsPods: demand.object.podsPerJob = 1
+    is: if maximum > demand.replicas and countsPods then message ", or lower the maximum to {maximum}" else ""

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: sidecars
 version: 0.2.3
-about: Webhooks add containers that no manifest shows. Their resources depend on the installation.
+about: Warns if a webhook will add a container that no manifest shows, and its unknown resources can matter.
 
 rules:
 - name: injected
@@ -12,16 +12,19 @@ rules:
     pod: object.templates where pod.kind = "Pod"
     injector: pod.injectors
   let:
+    # A key of a ResourceQuota for cpu or memory that counts this Pod, and a LimitRange with bounds for it.
     key: first name in keys of pod.quotaUsage where matches(resourceOf(name), "(requests[.]|limits[.])?(cpu|memory)")
     range: >-
       first candidate in pod.appliedRanges where (any bounds in candidate.items
       where bounds.type in ["Container", "Pod"] and bounds.minimums + bounds.maximums + bounds.ratios is not empty)
+    hasPodLevelResources: pod.resources.requests + pod.resources.limits is not empty
+    mayLackRequests: injector in ["Linkerd", "Dapr", "Consul", "OpenTelemetry"]
     risk: >-
       if key is present then message "ResourceQuota {quotaOf(key)} may reject the Pod"
       else if range is present then message "LimitRange {range.name} may reject the Pod"
-      else if pod.resources.requests + pod.resources.limits is not empty then "the pod-level resources may be too small for it"
-      else if injector in ["Linkerd", "Dapr", "Consul", "OpenTelemetry"] and (any metric in object.utilizations where metric.container is empty)
-      then message "{object.autoscalerTitle} cannot scale unless it has requests" else ""
+      else if hasPodLevelResources then "the pod-level resources may be too small for it"
+      else if mayLackRequests and object.scalesOnWholePod then message "{object.autoscalerTitle} cannot scale unless it has requests"
+      else ""
   when: risk is not empty and (no container in pod.containers + pod.initContainers where container.name = sidecarOf[injector])
   warn: "{injector} will add a container that was not checked, and {risk}. `podlaw why --dry-run` asks the cluster"
   explain: {shownAs: '"open"'}
@@ -46,7 +49,10 @@ rules:
       Linkerd will add a container that was not checked, and the pod-level resources may be too small for it. `podlaw why --dry-run`
       asks the cluster
   - about: pod-level requests must cover those of all containers
-    given: {template: {quotaUsage: {}}, podMetadata: {annotations: {linkerd.io/inject: enabled}}, podSpec: {resources: {requests: {cpu: 1}}}}
+    given:
+      template: {quotaUsage: {}}
+      podMetadata: {annotations: {linkerd.io/inject: enabled}}
+      podSpec: {resources: {requests: {cpu: 1}}}
     warns:
     - >-
       Linkerd will add a container that was not checked, and the pod-level resources may be too small for it. `podlaw why --dry-run`
@@ -56,13 +62,16 @@ rules:
     - >-
       Dapr will add a container that was not checked, and HorizontalPodAutoscaler second cannot scale unless it has requests.
       `podlaw why --dry-run` asks the cluster
-  - given:
+  - about: the Pod overrides its namespace
+    given:
       podMetadata: {annotations: {linkerd.io/inject: disabled}}
       second: {kind: Namespace, metadata: {annotations: {linkerd.io/inject: enabled}}}
     silent: true
-  - given: {template: {quotaUsage: {q/pods: 1}}, podMetadata: {annotations: {linkerd.io/inject: enabled}}}
+  - about: a sidecar adds nothing to the number of Pods
+    given: {template: {quotaUsage: {q/pods: 1}}, podMetadata: {annotations: {linkerd.io/inject: enabled}}}
     silent: true
-  - given: {podMetadata: {annotations: {linkerd.io/inject: enabled}}, podSpec: {containers: [{name: linkerd-proxy}]}}
+  - about: the manifest has the sidecar already
+    given: {podMetadata: {annotations: {linkerd.io/inject: enabled}}, podSpec: {containers: [{name: linkerd-proxy}]}}
     silent: true
   - about: a stored Pod gets no more containers
     given: {object: {kind: Pod, metadata: {name: web, uid: a}}, podMetadata: {annotations: {linkerd.io/inject: enabled}}}
@@ -71,6 +80,7 @@ rules:
 internal: true
 tables:
   sidecarOf:
+    about: The name of the container that an injector adds.
     by: [injector]
     gives: text
     rows:
@@ -84,6 +94,10 @@ tables:
     otherwise: none
 
 define:
+  scalesOnWholePod:
+    about: Whether an autoscaler measures the utilization of whole Pods, for which each container needs a request.
+    given: {object: Object}
+    is: any metric in object.utilizations where metric.container is empty
   namespace:
     about: The Namespace, if the input has it.
     is: last object in objects where object.kind = "Namespace"
@@ -92,7 +106,7 @@ define:
     given: {pod: Template, name: text}
     is: pod.labels[name] otherwise pod.annotations[name] otherwise ""
   inherited:
-    about: The same, or else that of its namespace.
+    about: A label or annotation of a Pod, or else that of its namespace.
     given: {pod: Template, name: text}
     is: >-
       if setting(pod, name) is not empty or namespace is absent then setting(pod, name)
@@ -100,9 +114,12 @@ define:
   asksForIstio:
     about: Whether a Pod or its namespace turns Istio's injection on, and neither turns it off.
     given: {pod: Template}
-    is: >-
-      setting(pod, "sidecar.istio.io/inject") != "false" and inherited(pod, "istio-injection") != "disabled"
-      and setting(pod, "sidecar.istio.io/inject") + inherited(pod, "istio-injection") + inherited(pod, "istio.io/rev") is not empty
+    let:
+      inject: setting(pod, "sidecar.istio.io/inject")
+      injection: inherited(pod, "istio-injection")
+      revision: inherited(pod, "istio.io/rev")
+      isAnySet: inject + injection + revision is not empty
+    is: inject != "false" and injection != "disabled" and isAnySet
   injectors:
     about: The well-known injectors that a Pod asks for.
     given: {pod: Template}

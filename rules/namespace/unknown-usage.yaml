@@ -22,6 +22,7 @@ rules:
   source: Knative, deployment.QueueSidecarCPURequestDefault
   for each: {object: objects where object.isKnative, pod: object.templates where pod.kind = "Pod"}
   let:
+    # A key of a ResourceQuota for cpu or memory that counts this Pod, and a LimitRange that can reject the proxy.
     key: first name in keys of pod.quotaUsage where matches(resourceOf(name), "(requests[.]|limits[.])?(cpu|memory)")
     range: >-
       first candidate in pod.appliedRanges where (any bounds in candidate.items
@@ -76,6 +77,7 @@ rules:
     silent: true
 
 - name: deployer
+  about: OpenShift rolls out a DeploymentConfig with Pods of its own.
   source: OpenShift, apps/v1.DeploymentStrategy.Resources
   let: {key: object.limitedKey}
   when: object.kind = "DeploymentConfig" and key is present
@@ -108,21 +110,19 @@ define:
     given: {pod: Template}
     is: list of range for range in limitRanges where range.name not in pod.skippedRanges
   excludes:
-    about: Whether an amount of cpu or one of memory is outside of bounds.
+    about: Whether an item of a LimitRange forbids an amount of cpu or one of memory.
     given: {bounds: LimitRangeItem, cpu: quantity, memory: quantity}
-    is: >-
-      any resource in ["cpu", "memory"] where isOutside(bounds, resource, if resource = "cpu" then cpu else memory)
+    is: isOutside(bounds, "cpu", cpu) or isOutside(bounds, "memory", memory)
   isOutside:
-    about: The same for one resource.
+    about: Whether an amount is below the minimum or above the maximum, where there is one.
     given: {bounds: LimitRangeItem, resource: text, wanted: quantity}
     is: wanted < (bounds.least[resource] otherwise wanted) or wanted > (bounds.most[resource] otherwise wanted)
   limitedKey:
-    about: The first key under which the Pods or claims of an object need quota, now or to be replaced.
+    about: The first key, QUOTA/RESOURCE, under which an object needs quota.
     given: {object: Object}
-    is: >-
-      first key in keys of hard where needsRoom(object, key)
+    is: first key in keys of hard where needsRoom(object, key)
   needsRoom:
-    about: Whether they need quota under a key.
+    about: Whether the Pods or claims of an object need quota under a key, now or to be replaced. A stored Pod or claim does not.
     given: {object: Object, key: text}
     is: >-
       any template in object.templates
@@ -136,5 +136,5 @@ define:
     given: {object: Object}
     is: object.uid is empty and (object.hasUnknownUsage or object.isUnbounded)
   unknownUser:
-    about: The first such object.
+    about: The first object that takes an unknown share.
     is: first object in objects where object.takesUnknownShare

@@ -3,7 +3,8 @@ examples of:
   - about: the lowest maximum for containers bounds the limit
     given:
       podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
-      limitRanges.0.spec: {limits: [{type: Container, max: {memory: 8Gi}}, {type: Container, max: {memory: 4Gi}}, {type: Pod, max: {memory: 3Gi}}]}
+      limitRanges.0.spec:
+        limits: [{type: Container, max: {memory: 8Gi}}, {type: Container, max: {memory: 4Gi}}, {type: Pod, max: {memory: 3Gi}}]
       objects.1.byKind.VerticalPodAutoscaler.spec:
         targetRef: {kind: Deployment, name: web}
         resourcePolicy: {containerPolicies: []}
@@ -79,7 +80,10 @@ examples of:
         resourcePolicy: {containerPolicies: [{containerName: app, minAllowed: {memory: 512Mi}, controlledValues: RequestsOnly}]}
     concludes:
       smallestPods:
-      - {object: 0, template: 0, scaler: second, amounts: [{container: app, resource: cpu, request: 50m}, {container: app, resource: memory, request: 512Mi, limit: 2Gi}]}
+      - object: 0
+        template: 0
+        scaler: second
+        amounts: [{container: app, resource: cpu, request: 50m}, {container: app, resource: memory, request: 512Mi, limit: 2Gi}]
   - about: the policy wins against the LimitRange
     given:
       podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
@@ -97,7 +101,10 @@ examples of:
         targetRef: {kind: Deployment, name: web}
     concludes:
       smallestPods:
-      - {object: 0, template: 0, scaler: second, amounts: [{container: app, resource: cpu, request: 25m}, {container: app, resource: memory, request: 250Mi}]}
+      - object: 0
+        template: 0
+        scaler: second
+        amounts: [{container: app, resource: cpu, request: 25m}, {container: app, resource: memory, request: 250Mi}]
   - about: no container is resized
     given:
       podSpec: {containers: [{name: app, resources: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}]}
