@@ -8,18 +8,27 @@ inputs:
   rejection: {type: Rejection, about: The rejection to solve.}
   fix: {type: Fix, about: The result of the search.}
   edit: {type: Edit, about: What a change of files does to one object.}
-  changedRuleSets: {type: list of text, internal: true, about: The rule sets of Kubernetes that a folder changes. Advice cannot rely on them.}
+  changedRuleSets:
+    type: list of text
+    internal: true
+    about: The rule sets of Kubernetes that a folder changes. Advice cannot rely on them.
 
 conclusions:
+  # fix-spelling.yaml
   meantAmount: {type: text, about: The amount that the author meant.}
   wholeAmounts: {type: list of text, internal: true, about: "What to write for a fraction of a byte: the next whole Mi above and below."}
+  # fix-harm.yaml
   harm: {type: int64, about: The weight of a change. The search multiplies it by the depth of the cut; 0 is harmless.}
+  # fix-candidates.yaml
   remedy:
     type: text
     words: [none, amount, any, name]
-    about: "What to change in the object: nothing, only the amount that the rejection is about, any amount, or a name, which only its author can correct."
+    about: >-
+      What to change in the object: nothing, only the amount that the rejection is about, any amount, or a name, which only its author
+      can correct.
   targets: {type: list of Target, about: "Amounts to try, besides the bounds of the rejection."}
   amountSources: {type: list of text, about: The fields of other objects whose amounts are worth trying.}
+  # fix-advice.yaml
   risks: {type: list of text, about: What can happen to the containers after the fix.}
   largeRaises: {type: list of text, about: The risks of the amounts that grow much.}
   isDrastic: {type: boolean, about: Whether the fix cuts too deep to be offered in place of a larger quota.}
@@ -28,11 +37,14 @@ conclusions:
   limitChanges: {type: list of LimitChange, about: The fields of LimitRanges that the alternatives change.}
   quotaNeeds: {type: list of text, about: The changes of ResourceQuotas that all replicas need.}
   howToApply: {type: text, internal: true, about: What it takes to apply changes to a field that is immutable.}
+  # fix-writing.yaml
   objections: {type: list of text, about: Why an edit is left to people.}
   buildsOnSlip: {type: boolean, about: "Whether the changes follow a slip that they leave as it is, so that nobody should make them."}
   homes:
     type: list of text
-    about: "Where the amount belongs instead: in the `source` of the file, the values of the `parent` chart, its `next` version, a file of the `unit` alone, or its own `line`."
+    about: >-
+      Where the amount belongs instead: in the `source` of the file, the values of the `parent` chart, its `next` version, a file of the
+      `unit` alone, or its own `line`.
   effects: {type: list of Effect, about: What else the changes of an edit move.}
 
 kinds:
@@ -153,7 +165,10 @@ kinds:
       attributes: {type: list of text, path: attributes, about: The attributes that .gitattributes sets for it.}
       above: {type: list of text, path: above, about: "The names in its folder, and in those above it up to the top of the input."}
       upstream: {type: text, path: upstream, about: The repository from which its chart was copied.}
-      release: {type: text, path: release, about: "The version of its chart, if its package lies beside it or its folder is named after that version."}
+      release:
+        type: text
+        path: release
+        about: "The version of its chart, if its package lies beside it or its folder is named after that version."
       inChart: {type: text, path: inChart, about: "Its path below the nearest chart, if it is in one."}
       chartFiles: {type: list of text, path: chartFiles, about: The names in the folder of that chart.}
       chartFields: {type: list of text, path: chartFields, about: The fields that its Chart.yaml sets.}
@@ -169,7 +184,10 @@ kinds:
     about: "An object, unit or file that uses a changed line, and is not rejected for it."
     fields:
       name: {type: text, path: name, about: Its name for people.}
-      state: {type: text, path: state, about: "`changed`, `not checked` or `not rendered`; `moved` for a field that is not a request or limit."}
+      state:
+        type: text
+        path: state
+        about: "`changed`, `not checked` or `not rendered`; `moved` for a field that is not a request or limit."
   Autoscaler:
     about: A HorizontalPodAutoscaler or ScaledObject.
     fields:

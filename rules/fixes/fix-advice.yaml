@@ -1,33 +1,9 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: fix-advice
 version: 0.7.0
-about: A cut comes with its risk and with a way to avoid it. A fix holds for all replicas, or names the quota that they need.
-
-internal: true
-tables:
-  consequences:
-    about: What can happen after a cut.
-    by: [side, resource]
-    gives: text
-    rows:
-      limits:
-        memory: a container that needs more is killed (OOMKilled)
-        cpu: a container that needs more is throttled
-        ephemeral-storage: a Pod that writes more is evicted
-      requests:
-        memory: a Pod that uses more is evicted earlier
-        cpu: the Pod gets less on a busy node
-        ephemeral-storage: a Pod that uses more is evicted earlier
-        storage: the volume fills up earlier
-    otherwise: the workload may need more
-  decidedBy:
-    about: The rule set that has such a consequence.
-    by: [side, resource]
-    gives: text
-    rows:
-      limits: {ephemeral-storage: local-storage}
-      requests: {memory: ranking, ephemeral-storage: ranking}
-    otherwise: ""
+about: >-
+  What people must know before they apply a fix: its risks, what would do instead, and the quota that all replicas need.
+  A cut is a change after which a container may get less.
 
 rules:
 - name: risk
@@ -35,9 +11,11 @@ rules:
   for each: {cut: fix.cuts}
   let:
     what: >-
-      if cut.new is absent then "is gone" else if cut.old is absent then "is new"
+      if cut.new is absent then "is gone"
+      else if cut.old is absent then "is new"
       else message "falls from {cut.old} to {cut.new}"
-    consequence: 'if cut.new is absent or decidedBy[cut.side, cut.resource] in changedRuleSets then "" else ": " + consequences[cut.side, cut.resource]'
+    isInDoubt: decidedBy[cut.side, cut.resource] in changedRuleSets
+    consequence: 'if cut.new is absent or isInDoubt then "" else ": " + consequences[cut.side, cut.resource]'
     side: withoutEnd(cut.side, "s")
   # A request that follows its limit is the lesser risk.
   when: >-
@@ -63,9 +41,14 @@ rules:
   - about: the consequences of changed rules are left out
     given:
       changedRuleSets: [ranking]
-      fix: {changes: [{side: requests, resource: memory, direction: lower, old: 2, new: 1}, {side: requests, resource: ephemeral-storage, direction: lower, old: 2, new: 1}]}
+      fix:
+        changes:
+        - {side: requests, resource: memory, direction: lower, old: 2, new: 1}
+        - {side: requests, resource: ephemeral-storage, direction: lower, old: 2, new: 1}
     concludes: {risks: [the memory request falls from 2 to 1, the ephemeral-storage request falls from 2 to 1]}
-  - given: {changedRuleSets: [local-storage], fix: {changes: [{side: limits, resource: ephemeral-storage, direction: lower, old: 2, new: 1}]}}
+  - given:
+      changedRuleSets: [local-storage]
+      fix: {changes: [{side: limits, resource: ephemeral-storage, direction: lower, old: 2, new: 1}]}
     concludes: {risks: [the ephemeral-storage limit falls from 2 to 1]}
 
 - name: risk of a large raise
@@ -77,7 +60,8 @@ rules:
   - when: edit.side = "requests"
     conclude: {largeRaises: 'message "the {edit.resource} request grows from {edit.old} to {edit.new}: that much is reserved, used or not"'}
     keep: each
-  - conclude: {largeRaises: 'message "the {edit.resource} limit grows from {edit.old} to {edit.new}: the Pod can take that much of its node"'}
+  - conclude:
+      largeRaises: 'message "the {edit.resource} limit grows from {edit.old} to {edit.new}: the Pod can take that much of its node"'
     keep: each
   examples:
   - about: more than fourfold
@@ -106,12 +90,13 @@ rules:
     silent: true
 
 - name: wider limit range
+  about: Instead of a cut, the LimitRange can allow the largest amount that it rejects, or the container can set its own limit.
   source: limitranger.maxConstraint, limitRequestRatioConstraint
   for each: {finding: fix.rejections}
   let:
     largest: >-
       max of quantity(other.observed) otherwise 0 for other in fix.rejections
-      where other.name + other.resource + other.scope = finding.name + finding.resource + finding.scope
+      where other.name = finding.name and other.resource = finding.resource and other.scope = finding.scope
     field: if finding.isRatio then "maxLimitRequestRatio" else "max"
     amount: (if finding.isRatio then text(value(largest)) else toType(finding.resource, largest otherwise 0)) otherwise ""
     request: toType(finding.resource, quantity(finding.observed) otherwise 0)
@@ -201,16 +186,12 @@ rules:
   about: >-
     Wider limits do not help against other rules, such as a house rule. If a folder changes how defaults work, it is not
     known what a wider LimitRange does to other Pods.
-  when: >-
-    any finding in fix.rejections where not matches(finding.name,
-    "limit-range.*(maximum|ratio)|resource-requirements/request-within-limit|quota-requirements/required-amounts")
-    or (startsWith(finding.name, "limit-range/") and ("limit-range-defaulting" in changedRuleSets or "limit-range-injection" in changedRuleSets))
-    or (finding.name = "limit-range/maximum" and finding.observed is empty
-    and (any cut in fix.cuts where cut.side = "requests" and cut.resource = finding.resource))
+  when: any finding in fix.rejections where remainsUnderWiderLimits(finding, fix)
   conclude: {isUnavoidable: true}
   examples:
   - about: a limit is missing, and none can be both above the request and within the maximum
-    given: {fix: {changes: [{side: requests, resource: cpu, direction: lower, old: 3}], rejections: [{name: limit-range/maximum, resource: cpu}]}}
+    given:
+      fix: {changes: [{side: requests, resource: cpu, direction: lower, old: 3}], rejections: [{name: limit-range/maximum, resource: cpu}]}
     concludes: {isUnavoidable: true}
   - given: {fix: {rejections: [{name: limit-range/maximum}, {name: house-rules/small-containers}]}}
     concludes: {isUnavoidable: true}
@@ -226,8 +207,7 @@ rules:
   for each: {cut: fix.cuts where cut.old is absent}
   let:
     bounds: >-
-      list of (if finding.isRatio and quantity(finding.bound) is present then message "{amount(quantity(finding.bound))} times the request"
-      else finding.bound) + (if finding.scope is empty then "" else " for the whole Pod") for finding in fix.rejections
+      list of finding.boundInWords for finding in fix.rejections
       where finding.observed is empty and finding.resource = cut.resource and matches(finding.name, "limit-range/(maximum|.*ratio)")
     remark: if bounds is empty then "or remove it from the ResourceQuotas" else "at most " + join(distinct(bounds), ", and at most ")
   when: bounds is not empty or (any finding in fix.rejections where finding.name = "quota-requirements/required-amounts")
@@ -253,24 +233,30 @@ rules:
     silent: true
 
 - name: quota for all replicas
+  about: A fix admits one Pod. The quota must also have room for those that are still missing, unless its limit of 0 is a ban.
   source: resourcequota.CheckRequest
   for each: {charge: fix.charges, quota: fix.quotas where quota.name = charge.quota}
   let:
     wanted: fix.replicas otherwise fix.parallelism otherwise fix.cronParallelism otherwise 1
-    missing: larger(smaller(wanted, fix.completions otherwise wanted) - (fix.existing otherwise 0), 1)
+    atOnce: smaller(wanted, fix.completions otherwise wanted)
+    missing: larger(atOnce - (fix.existing otherwise 0), 1)
     needed: milliQuantity(missing * milliValue(charge.requested))
     hard: needed + quota.hard[charge.resource] - charge.left
-    shown: if endsWith(text(charge.requested), "i") then binaryQuantity(value(hard)) else hard
+    hasBinaryUnit: endsWith(text(charge.requested), "i")
+    shown: if hasBinaryUnit then binaryQuantity(value(hard)) else hard
   when: shown is present and needed > charge.left and (quota.hard[charge.resource] otherwise needed) != 0
   conclude: {quotaNeeds: 'message "raise {charge.resource} of ResourceQuota {quota.name} to {toType(charge.resource, shown)}"'}
   keep: each
   examples:
   - given:
       fix:
-        conclusions: {quotaAmounts: [{quota: a, resource: memory, requested: 3Gi, left: 1Gi}, {quota: a, resource: pods, requested: 1, left: 3}]}
+        conclusions:
+          quotaAmounts: [{quota: a, resource: memory, requested: 3Gi, left: 1Gi}, {quota: a, resource: pods, requested: 1, left: 3}]
         inputs:
           owner: {spec: {replicas: 3}}
-          resourceQuotas: [{metadata: {name: a}, status: {hard: {memory: 2Gi, pods: 3}}}, {metadata: {name: b}, status: {hard: {memory: 1Ti}}}]
+          resourceQuotas:
+          - {metadata: {name: a}, status: {hard: {memory: 2Gi, pods: 3}}}
+          - {metadata: {name: b}, status: {hard: {memory: 1Ti}}}
     concludes: {quotaNeeds: [raise memory of ResourceQuota a to 10Gi]}
   - about: a limit of 0 is a ban
     given:
@@ -296,15 +282,19 @@ rules:
         conclusions: {quotaAmounts: [{quota: a, resource: cpu, requested: 500m, left: 0}]}
         inputs: {owner: {spec: {parallelism: 5, completions: 3}}, resourceQuotas: [{metadata: {name: a}, status: {hard: {cpu: 1}}}]}
     concludes: {quotaNeeds: [raise cpu of ResourceQuota a to 2500m]}
-  - given:
+  - about: nor more than its parallelism
+    given:
       fix:
         conclusions: {quotaAmounts: [{quota: a, resource: memory, requested: 1Gi, left: 0}]}
         inputs: {owner: {spec: {parallelism: 2, completions: 5}}, resourceQuotas: [{metadata: {name: a}, status: {hard: {memory: 1Gi}}}]}
     concludes: {quotaNeeds: [raise memory of ResourceQuota a to 3Gi]}
-  - given:
+  - about: a CronJob
+    given:
       fix:
         conclusions: {quotaAmounts: [{quota: a, resource: memory, requested: 1Gi, left: 0}]}
-        inputs: {owner: {spec: {jobTemplate: {spec: {parallelism: 2}}}}, resourceQuotas: [{metadata: {name: a}, status: {hard: {memory: 1Gi}}}]}
+        inputs:
+          owner: {spec: {jobTemplate: {spec: {parallelism: 2}}}}
+          resourceQuotas: [{metadata: {name: a}, status: {hard: {memory: 1Gi}}}]
     concludes: {quotaNeeds: [raise memory of ResourceQuota a to 3Gi]}
 
 - name: immutable field
@@ -341,6 +331,32 @@ rules:
     given: {fix: {inputs: {owner: {kind: Job}}}}
     silent: true
 
+internal: true
+tables:
+  consequences:
+    about: What can happen after a cut.
+    by: [side, resource]
+    gives: text
+    rows:
+      limits:
+        memory: a container that needs more is killed (OOMKilled)
+        cpu: a container that needs more is throttled
+        ephemeral-storage: a Pod that writes more is evicted
+      requests:
+        memory: a Pod that uses more is evicted earlier
+        cpu: the Pod gets less on a busy node
+        ephemeral-storage: a Pod that uses more is evicted earlier
+        storage: the volume fills up earlier
+    otherwise: the workload may need more
+  decidedBy:
+    about: The rule set of Kubernetes that has such a consequence. If a folder changes it, the consequence may no longer be true.
+    by: [side, resource]
+    gives: text
+    rows:
+      limits: {ephemeral-storage: local-storage}
+      requests: {memory: ranking, ephemeral-storage: ranking}
+    otherwise: ""
+
 define:
   limitChange:
     about: An alternative as a change of one field, in the item that a rejection is about.
@@ -356,3 +372,21 @@ define:
     about: The words for the item of a LimitRange that limits whole Pods.
     given: {finding: Rejection}
     is: if startsWith(finding.at, "the sum") then "for Pods " else ""
+  remainsUnderWiderLimits:
+    about: Whether only a cut is known to solve a rejection.
+    given: {finding: Rejection, result: Fix}
+    let:
+      hasAlternative: >-
+        matches(finding.name,
+        "limit-range.*(maximum|ratio)|resource-requirements/request-within-limit|quota-requirements/required-amounts")
+      areDefaultsChanged: '"limit-range-defaulting" in changedRuleSets or "limit-range-injection" in changedRuleSets'
+      lacksLimit: finding.name = "limit-range/maximum" and finding.observed is empty
+      cutsRequest: any cut in result.cuts where cut.side = "requests" and cut.resource = finding.resource
+    is: not hasAlternative or (startsWith(finding.name, "limit-range/") and areDefaultsChanged) or (lacksLimit and cutsRequest)
+  boundInWords:
+    about: The maximum or the ratio that a rejection is about.
+    given: {finding: Rejection}
+    let:
+      number: quantity(finding.bound)
+      bound: if finding.isRatio and number is present then message "{amount(number)} times the request" else finding.bound
+    is: bound + (if finding.scope is empty then "" else " for the whole Pod")

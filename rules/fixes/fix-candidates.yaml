@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: fix-candidates
-version: 0.3.0
+version: 0.3.1
 about: The amounts that the search tries for a rejection.
 
 rules:
@@ -38,15 +38,17 @@ rules:
 - name: request for a ratio
   about: Up to 1.37, Kubernetes divides in float64, so the exact quotient can fail. The next amount passes.
   source: limitranger.limitRequestRatioConstraint
+  # Two targets: the quotient, and 1m more.
   for each: {margin: "[0, 1]"}
   let:
     limit: rejection.amount otherwise rejection.podLimits[rejection.resource]
-    least: int64(ceiling(float64(milliValue(limit)) * 1000 / float64(milliValue(quantity(rejection.bound)))))
+    ratioInThousandths: float64(milliValue(quantity(rejection.bound)))
+    least: int64(ceiling(float64(milliValue(limit)) * 1000 / ratioInThousandths))
+    # A rejection without an amount is about the whole Pod.
+    podRequest: if rejection.amount is absent then rejection.podRequests[rejection.resource] else absent
   when: rejection.isRatio and least is present
   conclude:
-    targets: >-
-      Target(atLeast: milliQuantity(least + margin),
-      observed: if rejection.amount is absent then rejection.podRequests[rejection.resource] else absent)
+    targets: "Target(atLeast: milliQuantity(least + margin), observed: podRequest)"
   keep: each
   examples:
   - given: {rejection: {name: limit-range/limit-to-request-ratio, amount: 900m, bound: "4"}}

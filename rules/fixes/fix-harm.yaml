@@ -2,11 +2,13 @@
 ruleset: fix-harm
 version: 0.2.0
 about: >-
-  A higher request or limit cannot kill or starve a container. A lower request hurts when the node is busy, and a lower
-  or new limit at any time.
+  How much harm a change can do to a container, so that the search for a fix can prefer the least harmful one.
 
 rules:
 - name: harm
+  about: >-
+    A higher request or limit cannot kill or starve a container. A lower request hurts when the node is busy, and a lower
+    or new limit at any time.
   source: Kubernetes documentation, Resource Management for Pods and Containers
   first:
   - when: not change.isCut

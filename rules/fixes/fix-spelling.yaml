@@ -19,14 +19,17 @@ tables:
 
 rules:
 - name: no quantity
+  about: Kubernetes cannot read 4GB, 2 cores or 1,5. A comma is a decimal point, unless it can separate thousands.
   source: resource.ParseQuantity
   let:
     suffix: >-
-      if written.suffix is empty then "" else if written.resource = "cpu" then cpuSuffixes[written.suffix]
+      if written.suffix is empty then ""
+      else if written.resource = "cpu" then cpuSuffixes[written.suffix]
       else byteSuffixes[written.suffix]
+    maySeparateThousands: matches(written.number, "[1-9][0-9]{0,2}(,[0-9]{3})+")
   when: written.quantity is absent and suffix is present
   first:
-  - when: not matches(written.number, "[1-9][0-9]{0,2}(,[0-9]{3})+")
+  - when: not maySeparateThousands
     conclude: {meantAmount: 'join(split(written.number, ","), ".") + suffix'}
   # Small units come in thousands. 1,500Gi can mean either.
   - when: matches(suffix, "m|k|Ki|M|Mi")
@@ -56,6 +59,7 @@ rules:
   first:
   - when: written.resource = "cpu"
     conclude: {meantAmount: written.number + "m"}
+  # The suffix is in lower case, so only the quantity tells 512m from 512M.
   - when: matches(written.resource, "memory|(ephemeral-)?storage") and written.quantity = (quantity(written.number + "m") otherwise 0)
     conclude: {meantAmount: written.number + "Mi"}
   examples:

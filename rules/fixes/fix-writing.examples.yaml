@@ -56,12 +56,20 @@ examples of:
         - {name: b, chartSources: [example.com/about/db, github.com/shop]}
     silent: true
   - about: a dependency that was unpacked
-    given: {edit: {files: [{name: charts/db/values.yaml, inInput: vendor/charts/db/values.yaml, upstream: "oci://example.com", chartSources: [github.com/a/b]}]}}
+    given:
+      edit:
+        files:
+        - name: charts/db/values.yaml
+          inInput: vendor/charts/db/values.yaml
+          upstream: "oci://example.com"
+          chartSources: [github.com/a/b]
     concludes:
       objections: ["charts/db/values.yaml is in a copy of a chart from oci://example.com, and its next update drops the change"]
       homes: [parent]
   - about: the folder or Git says so
-    given: {edit: {files: [{name: a.yaml, inInput: vendor/db/a.yaml, chartSources: [github.com/a/b]}, {name: b.yaml, attributes: [linguist-vendored]}]}}
+    given:
+      edit:
+        files: [{name: a.yaml, inInput: vendor/db/a.yaml, chartSources: [github.com/a/b]}, {name: b.yaml, attributes: [linguist-vendored]}]
     concludes:
       objections: ["a.yaml is a copy, and its next update drops the change", "b.yaml is a copy, and its next update drops the change"]
       homes: [unit, unit]
