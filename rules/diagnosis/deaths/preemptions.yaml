@@ -1,15 +1,18 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: preemptions
-version: 0.3.0
+version: 0.3.1
 about: Why the kubelet ended a Pod to admit a critical one, and what prevents it.
 
 rules:
 - name: critical Pod
   source: preemption.getPodsToPreempt
   let:
-    isLimited: every container in death.pod.containers where container.limits["cpu"] is present and container.limits["memory"] is present
+    hasAllLimits: >-
+      every container in death.pod.containers where container.limits["cpu"] is present and container.limits["memory"] is present
     isGuaranteed: death.pod.class = "Guaranteed"
-    prevention: '"Critical Pods cause this only if they skip the scheduler, as static Pods and Pods with a nodeName do: drain the node before you add one."'
+    prevention: >-
+      "Critical Pods cause this only if they skip the scheduler, as static Pods and Pods with a nodeName do:
+      drain the node before you add one."
   when: death.reason = "Preempting"
   conclude:
     causeOfDeath: '"preemption"'
@@ -20,12 +23,12 @@ rules:
       This Pod is {death.pod.class}. A priority below the critical ones does not protect it."]
     fixSteps: >-
       if isGuaranteed then ["keep a part of the node unrequested. " + prevention]
-      else if isLimited then ["make it Guaranteed, so that the kubelet takes other Pods first. " + prevention]
+      else if hasAllLimits then ["make it Guaranteed, so that the kubelet takes other Pods first. " + prevention]
       else ["measure its peak cpu and memory, and set both as request and limit: a Guaranteed Pod is taken last. " + prevention]
-    proposals: >-
-      shortOfLimit("cpu", isLimited) + shortOfLimit("memory", isLimited)
+    proposals: if hasAllLimits then requestsUpToLimits("cpu") + requestsUpToLimits("memory") else []
   examples:
-  - given:
+  - about: with all limits set, higher requests make it Guaranteed
+    given:
       death: {reason: Preempting}
       resources: {limits: {cpu: '1', memory: 64Mi}, requests: {cpu: '1', memory: 32Mi}}
       status: {qosClass: Burstable}
@@ -39,10 +42,11 @@ rules:
         Burstable. A priority below the critical ones does not protect it.
       fixSteps:
       - >-
-        make it Guaranteed, so that the kubelet takes other Pods first. Critical Pods cause this only if they skip the scheduler, as static Pods
-        and Pods with a nodeName do: drain the node before you add one.
+        make it Guaranteed, so that the kubelet takes other Pods first. Critical Pods cause this only if they skip the scheduler, as static
+        Pods and Pods with a nodeName do: drain the node before you add one.
       proposals: [{purpose: need, holder: container app, field: requests.memory, at: '', old: 32Mi, new: 64Mi}]
-  - given:
+  - about: one container has no cpu limit, so there is no amount to propose
+    given:
       death: {reason: Preempting}
       resources: {limits: {cpu: '1', memory: 1Gi}}
       second: {resources: {limits: {memory: 1Gi}}}
@@ -50,33 +54,37 @@ rules:
     concludes:
       fixSteps:
       - >-
-        measure its peak cpu and memory, and set both as request and limit: a Guaranteed Pod is taken last. Critical Pods cause this only if they
-        skip the scheduler, as static Pods and Pods with a nodeName do: drain the node before you add one.
+        measure its peak cpu and memory, and set both as request and limit: a Guaranteed Pod is taken last. Critical Pods cause this only if
+        they skip the scheduler, as static Pods and Pods with a nodeName do: drain the node before you add one.
       proposals: []
-  - given: {death: {reason: Preempting}, resources: {limits: {cpu: '1'}}}
+  - about: no memory limit
+    given: {death: {reason: Preempting}, resources: {limits: {cpu: '1'}}}
     concludes:
       proposals: []
-  - given: {death: {reason: Preempting}, status: {qosClass: Guaranteed}}
+  - about: it is Guaranteed already
+    given: {death: {reason: Preempting}, status: {qosClass: Guaranteed}}
     concludes:
       fixSteps:
       - >-
-        keep a part of the node unrequested. Critical Pods cause this only if they skip the scheduler, as static Pods and Pods with a nodeName do: drain the
-        node before you add one.
-  - given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". '}
+        keep a part of the node unrequested. Critical Pods cause this only if they skip the scheduler, as static Pods and Pods with a
+        nodeName do: drain the node before you add one.
+  - about: an eviction
+    given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". '}
     silent: true
   - about: a request is no limit
     given: {death: {reason: Preempting}, resources: {limits: {memory: 64Mi}, requests: {cpu: '1', memory: 32Mi}}}
     concludes:
       proposals: []
-  - given: {death: {reason: Preempting}, resources: {limits: {cpu: '2'}, requests: {cpu: '1', memory: 32Mi}}}
+  - about: nor is a memory request
+    given: {death: {reason: Preempting}, resources: {limits: {cpu: '2'}, requests: {cpu: '1', memory: 32Mi}}}
     concludes:
       proposals: []
 
 internal: true
 define:
-  shortOfLimit:
+  requestsUpToLimits:
     about: The proposals to raise the requests for a resource to the limits.
-    given: {resource: text, isLimited: boolean}
+    given: {resource: text}
     is: >-
-      list of propose("need", container, "requests", resource, orZero(container.limits[resource])) for container in death.pod.containers
-      where isLimited and orZero(container.requests[resource]) < orZero(container.limits[resource])
+      list of propose("need", container, "requests", resource, orZero(container.limits[resource]))
+      for container in death.pod.containers where orZero(container.requests[resource]) < orZero(container.limits[resource])

@@ -13,7 +13,9 @@ examples of:
         stayed within that.
   - about: the request is a default
     given:
-      message: 'The node was low on resource: memory. Threshold quantity: 1048577, available: 1Mi. Container app was using 1025Mi, request is 512Mi, has larger consumption of memory. '
+      message:
+        'The node was low on resource: memory. Threshold quantity: 1048577, available: 1Mi.
+        Container app was using 1025Mi, request is 512Mi, has larger consumption of memory. '
       resources: {requests: {memory: 512Mi}, limits: {memory: 2Gi}}
       death.defaults: [app/requests/memory]
       item: {defaultRequest: {memory: 512Mi}}
@@ -29,28 +31,42 @@ examples of:
     concludes:
       explanation:
       - Node n1 ran low on memory.
-      - The kubelet reports no container above its request. Container app ran with a request of 1Gi (copied from its limit) and a limit of 1Gi.
+      - >-
+        The kubelet reports no container above its request. Container app ran with a request of 1Gi (copied from its limit) and a limit of
+        1Gi.
   - about: a resize was not in effect
     given:
-      message: 'The node was low on resource: memory. Threshold quantity: 1Mi, available: 1048575. Container app was using 9728Mi, request is 16Mi, has larger consumption of memory. '
+      message:
+        'The node was low on resource: memory. Threshold quantity: 1Mi, available: 1048575.
+        Container app was using 9728Mi, request is 16Mi, has larger consumption of memory. '
       resources: {requests: {memory: 4Gi}}
     concludes:
       explanation:
       - 'Node n1 ran low on memory: 1023.9Ki left; the eviction threshold is 1Mi.'
       - Container app used 9.5Gi, with a request of 16Mi at that time and no limit.
   - about: the words of a kubelet before 1.27
-    given: {message: 'The node was low on resource: memory. Container app was using 60Mi, which exceeds its request of 0. ', app: {}, death.node: '', death.isGone: true}
+    given:
+      message: 'The node was low on resource: memory. Container app was using 60Mi, which exceeds its request of 0. '
+      app: {}
+      death.node: ''
+      death.isGone: true
     concludes:
       explanation: [Its node ran low on memory., 'Container app used 60Mi, with no request.']
   - about: a pod-level request
-    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Pod web was using 51201Ki, request is 50Mi. ', metadata: {name: web}, spec: {resources: {requests: {memory: 50Mi}}}}
+    given:
+      message:
+        'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Pod web was using 51201Ki, request is 50Mi. '
+      metadata: {name: web}
+      spec: {resources: {requests: {memory: 50Mi}}}
     concludes:
       explanation:
       - 'Node n1 ran low on memory: 90Mi left; the eviction threshold is 100Mi.'
       - The Pod used 50.1Mi, with a request of 50Mi and no limit.
   - about: the disk, with a volume
     given:
-      message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 100Mi, available: 90Mi. Container app was using 16383, request is 0. '
+      message:
+        'The node was low on resource: ephemeral-storage. Threshold quantity: 100Mi, available: 90Mi.
+        Container app was using 16383, request is 0. '
       app: {volumeMounts: [{name: data, mountPath: /data}]}
       volumes: [{name: data, emptyDir: {sizeLimit: 1Gi}}, {name: ram, emptyDir: {medium: Memory}}]
     concludes:
@@ -58,8 +74,8 @@ examples of:
       explanation:
       - 'Node n1 ran low on ephemeral-storage: 90Mi left; the eviction threshold is 100Mi.'
       - >-
-        Container app used 16Ki for its logs and writable layer, with no request and no limit. The message leaves out emptyDir data (sizeLimit 1Gi),
-        which counts too.
+        Container app used 16Ki for its logs and writable layer, with no request and no limit. The message leaves out emptyDir data
+        (sizeLimit 1Gi), which counts too.
   - about: the spec of the Pod is gone
     given: {message: 'The node was low on resource: memory. Container app was using 1025, request is 0. '}
     concludes:
@@ -75,7 +91,10 @@ examples of:
     concludes:
       explanation: [Node n1 ran low on memory., The kubelet reports no container above its request.]
   - about: process IDs are counted, and volumes play no part
-    given: {message: 'The node was low on resource: pids. Threshold quantity: 1k, available: 900. ', app: {volumeMounts: [{name: data, mountPath: /data}]}, volumes: [{name: data, emptyDir: {}}]}
+    given:
+      message: 'The node was low on resource: pids. Threshold quantity: 1k, available: 900. '
+      app: {volumeMounts: [{name: data, mountPath: /data}]}
+      volumes: [{name: data, emptyDir: {}}]
     concludes:
       causeOfDeath: pid-pressure
       explanation:
@@ -96,43 +115,81 @@ examples of:
         give it a larger node if it needs that much. A higher request would only have its neighbours evicted first.
   - about: the largest need not be the first
     given:
-      message: 'The node was low on resource: memory. Container app was using 1Mi, request is 0. Container second was using 640Mi, request is 0. '
+      message:
+        'The node was low on resource: memory. Container app was using 1Mi, request is 0. Container second was using 640Mi, request is 0. '
       app: {}
       second: {}
       allocatable: {memory: 1000Mi}
     concludes:
       proposals: [{purpose: cap, holder: container second, field: limits.memory, at: '', new: 576Mi}]
   - about: a missing request is written out
-    given: {message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 100Mi, available: 90Mi. Container app was using 9Gi, request is 0. ', app: {}, template: {containers: [{name: app}]}, allocatable: {ephemeral-storage: 10Gi}}
+    given:
+      message:
+        'The node was low on resource: ephemeral-storage. Threshold quantity: 100Mi, available: 90Mi.
+        Container app was using 9Gi, request is 0. '
+      app: {}
+      template: {containers: [{name: app}]}
+      allocatable: {ephemeral-storage: 10Gi}
     concludes:
       proposals:
-      - {purpose: cap, holder: container app, field: limits.ephemeral-storage, at: 'template.spec.containers[0].resources.limits[ephemeral-storage]', new: 8272Mi}
-      - {purpose: cap, holder: container app, field: requests.ephemeral-storage, at: 'template.spec.containers[0].resources.requests[ephemeral-storage]', new: '0'}
+      - purpose: cap
+        holder: container app
+        field: limits.ephemeral-storage
+        at: 'template.spec.containers[0].resources.limits[ephemeral-storage]'
+        new: 8272Mi
+      - purpose: cap
+        holder: container app
+        field: requests.ephemeral-storage
+        at: 'template.spec.containers[0].resources.requests[ephemeral-storage]'
+        new: '0'
   - about: a cap is rounded down to a multiple of 16Mi, and none is left of this one
     given:
-      message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 29127110, request is 0. '
+      message:
+        'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Container app was using 29127110, request is 0. '
       app: {}
       allocatable: {memory: 40Mi}
     concludes: {proposals: []}
   - about: no cap can be above its request
-    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 0. Container app was using 180Mi, request is 64Mi. ', resources: {requests: {memory: 64Mi}}, allocatable: {memory: 300Mi}}
+    given:
+      message:
+        'The node was low on resource: memory. Threshold quantity: 100Mi, available: 0. Container app was using 180Mi, request is 64Mi. '
+      resources: {requests: {memory: 64Mi}}
+      allocatable: {memory: 300Mi}
     concludes:
       proposals: []
   - about: a Pod with pod-level amounts gets the cap as a whole
-    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Pod web was using 650Mi, request is 64Mi. ', metadata: {name: web}, spec: {resources: {requests: {memory: 64Mi}, limits: {memory: 2Gi}}}, allocatable: {memory: 1100Mi}}
+    given:
+      message:
+        'The node was low on resource: memory. Threshold quantity: 100Mi, available: 90Mi. Pod web was using 650Mi, request is 64Mi. '
+      metadata: {name: web}
+      spec: {resources: {requests: {memory: 64Mi}, limits: {memory: 2Gi}}}
+      allocatable: {memory: 1100Mi}
     concludes:
       proposals:
       - {purpose: cap, holder: the Pod, field: limits.memory, at: 'template.spec.resources.limits[memory]', old: 2Gi, new: 576Mi}
   - about: but not at its request
-    given: {message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 0. Pod web was using 180Mi, request is 64Mi. ', metadata: {name: web}, spec: {resources: {requests: {memory: 64Mi}}}, allocatable: {memory: 300Mi}}
+    given:
+      message: 'The node was low on resource: memory. Threshold quantity: 100Mi, available: 0. Pod web was using 180Mi, request is 64Mi. '
+      metadata: {name: web}
+      spec: {resources: {requests: {memory: 64Mi}}}
+      allocatable: {memory: 300Mi}
     concludes: {proposals: []}
   - about: the system of a node that reserves nothing needs a part of it
-    given: {message: 'The node was low on resource: memory. Threshold quantity: 100. Container app was using 400, request is 0. ', death.host: {capacity: {memory: '1100'}, allocatable: {memory: 1k}}}
+    given:
+      message: 'The node was low on resource: memory. Threshold quantity: 100. Container app was using 400, request is 0. '
+      death.host: {capacity: {memory: '1100'}, allocatable: {memory: 1k}}
     concludes: {role: culprit}
   - about: less than half of the rest
-    given: {message: 'The node was low on resource: memory. Threshold quantity: 100. Container app was using 399, request is 0. ', death.host: {capacity: {memory: '1100'}, allocatable: {memory: 1k}}}
+    given:
+      message: 'The node was low on resource: memory. Threshold quantity: 100. Container app was using 399, request is 0. '
+      death.host: {capacity: {memory: '1100'}, allocatable: {memory: 1k}}
     silent: true
-  - {about: near its request, given: {message: 'The node was low on resource: memory. Container app was using 900, request is 651. ', app: {}, allocatable: {memory: 1k}}, silent: true}
+  - about: near its request
+    given:
+      message: 'The node was low on resource: memory. Container app was using 900, request is 651. '
+      app: {}
+      allocatable: {memory: 1k}
+    silent: true
 
   request:
   - about: large requests are rounder, and a volume adds its size for its first writer
@@ -146,13 +203,21 @@ examples of:
       - {purpose: need, holder: container app, field: requests.ephemeral-storage, at: '', new: 1280Mi}
       - {purpose: need, holder: container second, field: requests.ephemeral-storage, at: '', old: 2Mi, new: 1Gi}
   - about: a pod-level request
-    given: {message: 'The node was low on resource: memory. Pod web was using 100Mi, request is 50Mi. ', metadata: {name: web}, spec: {resources: {requests: {memory: 50Mi}, limits: {memory: 110Mi}}}}
+    given:
+      message: 'The node was low on resource: memory. Pod web was using 100Mi, request is 50Mi. '
+      metadata: {name: web}
+      spec: {resources: {requests: {memory: 50Mi}, limits: {memory: 110Mi}}}
     concludes:
-      proposals: [{purpose: need, holder: the Pod, field: requests.memory, at: 'template.spec.resources.requests[memory]', old: 50Mi, new: 110Mi}]
+      proposals:
+      - {purpose: need, holder: the Pod, field: requests.memory, at: 'template.spec.resources.requests[memory]', old: 50Mi, new: 110Mi}
   - about: a Pod within its request needs no change
-    given: {message: 'The node was low on resource: memory. Pod web was using 50Mi, request is 50Mi. ', metadata: {name: web}, spec: {resources: {requests: {memory: 50Mi}}}}
+    given:
+      message: 'The node was low on resource: memory. Pod web was using 50Mi, request is 50Mi. '
+      metadata: {name: web}
+      spec: {resources: {requests: {memory: 50Mi}}}
     concludes:
-      checkSteps: ["let the other Pods of the node request what they use, and reserve what is used outside Pods with the kubelet's systemReserved."]
+      checkSteps:
+      - "let the other Pods of the node request what they use, and reserve what is used outside Pods with the kubelet's systemReserved."
   - about: a usage that is round already
     given: {message: 'The node was low on resource: memory. Container app was using 16Mi, request is 0. ', app: {}}
     concludes:
@@ -160,7 +225,10 @@ examples of:
   - about: neither the spec nor the node is known
     given: {message: 'The node was low on resource: memory. Container app was using 1Gi, request is 0. '}
     concludes:
-      fixSteps: [request what it uses., This may leave a replica waiting for a node., 'If that is half of the node, it needs a limit instead.']
+      fixSteps:
+      - request what it uses.
+      - This may leave a replica waiting for a node.
+      - 'If that is half of the node, it needs a limit instead.'
   - about: inodes
     given: {message: 'The node was low on resource: inodes. '}
     concludes:
@@ -168,12 +236,15 @@ examples of:
   - about: process IDs
     given: {message: 'The node was low on resource: pids. '}
     concludes:
-      checkSteps: [find why the largest user has so many processes or threads. The kubelet's podPidsLimit keeps one Pod from using them all.]
+      checkSteps:
+      - find why the largest user has so many processes or threads. The kubelet's podPidsLimit keeps one Pod from using them all.
   - {about: a rejection on arrival, given: {message: 'The node was low on resource: [DiskPressure]. '}, silent: true}
   - about: replicas show what a volume holds
     given:
       message: 'The node was low on resource: ephemeral-storage. '
-      app: {volumeMounts: [{name: free, mountPath: /free}], resources: {requests: {ephemeral-storage: '100'}, limits: {ephemeral-storage: 1Mi}}}
+      app:
+        volumeMounts: [{name: free, mountPath: /free}]
+        resources: {requests: {ephemeral-storage: '100'}, limits: {ephemeral-storage: 1Mi}}
       volumes: [{name: free, emptyDir: {}}]
       allocatable: {ephemeral-storage: 1k}
       measured: {replicas: [{usage: 1}, {usage: 101}]}
@@ -187,17 +258,33 @@ examples of:
       resources: {requests: {memory: 32Mi}}
       second: {resources: {requests: {memory: 16Mi}, limits: {memory: 90Mi}}}
       allocatable: {memory: 1Gi}
-      measured: {replicas: [{usage: 99000000}], containers: [{name: app, memory: {workingSetBytes: 33554432}}, {name: second, memory: {workingSetBytes: 1}}, {name: second, memory: {workingSetBytes: 90000000}}]}
+      measured:
+        replicas: [{usage: 99000000}]
+        containers:
+        - {name: app, memory: {workingSetBytes: 33554432}}
+        - {name: second, memory: {workingSetBytes: 1}}
+        - {name: second, memory: {workingSetBytes: 90000000}}
     concludes: {proposals: [{purpose: need, holder: container second, field: requests.memory, at: '', old: 16Mi, new: 90Mi}]}
   - about: but not beside one
-    given: {message: 'The node was low on resource: memory. Container app was using 1, request is 0. ', app: {}, allocatable: {memory: 1Gi}, measured: {replicas: [{usage: 99000000}], containers: [{name: app, memory: {workingSetBytes: 99000000}}]}}
+    given:
+      message: 'The node was low on resource: memory. Container app was using 1, request is 0. '
+      app: {}
+      allocatable: {memory: 1Gi}
+      measured: {replicas: [{usage: 99000000}], containers: [{name: app, memory: {workingSetBytes: 99000000}}]}
     concludes: {proposals: [{purpose: need, holder: container app, field: requests.memory, at: '', new: 16Mi}]}
   - about: nor under a pod-level request
-    given: {message: 'The node was low on resource: memory. ', app: {}, spec: {resources: {requests: {memory: '1'}}}, allocatable: {memory: 1k}, measured: {replicas: [{usage: 2}], containers: [{name: app, memory: {workingSetBytes: 2}}]}}
+    given:
+      message: 'The node was low on resource: memory. '
+      app: {}
+      spec: {resources: {requests: {memory: '1'}}}
+      allocatable: {memory: 1k}
+      measured: {replicas: [{usage: 2}], containers: [{name: app, memory: {workingSetBytes: 2}}]}
     concludes: {proposals: null}
   - about: the container used less than the node was short, and its volume may be empty
     given:
-      message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 300, available: 100. Container app was using 199, request is 0. '
+      message:
+        'The node was low on resource: ephemeral-storage. Threshold quantity: 300, available: 100.
+        Container app was using 199, request is 0. '
       app: {volumeMounts: [{name: free, mountPath: /free}]}
       volumes: [{name: free, emptyDir: {}}]
     concludes:
@@ -207,7 +294,9 @@ examples of:
       - If its volumes hold little, free or enlarge the disk of the node instead.
   - about: the container alone explains the shortage
     given:
-      message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 300, available: 100. Container app was using 200, request is 0. '
+      message:
+        'The node was low on resource: ephemeral-storage. Threshold quantity: 300, available: 100.
+        Container app was using 200, request is 0. '
       app: {volumeMounts: [{name: free, mountPath: /free}]}
       volumes: [{name: free, emptyDir: {}}]
     concludes:
@@ -217,17 +306,23 @@ examples of:
   - about: a single replica does not show what a volume holds
     given:
       message: 'The node was low on resource: ephemeral-storage. Container app was using 101, request is 100. '
-      app: {volumeMounts: [{name: free, mountPath: /free}], resources: {requests: {ephemeral-storage: '100'}, limits: {ephemeral-storage: 1Mi}}}
+      app:
+        volumeMounts: [{name: free, mountPath: /free}]
+        resources: {requests: {ephemeral-storage: '100'}, limits: {ephemeral-storage: 1Mi}}
       volumes: [{name: free, emptyDir: {}}]
       allocatable: {ephemeral-storage: 1k}
       measured: {replicas: [{usage: 102}]}
     concludes:
-      checkSteps: ['measure the volume, give it that sizeLimit, and request as much ephemeral-storage.', This may leave a replica waiting for a node.]
+      checkSteps:
+      - 'measure the volume, give it that sizeLimit, and request as much ephemeral-storage.'
+      - This may leave a replica waiting for a node.
       probes: [{container: app, command: [du, -sh, /free]}]
   - about: nor do replicas within their request
     given:
       message: 'The node was low on resource: ephemeral-storage. '
-      app: {volumeMounts: [{name: free, mountPath: /free}], resources: {requests: {ephemeral-storage: '100'}, limits: {ephemeral-storage: 1Mi}}}
+      app:
+        volumeMounts: [{name: free, mountPath: /free}]
+        resources: {requests: {ephemeral-storage: '100'}, limits: {ephemeral-storage: 1Mi}}
       volumes: [{name: free, emptyDir: {}}]
       allocatable: {ephemeral-storage: 1k}
       measured: {replicas: [{usage: 1}, {usage: 100}]}
@@ -235,14 +330,18 @@ examples of:
   - about: nor does one that fills the node
     given:
       message: 'The node was low on resource: ephemeral-storage. '
-      app: {volumeMounts: [{name: free, mountPath: /free}], resources: {requests: {ephemeral-storage: '100'}, limits: {ephemeral-storage: 1Mi}}}
+      app:
+        volumeMounts: [{name: free, mountPath: /free}]
+        resources: {requests: {ephemeral-storage: '100'}, limits: {ephemeral-storage: 1Mi}}
       volumes: [{name: free, emptyDir: {}}]
       allocatable: {ephemeral-storage: 1k}
       measured: {replicas: [{usage: 1}, {usage: 500}]}
     concludes: {proposals: null}
   - about: nor do replicas that use less than the node was short
     given:
-      message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 300, available: 100. Container app was using 1, request is 0. '
+      message:
+        'The node was low on resource: ephemeral-storage. Threshold quantity: 300, available: 100.
+        Container app was using 1, request is 0. '
       app: {volumeMounts: [{name: free, mountPath: /free}]}
       volumes: [{name: free, emptyDir: {}}]
       allocatable: {ephemeral-storage: 1k}
@@ -257,7 +356,11 @@ examples of:
       measured: {replicas: [{usage: 1}, {usage: 200}]}
     concludes: {mayWait: true}
   - about: the Pod used less disk than the node was short
-    given: {message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 300, available: 100. Container app was using 1, request is 0. ', app: {}}
+    given:
+      message:
+        'The node was low on resource: ephemeral-storage. Threshold quantity: 300, available: 100.
+        Container app was using 1, request is 0. '
+      app: {}
     concludes:
       proposals: null
       checkSteps:
@@ -265,18 +368,27 @@ examples of:
       - A request helps only if Pods fill the disk, rather than images or the system.
   - about: with its volume, it may have used as much
     given:
-      message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 300, available: 100. Container app was using 1, request is 0. '
+      message:
+        'The node was low on resource: ephemeral-storage. Threshold quantity: 300, available: 100.
+        Container app was using 1, request is 0. '
       app: {volumeMounts: [{name: data, mountPath: /data}]}
       volumes: [{name: data, emptyDir: {sizeLimit: 199}}]
     concludes: {mayWait: true}
   - about: the message has no usage of the disk
     given: {message: 'The node was low on resource: ephemeral-storage. Threshold quantity: 300, available: 100. ', app: {}}
     concludes:
-      checkSteps: ["let the other Pods of the node request what they use, and reserve what is used outside Pods with the kubelet's systemReserved."]
+      checkSteps:
+      - "let the other Pods of the node request what they use, and reserve what is used outside Pods with the kubelet's systemReserved."
   - about: the Pod of a DaemonSet
-    given: {message: 'The node was low on resource: memory. Container app was using 1Mi, request is 0. ', app: {}, allocatable: {memory: 1Gi}, death.isOfDaemonSet: true}
+    given:
+      message: 'The node was low on resource: memory. Container app was using 1Mi, request is 0. '
+      app: {}
+      allocatable: {memory: 1Gi}
+      death.isOfDaemonSet: true
     concludes:
-      fixSteps: [request what it uses., 'On a node without that much free, its Pod does not run unless it has a higher priority than others.']
+      fixSteps:
+      - request what it uses.
+      - 'On a node without that much free, its Pod does not run unless it has a higher priority than others.'
   - about: an init container fills a volume in memory
     given:
       message: 'The node was low on resource: memory. '

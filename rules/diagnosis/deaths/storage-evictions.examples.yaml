@@ -1,6 +1,7 @@
 examples of:
   size of a volume:
-  - given:
+  - about: the budget grows with the volume, in the first container that has a limit
+    given:
       message: 'Usage of EmptyDir volume "data" exceeds the limit "5M". '
       volumes: [{name: data, emptyDir: {sizeLimit: 5M}}, {name: ram, emptyDir: {medium: Memory}}]
       resources: {requests: {ephemeral-storage: 1Mi}}
@@ -16,7 +17,8 @@ examples of:
       proposals:
       - {purpose: trial, holder: volume data, field: sizeLimit, at: '', old: 5M, new: 10M}
       - {purpose: trial, holder: container second, field: limits.ephemeral-storage, at: '', old: 1G, new: 1005M}
-  - given:
+  - about: a volume in memory whose size is no whole number of pages
+    given:
       message: 'Usage of EmptyDir volume "data" exceeds the limit "5M". '
       volumes: [{name: data, emptyDir: {sizeLimit: 5M, medium: Memory}}]
       template: {volumes: [{name: data, emptyDir: {}}]}
@@ -30,7 +32,8 @@ examples of:
       - give the sizeLimit in whole Mi. A full volume then only fails writes; if the files need more space, raise it further.
       proposals:
       - {purpose: need, holder: volume data, field: sizeLimit, at: 'template.spec.volumes[0].emptyDir.sizeLimit', old: 5M, new: 5Mi}
-  - given:
+  - about: one with whole pages, which does not count against the budget
+    given:
       message: 'Usage of EmptyDir volume "data" exceeds the limit "64Ki". '
       volumes: [{name: data, emptyDir: {sizeLimit: 64Ki, medium: Memory}}]
       death.storage: {budget: 1Gi}
@@ -72,37 +75,47 @@ examples of:
         Logs grow to 50Mi for each container before rotation deletes any, by default (the kubelet's containerLogMaxSize and
         containerLogMaxFiles).
   - about: a request above the budget says what the container needs
-    given: {message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. ', resources: {requests: {ephemeral-storage: 7Mi}}}
+    given:
+      message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. '
+      resources: {requests: {ephemeral-storage: 7Mi}}
     concludes:
       proposals: [{purpose: need, holder: container app, field: limits.ephemeral-storage, at: '', new: 7Mi}]
-  - given:
+  - about: a request that only equals the budget says nothing, so the new limit is a trial
+    given:
       message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. '
       app: {resources: {limits: {ephemeral-storage: 6Mi}}}
       second: {resources: {requests: {ephemeral-storage: 6Mi}}}
     concludes:
       proposals: [{purpose: trial, holder: container second, field: limits.ephemeral-storage, at: '', new: 106Mi}]
-  - given:
+  - about: the container that mounts the volumes gets their sizes on top
+    given:
       message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. '
       app: {resources: {limits: {ephemeral-storage: 2Mi}}}
-      second: {resources: {limits: {ephemeral-storage: 4Mi}}, volumeMounts: [{name: data, mountPath: /data}, {name: free, mountPath: /free}]}
+      second:
+        resources: {limits: {ephemeral-storage: 4Mi}}
+        volumeMounts: [{name: data, mountPath: /data}, {name: free, mountPath: /free}]
       volumes: [{name: data, emptyDir: {sizeLimit: 7Mi}}, {name: free, emptyDir: {}}, {name: unused, emptyDir: {sizeLimit: 1Gi}}]
     concludes:
       proposals: [{purpose: need, holder: container second, field: limits.ephemeral-storage, at: '', old: 4Mi, new: 11Mi}]
       probes: []
-  - given:
+  - about: only an emptyDir on the disk counts
+    given:
       message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. '
-      app: {resources: {limits: {ephemeral-storage: 6Mi}}, volumeMounts: [{name: data, mountPath: /data}, {name: ram, mountPath: /ram}, {name: config, mountPath: /config}]}
+      app:
+        resources: {limits: {ephemeral-storage: 6Mi}}
+        volumeMounts: [{name: data, mountPath: /data}, {name: ram, mountPath: /ram}, {name: config, mountPath: /config}]
       second: {}
       volumes: [{name: data, emptyDir: {sizeLimit: 5Mi}}, {name: ram, emptyDir: {sizeLimit: 1Gi, medium: Memory}}, {name: config}]
     concludes:
       fixSteps:
       - >-
-        write less, move large files to a persistent volume, or try a larger budget: the kubelet does not report how much the Pod used.
-        Logs grow to 50Mi for each container before
-        rotation deletes any, by default (the kubelet's containerLogMaxSize and containerLogMaxFiles).
+        write less, move large files to a persistent volume, or try a larger budget: the kubelet does not report how much the Pod used. Logs
+        grow to 50Mi for each container before rotation deletes any, by default (the kubelet's containerLogMaxSize and
+        containerLogMaxFiles).
       proposals: [{purpose: trial, holder: container app, field: limits.ephemeral-storage, at: '', old: 6Mi, new: 106Mi}]
       probes: [{container: app, command: [du, -sh, /data]}]
-  - given:
+  - about: a sidecar shares the budget, and another init container does not
+    given:
       message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. '
       spec: {initContainers: [{name: setup}, {name: side, restartPolicy: Always}]}
       app: {}
@@ -117,11 +130,14 @@ examples of:
     given: {message: 'Container app exceeded its local ephemeral storage limit "201Mi". ', app: {}}
     concludes:
       fixSteps: ['log less, write files such as those in /tmp to an emptyDir or a persistent volume, or try a higher limit.']
-  - given:
+  - about: a resize cannot change ephemeral-storage, so the LimitRange has changed
+    given:
       message: 'Container app exceeded its local ephemeral storage limit "5Mi". '
       resources: {limits: {ephemeral-storage: 5Mi}}
       death.defaults: [app/limits/ephemeral-storage]
-      metadata: {generation: 2, managedFields: [{subresource: resize, time: '2027-01-01T00:00:00Z'}, {subresource: status, time: '2027-01-01T00:09:00Z'}]}
+      metadata:
+        generation: 2
+        managedFields: [{subresource: resize, time: '2027-01-01T00:00:00Z'}, {subresource: status, time: '2027-01-01T00:09:00Z'}]
       item: {default: {ephemeral-storage: 6Mi}}
     concludes:
       explanation:
@@ -136,7 +152,6 @@ examples of:
     concludes:
       fixSteps:
       - >-
-        log less, write files such as those in /tmp to an emptyDir or a persistent volume, or try a higher limit.
-        Logs grow to 2Mi for each container before
-        rotation deletes any (the kubelet's containerLogMaxSize and containerLogMaxFiles).
+        log less, write files such as those in /tmp to an emptyDir or a persistent volume, or try a higher limit. Logs grow to 2Mi for each
+        container before rotation deletes any (the kubelet's containerLogMaxSize and containerLogMaxFiles).
       proposals: [{purpose: trial, holder: container app, field: limits.ephemeral-storage, at: '', old: 5Mi, new: 10Mi}]

@@ -3,19 +3,37 @@ ruleset: storage-evictions
 version: 0.4.0
 about: Why one of the three checks of local storage evicted a Pod, and what prevents it. Their messages name no usage.
 let:
-  quotedPart: item(split(death.words, "\""), 1) otherwise ""
+  # The kubelet puts names and limits in quotes. After a split at the quotes, they are the parts 1 and 3.
+  firstQuoted: item(split(death.words, "\""), 1) otherwise ""
+  secondQuoted: item(split(death.words, "\""), 3) otherwise ""
 
 rules:
 - name: size of a volume
+  about: 'The message is: Usage of EmptyDir volume "data" exceeds the limit "5Mi".'
   source: eviction.emptyDirLimitEviction
   let:
-    limit: item(split(death.words, "\""), 3) otherwise ""
-    volumes: list of volume for volume in death.pod.volumes where volume.name = quotedPart
+    name: firstQuoted
+    limit: secondQuoted
     size: orZero(quantity(limit))
-    writers: join(list of container.name for container in death.pod.containers where (any volume in volumes where isAmong(container, volume.writers)), " or ")
+    volumes: list of volume for volume in death.pod.volumes where volume.name = name  # one, or none if the spec is not known
     isInMemory: any volume in volumes where volume.isInMemory
+    writerNames: >-
+      list of container.name for container in death.pod.containers where (any volume in volumes where isAmong(container, volume.writers))
+    writersText: join(writerNames, " or ")
+    whoWrote: if writersText is empty then "The Pod" else "Container " + writersText
+    orPersistentVolume: if isInMemory then "" else "use a persistent volume instead, "
+
+    # A volume on the disk also counts against the budget of the Pod, so the limit of one container has to grow with it.
     isInBudget: death.budget is present and not isInMemory
     limited: first container in death.pod.containers where container.limits["ephemeral-storage"] is present
+    budgetStep: >-
+      if isInBudget
+      then [message "The volume also counts against the Pod's storage budget of {orZero(death.budget)}, which has to grow by as much."]
+      else []
+    higherBudget: >-
+      if isInBudget and limited is present
+      then [propose("trial", limited, "limits", "ephemeral-storage", orZero(limited.limits["ephemeral-storage"]) + size)]
+      else []
   when: startsWith(death.words, "Usage of EmptyDir volume")
   first:
   # The kernel rounds the size of a tmpfs up to whole pages, of up to 64Ki.
@@ -23,7 +41,7 @@ rules:
     conclude:
       causeOfDeath: '"memory-volume-size"'
       explanation: >-
-        [message "Volume {quotedPart}, an emptyDir in memory, was full. The kernel rounds its size up to whole pages, so it held slightly
+        [message "Volume {name}, an emptyDir in memory, was full. The kernel rounds its size up to whole pages, so it held slightly
         more than its sizeLimit of {limit}, and the kubelet evicted the Pod."]
       fixSteps: >-
         ["give the sizeLimit in whole Mi. A full volume then only fails writes; if the files need more space, raise it further."]
@@ -31,18 +49,13 @@ rules:
   - conclude:
       causeOfDeath: '"volume-size"'
       explanation: >-
-        [(if writers is empty then "The Pod" else "Container " + writers)
-        + message " wrote more to emptyDir {quotedPart} than its sizeLimit of {limit}. The kubelet does not report how much."]
-      fixSteps: >-
-        ["write less there, " + (if isInMemory then "" else "use a persistent volume instead, ") + "or try twice the size."]
-        + (if isInBudget then [message "The volume also counts against the Pod's storage budget of {orZero(death.budget)}, which has to grow by as much."] else [])
-      proposals: >-
-        (list of proposeSize("trial", volume, size * 2) for volume in volumes)
-        + (if isInBudget and limited is present
-        then [propose("trial", limited, "limits", "ephemeral-storage", orZero(limited.limits["ephemeral-storage"]) + size)] else [])
+        [whoWrote + message " wrote more to emptyDir {name} than its sizeLimit of {limit}. The kubelet does not report how much."]
+      fixSteps: '["write less there, " + orPersistentVolume + "or try twice the size."] + budgetStep'
+      proposals: (list of proposeSize("trial", volume, size * 2) for volume in volumes) + higherBudget
       probes: diskProbes(volumes)
   examples:
-  - given:
+  - about: a container that mounts it read-only is not blamed, but can measure it
+    given:
       message: 'Usage of EmptyDir volume "data" exceeds the limit "5Mi". '
       app: {volumeMounts: [{name: data, mountPath: /data}]}
       second: {volumeMounts: [{name: data, mountPath: /d, readOnly: true}]}
@@ -53,48 +66,68 @@ rules:
       explanation: [Container app wrote more to emptyDir data than its sizeLimit of 5Mi. The kubelet does not report how much.]
       fixSteps: ['write less there, use a persistent volume instead, or try twice the size.']
       proposals:
-      - {purpose: trial, holder: volume data, field: sizeLimit, at: 'template.spec.volumes[1].emptyDir.sizeLimit', old: 5Mi, current: 5Mi, new: 10Mi}
+      - purpose: trial
+        holder: volume data
+        field: sizeLimit
+        at: 'template.spec.volumes[1].emptyDir.sizeLimit'
+        old: 5Mi
+        current: 5Mi
+        new: 10Mi
       probes: [{container: app, command: [du, -sh, /data]}, {container: second, command: [du, -sh, /d]}]
-  - given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". '}
+  - about: another check
+    given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". '}
     silent: true
 
 - name: budget of the Pod
+  about: 'The message is: Pod ephemeral local storage usage exceeds the total limit of containers 6Mi.'
   source: eviction.podEphemeralStorageLimitEviction
   let:
-    budget: orZero(figure("limit of containers "))
+    budget: orZero(figureAfter("limit of containers "))
     limited: list of container for container in death.pod.containers where container.limits["ephemeral-storage"] is present
     unlimited: list of container for container in running where container.limits["ephemeral-storage"] is absent
-    sizes: sum of volume.sizeOrZero for volume in diskVolumes
+
+    # How much to add: what the manifest asks for if that is above the budget, otherwise an amount to try.
+    volumeSizes: sum of volume.sizeOrZero for volume in diskVolumes
     requested: sum of orZero(container.requests["ephemeral-storage"]) for container in unlimited
-    needed: if larger(sizes, requested) > budget then larger(sizes, requested) else absent
-    more: needed otherwise larger(budget, logBound * size(running))
-    # A container that asks for storage, else one with a volume.
-    likely: >-
-      (list of container for container in unlimited where container.requests["ephemeral-storage"] is present)
-      + (list of container for container in running where any volume in diskVolumes where isAmong(container, volume.writers)) + running
-    target: list of container for container in running where container.name = (item(likely, 0).name otherwise "")
+    inManifest: larger(volumeSizes, requested)
+    needed: if inManifest > budget then inManifest else absent
+    increase: needed otherwise larger(budget, logBound * size(running))
+    purpose: if needed is absent then "trial" else "need"
+    # A new limit exceeds the old budget. Otherwise the check of that container would evict the Pod at the same usage.
+    newLimit: needed otherwise (budget + increase)
+
+    # Where to add it: a container that asks for storage, else one with a volume, else the first.
+    withRequest: list of container for container in unlimited where container.requests["ephemeral-storage"] is present
+    withVolume: list of container for container in running where any volume in diskVolumes where isAmong(container, volume.writers)
+    targetName: item(withRequest + withVolume + running, 0).name otherwise ""
+
+    limitTexts: list of container.name + " " + withOrigin(container, "limits", "ephemeral-storage") for container in limited
+    andLimits: >-
+      if limited is empty then "." else ": " + join(limitTexts, ", ") + "."
+    andVolumes: if diskVolumes is empty then "." else ", and " + describeVolumes(diskVolumes) + "."
+    unlimitedNames: list of container.name for container in unlimited
+    unlimitedNote: >-
+      if unlimited is empty then ""
+      else " Containers without a limit use it, but add nothing to it: " + join(unlimitedNames, ", ") + "."
   when: startsWith(death.words, "Pod ephemeral local storage usage")
   conclude:
     causeOfDeath: '"storage-budget"'
     explanation: >-
       [message "The Pod used more than its storage budget of {budget}, which comes from the ephemeral-storage limits of its containers"
-      + (if limited is empty then "."
-      else ": " + join(list of container.name + " " + stated(container, "limits", "ephemeral-storage") for container in limited, ", ") + "."),
-      "It covers all logs and writable layers" + (if diskVolumes is empty then "." else ", and " + named(diskVolumes) + ".")
-      + (if unlimited is empty then ""
-      else " Containers without a limit use it, but add nothing to it: " + join(list of container.name for container in unlimited, ", ") + ".")]
+      + andLimits,
+      "It covers all logs and writable layers" + andVolumes + unlimitedNote]
     fixSteps: >-
       if needed is present then ["raise the budget by what the manifest says its volumes and containers need."]
       else ["write less, move large files to a persistent volume, or try a larger budget: the kubelet does not report how much
       the Pod used." + remarkOnLogs(budget, size(running))]
-    # A new limit exceeds the old budget. Otherwise the check of that container would evict the Pod at the same usage.
     proposals: >-
-      list of propose(if needed is absent then "trial" else "need", container, "limits", "ephemeral-storage",
-      if isAmong(container, unlimited) then (needed otherwise (budget + more)) else orZero(container.limits["ephemeral-storage"]) + more)
-      for container in target
-    probes: diskProbes(list of volume for volume in diskVolumes where needed is absent)
+      list of propose(purpose, container, "limits", "ephemeral-storage",
+      if isAmong(container, unlimited) then newLimit else orZero(container.limits["ephemeral-storage"]) + increase)
+      for container in running where container.name = targetName
+    probes: diskProbes(if needed is absent then diskVolumes else [])
   examples:
-  - given:
+  - about: the volume is larger than the budget
+    given:
       message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. '
       app: {resources: {limits: {ephemeral-storage: 6Mi}}, volumeMounts: [{name: data, mountPath: /data}]}
       second: {resources: {requests: {ephemeral-storage: 14Mi}}}
@@ -111,23 +144,26 @@ rules:
       fixSteps: [raise the budget by what the manifest says its volumes and containers need.]
       proposals: [{purpose: need, holder: container second, field: limits.ephemeral-storage, at: '', new: 20Mi}]
       probes: []
-  - given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". '}
+  - about: another check
+    given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". '}
     silent: true
 
 - name: limit of a container
+  about: 'The message is: Container app exceeded its local ephemeral storage limit "5Mi".'
   source: eviction.containerEphemeralStorageLimitEviction
   let:
     name: item(split(death.words, " "), 1) otherwise ""
-    limit: orZero(quantity(quotedPart))
-    found: list of container for container in death.pod.containers where container.name = name
-    source: >-
-      join(list of " (" + origin(container, "limits", "ephemeral-storage") + ")" for container in found
-      where container.limits["ephemeral-storage"] is present, "")
+    limitText: firstQuoted
+    limit: orZero(quantity(limitText))
+    found: list of container for container in death.pod.containers where container.name = name  # one, or none if the spec is not known
+    limitOrigin: >-
+      join(list of " (" + origin(container, "limits", "ephemeral-storage") + ")"
+      for container in found where container.limits["ephemeral-storage"] is present, "")
   when: matches(death.words, "Container [^ ]+ exceeded its local ephemeral storage limit.*")
   conclude:
     causeOfDeath: '"container-storage"'
     explanation: >-
-      [message "The logs and the writable layer of container {name} grew beyond its ephemeral-storage limit of {quotedPart}{source}.
+      [message "The logs and the writable layer of container {name} grew beyond its ephemeral-storage limit of {limitText}{limitOrigin}.
       Volumes do not count for this check, and the kubelet does not report how much it was."]
     fixSteps: >-
       ["log less, write files such as those in /tmp to an emptyDir or a persistent volume, or try a higher limit."
@@ -135,7 +171,8 @@ rules:
     proposals: >-
       list of propose("trial", container, "limits", "ephemeral-storage", limit + larger(limit, logBound)) for container in found
   examples:
-  - given:
+  - about: the new limit leaves room for the logs
+    given:
       message: 'Container app exceeded its local ephemeral storage limit "5Mi". '
       resources: {limits: {ephemeral-storage: 5Mi}}
       second: {}
@@ -149,11 +186,11 @@ rules:
         bounds). Volumes do not count for this check, and the kubelet does not report how much it was.
       fixSteps:
       - >-
-        log less, write files such as those in /tmp to an emptyDir or a persistent volume, or try a higher limit.
-        Logs grow to 50Mi for each container before
-        rotation deletes any, by default (the kubelet's containerLogMaxSize and containerLogMaxFiles).
+        log less, write files such as those in /tmp to an emptyDir or a persistent volume, or try a higher limit. Logs grow to 50Mi for each
+        container before rotation deletes any, by default (the kubelet's containerLogMaxSize and containerLogMaxFiles).
       proposals: [{purpose: trial, holder: container app, field: limits.ephemeral-storage, at: '', old: 5Mi, new: 55Mi}]
-  - given: {message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. '}
+  - about: another check
+    given: {message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. '}
     silent: true
 
 internal: true
@@ -162,9 +199,11 @@ define:
     about: How large the logs of one container can grow before the kubelet deletes the oldest file.
     is: (death.logSize otherwise 10Mi) * (death.logFiles otherwise 5)
   remarkOnLogs:
-    about: The same as a further sentence. Empty if the logs of the containers take less than a quarter of their limit.
+    about: A sentence on how large logs can grow. Empty if the logs of the containers take less than a quarter of their limit.
     given: {limit: quantity, containerCount: int64}
+    let:
+      byDefault: if death.logSize is present then "" else ", by default"
     is: >-
       if logBound * containerCount * 4 < limit then ""
-      else message " Logs grow to {logBound} for each container before rotation deletes any"
-      + (if death.logSize is present then "" else ", by default") + " (the kubelet's containerLogMaxSize and containerLogMaxFiles)."
+      else message " Logs grow to {logBound} for each container before rotation deletes any" + byDefault
+      + " (the kubelet's containerLogMaxSize and containerLogMaxFiles)."
