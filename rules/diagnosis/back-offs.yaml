@@ -2,8 +2,9 @@
 ruleset: back-offs
 version: 0.1.0
 about: >-
-  A controller waits twice as long after each rejection, most for up to 1000 seconds, and does not notice that a quota has room again.
-  Any change of its object makes it try once more. A Deployment passes its annotations on to its new ReplicaSet.
+  How to make a controller try again after its Pods were rejected. It waits twice as long after each rejection, most controllers for up to
+  1000 seconds, and does not notice that a quota has room again. Any change of its object, such as an annotation, makes it try once more.
+  A Deployment passes its annotations on to its new ReplicaSet.
 
 rules:
 - name: way to retry
@@ -11,10 +12,11 @@ rules:
     A restart creates a ReplicaSet whose waits begin anew, so it also works while an old Pod is still stopping. But it replaces all
     Pods, which costs nothing only if all of them are old.
   source: workqueue.DefaultTypedControllerRateLimiter, replicaset.updateRS, deployment/util.SetNewReplicaSetAnnotations
+  let:
+    canRestart: backingOff.kind = "Deployment" and not backingOff.isPaused
+    hasOnlyOldPods: backingOff.podCount > 0 and backingOff.updatedCount = 0
   conclude:
-    retryBy: >-
-      if backingOff.kind = "Deployment" and not backingOff.isPaused and backingOff.podCount > 0 and backingOff.updatedCount = 0
-      then "restart" else "annotation"
+    retryBy: if canRestart and hasOnlyOldPods then "restart" else "annotation"
   examples:
   - about: an update without a new Pod
     given: {backingOff: {kind: Deployment, status: {replicas: 1}}}

@@ -1,15 +1,19 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: failure-states
-version: 0.2.0
-about: The states of workloads, Pods and claims that are failures.
+version: 0.2.1
+about: >-
+  Which conditions and states of workloads, Pods, claims and nodes are failures. Each failure gets a topic, which `podlaw why` uses unless
+  the reason of the failure names a more exact one.
 
 rules:
 - name: failure
   source: the conditions and phases in k8s.io/api, packages apps/v1, batch/v1 and core/v1
   let:
+    isFailedResize: reportedState.type = "PodResizeInProgress" and reportedState.reason = "Error"
+    isStuckContainer: reportedState.type = "waiting" and reportedState.status not in ["", "ContainerCreating", "PodInitializing"]
     topic: >-
-      if reportedState.type = "PodResizeInProgress" and reportedState.reason = "Error" then "progress"
-      else if reportedState.type = "waiting" and reportedState.status not in ["", "ContainerCreating", "PodInitializing"] then "other"
+      if isFailedResize then "progress"
+      else if isStuckContainer then "other"
       else failures[reportedState.type, reportedState.status]
   when: topic is present
   conclude: {failureTopic: topic}
@@ -31,7 +35,9 @@ rules:
   - given: {reportedState: {type: NodeResizeError, status: "True"}}
     concludes: {failureTopic: progress}
   - {about: the kubelet reports a problem, given: {reportedState: {type: nodeReady, status: "False"}}, concludes: {failureTopic: progress}}
-  - {about: the kubelet has stopped reporting, given: {reportedState: {type: nodeReady, status: Unknown}}, concludes: {failureTopic: progress}}
+  - about: the kubelet has stopped reporting
+    given: {reportedState: {type: nodeReady, status: Unknown}}
+    concludes: {failureTopic: progress}
   - given: {reportedState: {type: phase, status: "Failed"}}
     concludes: {failureTopic: other}
   - given: {reportedState: {type: resize, status: "Deferred"}}
@@ -56,7 +62,7 @@ rules:
 internal: true
 tables:
   failures:
-    about: The topic of each failure.
+    about: The topic of each failure, by the type and status of a condition. The last three rows are other fields of a status.
     by: [type, status]
     gives: text
     rows:

@@ -35,7 +35,8 @@ examples of:
     concludes:
       patchEffect: The patch changes no Pod below the partition, 1.
   - about: a StatefulSet waits for its crashing Pod
-    given: {patched: {workload: {kind: StatefulSet, spec: {updateStrategy: {rollingUpdate: {partition: 0}}}}, pod: {status: {phase: Running}}}}
+    given:
+      patched: {workload: {kind: StatefulSet, spec: {updateStrategy: {rollingUpdate: {partition: 0}}}}, pod: {status: {phase: Running}}}
     concludes:
       patchEffect: 'A StatefulSet may not replace a Pod that is not ready: if it stays, delete it after the patch.'
   - about: and for one whose init container crashes

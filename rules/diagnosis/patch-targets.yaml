@@ -31,16 +31,17 @@ rules:
 - name: no rollout
   source: deployment.syncDeployment, statefulset.updateStatefulSet, daemon.updateDaemonSet, replicaset.manageReplicas
   let:
+    neverReplacesPods: patched.strategy = "OnDelete" or patched.kind in ["ReplicaSet", "ReplicationController"]
+    partition: patched.partition
+    mayWaitForPod: patched.kind = "StatefulSet" and patched.phase in ["Pending", "Running"]
+    isJob: patched.kind in ["Job", "JobSet"]
     effect: >-
       if patched.isPaused then "The Deployment is paused: the patch changes no Pod until `kubectl rollout resume`."
-      else if patched.strategy = "OnDelete" or patched.kind in ["ReplicaSet", "ReplicationController"]
-      then "The patch changes no running Pod: delete each, so that it is created again."
-      else if patched.partition is present and patched.partition != 0 then message "The patch changes no Pod below the partition, {patched.partition}."
+      else if neverReplacesPods then "The patch changes no running Pod: delete each, so that it is created again."
+      else if partition is present and partition != 0 then message "The patch changes no Pod below the partition, {partition}."
       else if patched.strategy = "Recreate" then "The patch stops all Pods before new ones start."
-      else if patched.kind = "StatefulSet" and patched.phase in ["Pending", "Running"]
-      then "A StatefulSet may not replace a Pod that is not ready: if it stays, delete it after the patch."
-      else if patched.kind in ["Job", "JobSet"]
-      then message "The template of a {patched.kind} cannot be changed: create the {patched.kind} again with it."
+      else if mayWaitForPod then "A StatefulSet may not replace a Pod that is not ready: if it stays, delete it after the patch."
+      else if isJob then message "The template of a {patched.kind} cannot be changed: create the {patched.kind} again with it."
       else if patched.kind = "CronJob" then "The patch applies from the next run."
       else absent
   when: effect is present
@@ -53,7 +54,9 @@ rules:
   - {about: it replaces an evicted one, given: {patched: {workload: {kind: StatefulSet}, pod: {status: {phase: Failed}}}}, silent: true}
 
 - name: immutable field
-  about: The new object would not adopt the Pods of one with another selector, so there is no safe way to change that.
+  about: >-
+    To change an immutable field, the workload has to be created again. A new selector gets no such advice, because the new workload would
+    not adopt the old Pods.
   source: validation.ValidateStatefulSetUpdate, validatePodTemplateUpdate
   first:
   - when: patched.field = "spec.volumeClaimTemplates"

@@ -1,12 +1,15 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/policy.schema.json
 policy: diagnosis
 version: 0.5.0
-about: What the statuses and events of a cluster mean. `podlaw why` uses these rules, and `evaluate` for saved Pods and for placing Pods on Nodes.
+about: >-
+  What the statuses and events of a cluster mean. `podlaw why` uses these rules, and `evaluate` for saved Pods and for placing Pods
+  on Nodes.
 internal: true
 # Its rules are the same for all Kubernetes versions.
 kubernetes: ["1.35"]
 operations: [CREATE]
 
+# These definitions come from ../culprits.yaml.
 shares: [fillsNode, takesHalf, takesQuarter]
 
 questions:

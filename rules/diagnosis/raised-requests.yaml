@@ -10,12 +10,13 @@ rules:
     all replicas with the higher request, and one more if it needs an extra Pod.
   source: deployment.reconcileOldReplicaSets, statefulset.updateStatefulSet, daemon.rollingUpdate
   let:
-    capacity: plannedUpdate.capacity
+    capacity: plannedUpdate.capacity  # how many new Pods the nodes hold once the old ones are gone
     hasExtraPod: needsExtraPod otherwise false
     makeRoom: if plannedUpdate.kind = "DaemonSet" then "move other Pods off the full nodes" else "add a node"
+    stoppedPod: if plannedUpdate.replicas = 1 then "the only Pod" else "one Pod"
     stopFirst: >-
       if not hasExtraPod then ""
-      else ", or set maxUnavailable: 1, which stops " + (if plannedUpdate.replicas = 1 then "the only Pod" else "one Pod") + " first"
+      else ", or set maxUnavailable: 1, which stops " + stoppedPod + " first"
   when: plannedUpdate.kind in ["Deployment", "StatefulSet", "DaemonSet"]
   first:
   - when: capacity is absent

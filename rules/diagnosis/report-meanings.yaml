@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: report-meanings
-version: 0.3.0
-about: What the reasons and messages of a cluster are about.
+version: 0.3.1
+about: What the reason and the message of an event or a status tell `podlaw why`, such as that a Pod lacks room or was evicted.
 
 rules:
 - name: topic
@@ -27,12 +27,13 @@ rules:
   let:
     reason: clusterReport.reason
     words: clusterReport.words
+    endedBySigkill: reason = "Error" and clusterReport.exitCode is present and clusterReport.exitCode = 137
+    # runc names init-p, the pipe to its first process, when that process is gone.
+    suggestsNoMemory: 'runtimeRanOut(words) or contains(words, " init-p: ") or contains(words, ": cannot allocate memory")'
   first:
   - when: reason in ["Evicted", "Preempting"] or (reason = "TerminationByKubelet" and lowOn(words) is not empty)
     conclude: {deathSign: eviction}
-  - when: >-
-      reason = "OOMKilled" or (reason = "Error" and clusterReport.exitCode is present and clusterReport.exitCode = 137)
-      or (isStartFailure(reason) and (runtimeRanOut(words) or contains(words, " init-p: ") or contains(words, ": cannot allocate memory")))
+  - when: reason = "OOMKilled" or endedBySigkill or (isStartFailure(reason) and suggestsNoMemory)
     conclude: {deathSign: kill}
   - when: reason = "Killing" and endsWith(words, " probe, will be restarted")
     conclude: {deathSign: probeKill}
@@ -51,9 +52,13 @@ rules:
   conclude: {shortSignal: signal, reportedUsage: 'totalAfter(clusterReport.words, " was using ")'}
   examples:
   - about: the containers add up
-    given: {clusterReport: {message: 'The node was low on resource: memory. Container a was using 1Ki, request is 0. Container b was using 2Ki, request is 0.'}}
+    given:
+      clusterReport:
+        message: 'The node was low on resource: memory. Container a was using 1Ki, request is 0. Container b was using 2Ki, request is 0.'
     concludes: {shortSignal: memory.available, reportedUsage: 3072}
-  - {about: a limit of the Pod, given: {clusterReport: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". '}}, silent: true}
+  - about: a limit of the Pod
+    given: {clusterReport: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". '}}
+    silent: true
 
 - name: deleted evidence
   source: job.pastBackoffLimitOnFailure, job.deleteActivePods
@@ -69,17 +74,22 @@ rules:
       failureHint: >-
         With restartPolicy: OnFailure, the Job deleted its Pod when it gave up, and with it the cause, such as an OOM kill. Run it with
         restartPolicy: Never, which keeps failed Pods.
-  - {about: the Pods stay, given: {clusterReport: {reason: BackoffLimitExceeded, about: {spec: {template: {spec: {restartPolicy: Never}}}}}}, silent: true}
+  - about: the Pods stay
+    given: {clusterReport: {reason: BackoffLimitExceeded, about: {spec: {template: {spec: {restartPolicy: Never}}}}}}
+    silent: true
 
 - name: suspect
   about: This names no cause. It only keeps podlaw from saying that a report has nothing to do with resources.
   source: the messages of runc, the kubelet and the scheduler
   let:
     words: lowercased(clusterReport.words)
+    namesTaints: matches(words, ".*nodes are available.*taint.*")
+    namesShortage: matches(words, ".*(no space|persistentvolumeclaim|devices unavailable).*")
+    namesResource: matches(words, ".*(quota|memory|cpu|storage|resource).*")
+    isAboutImage: matches(words, ".*pull(ing)? image.*")  # the name of an image can contain any of those words
     suspect: >-
-      if matches(words, ".*nodes are available.*taint.*") then "taints"
-      else if matches(words, ".*(no space|persistentvolumeclaim|devices unavailable).*")
-      or (matches(words, ".*(quota|memory|cpu|storage|resource).*") and not matches(words, ".*pull(ing)? image.*")) then "amounts"
+      if namesTaints then "taints"
+      else if namesShortage or (namesResource and not isAboutImage) then "amounts"
       else absent
   when: suspect is present
   conclude: {suspectedCause: suspect}
@@ -115,14 +125,18 @@ define:
     is: >-
       upTo(after(words, "The node was low on resource: "), ".")
   figureIn:
-    about: The amount after a mark in a message.
+    about: The amount after a mark in a message, such as " was using ". A comma or full stop may follow it.
     given: {words: text, mark: text}
-    is: quantity(withoutEnd(withoutEnd(upTo(after(words, mark), " "), ","), "."))
+    let:
+      nextWord: upTo(after(words, mark), " ")
+    is: quantity(withoutEnd(withoutEnd(nextWord, ","), "."))
   totalAfter:
     about: The amount after a mark in the sentence about the whole Pod, or else the sum over the sentences about containers.
     given: {words: text, mark: text}
-    is: >-
-      value(figureIn(upTo(words, "Container "), mark) otherwise (sum of orZero(figureIn(part, mark)) for part in split(words, "Container ")))
+    let:
+      ofPod: figureIn(upTo(words, "Container "), mark)
+      ofContainers: sum of orZero(figureIn(part, mark)) for part in split(words, "Container ")
+    is: value(ofPod otherwise ofContainers)
   isStartFailure:
     about: Whether a reason says that the runtime could not start a sandbox or container.
     given: {reason: text}

@@ -1,10 +1,11 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: update-obstacles
 version: 0.1.1
-about: Why an update does not get past a failing Pod.
+about: Why the rolling update of a Deployment or StatefulSet does not get past a failing Pod, and what lets it go on.
 
 rules:
 - name: earlier revision
+  about: Only a StatefulSet with rolling updates has a partition. If it is above 0, the Pod may be meant to keep its template.
   source: statefulset.processReplica
   let:
     partition: unfinishedUpdate.partition
@@ -23,12 +24,14 @@ rules:
       updateAdvice: >-
         Pod db-0 has an earlier template, and the StatefulSet may wait forever for it to become ready.
         If the current template is right, delete the Pod.
-  - given:
+  - about: the Pod has the current template
+    given:
       unfinishedUpdate:
         workload: {spec: {updateStrategy: {rollingUpdate: {partition: 0}}}, status: {updateRevision: new}}
         pod: {metadata: {name: db-0, labels: {controller-revision-hash: new}}}
     silent: true
-  - given:
+  - about: the partition keeps the Pod as it is
+    given:
       unfinishedUpdate:
         workload: {spec: {updateStrategy: {rollingUpdate: {partition: 1}}}, status: {updateRevision: new}}
         pod: {metadata: {name: db-0, labels: {controller-revision-hash: old}}}

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: update-strategy
 version: 0.2.0
-about: Whether a workload can replace its Pods on full nodes.
+about: How many Pods a workload adds and stops at a time during an update. That decides whether it can replace its Pods on full nodes.
 
 rules:
 - name: extra Pod
@@ -10,9 +10,11 @@ rules:
   conclude:
     needsExtraPod: rollsDeployment and surgePods > 0 and stoppedPods = 0
   examples:
-  - given: {plannedUpdate: {replicas: 3, workload: {kind: Deployment}}}
+  - about: the default of 25% is less than one of three Pods, so none may stop
+    given: {plannedUpdate: {replicas: 3, workload: {kind: Deployment}}}
     concludes: {needsExtraPod: true}
-  - given: {plannedUpdate: {replicas: 4, workload: {kind: Deployment}}}
+  - about: one of four may
+    given: {plannedUpdate: {replicas: 4, workload: {kind: Deployment}}}
     concludes: {needsExtraPod: false}
   - given: {plannedUpdate: {replicas: 1, workload: {kind: StatefulSet}}}
     concludes: {needsExtraPod: false}
@@ -32,19 +34,29 @@ rules:
 
 - name: steps
   source: deployment/util.ResolveFenceposts, statefulset.updateStatefulSet
+  let:
+    rollsWholeStatefulSet: >-
+      plannedUpdate.kind = "StatefulSet" and plannedUpdate.setStrategy != "OnDelete" and (plannedUpdate.partition otherwise 0) = 0
   first:
   - when: rollsDeployment
     conclude:
       extraPods: surgePods
       unavailablePods: if surgePods = 0 and stoppedPods = 0 then 1 else stoppedPods
-  - when: plannedUpdate.kind = "StatefulSet" and plannedUpdate.setStrategy != "OnDelete" and (plannedUpdate.partition otherwise 0) = 0
+  - when: rollsWholeStatefulSet
     conclude: {extraPods: "0", unavailablePods: "1"}
+  # Any other update has no fixed steps, so all Pods may be gone at once.
   - conclude: {extraPods: "0", unavailablePods: plannedUpdate.replicas}
   examples:
   - given: {plannedUpdate: {replicas: 3, workload: {kind: Deployment}}}
     concludes: {extraPods: 1, unavailablePods: 0}
   - given: {plannedUpdate: {replicas: 5, workload: {kind: Deployment}}}
     concludes: {extraPods: 2, unavailablePods: 1}
+  - about: a whole number of Pods is not rounded
+    given: {plannedUpdate: {replicas: 4, workload: {kind: Deployment}}}
+    concludes: {extraPods: 1, unavailablePods: 1}
+  - about: the smallest surge is rounded up to one Pod
+    given: {plannedUpdate: {replicas: 1, workload: {kind: Deployment, spec: {strategy: {rollingUpdate: {maxSurge: 1%}}}}}}
+    concludes: {extraPods: 1, unavailablePods: 0}
   - given: {plannedUpdate: {replicas: 3, workload: {kind: Deployment, spec: {strategy: {rollingUpdate: {maxSurge: 0}}}}}}
     concludes: {extraPods: 0, unavailablePods: 1}
   - given: {plannedUpdate: {replicas: 8, workload: {kind: Deployment, spec: {strategy: {rollingUpdate: {maxSurge: 0}}}}}}
@@ -65,13 +77,17 @@ define:
     is: plannedUpdate.kind = "Deployment" and plannedUpdate.strategy != "Recreate"
   surgePods:
     about: The maxSurge of a Deployment in Pods, rounded up. A malformed one counts as 1.
-    is: podsOfSetting(plannedUpdate.maxSurge otherwise "25%", 99) otherwise 1
+    is: podsOfSetting(plannedUpdate.maxSurge otherwise "25%", true) otherwise 1
   stoppedPods:
-    about: Its maxUnavailable in Pods, rounded down. A malformed one counts as 0.
-    is: podsOfSetting(plannedUpdate.maxUnavailable otherwise "25%", 0) otherwise 0
+    about: The maxUnavailable of a Deployment in Pods, rounded down. A malformed one counts as 0.
+    is: podsOfSetting(plannedUpdate.maxUnavailable otherwise "25%", false) otherwise 0
   podsOfSetting:
-    about: A number, or a percentage of the replicas. A rounding of 99 rounds up.
-    given: {setting: text, rounding: int64}
+    about: The Pods that a number or a percentage of the replicas stands for. Absent if the setting is malformed.
+    given: {setting: text, isRoundedUp: boolean}
+    let:
+      percent: value(quantity(upTo(setting, "%")))
+      hundredths: percent * plannedUpdate.replicas
     is: >-
-      if endsWith(setting, "%") then (value(quantity(upTo(setting, "%"))) * plannedUpdate.replicas + rounding) div 100
-      else value(quantity(setting))
+      if not endsWith(setting, "%") then value(quantity(setting))
+      else if isRoundedUp then (hundredths + 99) div 100
+      else hundredths div 100
