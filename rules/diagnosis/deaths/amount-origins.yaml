@@ -5,7 +5,7 @@ about: Who set a request or limit of a dead Pod, so that the reader knows where 
 
 internal: true
 define:
-  withOrigin:
+  stated:
     about: A request or limit with its origin, such as "64Mi (set in its spec)".
     given: {container: DeadContainer, side: text, resource: text}
     is: message "{orZero(declared(container, side, resource))} ({origin(container, side, resource)})"
@@ -15,7 +15,7 @@ define:
     let:
       isResizable: resource != "ephemeral-storage"
       wasDefaulted: container.name + "/" + side + "/" + resource in death.defaults
-      rangesWithThisDefault: defaultingRanges(container, side, resource)
+      rangesWithThisDefault: defaulting(container, side, resource)
       hasSpecChanged: death.pod.generation is present and death.pod.generation > 1
       originOfDefault: >-
         if rangesWithThisDefault is not empty then "the default of LimitRange " + join(rangesWithThisDefault, " or ")
@@ -28,7 +28,7 @@ define:
       else if wasDefaulted then originOfDefault
       else if side = "requests" and templateHasOnlyLimit then "copied from its limit"
       else "set in its spec"
-  defaultingRanges:
+  defaulting:
     about: The LimitRanges whose default is the amount that a container has.
     given: {container: DeadContainer, side: text, resource: text}
     let:

@@ -62,7 +62,7 @@ define:
     let:
       folders: list of mount.folder for mount in container.mounts where mount.name = volume.name and not mount.isReadOnly
     is: item(folders, 0) otherwise ""
-  describeVolumes:
+  named:
     about: Volumes with their sizeLimits, for a sentence.
     given: {volumes: list of PodVolume}
     is: join(list of "emptyDir " + volume.name + volume.sizeNote for volume in volumes, ", ")

@@ -94,7 +94,7 @@ rules:
   source: statefulset.processReplica
   let:
     isBudget: contains(death.words, "limit of containers ")
-    reported: if isBudget then figureAfter("limit of containers ") else quantity(upTo(after(death.words, " limit \""), "\""))
+    reported: if isBudget then figure("limit of containers ") else quantity(upTo(after(death.words, " limit \""), "\""))
     now: if isBudget then death.newBudget else item(proposals, 0).current
   when: reported is present and now is present and now > reported and not death.isCurrent
   conclude:
@@ -246,10 +246,10 @@ define:
     about: Whether the template has what a proposal asks for.
     given: {proposal: Proposal}
     is: >-
-      proposal.current is present and (
-      if proposal.purpose = "cap" then proposal.current <= proposal.new
+      if proposal.current is absent then false
+      else if proposal.purpose = "cap" then proposal.current <= proposal.new
       else if proposal.purpose = "need" then proposal.current >= proposal.new
-      else proposal.current > orZero(proposal.old))
+      else proposal.current > orZero(proposal.old)
   exceedsAllNodes:
     about: Whether a proposal is above what the largest node has. If no node is known, it is not.
     given: {proposal: Proposal}

@@ -19,7 +19,7 @@ define:
     is: lowResource in ["inodes", "pids"] or contains(death.words, "[PIDPressure]")
   shortfall:
     about: How much the node was short. Older kubelets do not say, and then it is 0.
-    is: 'thresholdIn(death.words) - orZero(figureAfter("available: "))'
+    is: 'thresholdIn(death.words) - orZero(figure("available: "))'
   thresholdIn:
     about: What had to stay free. Older kubelets do not say.
     given: {words: text}
@@ -82,8 +82,8 @@ define:
   usageOf:
     about: The usage of `Container NAME` or `Pod NAME` in the message.
     given: {subject: text}
-    is: figureAfter(subject + " was using ")
-  figureAfter:
+    is: figure(subject + " was using ")
+  figure:
     about: The amount after some words of the message.
     given: {words: text}
     is: figureIn(death.words, words)

@@ -25,7 +25,7 @@ rules:
       if isGuaranteed then ["keep a part of the node unrequested. " + prevention]
       else if hasAllLimits then ["make it Guaranteed, so that the kubelet takes other Pods first. " + prevention]
       else ["measure its peak cpu and memory, and set both as request and limit: a Guaranteed Pod is taken last. " + prevention]
-    proposals: if hasAllLimits then requestsUpToLimits("cpu") + requestsUpToLimits("memory") else []
+    proposals: shortOfLimit("cpu", hasAllLimits) + shortOfLimit("memory", hasAllLimits)
   examples:
   - about: with all limits set, higher requests make it Guaranteed
     given:
@@ -82,9 +82,10 @@ rules:
 
 internal: true
 define:
-  requestsUpToLimits:
-    about: The proposals to raise the requests for a resource to the limits.
-    given: {resource: text}
+  shortOfLimit:
+    about: The proposals to raise the requests for a resource to the limits. There are none unless the Pod has all its limits.
+    given: {resource: text, isLimited: boolean}
     is: >-
       list of propose("need", container, "requests", resource, orZero(container.limits[resource]))
-      for container in death.pod.containers where orZero(container.requests[resource]) < orZero(container.limits[resource])
+      for container in death.pod.containers
+      where isLimited and orZero(container.requests[resource]) < orZero(container.limits[resource])

@@ -82,7 +82,7 @@ rules:
   about: 'The message is: Pod ephemeral local storage usage exceeds the total limit of containers 6Mi.'
   source: eviction.podEphemeralStorageLimitEviction
   let:
-    budget: orZero(figureAfter("limit of containers "))
+    budget: orZero(figure("limit of containers "))
     limited: list of container for container in death.pod.containers where container.limits["ephemeral-storage"] is present
     unlimited: list of container for container in running where container.limits["ephemeral-storage"] is absent
 
@@ -101,10 +101,10 @@ rules:
     withVolume: list of container for container in running where any volume in diskVolumes where isAmong(container, volume.writers)
     targetName: item(withRequest + withVolume + running, 0).name otherwise ""
 
-    limitTexts: list of container.name + " " + withOrigin(container, "limits", "ephemeral-storage") for container in limited
+    limitTexts: list of container.name + " " + stated(container, "limits", "ephemeral-storage") for container in limited
     andLimits: >-
       if limited is empty then "." else ": " + join(limitTexts, ", ") + "."
-    andVolumes: if diskVolumes is empty then "." else ", and " + describeVolumes(diskVolumes) + "."
+    andVolumes: if diskVolumes is empty then "." else ", and " + named(diskVolumes) + "."
     unlimitedNames: list of container.name for container in unlimited
     unlimitedNote: >-
       if unlimited is empty then ""
