@@ -150,8 +150,8 @@ def _on_nodes() -> Iterator[Statement]:
     for resource, signal in (("ephemeral-storage", "nodefs.available"), ("memory", "memory.available")):
         large = pod(container(requests=f"{resource}=3Gi"), name="large", resources=amounts(requests="cpu=1"))
         statistics = [usage("large", 2 * GI, {"app": 2 * GI}), usage("small", GI, {"app": GI})]
-        given = {"signal": signal, "nodePods": [large, pod(name="small")], "summary": {"pods": statistics}}
-        yield f"ranking/{resource}", note, given, ("ranking", "evicted")
+        node = {"signal": signal, "nodePods": [large, pod(name="small")], "summary": {"pods": statistics}}
+        yield f"ranking/{resource}", note, node, ("ranking", "evicted")
     note = "The totals in the status of a running Pod include its overhead."
     status = {"phase": "Running", "resources": amounts(requests="cpu=2500m"), **amounts(allocatedResources="cpu=2500m")}
     sandboxed = pod(container(requests="cpu=2"), name="sandboxed", overhead={"cpu": "500m"}) | {"status": status}

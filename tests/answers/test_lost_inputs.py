@@ -36,4 +36,4 @@ def test_a_service_is_not_checked_if_its_namespace_has_no_answer():
     for value in (quota({"services": "0"}), in_shop("Service", "web", {})):
         reader.source(Source("all.json", json.dumps(value).encode()))
     members = Namespaces(reader.documents.state, [], lambda _: [("", "no time")]).checked()
-    assert any(member.subject.kind == "Service" and "no time" in member.gap for member in members), members
+    assert any(member.subject.kind == "Service" and "no time" in member.why_not_checked for member in members), members

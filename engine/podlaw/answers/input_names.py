@@ -63,11 +63,11 @@ class InputNames:
             text = f"{noun} {problem}"
         return f"{text}; {next_step}" if next_step else text
 
-    def cause(self, gap: pb.Unknown) -> str:
+    def cause(self, unknown: pb.Unknown) -> str:
         """Return why a part of the answer is unknown, in the user's terms."""
-        if _PATH.fullmatch(gap.input):
-            return self.text(gap.input, gap.reason)
-        return f"{gap.input} {gap.reason}"
+        if _PATH.fullmatch(unknown.input):
+            return self.text(unknown.input, unknown.reason)
+        return f"{unknown.input} {unknown.reason}"
 
     def errors(self, findings: Iterable[pb.Finding]) -> dict[str, str]:
         """Return the errors among findings by their paths. The same field of all items of a list counts once."""

@@ -48,7 +48,7 @@ class Member:
     subject: Subject
     positions: list[int] = field(default_factory=list)
     findings: list[pb.Finding] = field(default_factory=list)
-    gap: str = ""
+    why_not_checked: str = ""
     is_undecodable: bool = False
 
 
@@ -132,7 +132,12 @@ class Namespaces:
             has_autoscaler = any(map(_autoscaler_target, self.members[name]))
             if self._has_house_rules or name in relevant or has_autoscaler or self._state.limits_in(name, QUOTA):
                 self.check(name)
-        return (member for members in self.members.values() for member in members if member.findings or member.gap)
+        return (
+            member
+            for members in self.members.values()
+            for member in members
+            if member.findings or member.why_not_checked
+        )
 
     def check(self, namespace: str) -> list[dict[str, str]]:
         """Ask about one namespace, and return the quota that it needs. Malformed objects are left out, with a gap."""
@@ -146,12 +151,12 @@ class Namespaces:
         # A list in place of a verdict holds errors. If they are about some objects, try once more without those.
         verdict = self._ask(namespace, members)
         if isinstance(verdict, list) and _mark_malformed(members, verdict):
-            members = [member for member in members if not member.gap]
+            members = [member for member in members if not member.why_not_checked]
             verdict = self._ask(namespace, members) if members else pb.Verdict()
         if isinstance(verdict, list):
             reason = ": ".join(filter(None, verdict[0]))
             for member in members:
-                member.gap = f"its namespace as a whole could not be evaluated: {reason}"
+                member.why_not_checked = f"its namespace as a whole could not be evaluated: {reason}"
             return []
 
         self._distribute_findings(namespace, members, verdict)
@@ -168,7 +173,7 @@ class Namespaces:
             if _NOT_CHECKED not in finding.explanation.more:
                 _attach(finding, carrier)
             elif finding.name not in self._ignored:
-                carrier.gap = carrier.gap or finding.summary
+                carrier.why_not_checked = carrier.why_not_checked or finding.summary
 
     def _check_resizes(self, namespace: str, members: Sequence[Member], verdict: pb.Verdict) -> None:
         """Evaluate each Pod at both bounds of its VerticalPodAutoscaler, then the namespace with the largest Pods."""
@@ -240,7 +245,9 @@ class Namespaces:
             objects = [self._build_object(member) for member in members]
 
         # The rules must know of each object that takes an unknown amount of room, even if it is not among the members.
-        malformed = (member.subject for member in self.members[namespace] if member.gap and member.positions)
+        malformed = (
+            member.subject for member in self.members[namespace] if member.why_not_checked and member.positions
+        )
         unknown = {subject.object_key: subject for subject in (*self._state.unknown_users[namespace], *malformed)}
         for member, sent in zip(members, objects, strict=True):
             if member.subject.object_key in unknown:
@@ -386,8 +393,8 @@ def _mark_malformed(members: Sequence[Member], errors: Sequence[tuple[str, str]]
             continue
         index = int(root["index"])
         if index < len(members):
-            members[index].gap = f"{root['rest']} {text}".strip()
-    return any(member.gap for member in members)
+            members[index].why_not_checked = f"{root['rest']} {text}".strip()
+    return any(member.why_not_checked for member in members)
 
 
 def _attach(finding: pb.Finding, member: Member) -> None:

@@ -32,9 +32,9 @@ def changed_names(tree: PolicyTree, simulations: Iterable[str]) -> list[str]:
     if any(isinstance(case.effect, Fill) for rule in house_rules for case in rule.cases):
         names.add("house defaults")
 
-    for part in tree.parts.values():
-        for rule in filter(part.is_house, part.rules()):
-            names.update(f"{rule.name}: {key}" for key in _find_unreliable_keys(part, rule))
+    for subpolicy in tree.parts.values():
+        for rule in filter(subpolicy.is_house, subpolicy.rules()):
+            names.update(f"{rule.name}: {key}" for key in _find_unreliable_keys(subpolicy, rule))
     return sorted(names)
 
 
@@ -44,7 +44,7 @@ def _equals_original(tree: PolicyTree, name: str) -> bool:
     if not originals:
         return False
 
-    sources = (source for part in (tree, *tree.parts.values()) for source in part.sources())
+    sources = (source for subpolicy in (tree, *tree.parts.values()) for source in subpolicy.sources())
     replacements = [source.rule for source in sources if source.rule.finding(source.rule_set.name) == name]
     return list(map(_digest_rule, originals)) == list(map(_digest_rule, replacements))
 

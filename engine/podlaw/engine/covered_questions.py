@@ -16,22 +16,22 @@ _REPORTING: Final = frozenset(("deny", "warn", "refuse"))
 
 
 @lru_cache(256)
-def is_covered(part: Policy, minor: str, name: str, by: str) -> bool:
-    """Whether the question ``name`` is covered by the question ``by``. Both belong to the subpolicy ``part``.
+def is_covered(subpolicy: Policy, minor: str, name: str, by: str) -> bool:
+    """Whether the question ``name`` is covered by the question ``by``. Both belong to the subpolicy ``subpolicy``.
 
     A denial or warning counts as covered only in the stages that both questions begin with. After those, it may depend
     on a stage that only one of them runs.
     """
-    questions = {question.name: question for question in part.outline.policy.questions}
-    if by not in questions or minor not in part.minors:
+    questions = {question.name: question for question in subpolicy.outline.policy.questions}
+    if by not in questions or minor not in subpolicy.minors:
         return False
     question = questions[name]
     covering = questions[by]
     if not set(covering.needs) <= set(question.needs):
         return False
 
-    rules = part.rules.compiled(minor, question, part.operations[0])
-    covering_rules = part.rules.compiled(minor, covering, part.operations[0])
+    rules = subpolicy.rules.compiled(minor, question, subpolicy.operations[0])
+    covering_rules = subpolicy.rules.compiled(minor, covering, subpolicy.operations[0])
     if not rules.reads <= covering_rules.reads:
         return False
 

@@ -2,7 +2,7 @@
 
 Such a change is a *simulation*: the answers no longer say what Kubernetes does. Each way is found differently:
 
-    extends them, and replaces rules   replaced_names, gaps_of
+    extends them, and replaces rules   replaced_names, lost_scopes
     is a copy of some release          origin_of
     is the shipped folder, edited      edits_in_place, which compares it with ``shipped_record.py``
 """
@@ -35,7 +35,7 @@ class Origin(NamedTuple):
     changed: tuple[str, ...] = ()
 
 
-class Gap(NamedTuple):
+class LostScope(NamedTuple):
     """Where a replaced rule applied, but its replacement does not. ``on`` are all operations of the original."""
 
     name: str
@@ -55,7 +55,7 @@ class Gap(NamedTuple):
 
 def rule_set_digests(tree: PolicyTree) -> Digests:
     """Return a short digest of each rule set that does more than warn, by name."""
-    rule_sets = (rule_set for part in (tree, *tree.parts.values()) for rule_set in part.rule_sets.values())
+    rule_sets = (rule_set for subpolicy in (tree, *tree.parts.values()) for rule_set in subpolicy.rule_sets.values())
     return {rule_set.name: _digest(rule_set) for rule_set in rule_sets if _decides(rule_set)}
 
 
@@ -141,17 +141,17 @@ def replaced_names(tree: PolicyTree) -> set[str]:
     return names & tree.of_kubernetes
 
 
-def gaps_of(tree: PolicyTree) -> Iterator[Gap]:
+def lost_scopes(tree: PolicyTree) -> Iterator[LostScope]:
     """Yield where neither a replaced rule nor its replacement applies."""
     for replaced in tree.switched_off:
         if not replaced.originals:
             continue
-        for part in (tree, *tree.parts.values()):
-            if gap := _find_gap(part, replaced.name, replaced.originals):
-                yield gap
+        for subpolicy in (tree, *tree.parts.values()):
+            if lost := _find_lost_scope(subpolicy, replaced.name, replaced.originals):
+                yield lost
 
 
-def _find_gap(tree: PolicyTree, name: str, originals: Iterable[Rule]) -> Gap | None:
+def _find_lost_scope(tree: PolicyTree, name: str, originals: Iterable[Rule]) -> LostScope | None:
     replacements = [source.rule for source in tree.sources() if source.rule.finding(source.rule_set.name) == name]
     if not replacements:
         return None
@@ -164,7 +164,9 @@ def _find_gap(tree: PolicyTree, name: str, originals: Iterable[Rule]) -> Gap | N
         return None
 
     all_operations = sorted({operation for _, operation in before})
-    return Gap(name, replacements[0].place, sorted(lost_minors, key=number), sorted(lost_operations), all_operations)
+    return LostScope(
+        name, replacements[0].place, sorted(lost_minors, key=number), sorted(lost_operations), all_operations
+    )
 
 
 def _scope(tree: PolicyTree, rules: Iterable[Rule]) -> set[tuple[str, str]]:

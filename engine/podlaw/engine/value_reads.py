@@ -94,8 +94,8 @@ class ValueReads:
                 self._visit_definition(term, texts, wanted)
             case _:
                 inner_texts = {**texts, **{loop.name: _list_texts(loop.source) for loop in term.loops}}
-                for part in term.below():
-                    self._visit(part, inner_texts, _NO_KEYS if _asks_for_shape(term) else None)
+                for subterm in term.below():
+                    self._visit(subterm, inner_texts, _NO_KEYS if _asks_for_shape(term) else None)
 
     def _visit_definition(self, term: Term, texts: Mapping[str, Keys], wanted: Keys) -> None:
         for argument in term.parts:

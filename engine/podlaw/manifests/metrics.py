@@ -6,8 +6,8 @@ from typing import Any, Final
 
 from podlaw.engine.errors import FieldViolation
 from podlaw.engine.values.quantity import QuantityError, parse
-from podlaw.manifests.gaps import is_incomplete
 from podlaw.manifests.json_path import at, items_at, text_at
+from podlaw.manifests.missing_constraints import is_incomplete
 from podlaw.manifests.reasons import INVALID
 
 POD_METRICS: Final = "PodMetrics"

@@ -4,9 +4,9 @@ from collections.abc import Mapping
 from itertools import islice
 from typing import Any, Final
 
-from podlaw.manifests.gaps import misspelt_limit
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.kinds import shipped_kinds
+from podlaw.manifests.missing_constraints import misspelt_limit
 from podlaw.manifests.misspellings import misspellings
 from podlaw.manifests.plain_json import encode
 from podlaw.manifests.subjects import LIMIT_RANGE, QUOTA
@@ -38,8 +38,8 @@ def _find_misspelling(kind: str, value: Any) -> str:
     entry = shipped_kinds().built_in.get(kind)
     title = f"{kind} {text_at(value, 'metadata', 'name')}".strip()
     limits = {key: inner for key, inner in value.items() if key not in ("metadata", "status")}
-    if entry and (gap := misspelt_limit(title, "", islice(misspellings(entry, limits), 1))):
-        return f"{gap.reason}; {ADVICE}" if is_from_to_dict(value) else gap.reason
+    if entry and (missing := misspelt_limit(title, "", islice(misspellings(entry, limits), 1))):
+        return f"{missing.reason}; {ADVICE}" if is_from_to_dict(value) else missing.reason
 
     if len(_known_correct) >= _MAX_CACHED:
         _known_correct.clear()

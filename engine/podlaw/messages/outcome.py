@@ -86,43 +86,45 @@ def has_room(pod: pb.PodOnNode) -> bool:
     return pod.fit.fits == pb.DECISION_YES
 
 
-def doubt_on_node(pod: pb.PodOnNode, *, has_assumed_usage: bool) -> pb.Unknown | None:
+def unknown_to_report(pod: pb.PodOnNode, *, has_assumed_usage: bool) -> pb.Unknown | None:
     """Return why it is unknown whether a Pod fits, or whether its assumed usage gets it evicted; None if known."""
     if pod.fit.fits == pb.DECISION_NO or pod.eviction.evicted == pb.DECISION_YES:
         return None
     if not has_room(pod):
-        return _first_gap(pod, ("fit",))
+        return _first_unknown(pod, ("fit",))
     if has_assumed_usage and pod.eviction.evicted != pb.DECISION_NO and not unasked_doubt(pod):
-        return _first_gap(pod, _EVICTION_PARTS)
+        return _first_unknown(pod, _EVICTION_PARTS)
     return None
 
 
-def _first_gap(pod: pb.PodOnNode, parts: tuple[str, ...]) -> pb.Unknown:
+def _first_unknown(pod: pb.PodOnNode, parts: tuple[str, ...]) -> pb.Unknown:
     """Return why one of these parts is unknown, or a general reason if the rules give none."""
-    for gap in pod.unknown:
-        if gap.part in parts:
-            return gap
+    for unknown in pod.unknown:
+        if unknown.part in parts:
+            return unknown
     return pb.Unknown(part=parts[0], input="node", reason="does not decide it")
 
 
-def cause_of(gap: pb.Unknown) -> str:
+def cause_of(unknown: pb.Unknown) -> str:
     """Return why a question is open, for people: the path starts within the state of the node."""
-    advice = "; add the kubelet's whole /stats/summary" if gap.input == "node.summary.node" else ""
-    return f"{gap.input.removeprefix('node.')} {gap.reason}{advice}"
+    advice = "; add the kubelet's whole /stats/summary" if unknown.input == "node.summary.node" else ""
+    return f"{unknown.input.removeprefix('node.')} {unknown.reason}{advice}"
 
 
 def unasked_doubt(pod: pb.PodOnNode, cause: Callable[[pb.Unknown], str] = cause_of) -> str:
     """Return a remark if the only gap about eviction is :data:`OTHER_SIGNALS`; else "". ``cause`` words the gap."""
-    gaps = {gap.part: gap for gap in pod.unknown}
-    if OTHER_SIGNALS not in gaps or gaps.keys() & _EVICTION_PARTS or pod.eviction.evicted == pb.DECISION_YES:
+    unknowns = {unknown.part: unknown for unknown in pod.unknown}
+    if OTHER_SIGNALS not in unknowns or unknowns.keys() & _EVICTION_PARTS or pod.eviction.evicted == pb.DECISION_YES:
         return ""
-    return f"eviction for other signals is not checked: {cause(gaps[OTHER_SIGNALS])}"
+    return f"eviction for other signals is not checked: {cause(unknowns[OTHER_SIGNALS])}"
 
 
-def doubt_finding(gap: pb.Unknown, pod: pb.PodOnNode, cause: Callable[[pb.Unknown], str] = cause_of) -> pb.Finding:
+def not_checked_finding(
+    unknown: pb.Unknown, pod: pb.PodOnNode, cause: Callable[[pb.Unknown], str] = cause_of
+) -> pb.Finding:
     """Return the warning about an open question on a node."""
-    question = "whether the Pod fits" if gap.part == "fit" else "eviction"
-    text = f"{question} is not checked: {cause(gap)}"
+    question = "whether the Pod fits" if unknown.part == "fit" else "eviction"
+    text = f"{question} is not checked: {cause(unknown)}"
     return pb.Finding(
         name=NOT_CHECKED_ON_NODE,
         severity=pb.SEVERITY_WARNING,

@@ -217,5 +217,5 @@ def _mask_flags(value: Any) -> Iterator[bool]:
 
 def _schemas(policy: Policy) -> Iterator[FactSchema]:
     yield policy.outline.fact_schema
-    for part in policy.parts.values():
-        yield from _schemas(part)
+    for subpolicy in policy.parts.values():
+        yield from _schemas(subpolicy)

@@ -47,9 +47,9 @@ async def limits_answer(evaluation: Evaluation, view: View) -> AdmissionResponse
             new_problems[str(pod.owner)] = problem
 
     unchecked_reasons = {outcome_of(verdict).reason for verdict in verdicts if verdict}
-    unchecked_reasons.update(after.gap_for(pod) for pod in pods)
+    unchecked_reasons.update(after.why_not_checked(pod) for pod in pods)
     unchecked_reasons.update(subject.error for subject in subjects)
-    notes = [f"Some workloads are not checked: {gap}" for gap in sorted(unchecked_reasons - {""})]
+    notes = [f"Some workloads are not checked: {reason}" for reason in sorted(unchecked_reasons - {""})]
     if checked < len(pods):
         notes.append(f"podlaw had time to check {checked} of {len(pods)} workloads under {review.kind} {name}")
     return _build_response(f"{review.kind} {name}", new_problems, notes)

@@ -13,7 +13,7 @@ from typing import Any, TypeAlias
 
 from podlaw.engine import FieldViolation, RequestError
 from podlaw.manifests.decoder import REQUEST, ManifestError, decode_all
-from podlaw.manifests.gaps import INCOMPLETE, is_incomplete
+from podlaw.manifests.missing_constraints import INCOMPLETE, is_incomplete
 from podlaw.manifests.subjects import LIMIT_RANGE
 from podlaw.messages.snake_case import is_from_to_dict
 

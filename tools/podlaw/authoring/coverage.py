@@ -56,21 +56,23 @@ def coverage(policy: Policy, observer: Observer) -> Coverage:
     """Return the coverage of a policy and its subpolicies; it was loaded with the observer."""
     total: Counter[str] = Counter()
     covered: Counter[str] = Counter()
-    gaps = []
+    uncovered = []
     for tree in (policy.rules.tree, *policy.rules.tree.parts.values()):
         for is_covered, item in (*_check_cases(tree, observer), *_check_comparisons(tree, observer)):
             total[item.what] += 1
             if is_covered:
                 covered[item.what] += 1
             else:
-                gaps.append(item)
+                uncovered.append(item)
 
-    gaps.sort(key=lambda gap: (gap.place.file, gap.place.line, gap.place.column, gap.what, gap.description))
+    uncovered.sort(
+        key=lambda found: (found.place.file, found.place.line, found.place.column, found.what, found.description)
+    )
     return Coverage(
         rules=(covered["rule"], total["rule"]),
         cases=(covered["case"], total["case"]),
         sides=(covered["comparison"], total["comparison"]),
-        uncovered=tuple(gaps),
+        uncovered=tuple(uncovered),
     )
 
 

@@ -71,16 +71,16 @@ class Mutant:
         if self.part:
             return replace(whole, parts={**whole.parts, self.part: self._apply_to(whole.parts[self.part])})
         main = self._apply_to(whole)
-        return replace(main, parts={name: _refresh_shared(main, part) for name, part in whole.parts.items()})
+        return replace(main, parts={name: _refresh_shared(main, subpolicy) for name, subpolicy in whole.parts.items()})
 
     def _apply_to(self, tree: PolicyTree) -> PolicyTree:
         return replace(tree, rule_sets={**tree.rule_sets, self.rule_set.name: self.rule_set})
 
 
-def _refresh_shared(main: PolicyTree, part: PolicyTree) -> PolicyTree:
+def _refresh_shared(main: PolicyTree, subpolicy: PolicyTree) -> PolicyTree:
     """Return a subpolicy with the shared definitions of a changed main policy."""
-    shared = shared_rule_sets(Reader(), part.policy, part.rule_sets.values(), main.rule_sets.values())
-    return replace(part, shared=shared)
+    shared = shared_rule_sets(Reader(), subpolicy.policy, subpolicy.rule_sets.values(), main.rule_sets.values())
+    return replace(subpolicy, shared=shared)
 
 
 def mutants(whole: PolicyTree) -> list[Mutant]:
@@ -374,9 +374,9 @@ def users(tree: PolicyTree) -> Mapping[str, frozenset[RuleName]]:
             for word in reached(words_of(trees(rule)), lambda name: words_by_definition.get(name, ())):
                 rules_by_word[word].add((rule_set.name, rule.name))
 
-    for part in tree.parts.values():
-        users_in_part = users(part)
-        shared_names = {definition.name for rule_set in part.shared for definition in rule_set.definitions}
+    for subpolicy in tree.parts.values():
+        users_in_subpolicy = users(subpolicy)
+        shared_names = {definition.name for rule_set in subpolicy.shared for definition in rule_set.definitions}
         for name in shared_names:
-            rules_by_word[name].update(users_in_part.get(name, ()))
+            rules_by_word[name].update(users_in_subpolicy.get(name, ()))
     return {word: frozenset(rules) for word, rules in rules_by_word.items()}

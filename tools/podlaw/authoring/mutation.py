@@ -94,8 +94,8 @@ class Mutation:
         changed = policy.parts[mutant.part] if mutant.part else policy
         if place := _find_failing_example(mutant, tree, changed, self._outdated_examples):
             return place
-        for name, part in tree.parts.items():  # a subpolicy may share the changed definition
-            if place := _find_failing_example(mutant, part, changed.parts[name], self._outdated_examples):
+        for name, subpolicy in tree.parts.items():  # a subpolicy may share the changed definition
+            if place := _find_failing_example(mutant, subpolicy, changed.parts[name], self._outdated_examples):
                 return place
         return ""
 

@@ -137,7 +137,7 @@ class ObservedCode(Code):
     """Writes expressions whose comparisons record their outcome; no loop becomes an index lookup."""
 
     def _compare(self, term: Term) -> str:
-        left, right = (self.of(part) for part in term.parts)
+        left, right = (self.of(subterm) for subterm in term.parts)
         site = self.constant(site_of(term))
         if term.parts[0].type.kind:
             return f"{OBSERVER}.held({site}, {left} {'is' if term.data == '=' else 'is not'} {right})"

@@ -121,9 +121,9 @@ def _run_suite(policy: Policy, node: Node) -> Iterator[TestResult]:
 
 def _choose_policy(policy: Policy, question: str | None) -> Policy:
     """Return the subpolicy that answers a question, or else the main policy."""
-    for part in policy.parts.values():
-        if question in part.outline.questions():
-            return part
+    for subpolicy in policy.parts.values():
+        if question in subpolicy.outline.questions():
+            return subpolicy
     return policy
 
 

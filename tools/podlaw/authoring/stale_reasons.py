@@ -14,10 +14,12 @@ _COPY: Final = "decidingKey"
 
 def stale_reason_hints(tree: PolicyTree) -> Iterator[Problem]:
     """Yield a hint at such a copy if a house rule ranks."""
-    for part in (tree, *tree.parts.values()):
-        if not any(case.effect.kind == "rank" for rule in part.rules() if part.is_house(rule) for case in rule.cases):
+    for subpolicy in (tree, *tree.parts.values()):
+        if not any(
+            case.effect.kind == "rank" for rule in subpolicy.rules() if subpolicy.is_house(rule) for case in rule.cases
+        ):
             continue
-        for definition in (each for rule_set in part.rule_sets.values() for each in rule_set.definitions):
+        for definition in (each for rule_set in subpolicy.rule_sets.values() for each in rule_set.definitions):
             if unqualified(definition.name) == _COPY and "keyBetween" not in words_in(definition):
                 message = f"hint: `{_COPY}` repeats the keys of a `rank` that you changed, so its reasons can be false"
                 yield definition.place.problem(message, "take ranking*.yaml and outlook.yaml from the shipped rules")

@@ -68,8 +68,8 @@ def unknown_conclusion(tree: PolicyTree, question_name: str, name: str) -> str:
 
 
 def _describe_undeclared_conclusion(tree: PolicyTree, name: str) -> str:
-    for part in tree.parts.values():
-        if name in part.fact_schema.conclusions and (hint := _suggest_question(part, name)):
+    for subpolicy in tree.parts.values():
+        if name in subpolicy.fact_schema.conclusions and (hint := _suggest_question(subpolicy, name)):
             return f"admission does not conclude `{name}`: {hint}"
 
     offered = [unqualified(known) for known in shown(tree.fact_schema.conclusions, "")]

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
 from podlaw.authoring.editing.vocabulary_words import Role, Vocabulary, Word
-from podlaw.authoring.vocabulary import public_kinds, public_parts
+from podlaw.authoring.vocabulary import public_kinds, public_subpolicies
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax import types
 from podlaw.engine.syntax.reader import nearest
@@ -62,7 +62,7 @@ def _collect_public_words(tree: PolicyTree) -> dict[str, list[Word]]:
     main_words = [word for word in _list_words(tree) if not word.internal_to]
     main_signatures = {word.signature for word in main_words}
     words = {"": main_words}
-    for name, part in public_parts(tree).items():
+    for name, part in public_subpolicies(tree).items():
         words[name] = [
             word for word in _list_words(part) if not word.internal_to and word.signature not in main_signatures
         ]

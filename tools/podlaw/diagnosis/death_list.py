@@ -35,12 +35,12 @@ class _Naming(NamedTuple):
 
 
 class DeathList:
-    """Finds the deaths in a namespace, or in all namespaces for "". ``gaps`` say what could not be read."""
+    """Finds the deaths in a namespace, or in all namespaces for "". ``read_errors`` say what could not be read."""
 
     def __init__(self, inventory: Inventory, namespace: str) -> None:
         self._inventory = inventory
         self._namespace = namespace
-        self.gaps: list[str] = []
+        self.read_errors: list[str] = []
 
     def warnings_about(self, value: Any) -> list[Any]:
         """Return the warning events about an object, the latest first."""
@@ -153,8 +153,8 @@ class DeathList:
 
     def _read_warnings(self) -> Listing:
         listing = self._inventory.warning_events(self._namespace)
-        if listing.error and listing.error not in self.gaps:
-            self.gaps.append(listing.error)
+        if listing.error and listing.error not in self.read_errors:
+            self.read_errors.append(listing.error)
         return listing
 
 

@@ -29,7 +29,7 @@ def with_node_size(answer: Answer, unit: Documents, inventory: Inventory, empty_
     try:
         shortages = " ".join(shortage.text() for shortage in empty_nodes.shortages_after(decode(verdict.pod.manifest)))
     except RefusedQuestion as error:
-        return replace(answer, gap=f"the size of the nodes cannot be read: {error}")
+        return replace(answer, why_not_checked=f"the size of the nodes cannot be read: {error}")
     if not shortages:
         return answer
 

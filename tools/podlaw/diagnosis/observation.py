@@ -40,7 +40,7 @@ _CHILD_KINDS: Final = {"Deployment": "replicaset", "CronJob": "job"}
 class Observation:
     """The symptoms of a stored object and of its descendants, such as the ReplicaSets and Pods of a Deployment.
 
-    ``descendants`` has them by UID, the newest children first. ``gaps`` say what could not be read.
+    ``descendants`` has them by UID, the newest children first. ``read_errors`` say what could not be read.
     """
 
     def __init__(self, value: Any, inventory: Inventory) -> None:
@@ -49,10 +49,10 @@ class Observation:
         self._deaths = DeathList(inventory, self._namespace)
         self.value = value
         self.descendants: dict[str, Any] = {}
-        self.gaps: list[str] = []
+        self.read_errors: list[str] = []
 
         self.symptoms = _group_alike(self._examine(value))
-        self.gaps += self._deaths.gaps
+        self.read_errors += self._deaths.read_errors
 
     @property
     def pods(self) -> list[Any]:
@@ -150,7 +150,7 @@ class Observation:
         creates_pods = workload["kind"] not in _CHILD_KINDS
         active_count = len(_active_pods(children))
         wanted_count = _count_wanted_pods(workload) if is_built_in else 0
-        lacks_pods = creates_pods and active_count < wanted_count and not self.gaps
+        lacks_pods = creates_pods and active_count < wanted_count and not self.read_errors
 
         # What the workload and its children report.
         symptoms = list(condition_symptoms(workload))
@@ -168,7 +168,7 @@ class Observation:
             symptoms += _progress_symptoms(workload)
 
         if not children and not is_built_in:
-            self.gaps.append("no Pod or built-in workload names it as its controller")
+            self.read_errors.append("no Pod or built-in workload names it as its controller")
         if creates_pods:
             symptoms += self._deaths.evictions_gone_from(workload)
         return symptoms
@@ -212,10 +212,10 @@ class Observation:
         return [event for event in self._deaths.warnings_about(value) if last_seen(event) >= time[:SECONDS]]
 
     def _list(self, kind: str) -> Listing:
-        """List the objects of a built-in kind, and note a gap if that fails."""
+        """List the objects of a built-in kind, and note the error if that fails."""
         listing = self._inventory.listing(BUILT_IN[kind], self._namespace)
         if listing.error:
-            self.gaps.append(listing.error)
+            self.read_errors.append(listing.error)
         return listing
 
 

@@ -105,13 +105,13 @@ class Conditions:
 
         self._nodes: list[Any] = []
         self._autoscalers: dict[tuple[str, str, str], list[Any]] = defaultdict(list)
-        for part in run.documents.parts:
-            for subject in part.state.objects:
+        for unit in run.documents.units:
+            for subject in unit.state.objects:
                 if subject.kind == "Node":
                     self._nodes.append(subject.value)
                 # An autoscaler, which is indexed by the name of its workload.
                 elif target := text_at(subject.value, "spec", "scaleTargetRef", "name"):
-                    self._autoscalers[part.unit, subject.namespace, target].append(subject.value)
+                    self._autoscalers[unit.name, subject.namespace, target].append(subject.value)
 
     def judge_place(self, edited: Iterable[Path], users: Iterable[User]) -> Objection | None:
         """Return the first objection to changing these files, or lines with these users, whatever the amounts."""

@@ -58,9 +58,9 @@ class Run:
         """All objects, including those without an answer. Here, the ``title`` of a key is the object's kind."""
         objects = {}
         seen: Counter[tuple[str, str, str]] = Counter()
-        for part in self.documents.parts:
-            for subject in part.state.objects:
-                name = part.unit or PLAIN, subject.kind, subject.file
+        for unit in self.documents.units:
+            for subject in unit.state.objects:
+                name = unit.name or PLAIN, subject.kind, subject.file
                 objects[Key(*name, seen[name])] = subject
                 seen[name] += 1
         return objects
@@ -74,8 +74,8 @@ class Run:
         namespace = answer.subject.namespace
         units = {answer.unit}
         for shared in self.documents.shared_namespaces:
-            if shared.name == namespace and any(part.unit == answer.unit for part in shared.units):
-                units.update(part.unit for part in shared.units)
+            if shared.name == namespace and any(unit.name == answer.unit for unit in shared.units):
+                units.update(unit.name for unit in shared.units)
 
         return [
             other_key

@@ -151,12 +151,12 @@ class UncheckedUsers:
 
     def __init__(self, run: Run, draft: Draft) -> None:
         self._draft = draft  # all drafts share their jobs, so this also has those that later runs add
-        self._unit_clusters = {part.unit: part.clusters for part in run.documents.parts}
+        self._unit_clusters = {unit.name: unit.clusters for unit in run.documents.units}
         self._limit_range_clusters: dict[str, set[str]] = defaultdict(set)
-        for part in run.documents.parts:
-            for subject in part.subjects:
+        for unit in run.documents.units:
+            for subject in unit.subjects:
                 if subject.kind == LIMIT_RANGE:
-                    self._limit_range_clusters[subject.place] |= part.clusters
+                    self._limit_range_clusters[subject.place] |= unit.clusters
 
         self._folder_references = list(dict.fromkeys(_folder_references(run)))
         unused = (notice.file for notice in run.documents.unchecked if notice.name == UNUSED_PATCH)

@@ -161,8 +161,8 @@ def _facts(group: _Group, answers: tuple[SideResult, ...]) -> Iterator[tuple[Fac
     old = answers[0]
     new = answers[-1]
     yield ("answered", group.kind), 1
-    if new.gap and not new.refusal:
-        yield ("unchecked", group.workload, new.gap), 1
+    if new.why_not_checked and not new.refusal:
+        yield ("unchecked", group.workload, new.why_not_checked), 1
     for fact in _warnings(group, new):
         yield fact, 1
 

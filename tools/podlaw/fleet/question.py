@@ -45,7 +45,7 @@ class Question:
     """The Kubernetes version of each cluster, for a side that names none."""
     other_classes: Mapping[tuple[str, str], list[Any]] = field(default_factory=dict)
     """The other classes, such as RuntimeClasses, by cluster and kind."""
-    gaps: Mapping[tuple[str, str, str], str] = field(default_factory=dict)
+    missing_objects: Mapping[tuple[str, str, str], str] = field(default_factory=dict)
     """Why objects such as LimitRanges may be missing from the input, by cluster, kind and namespace."""
     ignored: tuple[str, ...] = ()
     """The names of the warnings to leave out."""
@@ -68,8 +68,8 @@ class Question:
             states[cluster].add_values(PRIORITY_CLASS, [value])
         for (cluster, kind), values in self.other_classes.items():
             states[cluster].add_values(kind, values)
-        for (cluster, kind, namespace), reason in self.gaps.items():
-            states[cluster].add_gap(kind, reason, namespace)
+        for (cluster, kind, namespace), reason in self.missing_objects.items():
+            states[cluster].mark_missing(kind, reason, namespace)
         return states
 
     def _new_state(self) -> ClusterState:

@@ -143,13 +143,13 @@ def _redirect_job(job: Job, copies: _Copies, discovery: Discovery) -> Job:
     """Return a job that reads the copies instead of the originals."""
     folder = copies.of(job.folder)
     values = tuple(str(copies.of(real(name))) for name in job.unit.values)
-    parts = discovery.kustomizations.closure([folder]) if job.parts else ()
-    return Job(folder, replace(job.unit, values=values), parts)
+    kustomizations = discovery.kustomizations.closure([folder]) if job.kustomizations else ()
+    return Job(folder, replace(job.unit, values=values), kustomizations)
 
 
 def _copy_links(jobs: Sequence[Job], copies: _Copies) -> None:
     """Copy the links through which kustomizations may reach their files: those below them, and in the folders above."""
-    folders = {part.file.parent for job in jobs for part in job.parts}
+    folders = {kustomization.file.parent for job in jobs for kustomization in job.kustomizations}
     links = list(_links_below(folders))
     for parent in {parent for folder in folders for parent in folder.parents}:
         if os.access(parent, os.R_OK):

@@ -87,9 +87,9 @@ class KustomizationMap(SourceMap):
     ``file`` the resource that it comes from.
     """
 
-    def __init__(self, files: Files, parts: Sequence[Kustomization]) -> None:
+    def __init__(self, files: Files, kustomizations: Sequence[Kustomization]) -> None:
         super().__init__(files)
-        self._parts = parts
+        self._kustomizations = kustomizations
 
     def sources(self, output: bytes, folder: Path) -> Iterator[Source]:
         """Yield each object that was built in a folder, with the functions that trace its fields."""
@@ -112,7 +112,7 @@ class KustomizationMap(SourceMap):
             file = real(folder / name)
             if file.is_file():
                 return file
-        return self._parts[0].file
+        return self._kustomizations[0].file
 
     def _locate(self, file: Path, text: bytes, path: FieldPath) -> Location:
         """Return the place that a finding points at."""
@@ -174,7 +174,7 @@ class KustomizationMap(SourceMap):
         kinds = self._kind_history(file, text)
 
         bypassed: set[Path] = set()
-        if file != self._parts[0].file:  # what comes from elsewhere may have passed through any part
+        if file != self._kustomizations[0].file:  # what comes from elsewhere may have passed through any part
             bypassed = self._bypassed(file, names[0], text_at(decode_object(text), "metadata", "namespace"))
 
         on_its_way = (patch for patch in self._patches if patch.kustomization not in bypassed)
@@ -221,17 +221,17 @@ class KustomizationMap(SourceMap):
         for patch in self._patches:
             if patch.new_name != patch.name:
                 new_names[patch.kustomization].append(patch.new_name)
-        return cache(Overlays(self._parts, new_names).bypassed)
+        return cache(Overlays(self._kustomizations, new_names).bypassed)
 
     @cached_property
     def _patches(self) -> list[_Patch]:
         """All patches; those that apply last come first."""
         patches: list[_Patch] = []
-        for part in self._parts:
+        for kustomization in self._kustomizations:
             for key in reversed(PATCH_LISTS):
-                entries = list(enumerate(items_at(part.fields, key.casefold())))
+                entries = list(enumerate(items_at(kustomization.fields, key.casefold())))
                 for index, entry in reversed(entries):
-                    patches += reversed(self._read_patches(part.file, entry, (0, key, index)))
+                    patches += reversed(self._read_patches(kustomization.file, entry, (0, key, index)))
         return patches
 
     def _read_patches(self, kustomization: Path, entry: Any, path: FieldPath) -> list[_Patch]:

@@ -58,7 +58,7 @@ class PlainFiles:
         named, without_workloads = named_files(names, self._layout, plain_unit, self._layout.rendered + declared_paths)
         objects = [subject for subject in plain_unit.state.objects if subject.source and subject.source.label in named]
         errors = [error for error in plain_unit.errors if ReadError.of(error).file in named]
-        gaps = [gap for gap in plain_unit.gaps if gap.file in named]
+        all_missing = [missing for missing in plain_unit.missing_constraints if missing.file in named]
 
         configured = self._reader.read(self._configured)
         objects += [subject for subject in configured.state.objects if subject.kind not in LIMITING]
@@ -70,7 +70,7 @@ class PlainFiles:
         everywhere = self._reader.read(sources, namespace=EVERYWHERE)
         objects += chain(*everywhere.limit_ranges.values(), *everywhere.quotas.values())
 
-        return Shared(plain_unit, objects, errors + configured.errors, gaps + everywhere.gaps)
+        return Shared(plain_unit, objects, errors + configured.errors, all_missing + everywhere.missing_constraints)
 
     def _collect_sources(self) -> list[Source]:
         sources = [self._excuse_emptiness(source) for source in self._layout.plain_sources]
@@ -124,7 +124,9 @@ def _group_by_folder(
 
 def _inherit_limits(units: Mapping[str, Documents], outer_units: Mapping[str, Iterable[str]]) -> None:
     """Give each unit the limits of the units around it."""
-    shared = {name: Shared(unit, unit.state.objects, unit.errors, unit.gaps) for name, unit in units.items()}
+    shared = {
+        name: Shared(unit, unit.state.objects, unit.errors, unit.missing_constraints) for name, unit in units.items()
+    }
     for name, unit in units.items():
         for outer in outer_units.get(name, ()):
             if outer in shared:  # a folder without files of its own is not a unit

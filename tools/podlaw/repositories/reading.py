@@ -6,7 +6,7 @@ from pathlib import Path
 
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.documents import Reader
-from podlaw.manifests.gaps import EVERYWHERE
+from podlaw.manifests.missing_constraints import EVERYWHERE
 from podlaw.manifests.subjects import Source
 from podlaw.repositories.assembly import Assembly
 from podlaw.repositories.named_limits import configured_sources
@@ -27,8 +27,8 @@ def read(
     documents = Assembly(list(names), namespace, settings, reader).documents()
     documents.warnings += settings.warnings
     documents.kubernetes = settings.kubernetes
-    for part in documents.parts:
-        part.state.user = settings.user
+    for unit in documents.units:
+        unit.state.user = settings.user
     return documents
 
 
@@ -46,7 +46,7 @@ def read_sources(given: Iterable[Source], namespace: str = "", settings: Setting
     if settings is not None:
         configured = read_sources(configured_sources(settings), EVERYWHERE)
         reader.documents.errors += configured.errors
-        Shared(configured, configured.state.objects, (), configured.gaps).give(reader.documents)
+        Shared(configured, configured.state.objects, (), configured.missing_constraints).give(reader.documents)
         reader.documents.ignored = settings.ignored
         reader.documents.kubernetes = settings.kubernetes
         reader.documents.state.user = settings.user

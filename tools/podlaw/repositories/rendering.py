@@ -27,17 +27,17 @@ class Job(NamedTuple):
 
     folder: Path
     unit: UnitSettings
-    parts: Sequence[Kustomization]
+    kustomizations: Sequence[Kustomization]
 
     @property
     def has_chart(self) -> bool:
         """Whether Helm renders it, or a part of it."""
-        return not self.parts or any(part.charts for part in self.parts)
+        return not self.kustomizations or any(kustomization.charts for kustomization in self.kustomizations)
 
     @property
     def file(self) -> Path:
         """The file that defines the rendering."""
-        return self.parts[0].file if self.parts else self.folder / CHART
+        return self.kustomizations[0].file if self.kustomizations else self.folder / CHART
 
 
 class Renderer:
@@ -72,8 +72,8 @@ class Renderer:
 
     def inputs(self, job: Job) -> list[Path]:
         """Return the files and folders that a job reads."""
-        if job.parts:
-            return [path for part in job.parts for path in part.paths]
+        if job.kustomizations:
+            return [path for kustomization in job.kustomizations for path in kustomization.paths]
         return [*with_local_dependencies(job.folder, self._files), *map(real, job.unit.values)]
 
     def render(self, jobs: Sequence[Job]) -> Generator[list[Source] | RenderError, None, None]:
@@ -100,7 +100,7 @@ class Renderer:
         with tempfile.TemporaryDirectory(prefix="podlaw-") as folder:
             runner = Runner(real(folder), self._settings.allow_remote, self._cancelled)
             try:
-                if job.parts:
+                if job.kustomizations:
                     return self._run_kustomize(job, runner, roots)
                 return self._run_helm(job, runner, roots)
             except RenderError as error:
@@ -109,11 +109,11 @@ class Renderer:
     def _run_kustomize(self, job: Job, runner: Runner, roots: Sequence[Path]) -> list[Source]:
         from podlaw.repositories.kustomization_maps import KustomizationMap
 
-        require_inside([chart for part in job.parts for chart in part.charts], roots)
+        require_inside([chart for kustomization in job.kustomizations for chart in kustomization.charts], roots)
         if not runner.allow_remote and self._has_repository(job.folder):
-            require_inside([real(part.file) for part in job.parts], roots)
-        output = build(job.parts, runner, roots, self._capabilities)
-        return list(KustomizationMap(self._files, job.parts).sources(output, runner.folder))
+            require_inside([real(kustomization.file) for kustomization in job.kustomizations], roots)
+        output = build(job.kustomizations, runner, roots, self._capabilities)
+        return list(KustomizationMap(self._files, job.kustomizations).sources(output, runner.folder))
 
     def _run_helm(self, job: Job, runner: Runner, roots: Sequence[Path]) -> list[Source]:
         from podlaw.repositories.chart_maps import ChartMap

@@ -11,8 +11,8 @@ from itertools import chain
 
 from podlaw.answers.answer import AFTER_ERROR
 from podlaw.manifests.contents import Documents
-from podlaw.manifests.gaps import Gap
 from podlaw.manifests.json_path import changed
+from podlaw.manifests.missing_constraints import MissingConstraints
 from podlaw.manifests.state import EVERYWHERE, NAMESPACE, ClusterState, is_surrounding
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, Subject
 from podlaw.repositories.clusters import are_apart
@@ -25,12 +25,16 @@ class Shared:
     """
 
     def __init__(
-        self, owner: Documents, objects: Iterable[Subject], errors: Sequence[str], gaps: Iterable[Gap]
+        self,
+        owner: Documents,
+        objects: Iterable[Subject],
+        errors: Sequence[str],
+        all_missing: Iterable[MissingConstraints],
     ) -> None:
-        """``errors`` and ``gaps`` are those of the files that the objects come from."""
+        """``errors`` and ``all_missing`` are those of the files that the objects come from."""
         self._owner = owner
         self._has_errors = bool(errors)
-        self._state = _state_with_gaps(gaps)
+        self._state = _state_lacking(all_missing)
 
         self._by_namespace: dict[str, list[Subject]] = defaultdict(list)
         for subject in objects:
@@ -53,9 +57,9 @@ class Shared:
         self._add_objects(unit.state, (with_workloads | with_objects) - {EVERYWHERE})
         self._mark_as_used(with_workloads)
 
-        _pass_gaps(self._state, unit)
+        _copy_missing(self._state, unit)
         if self._has_errors:
-            unit.state.add_gap(LIMIT_RANGE, AFTER_ERROR)
+            unit.state.mark_missing(LIMIT_RANGE, AFTER_ERROR)
 
     def _add_objects(self, state: ClusterState, namespaces: set[str]) -> None:
         for namespace in namespaces:
@@ -93,40 +97,46 @@ def give_outer_limits(original: Documents, variant: Documents) -> None:
             variant.state.add_stored(limit)
 
 
-def pass_outside_gaps(units: Sequence[Documents], unlisted: Sequence[Documents]) -> None:
+def pass_on_missing_constraints(units: Sequence[Documents], unlisted: Sequence[Documents]) -> None:
     """Give units the gaps that probably concern them; the first unit is that of the plain files.
 
     These are the gaps of plain and unlisted files, and those that apply to nothing in their own unit.
     """
     plain_unit, *other_units = units
-    gaps = [(owner, gap) for owner in (plain_unit, *unlisted) for gap in owner.gaps]
+    all_missing = [(owner, missing) for owner in (plain_unit, *unlisted) for missing in owner.missing_constraints]
     for owner in other_units:
-        gaps.extend((owner, gap) for gap in owner.gaps if not _is_for_own_objects(gap, owner))
+        all_missing.extend(
+            (owner, missing) for missing in owner.missing_constraints if not _is_for_own_objects(missing, owner)
+        )
 
     # Units in the same clusters get the same gaps, so these are collected only once.
     by_clusters: dict[frozenset[str], ClusterState] = {}
     for unit in units:
         if unit.clusters not in by_clusters:
-            relevant_gaps = (gap for owner, gap in gaps if not are_apart(owner, unit))
-            by_clusters[unit.clusters] = _state_with_gaps(relevant_gaps)
-        _pass_gaps(by_clusters[unit.clusters], unit)
+            relevant = (missing for owner, missing in all_missing if not are_apart(owner, unit))
+            by_clusters[unit.clusters] = _state_lacking(relevant)
+        _copy_missing(by_clusters[unit.clusters], unit)
 
 
-def _is_for_own_objects(gap: Gap, unit: Documents) -> bool:
+def _is_for_own_objects(missing: MissingConstraints, unit: Documents) -> bool:
     workloads = (subject for subject in unit.subjects if subject.kind not in LIMITING)
-    return any(gap.namespace in (EVERYWHERE, workload.namespace) for workload in workloads)
+    return any(missing.namespace in (EVERYWHERE, workload.namespace) for workload in workloads)
 
 
-def _state_with_gaps(gaps: Iterable[Gap]) -> ClusterState:
+def _state_lacking(all_missing: Iterable[MissingConstraints]) -> ClusterState:
     state = ClusterState()
-    for gap in gaps:
-        state.add_gap(LIMIT_RANGE, gap.reason, gap.namespace)
+    for missing in all_missing:
+        state.mark_missing(LIMIT_RANGE, missing.reason, missing.namespace)
     return state
 
 
-def _pass_gaps(outside: ClusterState, unit: Documents) -> None:
+def _copy_missing(outside: ClusterState, unit: Documents) -> None:
     """Copy gaps to those namespaces of a unit that have Pods or claims, and no gap yet."""
-    reasons = {name: outside.gap_in(name) for name in unit.used_namespaces if not unit.state.gap_in(name)}
+    reasons = {
+        name: outside.missing_constraints_in(name)
+        for name in unit.used_namespaces
+        if not unit.state.missing_constraints_in(name)
+    }
     for namespace, reason in reasons.items():
         if reason:
-            unit.state.add_gap(LIMIT_RANGE, reason, namespace)
+            unit.state.mark_missing(LIMIT_RANGE, reason, namespace)

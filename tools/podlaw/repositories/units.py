@@ -1,6 +1,5 @@
 """Renders and reads the files of a unit, and notes what cannot be checked.
 
-A *job* is one run of Helm or Kustomize. ``job.parts`` are its kustomizations, so a job without any renders a chart.
 *Limits* are LimitRanges and ResourceQuotas.
 """
 
@@ -81,7 +80,7 @@ class UnitReader:
             else:
                 reader.source(draft.source(source) if draft else source)
 
-        documents.unit = unit
+        documents.name = unit
         documents.ignored = self.settings.ignored
         return documents
 
@@ -126,12 +125,12 @@ class UnitReader:
     def _note_failure(self, job: Job, error: RenderError, documents: Documents) -> None:
         """Note that a folder is not checked. If a broken manifest is the cause, that is an error."""
         self.failed.add(job.folder)
-        kind = "Kustomization" if job.parts else "Chart"
+        kind = "Kustomization" if job.kustomizations else "Chart"
         title = f"{kind} {self._files.label(job.folder)}"
 
         notice = Notice(title, str(error), self._files.label(job.file), name=NOT_RENDERED, reason=error.reason)
         documents.unchecked.append(notice)
-        documents.state.add_gap(LIMIT_RANGE, f"{title} is not rendered, and may contain limits")
+        documents.state.mark_missing(LIMIT_RANGE, f"{title} is not rendered, and may contain limits")
         documents.errors += self.read(list(self._find_broken_files(job, error))).errors
 
         reason = f"{title} is not rendered: correct that first"
@@ -141,23 +140,23 @@ class UnitReader:
         """Yield the resources and kustomizations of a job that cannot be decoded."""
         files = self._files
         if error.detail:  # else podlaw already knows the cause, such as a missing program
-            for file in chain.from_iterable(part.resources for part in job.parts):
+            for file in chain.from_iterable(kustomization.resources for kustomization in job.kustomizations):
                 if files.data(file) and not files.documents(file):
                     yield file_source(Path(files.label(file)))._replace(is_discovered=True)
 
-        for part in job.parts:
-            if not part.fields and not part.is_template:
-                yield file_source(Path(files.label(part.file)))
+        for kustomization in job.kustomizations:
+            if not kustomization.fields and not kustomization.is_template:
+                yield file_source(Path(files.label(kustomization.file)))
 
     def _find_limits(self, job: Job) -> Iterator[Subject]:
         """Yield the limits in the files of a kustomization, each in the namespace that it probably gets."""
         inherited: dict[Path, str] = {}
-        for part in job.parts:
+        for kustomization in job.kustomizations:
             # The namespace of an overlay wins over those of its bases.
-            namespace = inherited.get(part.file.parent) or text_at(part.fields, "namespace")
-            inherited |= dict.fromkeys(part.includes, namespace)
+            namespace = inherited.get(kustomization.file.parent) or text_at(kustomization.fields, "namespace")
+            inherited |= dict.fromkeys(kustomization.includes, namespace)
 
-            for file in part.resources:
+            for file in kustomization.resources:
                 if not mentions(file, LIMITING):
                     continue
                 source = Source(self._files.label(file), self._files.data(file))
@@ -168,7 +167,7 @@ class UnitReader:
 
 def _may_need_values(job: Job) -> bool:
     """Whether a job renders a chart with only its default values, and the templates have Pods."""
-    if job.parts or job.unit.values:
+    if job.kustomizations or job.unit.values:
         return False
     return any(b"containers:" in Files.data(file) for file in inside(job.folder / "templates", SUFFIXES))
 

@@ -45,7 +45,7 @@ def _describe_unlisted(file: str, content: Documents) -> Iterator[Notice]:
 def find_unused_components(layouts: Sequence[Layout], units: Sequence[Unit], files: Files) -> Iterator[Notice]:
     """Yield a notice for each Component that no unit includes."""
     components = {file for layout in layouts for file in layout.components}
-    included = {part.file for unit in units for job in unit.jobs for part in job.parts}
+    included = {kustomization.file for unit in units for job in unit.jobs for kustomization in job.kustomizations}
     for file in sorted(components - included):
         advice = "no kustomization includes it: add it to one, or exclude it"
         yield Notice(f"Component {files.label(file.parent)}", advice, files.label(file), name=UNUSED_PATCH)

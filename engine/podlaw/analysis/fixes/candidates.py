@@ -171,7 +171,7 @@ class _Proposer:
 
     def _move_to_bounds(self, amount: Amount) -> Iterator[Amounts]:
         """Yield the changes that bring an amount, or the total that it is a part of, to a bound."""
-        part = quantity_of(self._current[amount])
+        summand = quantity_of(self._current[amount])
         for target in self._targets:
             roles = [role for role in _ROUNDINGS if role in target]
             for role in roles:
@@ -181,12 +181,12 @@ class _Proposer:
 
                 total = quantity_of(target.get("observed", ""))
                 bound = quantity_of(target[role])
-                if len(self._by_holder) == 1 or part is None or total is None or bound is None:
+                if len(self._by_holder) == 1 or summand is None or total is None or bound is None:
                     continue
                 # This amount alone makes up the difference between the total and its bound.
-                new_part = part.add(bound).subtract(total)
-                if new_part.sign > 0:
-                    yield self._set([amount], new_part.text, rounding)
+                new_summand = summand.add(bound).subtract(total)
+                if new_summand.sign > 0:
+                    yield self._set([amount], new_summand.text, rounding)
                 else:
                     yield {}
 
@@ -203,8 +203,8 @@ class _Proposer:
             if total is None:
                 continue
 
-            for side, parts in _summands(quantities):
-                share_text = level(parts, total, is_upper=is_upper)
+            for side, summands in _summands(quantities):
+                share_text = level(summands, total, is_upper=is_upper)
                 share = quantity_of(share_text)
                 if share is None:
                     continue
@@ -235,8 +235,8 @@ class _Proposer:
         return in_units_of(text, samples, rounding)
 
 
-def _beyond_share(parts: Mapping[Amount, Quantity], share: Quantity, *, is_upper: bool) -> list[Amount]:
+def _beyond_share(summands: Mapping[Amount, Quantity], share: Quantity, *, is_upper: bool) -> list[Amount]:
     """Return the amounts that are above their share of an upper bound, or below their share of a lower one."""
     if is_upper:
-        return [amount for amount, part in parts.items() if part > share]
-    return [amount for amount, part in parts.items() if part < share]
+        return [amount for amount, summand in summands.items() if summand > share]
+    return [amount for amount, summand in summands.items() if summand < share]

@@ -201,7 +201,7 @@ def _undo_house_rules(pod: Any, written: Subject, verdict: pb.Verdict) -> Any:
 
 
 def _has_statistics(pod: pb.PodOnNode) -> bool:
-    return all(gap.input != _STATISTICS for gap in pod.unknown)
+    return all(unknown.input != _STATISTICS for unknown in pod.unknown)
 
 
 def _is_stored(subject: Subject) -> bool:

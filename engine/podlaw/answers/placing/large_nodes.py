@@ -72,7 +72,7 @@ def _fit_group(pod: pb.PodOnNode, value: Any) -> Hashable:
     resources = frozenset(name for name, amount in pod.requests.items() if parse(amount).sign)
     fields = tuple(str(at(value, path)) for path in _FIELDS_OF_FIT)
     is_stored = bool(at(value, ("metadata", "uid")))
-    return resources, fields, is_stored, pod.qos.qos_class, frozenset(gap.part for gap in pod.unknown)
+    return resources, fields, is_stored, pod.qos.qos_class, frozenset(unknown.part for unknown in pod.unknown)
 
 
 def _copy_fit(source: pb.PodOnNode, pod: pb.PodOnNode) -> None:
@@ -88,7 +88,7 @@ def _copy_fit(source: pb.PodOnNode, pod: pb.PodOnNode) -> None:
             row.used = parse(row.used).subtract(difference).canonical
             row.free = parse(row.free).add(difference).canonical
 
-    pod.unknown.extend(gap for gap in source.unknown if gap.part == "fit")
+    pod.unknown.extend(unknown for unknown in source.unknown if unknown.part == "fit")
     for finding in source.findings:
         if topic_of(finding) == FindingTopic.FIT and pod.fit != source.fit:  # it names the other Pod's amounts
             _warn_of_fit(pod, finding)

@@ -158,7 +158,7 @@ class _Flow:
         if term.loops:
             for clause in expressions((term.loops, term.where), Term):
                 self._visit(clause)
-        operands = [self._visit(part) for part in term.parts]
+        operands = [self._visit(subterm) for subterm in term.parts]
 
         content = self._look_up(term, operands) or _pass_through(term, operands)
         if content is not None:
@@ -166,8 +166,8 @@ class _Flow:
 
         # Any other operation looks at its operands.
         if term.operation == "compare" or (term.operation == "call" and term.data == "distinct"):
-            for part in term.parts:  # if it is a fact, all its fields can be compared
-                _require(innermost(part.type).name not in self._kinds_with_text)
+            for subterm in term.parts:  # if it is a fact, all its fields can be compared
+                _require(innermost(subterm.type).name not in self._kinds_with_text)
         _require(_UNRELATED.issuperset(operands) or _ignores_spelling(term, operands))
         return _Content.OTHER
 

@@ -45,7 +45,9 @@ def _build_relevance(policy: Policy, minor: str, operation: str, given: tuple[st
     schema = policy.outline.fact_schema
     admission_inputs = set(given).difference(_NODE_INPUTS)
     admission_key = policy.rules.compiled(minor, None, operation).cache_key
-    handovers = [part.outline.policy.handover for part in policy.parts.values() if part.outline.policy.handover]
+    handovers = [
+        subpolicy.outline.policy.handover for subpolicy in policy.parts.values() if subpolicy.outline.policy.handover
+    ]
     if (
         admission_key is None
         or len(handovers) != 1
@@ -57,13 +59,13 @@ def _build_relevance(policy: Policy, minor: str, operation: str, given: tuple[st
 
     relevance = Relevance(schema, admission_key, admission_inputs)
     available_inputs = {*given, *_REPORT_INPUTS}
-    for question, part in _list_asked_questions(policy, handover, available_inputs):
-        if minor not in part.minors:
+    for question, subpolicy in _list_asked_questions(policy, handover, available_inputs):
+        if minor not in subpolicy.minors:
             return None
-        compiled = part.rules.compiled(minor, question, part.operations[0])
+        compiled = subpolicy.rules.compiled(minor, question, subpolicy.operations[0])
         if compiled.cache_key is None:
             return None
-        of_question = Relevance(part.outline.fact_schema, compiled.cache_key, available_inputs)
+        of_question = Relevance(subpolicy.outline.fact_schema, compiled.cache_key, available_inputs)
         for name in compiled.reads.union(question.needs) & admission_inputs:
             relevance.widen(name, of_question, name)
         if handover.joins in compiled.reads:  # the admitted Pod joins the list of the node's Pods
@@ -76,7 +78,7 @@ def _build_relevance(policy: Policy, minor: str, operation: str, given: tuple[st
 
 def _shadows_an_input(policy: Policy) -> bool:
     """Whether a folder has its own input with the name of a shipped one, whose value it could get unnoticed."""
-    names = (name for part in (policy, *policy.parts.values()) for name in part.outline.fact_schema.inputs)
+    names = (name for subpolicy in (policy, *policy.parts.values()) for name in subpolicy.outline.fact_schema.inputs)
     return any(unqualified(name) != name for name in names)
 
 
@@ -84,8 +86,8 @@ def _list_asked_questions(
     policy: Policy, handover: Handover, available_inputs: set[str]
 ) -> Iterator[tuple[Question, Policy]]:
     """Yield the questions that a call with these inputs can ask, each with its policy or subpolicy."""
-    for question, part in questions(policy):
-        is_about_node = part.outline.policy.handover is not None
+    for question, subpolicy in questions(policy):
+        is_about_node = subpolicy.outline.policy.handover is not None
         is_asked = is_about_node or question.in_reports or question.name == handover.question
         if is_asked and not question.as_given and available_inputs.issuperset(question.needs):
-            yield question, part
+            yield question, subpolicy

@@ -127,17 +127,17 @@ def _write_value(part: Part, depth: int) -> Iterator[str]:
 def _write_members(members: Members, depth: int) -> Iterator[str]:
     value = f"v{depth}"
     if members.names or len(members.parts) <= 1:  # the order cannot change, so members can be looked up directly
-        for name, part in members.parts.items():
+        for name, subpolicy in members.parts.items():
             yield f"if {name!r} in {value}:"
-            yield from _indent(_write_member(name, part, depth))
+            yield from _indent(_write_member(name, subpolicy, depth))
         return
     yield f"for name in {value}:"
-    if whole_members := {name for name, part in members.parts.items() if part is WHOLE}:
+    if whole_members := {name for name, subpolicy in members.parts.items() if subpolicy is WHOLE}:
         yield f" if name in {whole_members!r}: kept{depth}[name] = {value}[name]; continue"
-    for name, part in members.parts.items():
-        if part is not WHOLE:
+    for name, subpolicy in members.parts.items():
+        if subpolicy is not WHOLE:
             yield f" if name == {name!r}:"
-            yield from _indent(_write_member(name, part, depth), levels=2)
+            yield from _indent(_write_member(name, subpolicy, depth), levels=2)
             yield "  continue"
 
 

@@ -22,7 +22,7 @@ def keep_repeated_names(definition: CheckedDefinition) -> CheckedDefinition:
         if not uses[let.slot]:
             continue
         uses.update(_list_uses(let.term))
-        is_plain_read = all(part.operation in _PLAIN_READS for part in let.term.all())
+        is_plain_read = all(subterm.operation in _PLAIN_READS for subterm in let.term.all())
         if uses[let.slot] > 1 and not is_plain_read:
             kept.append(let)
 
@@ -37,9 +37,9 @@ def _list_uses(term: Term, *, is_in_loop: bool = False) -> Iterator[str]:
         yield term.data
         if is_in_loop:
             yield term.data
-    for part in term.below():
-        is_repeated = bool(term.loops) and part is not term.loops[0].source
-        yield from _list_uses(part, is_in_loop=is_in_loop or is_repeated)
+    for subterm in term.below():
+        is_repeated = bool(term.loops) and subterm is not term.loops[0].source
+        yield from _list_uses(subterm, is_in_loop=is_in_loop or is_repeated)
 
 
 def write_out(term: Term, kept_slots: Container[str] = ()) -> Term:
@@ -54,7 +54,7 @@ def write_out(term: Term, kept_slots: Container[str] = ()) -> Term:
     def write_out_clause(clause: Term | None) -> Term | None:
         return None if clause is None else write_out(clause, kept_slots)
 
-    parts = tuple(write_out(part, kept_slots) for part in term.parts)
+    parts = tuple(write_out(subterm, kept_slots) for subterm in term.parts)
     loops = tuple(
         Loop(
             loop.name,

@@ -54,8 +54,8 @@ class TermWalker(ABC, Generic[Result]):
             return method(term, known)
         if term.loops:
             return self._visit_loops(term, known)
-        for part in term.parts:
-            self.of(part, known)
+        for subterm in term.parts:
+            self.of(subterm, known)
         return self.unknown()
 
     def _variable(self, term: Term, known: Mapping[str, Result]) -> Result:
@@ -73,7 +73,7 @@ class TermWalker(ABC, Generic[Result]):
         if term.where is not None:
             self.of(term.where, inner)
 
-        parts = [self.of(part, inner) for part in term.parts]
+        parts = [self.of(subterm, inner) for subterm in term.parts]
         if term.operation == "quantifier":
             return inner[term.loops[0].name] if term.data in ("first", "last") else self.unknown()
         return self.folded(term, parts) if parts else self.unknown()

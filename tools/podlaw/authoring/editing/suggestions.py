@@ -212,10 +212,10 @@ class _Completer:
                 yield from self._list_types()
 
     def _list_inherited_rules(self) -> Iterator[Word]:
-        for part in (self._main, *self._main.parts.values()):
-            for source in part.sources():
+        for subpolicy in (self._main, *self._main.parts.values()):
+            for source in subpolicy.sources():
                 rule = source.rule
-                if not part.is_own(rule.place.file):
+                if not subpolicy.is_own(rule.place.file):
                     yield Word(rule.finding(source.rule_set.name), Role.KEY, about=rule.about, place=rule.place)
         for switched_off in self._main.switched_off:
             yield Word(switched_off.name, Role.KEY, place=switched_off.place)
@@ -238,8 +238,8 @@ class _Completer:
                 yield Word(stage.name, Role.VALUE, type_, stage.about, stage.place, internal_to=stage.internal_to)
 
     def _list_rule_sets(self) -> Iterator[Word]:
-        for part in (*self._main.parts.values(), self._main):
-            for rule_set in part.rule_sets.values():
+        for subpolicy in (*self._main.parts.values(), self._main):
+            for rule_set in subpolicy.rule_sets.values():
                 yield Word(rule_set.name, Role.VALUE, "rule set", rule_set.about, rule_set.place)
 
     def _list_questions(self) -> Iterator[Word]:
@@ -288,9 +288,9 @@ def _list_choices(schema: _Schema) -> list[str]:
 def _find_subpolicy(tree: PolicyTree, file: str) -> str:
     """Return the subpolicy that a file belongs to, "" for the main policy."""
     rule_file = rule_file_of(file)  # a file of examples belongs where its rules do
-    for name, part in {"": tree, **tree.parts}.items():
-        places = [rule_set.place for rule_set in part.rule_sets.values()]
-        places += [rule.place for rule in part.rules()]
+    for name, subtree in {"": tree, **tree.parts}.items():
+        places = [rule_set.place for rule_set in subtree.rule_sets.values()]
+        places += [rule.place for rule in subtree.rules()]
         if any(place.file == file or stem_of(place.file) == rule_file for place in places):
             return name
 

@@ -10,10 +10,10 @@ from podlaw.engine.syntax.tables import Table
 
 def column_hints(tree: PolicyTree) -> Iterator[Problem]:
     """Yield a hint for each such value that is written in the folder itself."""
-    for part in (tree, *tree.parts.values()):
-        for column in _find_unread_columns(part):
+    for subpolicy in (tree, *tree.parts.values()):
+        for column in _find_unread_columns(subpolicy):
             for _, cell in column.cells():
-                if part.is_own(cell.place.file):
+                if subpolicy.is_own(cell.place.file):
                     message = f"hint: no rule reads `{column.column_name}`, so this value has no effect"
                     yield cell.place.problem(message, "remove it, or add the rule")
 
@@ -25,6 +25,8 @@ def _find_unread_columns(tree: PolicyTree) -> list[Table]:
     if not columns:
         return []
 
-    readers = (rule_set for rule_set in tree.rule_sets.values() if not tree.extends or tree.has_added_parts(rule_set))
+    readers = (
+        rule_set for rule_set in tree.rule_sets.values() if not tree.extends or tree.has_added_subpolicies(rule_set)
+    )
     words = words_in(*readers)
     return [column for column in columns if column.column_name not in words]

@@ -200,7 +200,7 @@ class Flow(TermWalker[Value]):
         return value
 
     def _visit_parts(self, term: Term, known: Known) -> list[Value]:
-        return [self.of(part, known) for part in term.parts]
+        return [self.of(subterm, known) for subterm in term.parts]
 
     def _read_resource(self, resource_list: Value, key: Value) -> Value:
         """Record that a key must name a resource, and return the amount under it."""
@@ -253,7 +253,7 @@ class Flow(TermWalker[Value]):
     def _keys(self, term: Term, known: Known) -> Value:
         all_keys = [value.keys for value in self._visit_parts(term, known)]
         written_keys = tuple(keys for keys in all_keys if keys is not None and keys.member is None)
-        are_resources = all(part.type == QUANTITIES for part in term.parts)
+        are_resources = all(subterm.type == QUANTITIES for subterm in term.parts)
         return Value(member=self._sets.resources if are_resources else None, parts=written_keys)
 
     def _list(self, term: Term, known: Known) -> Value:
@@ -301,7 +301,7 @@ class Flow(TermWalker[Value]):
 
     def _compare(self, term: Term, known: Known) -> Value:
         left, right = self._visit_parts(term, known)
-        left_type, right_type = (part.type for part in term.parts)
+        left_type, right_type = (subterm.type for subterm in term.parts)
         if left_type != TEXT:
             self.uses.same_unit.append((left, right))
         elif right_type == QUANTITIES:  # as in `"cpu" in container.limits`
@@ -335,7 +335,9 @@ class Flow(TermWalker[Value]):
             return Value()
 
         # What is known about a field follows from its declaration, so it does not matter which fact is passed.
-        relevant_arguments = [value for value, part in zip(arguments, term.parts, strict=True) if not part.type.kind]
+        relevant_arguments = [
+            value for value, subterm in zip(arguments, term.parts, strict=True) if not subterm.type.kind
+        ]
         key = (name, *relevant_arguments)
         if key not in self._definition_results:
             result = self.of_definition(definition, arguments)

@@ -27,12 +27,12 @@ _BRACED: Final = re.compile(r"\{\s*([A-Za-z]\w*(?:\.\w+|\[[^]{}]*\])*)\s*\}")
 def value_hints(tree: PolicyTree) -> set[Problem]:
     """Return the hints about the house rules of a policy without errors, and of its subpolicies."""
     hints: set[Problem] = set()
-    for part in (tree, *tree.parts.values()):
-        for lowered in house_rules_of(part):
+    for subpolicy in (tree, *tree.parts.values()):
+        for lowered in house_rules_of(subpolicy):
             hints.update(hints_in(lowered))
-        if part.replacements:  # they are checked even if no house rule uses them
-            for minor in part.policy.minors:
-                lowered = lower_policy(part.with_rules(()), minor, definitions=sorted(part.replacements))
+        if subpolicy.replacements:  # they are checked even if no house rule uses them
+            for minor in subpolicy.policy.minors:
+                lowered = lower_policy(subpolicy.with_rules(()), minor, definitions=sorted(subpolicy.replacements))
                 hints.update(hints_in(lowered))
     return hints
 

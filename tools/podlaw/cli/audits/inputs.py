@@ -46,7 +46,7 @@ class Inputs:
     """The Kubernetes version of each cluster."""
     summaries: dict[Node, Path] = field(default_factory=dict)
     """Files with the statistics of nodes."""
-    gaps: dict[tuple[str, str, str], str] = field(default_factory=dict)
+    missing_objects: dict[tuple[str, str, str], str] = field(default_factory=dict)
     """Why objects cannot be read, by cluster, kind and namespace."""
     unanswered: list[tuple[str, ...]] = field(default_factory=list)
     """Facts for the tally about what is in none of the files, such as ``("unchecked", "Node a", reason)``."""
@@ -68,9 +68,9 @@ def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
 
     collected.unanswered.extend(unanswered_facts(units))
     collected.unanswered.extend(unanswered_facts(aside.documents))
-    for part in (*units.parts, aside.documents):
-        for (kind, namespace), gap in part.state.gaps.items():
-            collected.gaps[part.unit, kind, namespace] = gap
+    for unit in (*units.units, aside.documents):
+        for (kind, namespace), reason in unit.state.missing_objects.items():
+            collected.missing_objects[unit.name, kind, namespace] = reason
 
     for number, context in enumerate(dict.fromkeys(options.context)):
         _download_cluster(options, context, folder / str(number), collected)
@@ -211,7 +211,7 @@ def _fetch_objects(
             live = Live(cluster)
             yield from (source.data for source in live.all(resource))
             for error in live.errors:
-                collected.gaps[context, kind, ""] = error
+                collected.missing_objects[context, kind, ""] = error
 
     live = Live(cluster)
     yield from (source.data for source in live.all(AUTOSCALERS, options.namespace))

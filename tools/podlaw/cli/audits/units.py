@@ -49,7 +49,7 @@ def read_repository(options: argparse.Namespace) -> tuple[Sequence[str], Documen
 
     names = [str(path) for path in paths if listings[path]]
     documents = _read_units(names, settings, options)
-    if documents.units or settings.exclude or any(map(is_deployer, documents.state.objects)):
+    if documents.summed_units or settings.exclude or any(map(is_deployer, documents.state.objects)):
         return names, documents
     return (), Documents()
 
@@ -79,11 +79,11 @@ def _read_units(names: Sequence[str], settings: Settings, options: argparse.Name
 
 def _compare_renderings(old: Documents, new: Documents) -> Iterator[Notice]:
     """Yield a notice for each unit that has other Pods or limits in the new version."""
-    old_specs = {part.unit: _specs_of(part) for part in old.parts}
-    for part in new.parts:
-        if old_specs.get(part.unit) != _specs_of(part):
+    old_specs = {unit.name: _specs_of(unit) for unit in old.units}
+    for unit in new.units:
+        if old_specs.get(unit.name) != _specs_of(unit):
             reason = f"it renders differently for Kubernetes {new.kubernetes}: compare with `podlaw upgrade`"
-            yield Notice(f"Unit {part.unit}", reason)
+            yield Notice(f"Unit {unit.name}", reason)
 
 
 def _specs_of(unit: Documents) -> list[Any]:
@@ -92,11 +92,11 @@ def _specs_of(unit: Documents) -> list[Any]:
 
 def export_units(documents: Documents, folder: Path) -> Iterator[tuple[str, str]]:
     """Write each unit to a file in a folder; yield the files with the names of the units."""
-    for number, part in enumerate(documents.parts):
-        if part.subjects:
+    for number, unit in enumerate(documents.units):
+        if unit.subjects:
             file = folder / f"unit-{number}.jsonl"
-            file.write_bytes(b"".join(encode(value) + b"\n" for value in _objects_to_export(part)))
-            yield str(file), part.unit
+            file.write_bytes(b"".join(encode(value) + b"\n" for value in _objects_to_export(unit)))
+            yield str(file), unit.name
 
 
 def _objects_to_export(unit: Documents) -> Iterator[Any]:

@@ -61,8 +61,8 @@ def _exit_status(exceptions: _Exceptions, documents: Documents | None, within: i
 def _find_exceptions(tree: PolicyTree, today: date, within: int | None) -> _Exceptions:
     """Return the exceptions that have at most ``within`` days left, or all of them; the earliest end comes first."""
     findings: _Exceptions = defaultdict(list)
-    for part in (tree, *tree.parts.values()):
-        for source in part.sources():
+    for subpolicy in (tree, *tree.parts.values()):
+        for source in subpolicy.sources():
             for exception in source.rule.exceptions:
                 findings[exception].append(source.rule.finding(source.rule_set.name))
 

@@ -53,7 +53,7 @@ def _text_lines(
         for answer in answered:
             yield from explanation(answer, style, has_doubt=bool(advice))
     else:
-        kubelet_configs = {part.unit: _find_kubelet_config(part) for part in documents.parts}
+        kubelet_configs = {unit.name: _find_kubelet_config(unit) for unit in documents.units}
         with client_for(options) as client:
             for answer in answered:
                 kubelet_config = kubelet_configs.get(answer.unit, "")

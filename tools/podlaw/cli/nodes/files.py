@@ -11,10 +11,10 @@ from podlaw.engine import FieldViolation
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.decoder import ManifestError, decode_all
 from podlaw.manifests.documents import FILE, Place
-from podlaw.manifests.gaps import EVERYWHERE, INCOMPLETE, is_incomplete
 from podlaw.manifests.json_path import at, changed, text_at
 from podlaw.manifests.kubelet_files import CONFIGURATION, SUMMARY, configuration, unread_thresholds, why_not
 from podlaw.manifests.metrics import metrics_inputs
+from podlaw.manifests.missing_constraints import EVERYWHERE, INCOMPLETE, is_incomplete
 from podlaw.manifests.named_files import ANY, mismatch
 from podlaw.manifests.subjects import LIMIT_RANGE, POD, Source, Subject
 from podlaw.repositories.reading import read
@@ -190,7 +190,7 @@ def _check_kind(item: Any, expected: str, place: Place) -> str:
 
 def _check_workloads(documents: Documents, name: Name) -> list[str]:
     errors = list(documents.errors)
-    errors += (f"{_label(name)}: {gap.title}: not checked: {gap.text}" for gap in documents.unchecked)
+    errors += (f"{_label(name)}: {notice.title}: not checked: {notice.text}" for notice in documents.unchecked)
     errors += (f"{subject.place}: {subject.error}" for subject in documents.subjects if subject.error)
     if not errors and all(subject.kind != POD for subject in documents.subjects):
         errors.append(f"{_label(name)}: contains no Pod and no workload")
@@ -205,7 +205,7 @@ def _add_limit_ranges(documents: Documents, limit_ranges: list[Any]) -> None:
             namespace = text_at(limit_range, "metadata", "namespace") or EVERYWHERE
         else:
             namespace = next(iter(pod_namespaces), "")
-        for unit in documents.parts:
+        for unit in documents.units:
             unit.state.add_stored(Subject(LIMIT_RANGE, limit_range, "", namespace))
 
 

@@ -68,7 +68,7 @@ def live_inputs(options: argparse.Namespace) -> tuple[NodeSources, Documents]:
         workloads = files.workloads(options, live.cluster.namespace) if options.pod else Documents()
         files.done()
 
-        for unit in workloads.parts:
+        for unit in workloads.units:
             add_surroundings(unit, live, kinds_read([options.rules], ""))
         write_errors(live.errors)
         return node_sources(options), workloads

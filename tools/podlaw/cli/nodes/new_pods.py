@@ -13,7 +13,7 @@ from podlaw.answers.answer import Answer
 from podlaw.answers.input_names import InputNames
 from podlaw.answers.placing.node_room import TOGETHER
 from podlaw.messages.findings import labelled
-from podlaw.messages.outcome import NOT_CHECKED_ON_NODE, UNUSABLE, doubt_on_node, unasked_doubt
+from podlaw.messages.outcome import NOT_CHECKED_ON_NODE, UNUSABLE, unasked_doubt, unknown_to_report
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -41,8 +41,8 @@ class NewPod:
 def new_pod(answer: Answer, names: InputNames, *, has_assumed_usage: bool = False) -> NewPod:
     """Summarize the answer about a new Pod."""
     pod = (answer.verdict or pb.Verdict()).on_node
-    gap = doubt_on_node(pod, has_assumed_usage=has_assumed_usage)
-    outcome, status = _outcome(answer, pod, gap, names)
+    unknown = unknown_to_report(pod, has_assumed_usage=has_assumed_usage)
+    outcome, status = _outcome(answer, pod, unknown, names)
 
     remarks = _finding_remarks(answer)
     if doubt := unasked_doubt(pod, names.cause):
@@ -68,7 +68,7 @@ def _finding_remarks(answer: Answer) -> list[str]:
     return list(dict.fromkeys(remarks))
 
 
-def _outcome(answer: Answer, pod: pb.PodOnNode, gap: pb.Unknown | None, names: InputNames) -> tuple[str, int]:
+def _outcome(answer: Answer, pod: pb.PodOnNode, unknown: pb.Unknown | None, names: InputNames) -> tuple[str, int]:
     """Return what happens to the Pod, and the exit status: 1 for a failure, 2 for a doubt."""
     if pod.fit.fits == pb.DECISION_NO:
         rejection = "; it is also rejected" if answer.refused else ""
@@ -77,12 +77,12 @@ def _outcome(answer: Answer, pod: pb.PodOnNode, gap: pb.Unknown | None, names: I
         return "is rejected", 1
     if answer.reason:
         return f"is not checked: {answer.reason}", 2
-    if gap is not None and gap.part == "fit":
-        return f"is not checked: {_describe_gap(gap, pod, names)}", 2
-    return _outcome_with_room(pod, gap, names)
+    if unknown is not None and unknown.part == "fit":
+        return f"is not checked: {_describe_unknown(unknown, pod, names)}", 2
+    return _outcome_with_room(pod, unknown, names)
 
 
-def _outcome_with_room(pod: pb.PodOnNode, gap: pb.Unknown | None, names: InputNames) -> tuple[str, int]:
+def _outcome_with_room(pod: pb.PodOnNode, unknown: pb.Unknown | None, names: InputNames) -> tuple[str, int]:
     """Return the outcome and the exit status for a Pod that is admitted and fits on the node."""
     if pod.eviction.evicted == pb.DECISION_YES:
         return "fits, but is evicted", 1
@@ -92,11 +92,13 @@ def _outcome_with_room(pod: pb.PodOnNode, gap: pb.Unknown | None, names: InputNa
         return "fits only on its own", 1
     if pod.eviction.victims:
         return "fits, but may get other Pods evicted", 2
-    if gap is not None:
-        return f"fits, but whether it is evicted is unknown: {_describe_gap(gap, pod, names)}", 2
+    if unknown is not None:
+        return f"fits, but whether it is evicted is unknown: {_describe_unknown(unknown, pod, names)}", 2
     return "fits", 0
 
 
-def _describe_gap(gap: pb.Unknown, pod: pb.PodOnNode, names: InputNames) -> str:
-    has_warning = any(finding.name == UNUSABLE and finding.field == gap.input for finding in pod.findings)
-    return "see the warning about the node" if has_warning and gap.input.startswith("node.") else names.cause(gap)
+def _describe_unknown(unknown: pb.Unknown, pod: pb.PodOnNode, names: InputNames) -> str:
+    has_warning = any(finding.name == UNUSABLE and finding.field == unknown.input for finding in pod.findings)
+    return (
+        "see the warning about the node" if has_warning and unknown.input.startswith("node.") else names.cause(unknown)
+    )

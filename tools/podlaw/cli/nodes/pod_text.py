@@ -51,7 +51,7 @@ def container_table(pods: Sequence[pb.PodOnNode], style: Style, *, name_pods: bo
 
     if rows:
         yield from table([headings, *rows], style)
-    if any(gap.part == "oomScoreAdj" and gap.input == "node.node" for pod in pods for gap in pod.unknown):
+    if any(unknown.part == "oomScoreAdj" and unknown.input == "node.node" for pod in pods for unknown in pod.unknown):
         yield "  OOM scores need the memory of the node: add the Node with --node."
 
 

@@ -151,7 +151,7 @@ def remarks(details: Details, report: pb.NodeReport, parts: Collection[str] = _P
     yield from details.unanswered
     yield from (f"warning: {finding.summary}" for finding in report.findings if finding.name != UNUSABLE)
     yield from _house_warnings_about_pods(report)
-    yield from _doubt_lines(details, report, parts)
+    yield from _unknown_lines(details, report, parts)
 
 
 def _brief_notes(details: Details, report: pb.NodeReport, cause_text: CauseText) -> Iterator[str]:
@@ -183,7 +183,7 @@ def _other_warnings(details: Details, report: pb.NodeReport, cause_text: CauseTe
         parts.append("eviction")
     if not cause_text.has_order and not all(map(_lacks_statistics, report.pods)):
         parts.append("ranks")
-    yield from _doubt_lines(details, report, parts)
+    yield from _unknown_lines(details, report, parts)
 
     for finding in report.findings:
         if finding.rule.house or finding.name == UNUSABLE or topic_of(finding) == FindingTopic.MISSING_STATISTICS:
@@ -192,7 +192,7 @@ def _other_warnings(details: Details, report: pb.NodeReport, cause_text: CauseTe
 
 
 def _lacks_statistics(pod: pb.PodOnNode) -> bool:
-    return any(doubt.input == "node.summary.pods" for doubt in pod.unknown)
+    return any(unknown.input == "node.summary.pods" for unknown in pod.unknown)
 
 
 def _house_warnings_about_pods(report: pb.NodeReport) -> Iterator[str]:
@@ -200,7 +200,7 @@ def _house_warnings_about_pods(report: pb.NodeReport) -> Iterator[str]:
         yield from (f"warning: {pod_name(pod)}: {labelled(finding)}" for finding in pod.findings if finding.rule.house)
 
 
-def _doubt_lines(details: Details, report: pb.NodeReport, parts: Collection[str]) -> Iterator[str]:
+def _unknown_lines(details: Details, report: pb.NodeReport, parts: Collection[str]) -> Iterator[str]:
     """Yield which of the ``parts`` are unknown for how many Pods, with one line for each cause."""
     # An unusable input has its own warning, and nobody can supply the result of deleting images in advance.
     skipped_inputs = {finding.field for finding in report.findings if finding.name == UNUSABLE}
@@ -210,10 +210,10 @@ def _doubt_lines(details: Details, report: pb.NodeReport, parts: Collection[str]
     parts_by_cause: dict[str, list[str]] = defaultdict(list)
     pods_by_cause: dict[str, set[str]] = defaultdict(set)
     for pod in report.pods:
-        for doubt in pod.unknown:
-            if doubt.part in parts and doubt.input not in skipped_inputs:
-                cause = details.names.cause(doubt)
-                parts_by_cause[cause].append(doubt.part)
+        for unknown in pod.unknown:
+            if unknown.part in parts and unknown.input not in skipped_inputs:
+                cause = details.names.cause(unknown)
+                parts_by_cause[cause].append(unknown.part)
                 pods_by_cause[cause].add(pod.about)
 
     for cause, pods in pods_by_cause.items():

@@ -16,7 +16,7 @@ from podlaw.v1 import policy_pb2 as pb
 Row = Sequence[str]
 
 IN_BYTES: Final = ("memory", "ephemeral-storage")
-_GAP: Final = "  "
+_COLUMN_SEPARATOR: Final = "  "
 
 
 def pod_name(pod: pb.PodOnNode) -> str:
@@ -116,8 +116,10 @@ def _split_columns(widths: Sequence[int], max_width: int) -> Iterator[list[int]]
 
 
 def _line_width(widths: Iterable[int]) -> int:
-    return sum(len(_GAP) + width for width in widths)
+    return sum(len(_COLUMN_SEPARATOR) + width for width in widths)
 
 
 def _align(row: Row, columns: Sequence[int], widths: Sequence[int]) -> str:
-    return _GAP + _GAP.join(printable(row[column]).ljust(widths[column]) for column in columns)
+    return _COLUMN_SEPARATOR + _COLUMN_SEPARATOR.join(
+        printable(row[column]).ljust(widths[column]) for column in columns
+    )

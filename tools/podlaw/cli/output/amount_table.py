@@ -186,7 +186,7 @@ def _format_rows(title: str, amounts: list[_Amount]) -> list[str]:
 def _choose_sign(amount: _Amount, answer: Answer, style: Style, *, has_other_cause: bool) -> str:
     if amount.failed:
         return style.sign("refused")
-    if answer.gap:
+    if answer.why_not_checked:
         return style.sign("error")
     if amount.is_in_rejected_total:
         return ""

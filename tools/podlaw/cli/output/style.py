@@ -54,8 +54,8 @@ class Style:
             title = "\n".join(self.paragraph(title, 2)).removeprefix("  ")
 
         _, _, last_line = title.rpartition("\n  ")
-        gap = room - len(last_line) - len(place)
-        between = " " * gap if gap > 1 else "\n  "
+        padding = room - len(last_line) - len(place)
+        between = " " * padding if padding > 1 else "\n  "
         return f"{self.sign(kind)} {self.painted(title, 'bold')}{between}{self.painted(place, 'dim')}".rstrip()
 
     def paragraph(self, text: str, indent: int, hanging: int = 0) -> Iterator[str]:

@@ -23,14 +23,14 @@ def unchecked_lines(
     answers: Iterable[Answer], documents: Documents, style: Style, detail: int, room: int | None = None
 ) -> Iterator[str]:
     """Yield what was not checked although it has no error."""
-    # Unused limits come first, because other gaps follow from them.
-    gaps = sorted(documents.unchecked, key=lambda notice: notice.name != UNUSED_LIMITS)
-    gaps += _gaps_of_answers(list(answers), documents, detail)
-    notices = (replace(gap, text=f"not checked: {gap.text}") for gap in gaps)
+    # Unused limits come first, because other notices follow from them.
+    unchecked = sorted(documents.unchecked, key=lambda notice: notice.name != UNUSED_LIMITS)
+    unchecked += _notices_of_answers(list(answers), documents, detail)
+    notices = (replace(notice, text=f"not checked: {notice.text}") for notice in unchecked)
     return notice_lines("error", notices, style, detail, room)
 
 
-def _gaps_of_answers(answers: Sequence[Answer], documents: Documents, detail: int) -> Iterator[Notice]:
+def _notices_of_answers(answers: Sequence[Answer], documents: Documents, detail: int) -> Iterator[Notice]:
     """Yield a notice for each object that was evaluated without an error, but does not count as checked."""
     ids_without_unit = left_open_by_neighbours(answers, documents)
     seen: set[tuple[str, str]] = set()
@@ -49,20 +49,20 @@ def _gaps_of_answers(answers: Sequence[Answer], documents: Documents, detail: in
 
 
 def left_open_by_neighbours(answers: Sequence[Answer], documents: Documents) -> set[int]:
-    """Return the ``id`` of each answer about a quota whose total is unknown only because of gaps in other units."""
+    """Return the ``id`` of each answer about a quota whose total only other units leave unknown."""
     open_quotas = []
-    units_with_gaps = {notice.unit for notice in documents.unchecked}
+    incomplete_units = {notice.unit for notice in documents.unchecked}
     for answer in answers:
         if not answer.reason:
             continue
         if answer.subject.kind == QUOTA and not answer.errors and not answer.subject.unchecked:
             open_quotas.append(answer)
         else:
-            units_with_gaps.add(answer.unit)
+            incomplete_units.add(answer.unit)
 
-    if not units_with_gaps:
+    if not incomplete_units:
         return set()
-    return {id(quota) for quota in open_quotas if quota.unit not in units_with_gaps}
+    return {id(quota) for quota in open_quotas if quota.unit not in incomplete_units}
 
 
 def notice_lines(

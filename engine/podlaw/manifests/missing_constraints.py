@@ -18,7 +18,7 @@ EVERYWHERE: Final = "*"
 INCOMPLETE: Final = "is only one page of a list (metadata.continue): `kubectl get` prints all pages"
 
 
-class Gap(NamedTuple):
+class MissingConstraints(NamedTuple):
     """Why the limits of a namespace are not all known, and the file that causes it."""
 
     namespace: str
@@ -46,9 +46,9 @@ def is_incomplete(value: Any) -> bool:
     return bool(text_at(value, "metadata", "continue"))
 
 
-def misspelt_limit(title: str, namespace: str, misspellings: Iterable[Misspelling]) -> Gap | None:
+def misspelt_limit(title: str, namespace: str, misspellings: Iterable[Misspelling]) -> MissingConstraints | None:
     """Return the gap that the misspellings of a LimitRange or ResourceQuota cause; those in its labels cause none."""
-    gap = None
+    missing = None
     for misspelling in misspellings:
         path = misspelling.path
         if misspelling.name == UNKNOWN_FIELD:
@@ -57,7 +57,7 @@ def misspelt_limit(title: str, namespace: str, misspellings: Iterable[Misspellin
             mistake = f"its {path_text(path)} is wrong"
         reason = f"{title} may not apply as intended: {mistake}"
         if closest(str(path[-1]), ("namespace", "metadata"), 0.8):
-            return Gap(EVERYWHERE, reason)  # it may be meant for any namespace
+            return MissingConstraints(EVERYWHERE, reason)  # it may be meant for any namespace
         if path[0] not in ("metadata", "status"):
-            gap = gap or Gap(namespace, reason)
-    return gap
+            missing = missing or MissingConstraints(namespace, reason)
+    return missing
