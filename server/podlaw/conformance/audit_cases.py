@@ -1,4 +1,20 @@
-"""Turns the requests in an audit log into masked cases, with the answers that the API server gave."""
+"""Turns the requests in an audit log into masked cases, with the answers that the API server gave.
+
+A request is left out if its input would not explain its answer:
+
+- The log lacks its objects, its LimitRanges or quotas, or a class that the answer depends on.
+- The log shows several writes to the object at the same time.
+- It is a rejected patch whose result is uncertain, because the log does not name the type of a patch. This concerns
+  server-side apply, and changes to a list, except to the fields of existing containers.
+- A mutating webhook changed the object, or it was rejected for something other than resources.
+- The answer depends on the order of LimitRanges or quotas, or on a change to one of them during the request or in the
+  half second before it.
+
+A MutatingAdmissionPolicy leaves no trace in the log, so `record` looks for other signs of one. It leaves out an
+admitted Pod that was stored with a container or amount which no LimitRange or RuntimeClass explains. It leaves out a
+rejected request if a policy for its resource and operation existed at the time. If no known policy explains a changed
+Pod, it leaves out all rejected Pods of the log. The same holds for claims.
+"""
 
 import re
 import tempfile
