@@ -69,7 +69,7 @@ def test_each_typo(run, command, file):
         (WITH_LIMITS, "limits.yaml", "768Mi", "768MB", 'max[memory] is not a quantity: it is "768MB"'),
         (WITH_LIMITS, "limits.yaml", "768Mi", "768mi", 'max[memory] is not a quantity: it is "768mi"'),
         (WITH_LIMITS, "limits.yaml", "v1", "V1", "V1"),
-        (WITH_NODE, "node.yaml", "8Gi", "8GB", "node.yaml: status.capacity[memory] is not a quantity"),
+        (WITH_NODE, "node.yaml", "8Gi", "8GB", "node.yaml:1: Node worker: status.capacity.memory must be a quantity"),
         (WITH_NODE, "node.yaml", "status", "Status", "status.capacity"),
         (NODE, "pod.yaml", "512Mi", "512MB", "pod.yaml:1: spec.containers[0].resources.limits[memory] is not"),
         (NODE, "summary.yaml", "worker", "other", 'summary.yaml: node.nodeName is "other"'),
