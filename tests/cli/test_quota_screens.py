@@ -59,6 +59,23 @@ def test_a_preview_counts_running_pods_with_their_new_defaults(podlaw, file, har
     assert ran.status == int(is_short)
 
 
+@pytest.mark.parametrize(
+    ("annotations", "status"),
+    [pytest.param(DEFAULTED, 1, id="the other gets the new default"), pytest.param({}, 0, id="both keep their limit")],
+)
+def test_a_preview_tells_replicas_with_equal_amounts_apart(podlaw, file, annotations, status):
+    app = container(requests={"memory": "100Mi"}, limits={"memory": "500Mi"})
+    owner = {"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "db", "uid": "db", "controller": True}
+    first, second = pod(app, name="db-0"), pod(app, name="db-1")
+    first["metadata"] |= {"uid": "0", "generateName": "db-", "ownerReferences": [owner]}
+    second["metadata"] |= {"uid": "1", "generateName": "db-", "ownerReferences": [owner], "annotations": annotations}
+    full = quota({"limits.memory": "1200Mi"}, {"limits.memory": "1000Mi"})
+    cluster = file(limit_range(default={"memory": "500Mi"}), full, first, second)
+    new = file(limit_range(default={"memory": "1Gi"}), name="new.json")
+    ran = podlaw("audit", "--strict", "-f", cluster, "--limit-ranges", new)
+    assert ran.status == status, ran.out
+
+
 @pytest.mark.parametrize(("app", "setup", "named"), [("50m", "90", "setup"), ("90", "50m", "app")])
 def test_the_container_that_makes_a_pod_too_large_is_named(podlaw, file, app, setup, named):
     large = pod(container(requests={"cpu": app}), initContainers=[container("setup", requests={"cpu": setup})])

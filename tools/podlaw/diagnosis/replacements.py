@@ -29,6 +29,9 @@ def rejected_among(replacements: Sequence[Replacement], answers: Sequence[Answer
     """Yield the rejections that no template shows: of Pods without one, and of containers that a webhook adds."""
     # A workload that is rejected itself, or whose new version is in the files, needs no second answer.
     covered_workloads = {answer.title for answer in answers if answer.refused or answer.subject.source is not None}
+    shown = set()
     for workload, answer, _ in replacements:
-        if answer.refused and workload not in covered_workloads:
+        rejection = workload, *(finding.summary for finding in answer.refusals)
+        if answer.refused and workload not in covered_workloads and rejection not in shown:
+            shown.add(rejection)
             yield Diagnosis(answer, notes=[_NOTE])
