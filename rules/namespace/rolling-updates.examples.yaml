@@ -8,7 +8,8 @@ examples of:
     warns:
     - >-
       a rolling update gets stuck while Jobs run: ResourceQuota q allows no extra Pod, and maxUnavailable comes to 0.
-      Raise cpu of quota q to 3, or set maxSurge: 0 and maxUnavailable: 1, which stops the only Pod first
+      Raise cpu of quota q to 3, or set maxSurge: 0 and maxUnavailable: 1, which stops the only Pod first.
+      If it is stuck already, also run `kubectl rollout restart`
   - given:
       hard: {cpu: 4}
       object: {kind: DaemonSet}
@@ -18,7 +19,8 @@ examples of:
     warns:
     - >-
       a rolling update gets stuck: ResourceQuota q allows no extra Pod, and maxUnavailable comes to 0. Raise cpu of quota q
-      to 5, or set maxSurge: 0 and maxUnavailable: 1, which stops one Pod first
+      to 5, or set maxSurge: 0 and maxUnavailable: 1, which stops one Pod first.
+      If it is stuck already, also run `kubectl rollout restart`
   - about: smaller Pods cannot start while the stored ones fill the quota
     given:
       hard: {cpu: 4}
@@ -28,7 +30,8 @@ examples of:
     warns:
     - >-
       a rolling update gets stuck: ResourceQuota q allows no extra Pod, and maxUnavailable comes to 0. Raise cpu of quota q
-      to 5, or set maxSurge: 0 and maxUnavailable: 1, which stops one Pod first
+      to 5, or set maxSurge: 0 and maxUnavailable: 1, which stops one Pod first.
+      If it is stuck already, also run `kubectl rollout restart`
   - about: with 4 replicas, maxUnavailable comes to 1
     given: {hard: {cpu: 4}, template: {copies: 4}}
     silent: true

@@ -90,3 +90,11 @@ def test_no_quota_is_printed_after_an_error(run, broken):
     assert ran.out == ""
     assert ran.status == 2
     assert "all.yaml:1" in ran.err
+
+
+def test_the_printed_quota_has_no_fraction_of_a_byte(run):
+    """Two Pods of 1.1Gi take 2252.8Mi."""
+    web = deployment({"requests": {"memory": "1.1Gi"}})
+    printed = yaml.safe_load(run("quota -o yaml", web).out)
+    assert printed["spec"]["hard"]["requests.memory"] == "2253Mi"
+    assert "2253Mi" in run("quota", web).out

@@ -78,3 +78,11 @@ def test_a_saved_workload(podlaw, tmp_path, message, is_named):
     out = " ".join(podlaw("evaluate", "-f", file).out.split())
     note = "In back-off after a quota rejected a Pod: Deployment web. Once there is room, change any annotation"
     assert (note in out) == is_named, out
+
+
+def test_a_manifest_does_not_show_whether_the_update_is_stuck_already(podlaw, tmp_path):
+    file = tmp_path / "manifests.json"
+    budget = builders.within("default", builders.quota({"requests.cpu": "6"})) | {"status": {}}
+    file.write_text(json.dumps({"kind": "List", "items": [workload("Deployment", TEMPLATE), budget]}))
+    out = " ".join(podlaw("evaluate", "-f", file).out.split())
+    assert "stops the only Pod first. If it is stuck already, also run `kubectl rollout restart`" in out

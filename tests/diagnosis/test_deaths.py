@@ -215,3 +215,14 @@ def test_a_file_with_an_amount_that_is_none(why, tmp_path):
     file = tmp_path / "web.json"
     file.write_text(json.dumps(workload("Deployment", pod(container(requests={"memory": "lots"})))))
     assert "The amounts behind this were not checked" in why(deployment(), "-f", file).out
+
+
+def test_the_patch_after_a_preemption_has_no_fraction_of_a_byte(replay):
+    """The API server stores 1.1Gi, which is 1126.4Mi, in thousandths. Guaranteed needs equal amounts."""
+    app = container(requests={"cpu": "1", "memory": "512Mi"}, limits={"cpu": "1", "memory": "1181116006400m"})
+    web = stored(workload("StatefulSet", pod(app)), {"observedGeneration": 1})
+    status = {"phase": "Failed", "reason": "Preempting", "qosClass": "Burstable"}
+    dead = owned(pod(app, name="web-0", nodeName="n1"), web, status)
+    out = replay([web, dead, node("n1", "2", "8Gi")]).out
+    assert '"requests":{"memory":"1127Mi"}' in out
+    assert '"limits":{"memory":"1127Mi"}' in out

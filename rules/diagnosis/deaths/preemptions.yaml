@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: preemptions
-version: 0.3.1
+version: 0.4.0
 about: Why the kubelet ended a Pod to admit a critical one, and what prevents it.
 
 rules:
@@ -71,6 +71,13 @@ rules:
   - about: an eviction
     given: {message: 'Container app exceeded its local ephemeral storage limit "5Mi". '}
     silent: true
+  - about: 1.1Gi is no whole number of bytes
+    given: {death: {reason: Preempting}, resources: {limits: {cpu: 500m, memory: 1.1Gi}, requests: {cpu: 100m, memory: 1Gi}}}
+    concludes:
+      proposals:
+      - {purpose: need, holder: container app, field: requests.cpu, at: '', old: 100m, new: 500m}
+      - {purpose: need, holder: container app, field: requests.memory, at: '', old: 1Gi, new: 1127Mi}
+      - {purpose: need, holder: container app, field: limits.memory, at: '', old: 1181116006400m, new: 1127Mi}
   - about: a request is no limit
     given: {death: {reason: Preempting}, resources: {limits: {memory: 64Mi}, requests: {cpu: '1', memory: 32Mi}}}
     concludes:
@@ -86,6 +93,13 @@ define:
     about: The proposals to raise the requests for a resource to the limits. There are none unless the Pod has all its limits.
     given: {resource: text, isLimited: boolean}
     is: >-
-      list of propose("need", container, "requests", resource, orZero(container.limits[resource]))
-      for container in death.pod.containers
+      list of proposal for container in death.pod.containers for proposal in toGuarantee(container, resource)
       where isLimited and orZero(container.requests[resource]) < orZero(container.limits[resource])
+  toGuarantee:
+    about: The proposals to request the limit. A limit with a fraction of a byte is rounded up too, so that both stay equal.
+    given: {container: DeadContainer, resource: text}
+    let:
+      limit: orZero(container.limits[resource])
+      wholeLimit: if resource = "memory" then wholeAbove(limit) else limit
+      sides: if wholeLimit = limit then ["requests"] else ["requests", "limits"]
+    is: list of propose("need", container, side, resource, wholeLimit) for side in sides
