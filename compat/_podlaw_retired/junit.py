@@ -9,7 +9,7 @@ _PLACE: Final = re.compile(r"(.*?):(\d{1,9})(?::\d{1,9})?", re.DOTALL)
 
 @dataclass(frozen=True, slots=True)
 class Tested:
-    """Stands for a :class:`podlaw.cli.output.junit.Entry`; ``place`` is ``file`` or ``file:line``."""
+    """Stands for a :class:`podlaw.cli.output.junit.JunitTest`; ``place`` is ``file`` or ``file:line``."""
 
     name: str
     suite: str

@@ -7,7 +7,7 @@ from functools import cache
 from podlaw.engine import Policy, Request, RequestError
 from podlaw.engine.errors import NOWHERE
 from podlaw.engine.runtime.fact_reader import RecordReader
-from podlaw.engine.runtime.facts import Reading, Record
+from podlaw.engine.runtime.facts import FactRecord, Reading
 from podlaw.engine.runtime.json_patch import Patches
 from podlaw.engine.syntax import expression_parser, yaml_nodes
 from podlaw.engine.syntax.expression_tree import ExpressionError
@@ -128,7 +128,7 @@ def pod_of(data):
 
 def content(value):
     """All that rules can see of a value, in order."""
-    if isinstance(value, Record):
+    if isinstance(value, FactRecord):
         fields = [content(getattr(value, attribute, "unset")) for attribute in value.attributes.values()]
         return value.kind, value.root, value.path, value.position, value.source, value.whole, fields
     if isinstance(value, dict):

@@ -6,7 +6,7 @@ import json
 import jsonpatch
 import pytest
 
-from podlaw.cluster.errors import ForbiddenError, UnreadableError
+from podlaw.cluster.errors import NoReadAccessError, UnreadableError
 from podlaw.engine import Policy
 from podlaw.messages.status import BusyError, WorkerLostError
 from podlaw.server.jobs import failure
@@ -198,7 +198,7 @@ def test_a_label_of_a_limit_range_cannot_be_changed_afterwards(house, team, resu
     ("error", "fails"),
     [
         pytest.param(UnreadableError("overloaded"), True, id="overloaded"),
-        pytest.param(ForbiddenError("no"), False, id="forbidden"),
+        pytest.param(NoReadAccessError("no"), False, id="forbidden"),
     ],
 )
 def test_a_workload_that_cannot_be_read(house, error, fails):

@@ -1,7 +1,6 @@
 """Makes the advice about many objects agree: one amount for each field of a LimitRange, and its place.
 
-If one Pod needs a maximum of 2Gi and another 4Gi, both are advised to raise it to 4Gi. A *step* is one instruction of
-such an alternative to a fix.
+If one Pod needs a maximum of 2Gi and another 4Gi, both are advised to raise it to 4Gi.
 """
 
 from collections.abc import Iterable, Sequence

@@ -1,7 +1,7 @@
 """Says with each fix which quotas run short once all fixes of its namespace are applied.
 
-A *need* is a finding that asks for more quota. A *note* is an entry in ``explanation.more`` of the finding that has the
-fix, and repeats the needs after the words "after the fix".
+A *need* is a finding that asks for more quota. ``explanation.more`` of the finding that has the fix repeats the needs,
+following the words "after the fix".
 """
 
 from collections import defaultdict

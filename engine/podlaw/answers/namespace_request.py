@@ -73,11 +73,11 @@ def namespace_request(
     request = pb.EvaluateRequest(question=QUESTION, kubernetes=kubernetes, objects=objects, facets=["quotaNeeds"])
     if (NAMESPACE, namespace) in state.surroundings:
         request.objects.append(namespace_object(NAMESPACE, state.surroundings[NAMESPACE, namespace]))
-    for limit_range in state.limits_in(namespace, LIMIT_RANGE):
+    for limit_range in state.constraints_in(namespace, LIMIT_RANGE):
         request.limit_ranges.add(manifest=encode(limit_range.value))
 
     # The rules read two figures of our own from the status of a quota.
-    for quota in state.limits_in(namespace, QUOTA):
+    for quota in state.constraints_in(namespace, QUOTA):
         value = quota.value
         if usage := state.used_by_replacements.get((namespace, quota.name)):
             value = changed(value, ("status", "usedByReplacements"), usage)

@@ -1,8 +1,8 @@
 """Asks the rules about each namespace as a whole, and finds the object that each finding is about.
 
-The objects of a namespace are its *members*. Each is sent with its *templates*: the Pods and claims that it creates,
-which admission has already evaluated one by one. The rules then add up their replicas against the quotas.
-A finding with the root ``objects[2]`` goes back to the third member. A member's *gap* says why it is not checked.
+The objects of a namespace are its *members*. Each is sent with its templates: the Pods and claims that it creates,
+which admission has already evaluated one by one. The rules then add up their replicas against the quotas. A finding
+with the root ``objects[2]`` goes back to the third member.
 """
 
 import json
@@ -121,7 +121,7 @@ class Namespaces:
                     yield member.subject
 
     def checked(self, after_fixes: Collection[str] = ()) -> Iterator[Member]:
-        """Check each namespace that has a ResourceQuota, workload or claim; yield the objects with findings or a gap.
+        """Check each namespace that has a ResourceQuota, workload or claim; yield the objects with something to report.
 
         House rules about namespaces see every namespace, and objects of all kinds.
         With ``after_fixes``, check only these namespaces, and take their templates to be valid.
@@ -130,7 +130,7 @@ class Namespaces:
         relevant = {subject.namespace for subject, _ in self._evaluated if subject.owner or subject.kind == CLAIM}
         for name in after_fixes or self.names:
             has_autoscaler = any(map(_autoscaler_target, self.members[name]))
-            if self._has_house_rules or name in relevant or has_autoscaler or self._state.limits_in(name, QUOTA):
+            if self._has_house_rules or name in relevant or has_autoscaler or self._state.constraints_in(name, QUOTA):
                 self.check(name)
         return (
             member
@@ -140,8 +140,8 @@ class Namespaces:
         )
 
     def check(self, namespace: str) -> list[dict[str, str]]:
-        """Ask about one namespace, and return the quota that it needs. Malformed objects are left out, with a gap."""
-        quotas = self._state.limits_in(namespace, QUOTA)
+        """Ask about one namespace, and return the quota that it needs. Malformed objects are not checked."""
+        quotas = self._state.constraints_in(namespace, QUOTA)
         members = [member for member in self.members[namespace] if not member.is_undecodable]
         if not quotas and not self._has_house_rules:
             members = _relevant_without_quotas(members)
@@ -165,7 +165,7 @@ class Namespaces:
         return json.loads(conclusions[_NEEDS].json) if _NEEDS in conclusions else []
 
     def _distribute_findings(self, namespace: str, members: Sequence[Member], verdict: pb.Verdict) -> None:
-        """Give each finding to its object. One that says "not checked" becomes the object's gap instead."""
+        """Give each finding to its object. One that says "not checked" sets its ``why_not_checked`` instead."""
         for finding in verdict.findings:
             carrier = self._find_carrier(finding, namespace, members)
             if carrier is None:
@@ -192,7 +192,7 @@ class Namespaces:
             if rejection := next(resize.rejections(new_verdict, old_verdict), None):
                 warned_members.add(resize.member)
                 _attach(resize.warn_of_rejection(rejection), member)
-            elif resize.is_largest and self._state.limits_in(namespace, QUOTA):
+            elif resize.is_largest and self._state.constraints_in(namespace, QUOTA):
                 new_verdict.ClearField("findings")  # so that the Pod counts as admitted
                 largest_pods[position] = pod, new_verdict
                 largest_resizes[resize.member] = resize
@@ -214,7 +214,7 @@ class Namespaces:
             index = int(root["index"])
             if root["input"] != "objects":
                 kind = QUOTA if root["input"] == "resourceQuotas" else LIMIT_RANGE
-                return self._find_or_add_member(self._state.limits_in(namespace, kind)[index])
+                return self._find_or_add_member(self._state.constraints_in(namespace, kind)[index])
             if index < len(members):
                 return members[index]
 
@@ -386,7 +386,7 @@ def _relevant_without_quotas(members: Sequence[Member]) -> list[Member]:
 
 
 def _mark_malformed(members: Sequence[Member], errors: Sequence[tuple[str, str]]) -> bool:
-    """Give each object that an error is about a gap; return whether there is one."""
+    """Mark each object that an error is about as not checked; return whether there is one."""
     for path, text in errors:
         root = _ROOT.match(path)
         if root is None or root["input"] != "objects":

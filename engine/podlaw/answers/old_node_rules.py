@@ -1,6 +1,6 @@
 """Makes a ``NodeReport`` for old copies of the rules, which have no handover to the node and cannot make one.
 
-It is built from the *overview*, the JSON object of ``node_overview.py``.
+It is built from the result of ``node_overview.py``.
 """
 
 from collections.abc import Iterator, Mapping

@@ -44,9 +44,9 @@ class Resize:
                 value = changed(value, steps_of(default.path), default.value)
 
         for amount in self.amounts:
-            for side in ("request", "limit"):
-                steps = (*steps_of(paths[amount["container"]]), "resources", f"{side}s", amount["resource"])
-                value = changed(value, steps, amount.get(side))
+            for requirement in ("request", "limit"):
+                steps = (*steps_of(paths[amount["container"]]), "resources", f"{requirement}s", amount["resource"])
+                value = changed(value, steps, amount.get(requirement))
         return replace(subject, value=value)
 
     def rejections(self, verdict: pb.Verdict, before: pb.Verdict | None) -> Iterator[pb.Finding]:

@@ -54,7 +54,7 @@ def _digest_rule(rule: Rule) -> str:
 
 
 def _find_unreliable_keys(tree: PolicyTree, rule: Rule) -> Iterator[str]:
-    """Yield the sort keys of a ranking that may be wrong for *notes*, the facts that other rules create.
+    """Yield the sort keys of a ranking that may be wrong for notes, the facts that other rules create.
 
     A note lacks the fields that the folder adds to its kind. That spoils a key that reads one, and all keys after it.
     The last key is ``none``, which stands for a tie.

@@ -17,7 +17,7 @@ RECORD: Final = Path(__file__).parents[1] / "shipped_rules.json"
 """``python -m scripts.rule_versions`` writes it. It is outside this package, whose changes empty the whole cache."""
 
 
-class Entry(TypedDict):
+class ShippedFile(TypedDict):
     """One file. ``name`` is that of its rule set, or else its path. ``decides`` is false if its rules only warn."""
 
     name: str
@@ -27,9 +27,9 @@ class Entry(TypedDict):
 
 
 @cache
-def recorded() -> dict[str, Entry]:
+def recorded() -> dict[str, ShippedFile]:
     """Return the entries by their paths."""
-    entries: dict[str, Entry] = json.loads(RECORD.read_bytes())
+    entries: dict[str, ShippedFile] = json.loads(RECORD.read_bytes())
     return entries
 
 

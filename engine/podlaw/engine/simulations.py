@@ -1,6 +1,6 @@
 """Finds which of Kubernetes' rules a folder changes, whether it extends, copies or edits the shipped rules.
 
-Such a change is a *simulation*: the answers no longer say what Kubernetes does. Each way is found differently:
+Such a change is a simulation: the answers no longer say what Kubernetes does. Each way is found differently:
 
     extends them, and replaces rules   replaced_names, lost_scopes
     is a copy of some release          origin_of
@@ -17,7 +17,7 @@ from podlaw.engine.errors import Place
 from podlaw.engine.loading.parsed_files import parse_file
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.replacing import rules_of_kubernetes
-from podlaw.engine.shipped_record import Entry, checksum, is_covered, recorded
+from podlaw.engine.shipped_record import ShippedFile, checksum, is_covered, recorded
 from podlaw.engine.syntax.rule_files import RuleFile, RuleFiles
 from podlaw.engine.syntax.rule_tree import Rule, RuleSet
 from podlaw.engine.values.minors import covers, number
@@ -28,7 +28,7 @@ RELEASED: Final = Path(__file__).parent / "syntax" / "schema" / "released_rule_s
 Digests = dict[str, str]
 
 
-class Origin(NamedTuple):
+class Provenance(NamedTuple):
     """Whether a folder is a copy of the current release, and which rule sets of its release it changes or removes."""
 
     is_current: bool = False
@@ -68,7 +68,7 @@ def _decides(rule_set: RuleSet) -> bool:
     return not rule_set.rules or bool(rules_of_kubernetes([rule_set]))
 
 
-def record_of(files: Iterable[RuleFile], known: Mapping[str, Entry]) -> dict[str, Entry]:
+def record_of(files: Iterable[RuleFile], known: Mapping[str, ShippedFile]) -> dict[str, ShippedFile]:
     """Return the record of a rules folder; a file whose checksum is ``known`` is not parsed."""
     record = {}
     for file in files:
@@ -81,12 +81,14 @@ def record_of(files: Iterable[RuleFile], known: Mapping[str, Entry]) -> dict[str
     return record
 
 
-def _make_entry(file: RuleFile) -> Entry | None:
+def _make_entry(file: RuleFile) -> ShippedFile | None:
     parsed = parse_file(file)
     if rule_set := parsed.rule_set:
-        return Entry(name=rule_set.name, checksum=checksum(file), digest=_digest(rule_set), decides=_decides(rule_set))
+        return ShippedFile(
+            name=rule_set.name, checksum=checksum(file), digest=_digest(rule_set), decides=_decides(rule_set)
+        )
     if parsed.digest:  # a file of declarations, such as facts.yaml
-        return Entry(name=file.path, checksum=checksum(file), digest=parsed.digest[:12], decides=True)
+        return ShippedFile(name=file.path, checksum=checksum(file), digest=parsed.digest[:12], decides=True)
     return None
 
 
@@ -98,7 +100,7 @@ def edits_in(files: Iterable[RuleFile]) -> dict[str, bool]:
     return {name: decides for name, decides, _ in sorted(before ^ now)}
 
 
-def _without_checksums(record: Mapping[str, Entry]) -> set[tuple[str, bool, str]]:
+def _without_checksums(record: Mapping[str, ShippedFile]) -> set[tuple[str, bool, str]]:
     """Return only what the files mean, so that a new comment or layout is no edit."""
     return {(entry["name"], entry["decides"], entry["digest"]) for entry in record.values()}
 
@@ -115,19 +117,19 @@ def _recorded_digests() -> Digests:
     return {entry["name"]: entry["digest"] for entry in rule_sets if entry["decides"]}
 
 
-def origin_of(tree: PolicyTree, shipped: Callable[[], Digests] = _recorded_digests) -> Origin:
+def origin_of(tree: PolicyTree, shipped: Callable[[], Digests] = _recorded_digests) -> Provenance:
     """Compare a copy with the release that it has most in common with; other folders have no origin."""
     if tree.extends and tree.extends not in tree.folders:  # it extends the shipped policy, not a copy
-        return Origin()
+        return Provenance()
     digests = rule_set_digests(tree)
     releases: list[Digests] = json.loads(RELEASED.read_bytes())
     if not any(_is_copy_of(release, digests) for release in releases):
-        return Origin()
+        return Provenance()
 
     current = shipped()
     nearest = max((current, *releases), key=lambda release: len(digests.items() & release.items()))
     changed = sorted(name for name, digest in nearest.items() if digests.get(name) != digest)
-    return Origin(is_current=nearest is current, changed=tuple(changed))
+    return Provenance(is_current=nearest is current, changed=tuple(changed))
 
 
 def _is_copy_of(release: Digests, folder: Digests) -> bool:

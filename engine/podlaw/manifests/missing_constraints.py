@@ -1,7 +1,7 @@
-"""Describes *gaps*: a namespace may have LimitRanges or ResourceQuotas that podlaw could not apply.
+"""Describes LimitRanges and ResourceQuotas that a namespace may have, but that podlaw could not apply.
 
-An unrendered template with a LimitRange in it causes a gap, for example. The objects of that namespace are then "not
-checked" instead of "admitted".
+An unrendered template may contain a LimitRange, for example. The objects of that namespace are then "not checked"
+instead of "admitted".
 """
 
 from collections.abc import Iterable
@@ -13,13 +13,13 @@ from podlaw.manifests.misspellings import UNKNOWN_FIELD, Misspelling
 from podlaw.manifests.variables import VARIABLE
 
 EVERYWHERE: Final = "*"
-"""The namespace of a LimitRange, ResourceQuota or gap that applies to all namespaces."""
+"""The namespace of a present or missing constraint that applies to all namespaces."""
 
 INCOMPLETE: Final = "is only one page of a list (metadata.continue): `kubectl get` prints all pages"
 
 
 class MissingConstraints(NamedTuple):
-    """Why the limits of a namespace are not all known, and the file that causes it."""
+    """Why the constraints of a namespace are not all known, and the file that causes it."""
 
     namespace: str
     reason: str
@@ -46,8 +46,8 @@ def is_incomplete(value: Any) -> bool:
     return bool(text_at(value, "metadata", "continue"))
 
 
-def misspelt_limit(title: str, namespace: str, misspellings: Iterable[Misspelling]) -> MissingConstraints | None:
-    """Return the gap that the misspellings of a LimitRange or ResourceQuota cause; those in its labels cause none."""
+def misspelt_constraint(title: str, namespace: str, misspellings: Iterable[Misspelling]) -> MissingConstraints | None:
+    """Return why a misspelt LimitRange or ResourceQuota may not apply; misspellings in its labels do not matter."""
     missing = None
     for misspelling in misspellings:
         path = misspelling.path

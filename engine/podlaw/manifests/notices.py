@@ -1,14 +1,11 @@
-"""Warnings about the input, and reasons why parts of it are not checked.
-
-A *unit* is what is deployed together, such as a chart or a kustomization.
-"""
+"""Warnings about the input, and reasons why parts of it are not checked."""
 
 from dataclasses import dataclass, field, fields
 from typing import Any, Final
 
 NOT_RENDERED: Final = "unit/not-rendered"
 """The name of a notice about a chart or kustomization that could not be rendered."""
-UNUSED_LIMITS: Final = "unit/not-deployed"
+UNUSED_CONSTRAINTS: Final = "unit/not-deployed"
 """The name of a notice about a LimitRange or ResourceQuota that nothing deploys."""
 UNUSED_PATCH: Final = "unit/not-included"
 """The name of a notice about a manifest or Component that no kustomization includes."""
@@ -30,7 +27,7 @@ class Notice:
     name: str = ""
     unit: str = ""
     kind: str = field(default="", compare=False)
-    """The kind of the object, if it is an unused limit or is left out because of its variables."""
+    """The kind of the object, if it is an unused constraint or is left out because of its variables."""
     reason: str = field(default="", compare=False)
     """For a unit that is not rendered, the text without the output of Helm or Kustomize."""
     identity: tuple[str, ...] = field(default=(), compare=False)

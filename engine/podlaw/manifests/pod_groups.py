@@ -1,6 +1,6 @@
 """Follows the paths in the table of kinds to the Pod templates of a workload, and counts their Pods.
 
-Each entry under ``pods`` in that table describes a *group* of equal Pods. That of a Deployment is:
+Each entry under ``pods`` in that table describes a group of equal Pods. That of a Deployment is:
 
     {template: spec.template, replicas: spec.replicas, existing: status.replicas}
 
@@ -13,7 +13,7 @@ from dataclasses import dataclass
 from typing import Any, Final
 
 from podlaw.manifests.json_path import Steps, at, items_at, path_text, steps_of, text_at
-from podlaw.manifests.kinds import Kind, shipped_kinds
+from podlaw.manifests.kinds import ObjectKind, shipped_kinds
 from podlaw.manifests.subjects import POD, ShapeError, object_at, objects_at
 from podlaw.manifests.variables import ANY_VARIABLE, placeholder_in
 
@@ -123,7 +123,7 @@ class PodGroup:
         return max(count, 0)
 
 
-def pod_groups(kind: Kind, workload: dict[str, Any]) -> list[PodGroup]:
+def pod_groups(kind: ObjectKind, workload: dict[str, Any]) -> list[PodGroup]:
     """Return the groups of Pods in a workload; raise :class:`ShapeError`."""
     groups: list[PodGroup] = []
     for entry in kind.entry["pods"]:

@@ -1,8 +1,8 @@
 """What people must know before they apply a fix: its risks, an alternative, and the quota that it needs.
 
 These notes travel in ``Explanation.more`` of a finding: :func:`add_notes` writes them, and :func:`fix_advice` turns
-them into lines for the screen. The *changes* edit the rejected object. The *alternative* is what to do instead if
-they are risky, such as raising the maximum of a LimitRange.
+them into lines for the screen. Besides the changes of the rejected object, they name what to do instead if those are
+risky, such as raising the maximum of a LimitRange.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -32,7 +32,7 @@ QUOTA: Final = "Quota"
 """The label of a line of advice about a quota."""
 
 
-class Advice(NamedTuple):
+class AdviceLine(NamedTuple):
     """One line of advice; ``is_fix`` marks the harmless change. ``beside_table`` omits what ``table`` has."""
 
     label: str
@@ -89,40 +89,40 @@ def fix_lines(changes: str, findings: Iterable[pb.Finding]) -> list[str]:
     return list(map(str, fix_advice(changes, findings)))
 
 
-def fix_advice(changes: str, findings: Iterable[pb.Finding]) -> list[Advice]:
+def fix_advice(changes: str, findings: Iterable[pb.Finding]) -> list[AdviceLine]:
     """Return the lines of advice, given the text of the changes. Only a harmless step is labelled "Fix"."""
     notes = {key: text for finding in findings for key, text in finding.explanation.more.items()}
     lines = (
-        Advice("Cause", notes.get(_CAUSE, "")),
+        AdviceLine("Cause", notes.get(_CAUSE, "")),
         _alternative_advice(notes),
-        Advice("Risk", notes.get(_ALTERNATIVE_RISK, "")),
+        AdviceLine("Risk", notes.get(_ALTERNATIVE_RISK, "")),
         _quota_advice(notes, ALTERNATIVE_QUOTA_NEEDED),
         _changes_advice(notes, changes),
-        Advice("Risk", notes.get(RISK, "")),
-        Advice("Note", notes.get(_HOW_TO_APPLY, "")),
+        AdviceLine("Risk", notes.get(RISK, "")),
+        AdviceLine("Note", notes.get(_HOW_TO_APPLY, "")),
         _quota_advice(notes, QUOTA_NEEDED),
     )
     return [line for line in lines if line.text]
 
 
-def _alternative_advice(notes: Mapping[str, str]) -> Advice:
+def _alternative_advice(notes: Mapping[str, str]) -> AdviceLine:
     text = notes.get(_ALTERNATIVE, "")
     if _ALTERNATIVE_RISK in notes:
-        return Advice("Risky change", text)
-    return Advice("Fix", text, is_fix=True)
+        return AdviceLine("Risky change", text)
+    return AdviceLine("Fix", text, is_fix=True)
 
 
-def _changes_advice(notes: Mapping[str, str], changes: str) -> Advice:
+def _changes_advice(notes: Mapping[str, str], changes: str) -> AdviceLine:
     if _ALTERNATIVE in notes:
         # The alternative is shown first, so for the reader the changes are the second choice.
-        return Advice("Risky alternative", changes)
+        return AdviceLine("Risky alternative", changes)
     if RISK in notes:
-        return Advice("Risky change", changes)
-    return Advice("Fix", changes, is_fix=True)
+        return AdviceLine("Risky change", changes)
+    return AdviceLine("Fix", changes, is_fix=True)
 
 
-def _quota_advice(notes: Mapping[str, str], key: str) -> Advice:
-    return Advice(
+def _quota_advice(notes: Mapping[str, str], key: str) -> AdviceLine:
+    return AdviceLine(
         QUOTA, notes.get(key, ""), table=notes.get(key + TABLE, ""), beside_table=notes.get(key + BESIDE_TABLE, "")
     )
 

@@ -1,8 +1,4 @@
-"""Decides whether an object is admitted, rejected or not checked, and what is left open about a Pod on a node.
-
-A *gap* (``pb.Unknown``) is a part of the answer about that Pod which the inputs do not decide. A *doubt* is a gap that
-the caller must be told about, because it concerns whether the Pod fits or is evicted.
-"""
+"""Decides whether an object is admitted, rejected or not checked, and what is left open about a Pod on a node."""
 
 from collections.abc import Callable, Iterable
 from typing import Final, NamedTuple
@@ -92,7 +88,7 @@ def unknown_to_report(pod: pb.PodOnNode, *, has_assumed_usage: bool) -> pb.Unkno
         return None
     if not has_room(pod):
         return _first_unknown(pod, ("fit",))
-    if has_assumed_usage and pod.eviction.evicted != pb.DECISION_NO and not unasked_doubt(pod):
+    if has_assumed_usage and pod.eviction.evicted != pb.DECISION_NO and not remark_on_other_signals(pod):
         return _first_unknown(pod, _EVICTION_PARTS)
     return None
 
@@ -111,8 +107,8 @@ def cause_of(unknown: pb.Unknown) -> str:
     return f"{unknown.input.removeprefix('node.')} {unknown.reason}{advice}"
 
 
-def unasked_doubt(pod: pb.PodOnNode, cause: Callable[[pb.Unknown], str] = cause_of) -> str:
-    """Return a remark if the only gap about eviction is :data:`OTHER_SIGNALS`; else "". ``cause`` words the gap."""
+def remark_on_other_signals(pod: pb.PodOnNode, cause: Callable[[pb.Unknown], str] = cause_of) -> str:
+    """Return a remark if only :data:`OTHER_SIGNALS` is unknown about eviction; else "". ``cause`` words the reason."""
     unknowns = {unknown.part: unknown for unknown in pod.unknown}
     if OTHER_SIGNALS not in unknowns or unknowns.keys() & _EVICTION_PARTS or pod.eviction.evicted == pb.DECISION_YES:
         return ""

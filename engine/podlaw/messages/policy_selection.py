@@ -12,9 +12,8 @@ _MAX_TEXT = 80
 def select_policy(policies: Sequence[Policy], wanted: str) -> Policy:
     """Return the policy with a digest, or the highest version in a range; the first one if nothing is asked for.
 
-    A policy that lists a version of the range under ``also serves`` is a *successor*, and is the second choice.
-    A *simulation* is a policy that changes Kubernetes' own rules. It is not chosen if the first policy can answer and
-    is no simulation itself.
+    A policy that lists a version of the range under ``also serves`` is a *successor*, and is the second choice. A
+    simulation is not chosen if the first policy can answer and is no simulation itself.
 
     :raises RequestError: if none matches.
     """

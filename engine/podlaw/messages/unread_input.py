@@ -11,7 +11,7 @@ from podlaw.engine import Policy
 from podlaw.engine.runtime.kept import derived
 from podlaw.manifests.kubelet_files import unread_thresholds
 from podlaw.manifests.state import NOT_CHECKED
-from podlaw.messages.misspelt_limits import misspelt_limits
+from podlaw.messages.misspelt_constraints import misspelt_constraints
 from podlaw.messages.outcome import has_room, is_rejected
 from podlaw.messages.request import admission_inputs, proto_path
 from podlaw.messages.snake_case import UnreadField, snake_case_field, snake_case_on_node
@@ -21,14 +21,14 @@ NOT_READ: Final = "node-state/not-read"
 
 
 def check_objects(inputs: Mapping[str, Any], policy: Policy, response: pb.EvaluateResponse) -> None:
-    """Mark the object as not checked if the rules overlook a part of it or of its limits. A rejection stands."""
+    """Mark the object as not checked if the rules overlook a part of it or of its constraints. A rejection stands."""
     is_on_node = "nodePods" in inputs
     objects = admission_inputs(inputs) if is_on_node else inputs
     if unread := snake_case_field(objects, policy, is_on_node=is_on_node):
         _withdraw_assurances(response, unread)
         text = f"{proto_path(unread.path)} {unread.reason}"
     else:
-        text = misspelt_limits(inputs)
+        text = misspelt_constraints(inputs)
 
     if text and not is_rejected(response.verdict):
         response.verdict.findings.add(name=NOT_CHECKED, severity=pb.SEVERITY_WARNING, summary=text, message=text)

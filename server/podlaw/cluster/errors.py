@@ -5,7 +5,7 @@ class ClusterError(Exception):
     """A cluster that cannot be used; the text is for the user."""
 
 
-class UnreachableError(ClusterError):
+class NoAnswerError(ClusterError):
     """A request that got no answer; ``reason`` is what the network or TLS reported."""
 
     def __init__(self, host: str, reason: str) -> None:
@@ -20,7 +20,7 @@ class UnreadableError(ClusterError):
     """Objects that the cluster does not return: they do not exist, or the user has no right to read them."""
 
 
-class ForbiddenError(UnreadableError):
+class NoReadAccessError(UnreadableError):
     """Objects that the user has no right to read."""
 
 

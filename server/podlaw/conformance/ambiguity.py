@@ -1,4 +1,4 @@
-"""Tells whether an API server can answer a request in several ways, because it takes limits in a random order."""
+"""Tells whether an API server can answer a request in several ways, because it takes constraints in a random order."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from itertools import islice, permutations
@@ -18,10 +18,10 @@ class NotComparableError(Exception):
 def certain_parts(
     admission: Mapping[str, Any], candidates: Iterable[Mapping[str, Any]], minor: str, ask: Ask
 ) -> dict[str, Any]:
-    """Return the parts of a server's answer that hold for all candidate inputs, in all orders of their limits.
+    """Return the parts of a server's answer that hold for all candidate inputs, in all orders of their constraints.
 
     ``admission`` is that answer, with parts such as ``errors`` and LimitRanger's ``annotation``. There are several
-    ``candidates`` if it is uncertain which limits were in force.
+    ``candidates`` if it is uncertain which constraints were in force.
 
     podlaw's answers are compared only with each other, so disagreeing with the server never excludes a case.
 

@@ -55,7 +55,7 @@ class AuditCases:
     """Makes cases, and counts in ``skipped`` the requests that cannot become one, by reason."""
 
     def __init__(self, policy: Policy, history: LimitHistory, version: str = "") -> None:
-        """The rules decide what is masked; ``history`` has the limits before the log."""
+        """The rules decide what is masked; ``history`` has the constraints before the log."""
         self.policies = MutatingPolicies()
         self._policy = policy
         self._masking = Masking(policy)
@@ -115,13 +115,13 @@ class AuditCases:
         return minors[0]
 
     def _note_unexplained_changes(self, requests: Iterable[Event]) -> None:
-        """Suspect a mutating policy wherever neither a webhook nor the limits explain how a new object changed."""
+        """Suspect a mutating policy wherever neither a webhook nor the constraints explain how a new object changed."""
         for event in requests:
             if event.verb == "create" and not _has_webhook_change(event) and self._is_changed(event):
                 self.policies.suspect(event)
 
     def _is_changed(self, event: Event) -> bool:
-        """Whether an admitted object has changes that the limits do not explain; false if the log cannot tell."""
+        """Whether an admitted object has changes that the constraints do not explain; false if the log cannot tell."""
         has_objects = is_object(event.request_object) and is_object(event.response_object)
         if not event.has_succeeded or not has_objects:
             return False
@@ -160,7 +160,7 @@ class AuditCases:
         }
 
     def _candidate_inputs(self, event: Event, stage: str, old_object: Any) -> list[dict[str, Any]]:
-        """Return an input for each state of the limits that the request may have met.
+        """Return an input for each state of the constraints that the request may have met.
 
         ``stage`` is the stage of admission that rejected the request, "" if none did.
         """

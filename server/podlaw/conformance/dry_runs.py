@@ -32,7 +32,7 @@ class DryRuns:
     """Asks a cluster for the facets that its responses show."""
 
     def __init__(self, cluster: Connection, ask: Ask) -> None:
-        """``ask`` evaluates podlaw's rules, only to find out whether the order of the limits matters to a case."""
+        """``ask`` evaluates podlaw's rules, only to find out whether the order of the constraints matters to a case."""
         self._cluster = cluster
         self._ask = ask
         self._namespace = ScratchNamespace(cluster)
@@ -83,16 +83,16 @@ class DryRuns:
         """Return the cluster's errors for each LimitRange or each ResourceQuota of a case."""
         input_name, resource = _VALIDATIONS[facet]
         self._namespace.prepare({})
-        return [self._errors_of(limit, resource) for limit in inputs.get(input_name, ())]
+        return [self._errors_of(constraint, resource) for constraint in inputs.get(input_name, ())]
 
-    def _errors_of(self, limit: Mapping[str, Any], resource: Resource) -> list[Any]:
-        is_valid, response = self._cluster.try_to_create(relocated(limit), self._namespace.name, resource)
+    def _errors_of(self, constraint: Mapping[str, Any], resource: Resource) -> list[Any]:
+        is_valid, response = self._cluster.try_to_create(relocated(constraint), self._namespace.name, resource)
         if is_valid:
             return []
         return at(rejection(response), ("errors",)) or [text_at(response, "message")]
 
     def _create(self, inputs: Mapping[str, Any]) -> tuple[bool, Any]:
-        """Try to create the Pod or claim under the case's limits. Return whether it is admitted, and the response."""
+        """Try to create the Pod or claim under the case's constraints. Return whether it works, and the response."""
         self._check_runtime_class(inputs)
         if "pod" in inputs:
             resource = PODS

@@ -62,14 +62,14 @@ class _Change:
         if self.action is _Action.UNKNOWN or state is None:
             return None
 
-        untouched = {name: limit for name, limit in state.items() if name != self.name}
+        untouched = {name: constraint for name, constraint in state.items() if name != self.name}
         return untouched | self._objects_in(namespace)
 
     def _objects_in(self, namespace: str) -> dict[str, Any]:
         return {
-            text_at(limit, "metadata", "name"): limit
-            for limit in self.objects
-            if text_at(limit, "metadata", "namespace") == namespace
+            text_at(constraint, "metadata", "name"): constraint
+            for constraint in self.objects
+            if text_at(constraint, "metadata", "namespace") == namespace
         }
 
 
@@ -107,7 +107,7 @@ class _Timeline:
 
 
 class LimitHistory:
-    """Collects events in any order, then looks up the limits in force at any of them."""
+    """Collects events in any order, then looks up the constraints in force at any of them."""
 
     def __init__(self) -> None:
         # Both are keyed by resource and namespace; the namespace "" stands for the whole cluster.
@@ -115,13 +115,13 @@ class LimitHistory:
         self._timelines: dict[tuple[str, str], _Timeline] = {}
 
     def begin_with(self, objects: list[Any]) -> None:
-        """Record the limits that the cluster had before the log began."""
+        """Record the constraints that the cluster had before the log began."""
         for resource, kind in KINDS.items():
-            limits = _trim_metadata(limit for limit in objects if text_at(limit, "kind") == kind)
-            self._changes[resource, ""].append(_Change(-math.inf, -math.inf, _Action.LIST, limits))
+            constraints = _trim_metadata(constraint for constraint in objects if text_at(constraint, "kind") == kind)
+            self._changes[resource, ""].append(_Change(-math.inf, -math.inf, _Action.LIST, constraints))
 
     def add(self, event: Event) -> None:
-        """Note what an event tells about limits."""
+        """Note what an event tells about constraints."""
         target = event.target
         if not event.has_succeeded or event.is_dry_run or target.api_group not in ("", "node.k8s.io"):
             return
@@ -134,7 +134,7 @@ class LimitHistory:
                 self._changes[target.resource, target.namespace].append(change)
 
     def _add_namespace(self, creation: Event) -> None:
-        """Note that a new namespace has no limits."""
+        """Note that a new namespace has no constraints."""
         namespace = creation.target.name or text_at(creation.response_object, "metadata", "name")
         if not namespace:
             return
@@ -166,7 +166,7 @@ class LimitHistory:
 
 
 def _read_change(event: Event) -> _Change | None:
-    """Return what a successful request tells about limits; None for any read but a complete list."""
+    """Return what a successful request tells about constraints; None for any read but a complete list."""
     response = event.response_object
     kind = KINDS[event.target.resource]
     begin = event.begin.timestamp()
@@ -194,8 +194,8 @@ def _read_change(event: Event) -> _Change | None:
 def _trim_metadata(objects: Iterable[Any]) -> tuple[Any, ...]:
     """Drop the metadata that changes with every write."""
     trimmed = []
-    for limit in objects:
-        if isinstance(limit, dict):
-            metadata = {key: text_at(limit, "metadata", key) for key in ("name", "namespace")}
-            trimmed.append(limit | {"metadata": metadata})
+    for constraint in objects:
+        if isinstance(constraint, dict):
+            metadata = {key: text_at(constraint, "metadata", key) for key in ("name", "namespace")}
+            trimmed.append(constraint | {"metadata": metadata})
     return tuple(trimmed)

@@ -40,7 +40,7 @@ class _Version:
 class _Amount(NamedTuple):
     """One request or limit, such as ``("limits", "cpu", "500m")``."""
 
-    side: str
+    requirement: str
     resource: str
     quantity: str
 
@@ -198,7 +198,7 @@ def _is_container_changed(before: Any, after: Any, range_items: list[Any]) -> bo
 
 
 def _is_default(amount: _Amount, range_items: list[Any]) -> bool:
-    path = (_DEFAULT_FIELDS[amount.side], amount.resource)
+    path = (_DEFAULT_FIELDS[amount.requirement], amount.resource)
     return any(at(item, path) == amount.quantity for item in range_items)
 
 
@@ -224,9 +224,9 @@ def _are_pod_resources_changed(requested_spec: Any, stored_spec: Any, has_policy
 
 def _amounts(container_or_spec: Any) -> set[_Amount]:
     amounts = set()
-    for side in ("requests", "limits"):
-        quantities = at(container_or_spec, ("resources", side))
+    for requirement in ("requests", "limits"):
+        quantities = at(container_or_spec, ("resources", requirement))
         if isinstance(quantities, dict):
             for resource, quantity in quantities.items():
-                amounts.add(_Amount(side, resource, str(quantity)))
+                amounts.add(_Amount(requirement, resource, str(quantity)))
     return amounts

@@ -1,8 +1,6 @@
 """Answers the node facets of the case format: evaluates a question and converts its conclusions.
 
-A *facet* is one key under ``expect`` in a case. A *question* is a part of the policy that is evaluated alone, and
-*conclusions* are its named results. For example, the facet ``scheduling`` is made of the conclusions ``fits`` and
-``fitReasons`` of the question ``fit``.
+For example, ``scheduling`` is made of the conclusions ``fits`` and ``fitReasons`` of the question ``fit``.
 """
 
 from collections.abc import Callable, Mapping, Sequence

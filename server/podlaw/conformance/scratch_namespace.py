@@ -1,4 +1,4 @@
-"""A temporary namespace with the limits of a case. This is the only code that changes a cluster."""
+"""A temporary namespace with the constraints of a case. This is the only code that changes a cluster."""
 
 import json
 import secrets
@@ -16,9 +16,9 @@ from podlaw.manifests.json_path import at, text_at
 
 LABEL: Final = "podlaw.dev/scratch"
 _ACCOUNTS: Final = Resource("", "v1", "serviceaccounts")
-_LIMITS: Final = {"limitRanges": LIMIT_RANGES, "resourceQuotas": QUOTAS}
+_CONSTRAINTS: Final = {"limitRanges": LIMIT_RANGES, "resourceQuotas": QUOTAS}
 _CACHE_SECONDS: Final = 0.3
-"""Admission plugins read limits from caches, and no API tells when a change has arrived there."""
+"""Admission plugins read constraints from caches, and no API tells when a change has arrived there."""
 
 
 def relocated(manifest: Mapping[str, Any]) -> dict[str, Any]:
@@ -28,19 +28,19 @@ def relocated(manifest: Mapping[str, Any]) -> dict[str, Any]:
 
 
 class ScratchNamespace:
-    """Holds one namespace at a time, and replaces it when a case needs other limits."""
+    """Holds one namespace at a time, and replaces it when a case needs other constraints."""
 
     def __init__(self, cluster: Connection) -> None:
         """Create nothing in the cluster until :meth:`prepare` is called."""
         self._cluster = cluster
         self.name = ""
-        self._limits: dict[str, Any] | None = None
+        self._constraints: dict[str, Any] | None = None
         self._versions: dict[str, str] = {}
 
     def prepare(self, inputs: Mapping[str, Any]) -> None:
-        """Put the limits of a case in force; raise :class:`NotComparableError` if they are invalid."""
-        limits = {key: [relocated(limit) for limit in inputs.get(key, ())] for key in _LIMITS}
-        if limits == self._limits:
+        """Put the constraints of a case in force; raise :class:`NotComparableError` if they are invalid."""
+        constraints = {key: [relocated(constraint) for constraint in inputs.get(key, ())] for key in _CONSTRAINTS}
+        if constraints == self._constraints:
             return
 
         self.close()
@@ -49,31 +49,31 @@ class ScratchNamespace:
         # Pods need this account. If the call fails, a controller creates it.
         self._cluster.send("POST", _ACCOUNTS.path(self.name), {}, {"metadata": {"name": "default"}})
 
-        for key, resource in _LIMITS.items():
-            for limit in limits[key]:
-                self._create(resource, limit)
-        self._limits = limits
-        if any(limits.values()):
+        for key, resource in _CONSTRAINTS.items():
+            for constraint in constraints[key]:
+                self._create(resource, constraint)
+        self._constraints = constraints
+        if any(constraints.values()):
             time.sleep(_CACHE_SECONDS)
         self.restore_usage()
 
     def restore_usage(self) -> None:
         """Give the quotas the status of the case, which the quota controller overwrites from time to time."""
-        quotas = at(self._limits, ("resourceQuotas",))
+        quotas = at(self._constraints, ("resourceQuotas",))
         for quota in quotas:
             self._write("PUT", QUOTAS.path(self.name, text_at(quota, "metadata", "name"), "status"), quota)
         if quotas:
             time.sleep(_CACHE_SECONDS)
 
     def is_unchanged(self) -> bool:
-        """Whether nobody else has added or changed limits."""
-        pages = (page for resource in _LIMITS.values() for page in self._cluster.pages(resource, self.name))
+        """Whether nobody else has added or changed constraints."""
+        pages = (page for resource in _CONSTRAINTS.values() for page in self._cluster.pages(resource, self.name))
         stored = (item["metadata"] for page in pages for item in page["items"])
         return {metadata["uid"]: metadata["resourceVersion"] for metadata in stored} == self._versions
 
     def close(self) -> None:
         """Delete the namespace; raise :class:`ClusterError` with its name if that fails."""
-        self._limits = None
+        self._constraints = None
         self._versions = {}
         if not self.name:
             return
@@ -91,7 +91,7 @@ class ScratchNamespace:
         self._write("POST", resource.path(self.name), manifest)
 
     def _write(self, method: str, path: str, manifest: Mapping[str, Any]) -> None:
-        """Store the namespace or one of its limits; remember the version of a limit for :meth:`is_unchanged`."""
+        """Store the namespace or one of its constraints, whose version is kept for :meth:`is_unchanged`."""
         code, data = self._cluster.send(method, path, {}, manifest)
         answer = _json(data)
         is_limit = path != NAMESPACES.path()
@@ -100,7 +100,7 @@ class ScratchNamespace:
                 self._versions[text_at(answer, "metadata", "uid")] = text_at(answer, "metadata", "resourceVersion")
             return
 
-        self._limits = None
+        self._constraints = None
         is_invalid = field_errors(answer) or code in (HTTPStatus.BAD_REQUEST, HTTPStatus.CONFLICT)
         is_rejected_by_quota = " quota: " in text_at(answer, "message")
         if is_limit and (is_invalid or is_rejected_by_quota):

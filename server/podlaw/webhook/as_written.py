@@ -149,9 +149,9 @@ def _containers(pod: Any) -> Iterator[tuple[Steps, Any]]:
 
 
 def _amounts(steps: Steps, container: Any) -> Iterator[tuple[Steps, str]]:
-    for side in ("requests", "limits"):
-        amounts = at(container, ("resources", side))
+    for requirement in ("requests", "limits"):
+        amounts = at(container, ("resources", requirement))
         if not isinstance(amounts, dict):
             continue
         for resource, amount in amounts.items():
-            yield (*steps, "resources", side, resource), str(amount)
+            yield (*steps, "resources", requirement, resource), str(amount)

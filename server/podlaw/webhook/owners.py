@@ -4,7 +4,7 @@ import asyncio
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from podlaw.cluster.errors import ClusterError, ForbiddenError
+from podlaw.cluster.errors import ClusterError, NoReadAccessError
 from podlaw.manifests.creators import SYSTEM_ACCOUNTS, creator_of
 from podlaw.manifests.json_path import changed, items_at, text_at
 from podlaw.manifests.subjects import POD, Owner, Subject
@@ -96,6 +96,6 @@ async def _read_owners(review: Review, view: View) -> Ownership:
                 workload = Subject(reference["kind"], manifest, "", review.namespace)
                 owner = next(subjects_of(workload)).owner
     except (TimeoutError, ClusterError) as error:
-        if not isinstance(error, ForbiddenError):
+        if not isinstance(error, NoReadAccessError):
             failure = f"its workload could not be read: {str(error) or 'it took too long'}"
     return Ownership(owner, controller, failure=failure)

@@ -16,7 +16,7 @@ _MAX_TEXT: Final = 253
 _NOTABLE_RESULTS: Final = ("denied", "unchecked")
 
 
-class Record:
+class ReviewRecorder:
     """Records the reviews of the validating or the mutating webhook."""
 
     def __init__(

@@ -1,7 +1,6 @@
 """Finds the recorded cases that notice a change of the rules.
 
-A case *kills* a mutant if the original rules answer it as recorded, and the mutant does not. To spare each mutant the
-whole corpus, :func:`evidence` first notes which cases involve which rule.
+To spare each mutant the whole corpus, :func:`evidence` first notes which cases involve which rule.
 """
 
 import time

@@ -1,6 +1,6 @@
 """Finds requests that two policies answer differently because of one change.
 
-The search starts from *seeds*, which are mostly the examples of the changed rules. It replaces one value at a time,
+The search starts from seeds, which are mostly the examples of the changed rules. It replaces one value at a time,
 then two, by the constants in these rules and the amounts next to them. The clearest find is then made as small as
 possible.
 """

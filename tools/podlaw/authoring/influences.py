@@ -1,7 +1,7 @@
 """Finds the rules that can change the result of an example, so that unaffected examples are not run again.
 
 A rule influences an example if it writes something that the example expects, or that the example's rule reads or
-writes; and so on for that rule. Rules are identified by their *number*: their position in the policy.
+writes; and so on for that rule. Rules are identified by their position in the policy.
 """
 
 from collections import defaultdict

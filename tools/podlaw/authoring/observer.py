@@ -1,7 +1,7 @@
 """Records what rules do, for coverage and mutation testing: which cases apply, and how comparisons turn out.
 
 The compiled rules stay as they are. For each rule, a second function is generated that only reports. It runs before the
-rule's *pass* (a group of rules that run together), and looks roughly like this::
+rule's pass, and looks roughly like this::
 
     for container in pod.containers:
         watch.row(rule)

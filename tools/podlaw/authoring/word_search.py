@@ -20,14 +20,14 @@ class Match:
 
 
 @dataclass(frozen=True, slots=True)
-class Search:
+class WordMatches:
     """The matches, the best first within each policy; without any, ``hint`` may name a similar word."""
 
     matches: tuple[Match, ...]
     hint: str = ""
 
 
-def search(tree: PolicyTree, text: str) -> Search:
+def search(tree: PolicyTree, text: str) -> WordMatches:
     """Return the words whose name or description contains every term of a text, ignoring case."""
     terms = text.casefold().split()
     words_by_policy = _collect_public_words(tree)
@@ -38,10 +38,10 @@ def search(tree: PolicyTree, text: str) -> Search:
         matching.sort(key=lambda word: _rank(word, "".join(terms)))
         matches += [Match(word, subpolicy) for word in matching]
     if matches:
-        return Search(tuple(matches))
+        return WordMatches(tuple(matches))
 
     names = {word.name.rpartition(".")[2] for words in words_by_policy.values() for word in words}
-    return Search((), hint=nearest(text, sorted(names)))
+    return WordMatches((), hint=nearest(text, sorted(names)))
 
 
 def _mentions_all(word: Word, terms: list[str]) -> bool:

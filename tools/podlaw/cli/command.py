@@ -31,7 +31,7 @@ class Command:
 
 
 @dataclass(frozen=True, slots=True)
-class Group:
+class CommandGroup:
     """A command that only holds others; ``members`` are the names of their modules."""
 
     name: str
@@ -39,7 +39,7 @@ class Group:
     members: tuple[str, ...]
 
 
-def declared(module: str) -> Command | Group:
+def declared(module: str) -> Command | CommandGroup:
     """Return what ``commands/MODULE_arguments.py`` declares."""
-    command: Command | Group = import_module(f"podlaw.cli.commands.{module}_arguments").COMMAND
+    command: Command | CommandGroup = import_module(f"podlaw.cli.commands.{module}_arguments").COMMAND
     return command

@@ -1,6 +1,5 @@
 """Collects deaths: joins the status, the conditions and the events of a Pod by its UID.
 
-A *death* is the eviction of a Pod or the kill of a container. A *report* is a status, a condition or an event.
 ``death_sign`` asks the rules what a report shows: "eviction", "kill", "probeKill", "failedProbe" or nothing.
 """
 

@@ -1,7 +1,6 @@
 """Collects the symptoms of an object and of everything that it controls.
 
-A *report* is a status, a condition or an event, and a *symptom* is a problem that it shows. A symptom is a *failure*
-unless it is over or may pass by itself. A *death* is the eviction of a Pod or the kill of a container.
+A symptom is a *failure* unless it is over or may pass by itself.
 """
 
 from collections.abc import Iterator

@@ -1,7 +1,6 @@
 """Merges the deaths of a workload that have one cause, so that it is explained only once.
 
-A *death* is the eviction of a Pod or the kill of a container. It is *settled* if its advice has no steps left to take.
-Its *aftermath* are the new Pods that the node rejects while the pressure lasts.
+A death's *aftermath* is the new Pods that the node rejects while the pressure lasts.
 """
 
 from collections.abc import Sequence

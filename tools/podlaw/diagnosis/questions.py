@@ -1,8 +1,4 @@
-"""Asks the shipped rules in ``rules/diagnosis`` what the reports of a cluster mean.
-
-A *report* is a status, a condition or an event, and a *death* is an eviction or the kill of a container. A *topic* is a
-value of :class:`podlaw.diagnosis.symptoms.Topic`.
-"""
+"""Asks the shipped rules in ``rules/diagnosis`` what the reports of a cluster mean."""
 
 from collections.abc import Mapping
 from functools import cache, lru_cache

@@ -1,4 +1,4 @@
-"""Checks the running Pods of a namespace under the limits in files, as ``podlaw audit --limit-ranges`` does."""
+"""Checks the running Pods of a namespace under the constraints in files, as ``podlaw audit --limit-ranges`` does."""
 
 from collections.abc import Iterator, Sequence
 from typing import Final
@@ -16,7 +16,7 @@ _NOTE: Final = "This Pod runs. The rejection applies to the one that replaces it
 
 
 def replacements_in(unit: Documents, inventory: Inventory, wanted: pb.EvaluateRequest, ask: Ask) -> list[Replacement]:
-    """Evaluate the Pods that would replace the running ones, in the namespaces whose limits the files change."""
+    """Evaluate the Pods that would replace the running ones, in the namespaces whose constraints the files change."""
     pods = (
         pod
         for namespace in sorted(namespaces_limited_anew(unit, inventory))

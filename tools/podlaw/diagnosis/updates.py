@@ -1,7 +1,6 @@
 """Treats an object in a file as an update if the cluster already has it.
 
-The *stored* or *previous* version is the one in the cluster. The *subjects* of an object are what the rules evaluate
-for it, such as the Pod of a Deployment. A *unit* holds the files that are deployed together.
+The previous version is the one in the cluster.
 """
 
 from dataclasses import replace
@@ -114,7 +113,7 @@ def _read_stored(manifest: Subject, inventory: Inventory, state: ClusterState, *
 def _resources_in_quotas(state: ClusterState, namespace: str) -> set[str]:
     """Return what the quotas of a namespace limit, such as "jobs" for ``count/jobs.batch``."""
     resources: set[str] = set()
-    for quota in state.limits_in(namespace, QUOTA):
+    for quota in state.constraints_in(namespace, QUOTA):
         hard = at(quota.value, ("spec", "hard"))
         if isinstance(hard, dict):
             resources.update(key.removeprefix("count/").partition(".")[0] for key in hard)
@@ -196,7 +195,7 @@ def is_unchanged(subject: Subject, state: ClusterState) -> bool:
     return previous is not None and previous.value == subject.value and last_applied(previous.value) is not None
 
 
-def namespaces_with_new_limits(unit: Documents, inventory: Inventory) -> set[str]:
+def namespaces_with_new_constraints(unit: Documents, inventory: Inventory) -> set[str]:
     """Return the namespaces for which the files add or change a LimitRange, a ResourceQuota or a class."""
     namespaces = set()
     for manifest in unit.state.objects:
@@ -221,8 +220,8 @@ def _is_in_force(limit: Subject, inventory: Inventory) -> bool:
 
 
 def namespaces_limited_anew(unit: Documents, inventory: Inventory) -> set[str]:
-    """Return the namespaces with new limits for which the files have a LimitRange or a quota, not just a class."""
+    """Return the namespaces with new constraints for which the files have a LimitRange or a quota, not just a class."""
     limited = {item.namespace for item in unit.state.objects if item.source is not None and item.kind in LIMITING}
     if not limited:
         return set()
-    return limited & namespaces_with_new_limits(unit, inventory)
+    return limited & namespaces_with_new_constraints(unit, inventory)

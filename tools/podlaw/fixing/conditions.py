@@ -1,7 +1,7 @@
 """Tells the rules in ``rules/fixes`` what a change of files does to an object, and returns their judgement.
 
-An *amount* is a request or limit. The rules judge the new amounts, and separately the files and lines to change. An
-*objection* to either means that ``--fix`` leaves the change to a person.
+The rules judge the new amounts, and separately the files and lines to change. An objection to either means that
+``--fix`` leaves the change to a person.
 """
 
 from collections import defaultdict
@@ -160,7 +160,9 @@ class Conditions:
         }
 
     def _describe_amount(self, answer: Answer, amount: Moved) -> dict[str, Any]:
-        *resources_path, side, resource = steps_of(amount.path)  # such as spec.containers[0].resources.limits.cpu
+        *resources_path, requirement, resource = steps_of(
+            amount.path
+        )  # such as spec.containers[0].resources.limits.cpu
         container = at(answer.subject.value, tuple(resources_path[:-1]))
 
         old = amount.old
@@ -171,7 +173,7 @@ class Conditions:
             "field": amount.path,
             "container": text_at(container, "name"),
             "keepsRunning": "initContainers" not in resources_path or text_at(container, "restartPolicy") == "Always",
-            "side": side,
+            "side": requirement,
             "resource": resource,
             "direction": direction(old, amount.new),
             "old": None if quantity_of(old) is None else old,

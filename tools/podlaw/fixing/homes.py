@@ -1,8 +1,6 @@
 """Tells the user where to make a change that podlaw does not write itself.
 
-That place is the *home* of the change. For an amount in a base that several overlays share, it is "a patch in
-overlays/prod/kustomization.yaml". A *unit* is what is deployed together, such as that overlay, and a *job* is one run
-of Helm or Kustomize for it.
+For an amount in a base that several overlays share, that is "a patch in overlays/prod/kustomization.yaml".
 """
 
 from collections import defaultdict

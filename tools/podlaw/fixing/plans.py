@@ -1,8 +1,4 @@
-"""Finds the fixes that are safe together. Each is tried in a draft of the files, which is rendered and evaluated.
-
-A *proposal* is the set of changes in files that one object needs. A *draft* is the input with some proposals applied
-but not saved, and a *run* holds the answers about a draft.
-"""
+"""Finds the fixes that are safe together. Each is tried in a draft of the files, which is rendered and evaluated."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
@@ -21,13 +17,13 @@ from podlaw.fixing.homes import Homes
 from podlaw.fixing.probes import has_effect
 from podlaw.fixing.proposals import Computed, NoProposal, Proposal, changes_of, files_of, proposal_for
 from podlaw.fixing.review import Key, Run
-from podlaw.fixing.trials import Evaluate, Trials, is_rewritten
+from podlaw.fixing.trials import Evaluate, ProposalTrials, is_rewritten
 from podlaw.manifests.subjects import Written
 from podlaw.repositories.drafts import Draft
 from podlaw.v1 import policy_pb2 as pb
 
 
-class Left(NamedTuple):
+class Unfixed(NamedTuple):
     """A rejected object that is left as it is, and why.
 
     ``home`` is where its change belongs, if not at the line of the amount. The fields after it are those of
@@ -57,7 +53,7 @@ class Plan:
     before: Run
     after: Run
     draft: Draft
-    left: list[Left] = field(default_factory=list)
+    left: list[Unfixed] = field(default_factory=list)
     changed: list[Changed] = field(default_factory=list)
 
     @property
@@ -66,7 +62,7 @@ class Plan:
         return [change.old for change in self.changed if not change.new.refused]
 
 
-class Planner:
+class FixPlanner:
     """Makes a plan; no file is written.
 
     ``whole`` evaluates all of the input, and ``selected`` the objects to fix. They are the same function unless the
@@ -80,13 +76,13 @@ class Planner:
         self._evaluate_selected = selected
         self._evaluate_whole = whole
         self._selects_all = selected is whole
-        self._trials = Trials(files, Draft(folder), rules, whole)
+        self._trials = ProposalTrials(files, Draft(folder), rules, whole)
 
     def plan(self) -> Plan:
         """Try fixes until no further one is safe, so that a plan for its result would be empty."""
         plan = self._start_plan()
         if plan.before.documents.errors:
-            plan.left = [Left(answer, AFTER_ERROR) for answer in plan.before.answers.values() if answer.refused]
+            plan.left = [Unfixed(answer, AFTER_ERROR) for answer in plan.before.answers.values() if answer.refused]
             return plan
 
         while True:
@@ -109,7 +105,7 @@ class Planner:
         run = self._trials.original if self._selects_all else self._evaluate_selected(draft)
         return Plan(before=run, after=run, draft=draft)
 
-    def _propose_fixes(self, run: Run) -> tuple[dict[Proposal, list[Key]], list[Left]]:
+    def _propose_fixes(self, run: Run) -> tuple[dict[Proposal, list[Key]], list[Unfixed]]:
         """Return the proposals that are worth a trial, each with its objects, and the rejected objects without one."""
         proposals: dict[Proposal, list[Key]] = defaultdict(list)
         left = []
@@ -117,7 +113,7 @@ class Planner:
             if not answer.refused:
                 continue
             if not changes_of(answer):
-                left.append(Left(answer, "podlaw has no amount to propose; `evaluate` says what is wrong"))
+                left.append(Unfixed(answer, "podlaw has no amount to propose; `evaluate` says what is wrong"))
                 continue
 
             outcome = self._propose_fix(key, answer)
@@ -148,7 +144,7 @@ class Planner:
                 return Objection(obstacle)
         return trials.failures.get(proposal, proposal)
 
-    def _explain_objection(self, key: Key, answer: Answer, objection: Objection) -> Left:
+    def _explain_objection(self, key: Key, answer: Answer, objection: Objection) -> Unfixed:
         """Say why an object stays as it is, and where a person could change it."""
         trials = self._trials
         judgement = trials.conditions.judge(answer, answer.after_changes)
@@ -159,7 +155,7 @@ class Planner:
 
         proposal = trials.latest_proposals.get(key, frozenset())
         home = Homes(trials.draft, self._files, trials.conditions).find(answer, proposal, objection)
-        return Left(answer, reason, home, judgement.other_ways, judgement.builds_on_slip, judgement.effects)
+        return Unfixed(answer, reason, home, judgement.other_ways, judgement.builds_on_slip, judgement.effects)
 
     def _choose_group(self, proposals: Mapping[Proposal, list[Key]], run: Run) -> list[Proposal]:
         """Return proposals to try together: they agree, can be written, and have amounts that the rules allow."""

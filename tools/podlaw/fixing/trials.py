@@ -3,9 +3,8 @@
 A trial renders and evaluates the whole input, so many proposals are tried at once. If something gets worse, the
 proposals that can be blamed are dropped, and the rest is tried again. If none can be blamed, the group is bisected.
 
-A *proposal* is the set of changes in files that one object needs. A *draft* is the input with some proposals applied,
-and a *run* holds the answers about it. A *unit* is what is deployed together; the *suspects* for a harm in a unit are
-the proposals that can have changed it. A *watched* chart is also rendered with the values files that no unit names.
+The *suspects* for a harm in a unit are the proposals that can have changed it. A *watched* chart is also rendered with
+the values files that no unit names.
 """
 
 from collections import defaultdict
@@ -22,7 +21,7 @@ from podlaw.fixing.conditions import Conditions, Objection, moved_amounts
 from podlaw.fixing.files import WritableFiles
 from podlaw.fixing.proposals import Proposal, changes_of, fields_of, files_of, with_proposals
 from podlaw.fixing.review import Key, Run, find_harms
-from podlaw.fixing.users import Difference, UncheckedUsers, changed_user, differences, side_effects, written_change
+from podlaw.fixing.users import RunDifference, UncheckedUsers, changed_user, differences, side_effects, written_change
 from podlaw.manifests.json_path import at, steps_of
 from podlaw.manifests.rewriting import RewriteError
 from podlaw.manifests.subjects import Written
@@ -32,14 +31,14 @@ from podlaw.repositories.drafts import Draft
 Evaluate = Callable[[Draft], Run]
 _Objects = Mapping[Proposal, list[Key]]
 """The objects that each proposal is meant to fix."""
-_SideEffects = Mapping[str, list[Difference]]
+_SideEffects = Mapping[str, list[RunDifference]]
 """The fields that change although no rejection asks for it, by unit."""
 _Harms = dict[Key | None, Objection]
 """What gets worse, by object. None stands for the input as a whole."""
 _Failures = dict[Proposal, Objection]
 
 
-class Trials:
+class ProposalTrials:
     """Collects safe proposals in ``draft``, and the others in ``failures``.
 
     The caller enters what it proposes for each object in ``latest_proposals``, whether or not that is tried.
@@ -176,7 +175,7 @@ class Trials:
     def _evaluate_unchanged(self, watched: frozenset[Path]) -> Run:
         return self._evaluate(replace(self.draft, files={}, watched=watched))
 
-    def _find_random_fields(self, watched: frozenset[Path]) -> set[Difference]:
+    def _find_random_fields(self, watched: frozenset[Path]) -> set[RunDifference]:
         """Return the fields that differ between two renderings of unchanged charts, such as random passwords."""
         charts = {job.file for job in self.draft.readers_of(watched)}
         other_renderings = {key: result for key, result in self.draft.renderings.items() if key.file not in charts}
@@ -248,9 +247,9 @@ class Trials:
 
     def _trace_side_effects(
         self, group: Sequence[Proposal], after: Run, effects: _SideEffects
-    ) -> dict[Proposal, Difference]:
+    ) -> dict[Proposal, RunDifference]:
         """Return the first known side effect of each proposal. A sole suspect has caused all effects in its unit."""
-        first_effects: dict[Proposal, Difference] = {}
+        first_effects: dict[Proposal, RunDifference] = {}
         for unit, suspects in self._find_suspects(group, effects).items():
             for effect in effects[unit]:
                 cause = written_change(effect, self._baseline, after)

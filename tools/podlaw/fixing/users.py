@@ -1,8 +1,8 @@
 """Finds what else uses the lines that a fix changes.
 
 If two Deployments take their limits from one value of a chart, the fix of one changes the other: a *side effect*.
-Comparing the *runs*, the evaluations before and after the fix, shows such users. :class:`UncheckedUsers` finds those
-that no run includes, such as an overlay that does not render.
+Comparing the runs before and after the fix shows such users. :class:`UncheckedUsers` finds those that no run includes,
+such as an overlay that does not render.
 """
 
 import re
@@ -32,7 +32,7 @@ _CHECKSUM: Final = re.compile("[0-9a-f]{32,}")
 _AMOUNT_KEYS: Final = ("requests", "limits")
 
 
-class Difference(NamedTuple):
+class RunDifference(NamedTuple):
     """A field that differs between two runs. The path is empty if only one of them has the object."""
 
     key: Key
@@ -46,12 +46,12 @@ class User(NamedTuple):
     state: str
 
 
-def differences(before: Run, after: Run) -> set[Difference]:
+def differences(before: Run, after: Run) -> set[RunDifference]:
     """Return the fields in which two runs differ."""
-    fields = {Difference(key, ()) for key in before.objects.keys() ^ after.objects.keys()}
+    fields = {RunDifference(key, ()) for key in before.objects.keys() ^ after.objects.keys()}
     for key in before.objects.keys() & after.objects.keys():
         for path in _differing_paths(before.objects[key].value, after.objects[key].value, ()):
-            fields.add(Difference(key, path))
+            fields.add(RunDifference(key, path))
     return fields
 
 
@@ -68,7 +68,7 @@ def _differing_paths(old: Any, new: Any, path: Steps) -> Iterator[Steps]:
         yield path
 
 
-def side_effects(before: Run, after: Run, random_fields: Callable[[], set[Difference]]) -> list[Difference]:
+def side_effects(before: Run, after: Run, random_fields: Callable[[], set[RunDifference]]) -> list[RunDifference]:
     """Return the changed fields that no rejection asks for, except those that differ in each rendering."""
     changed_fields = differences(before, after)
     changed_objects = {field.key for field in changed_fields}
@@ -120,7 +120,7 @@ def _rewritten_amounts(old: Answer, new: Answer) -> Iterator[str]:
             yield path
 
 
-def written_change(effect: Difference, before: Run, after: Run) -> FieldChange | None:
+def written_change(effect: RunDifference, before: Run, after: Run) -> FieldChange | None:
     """Return the line that a changed field can be traced to, with its new amount."""
     old = before.objects.get(effect.key)
     new = after.objects.get(effect.key)
@@ -133,7 +133,7 @@ def written_change(effect: Difference, before: Run, after: Run) -> FieldChange |
     return FieldChange(written._replace(file=real(written.file)), str(at(new.value, effect.path)))
 
 
-def changed_user(effect: Difference, before: Run, after: Run) -> User:
+def changed_user(effect: RunDifference, before: Run, after: Run) -> User:
     """Name the object that a side effect changes. The field is named too, unless it is a request or limit."""
     key, path = effect
     subject = before.objects.get(key) or after.objects[key]
@@ -169,7 +169,7 @@ class UncheckedUsers:
             if not job.is_rendered:
                 yield User(job.unit, "not rendered")
 
-        for cluster in sorted(self._clusters_without_limits(answer)):
+        for cluster in sorted(self._clusters_without_limit_ranges(answer)):
             yield User(f"{answer.unit} in cluster {cluster}", "changed")
 
         folders = {job.file.parent for job in readers} | {file.parent for file in edited}
@@ -184,7 +184,7 @@ class UncheckedUsers:
                 if matches(kind, name) and not _is_variant(real(file), edited):
                     yield User(file, "not checked")
 
-    def _clusters_without_limits(self, answer: Answer) -> set[str]:
+    def _clusters_without_limit_ranges(self, answer: Answer) -> set[str]:
         """Return the clusters that get an object but not all of its LimitRanges, and so may not need the fix."""
         clusters: set[str] = set()
         for limit_range in answer.applied_ranges:

@@ -1,7 +1,7 @@
 """Counts the answers about the objects in a part of a file.
 
-A *fact* is a tuple of texts whose first names its kind, such as ``("answered", "Pod")``. An audit has one *side*, or
-two that it compares, such as two Kubernetes versions. With one side, ``old`` and ``new`` are the same result.
+A tally counts tuples of texts whose first names their kind, such as ``("answered", "Pod")``. If an audit has only one
+side, ``old`` and ``new`` are the same result.
 """
 
 from collections import Counter

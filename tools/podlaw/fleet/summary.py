@@ -1,6 +1,6 @@
 """Sums up a tally: what is refused or changes, by cause, by namespace and by workload.
 
-A *tally* counts *facts*, which are tuples such as ``("answered", "Pod")``: a kind, then the fields in :data:`FIELDS`.
+A tally counts *facts*, which are tuples such as ``("answered", "Pod")``: a kind, then the fields in :data:`FIELDS`.
 The *source* of a fact says whether its Pods are running, or only planned in the template of a workload.
 """
 

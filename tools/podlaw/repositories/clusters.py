@@ -45,7 +45,7 @@ def split_by_cluster(
 
     ``destinations`` has the clusters of each file, and ``plain_unit`` names the unit of the files that belong to no
     other. Two arguments are changed in place: ``groups``, the files of each unit, and ``outer_units``, the ordered set
-    of units whose limits it inherits. A new unit inherits from the one that its files came from.
+    of units whose constraints it inherits. A new unit inherits from the one that its files came from.
     """
     if not destinations:
         return {}

@@ -1,7 +1,4 @@
-"""Renders a draft: what it changes is copied to a temporary folder, so the repository stays as it is.
-
-A *draft* is the input with the unsaved edits of ``--fix``, and a *job* is one run of Helm or Kustomize.
-"""
+"""Renders a draft: what it changes is copied to a temporary folder, so the repository stays as it is."""
 
 import os
 import shutil
@@ -18,7 +15,7 @@ from podlaw.repositories.discovery import Discovery
 from podlaw.repositories.drafts import Draft, DraftJob, RenderingKey
 from podlaw.repositories.files import Files, is_within, real
 from podlaw.repositories.programs import RenderError
-from podlaw.repositories.rendering import Job, Renderer
+from podlaw.repositories.rendering import Renderer, RenderJob
 
 Result = list[Source] | RenderError
 
@@ -32,13 +29,13 @@ class DraftRenderer(Renderer):
         self._names = names
         self._draft = draft
 
-    def render(self, jobs: Sequence[Job]) -> Generator[Result, None, None]:
+    def render(self, jobs: Sequence[RenderJob]) -> Generator[Result, None, None]:
         """Yield the objects of each job, or why there are none."""
         renderings = self._draft.renderings
         keys = [self._key_of(job) for job in jobs]
 
-        in_place: dict[RenderingKey, Job] = {}
-        in_copies: dict[RenderingKey, Job] = {}
+        in_place: dict[RenderingKey, RenderJob] = {}
+        in_copies: dict[RenderingKey, RenderJob] = {}
         for key, job in zip(keys, jobs, strict=True):
             if key in renderings:
                 continue
@@ -56,7 +53,7 @@ class DraftRenderer(Renderer):
         for key in keys:
             yield renderings[key]
 
-    def _register(self, job: Job, result: Result) -> None:
+    def _register(self, job: RenderJob, result: Result) -> None:
         """Tell the draft what a job reads, so that the users of an edited file can be found."""
         self._draft.jobs[job.unit.name, job.file] = DraftJob(
             unit=job.unit.name,
@@ -67,18 +64,18 @@ class DraftRenderer(Renderer):
             render=partial(self._render_alone, job),
         )
 
-    def _render_alone(self, job: Job, draft: Draft) -> Result:
+    def _render_alone(self, job: RenderJob, draft: Draft) -> Result:
         (result,) = DraftRenderer(self._discovery, self._names, draft).render([job])
         return result
 
-    def _key_of(self, job: Job) -> RenderingKey:
+    def _key_of(self, job: RenderJob) -> RenderingKey:
         edits = []
         if self._draft.files:
             inputs = with_link_targets(self.inputs(job))
             edits = [(file, data) for file, data in self._draft.files.items() if is_within(file, inputs)]
         return RenderingKey(job.file, job.unit, frozenset(edits))
 
-    def _render_copies(self, jobs: Sequence[Job]) -> Iterator[Result]:
+    def _render_copies(self, jobs: Sequence[RenderJob]) -> Iterator[Result]:
         copies = _Copies(self._files.is_relative, root=real(tempfile.mkdtemp(dir=self._draft.folder)))
         self._copy_inputs(jobs, copies)
         _copy_links(jobs, copies)
@@ -91,7 +88,7 @@ class DraftRenderer(Renderer):
             else:
                 yield [copies.trace_to_originals(source) for source in result]
 
-    def _copy_inputs(self, jobs: Sequence[Job], copies: "_Copies") -> None:
+    def _copy_inputs(self, jobs: Sequence[RenderJob], copies: "_Copies") -> None:
         """Copy what jobs read, with the changes of the draft."""
 
         def copy_file(source: Path | str, target: Path | str) -> None:
@@ -139,15 +136,15 @@ class _Copies(Files):
         return written._replace(file=self.original(written.file)) if written else None
 
 
-def _redirect_job(job: Job, copies: _Copies, discovery: Discovery) -> Job:
+def _redirect_job(job: RenderJob, copies: _Copies, discovery: Discovery) -> RenderJob:
     """Return a job that reads the copies instead of the originals."""
     folder = copies.of(job.folder)
     values = tuple(str(copies.of(real(name))) for name in job.unit.values)
     kustomizations = discovery.kustomizations.closure([folder]) if job.kustomizations else ()
-    return Job(folder, replace(job.unit, values=values), kustomizations)
+    return RenderJob(folder, replace(job.unit, values=values), kustomizations)
 
 
-def _copy_links(jobs: Sequence[Job], copies: _Copies) -> None:
+def _copy_links(jobs: Sequence[RenderJob], copies: _Copies) -> None:
     """Copy the links through which kustomizations may reach their files: those below them, and in the folders above."""
     folders = {kustomization.file.parent for job in jobs for kustomization in job.kustomizations}
     links = list(_links_below(folders))

@@ -83,7 +83,7 @@ class _Patch(NamedTuple):
 class KustomizationMap(SourceMap):
     """Traces the output of Kustomize to the last patch that sets a field, else to the resource.
 
-    ``parts`` are the kustomization and all that it includes. In the methods, ``text`` is a rendered object, and
+    ``parts`` are the one that is built and all that it includes. In the methods, ``text`` is a rendered object, and
     ``file`` the resource that it comes from.
     """
 
@@ -174,7 +174,7 @@ class KustomizationMap(SourceMap):
         kinds = self._kind_history(file, text)
 
         bypassed: set[Path] = set()
-        if file != self._kustomizations[0].file:  # what comes from elsewhere may have passed through any part
+        if file != self._kustomizations[0].file:  # what comes from elsewhere may have passed through any of them
             bypassed = self._bypassed(file, names[0], text_at(decode_object(text), "metadata", "namespace"))
 
         on_its_way = (patch for patch in self._patches if patch.kustomization not in bypassed)

@@ -1,4 +1,4 @@
-"""Tells which parts of a kustomization an object has passed through, if several include its file.
+"""Tells which of the included kustomizations an object has passed through, if several include its file.
 
 Say that two overlays include one base, and add the prefixes ``eu-`` and ``us-``. The object ``eu-web`` has then
 *bypassed* the second overlay, so the patches there cannot have set its fields.
@@ -13,7 +13,7 @@ from podlaw.repositories.kustomizations import Kustomization
 
 
 class Overlays:
-    """A kustomization and all that it includes: its *parts*. It has been built, so they form no cycle."""
+    """A kustomization and all that it includes. It has been built, so they form no cycle."""
 
     def __init__(self, kustomizations: Sequence[Kustomization], new_names: Mapping[Path, Iterable[str]]) -> None:
         """``new_names`` maps the file of each part to the names that its patches give to objects."""
@@ -32,7 +32,7 @@ class Overlays:
         if not scores:
             return set()
 
-        # Of two parts that include the file side by side, the one that explains more of the name has the object.
+        # Of two overlays that include the file side by side, the one that explains more of the name has the object.
         def is_outdone(overlay: Path) -> bool:
             siblings = (other for other in scores if overlay not in below[other] and other not in below[overlay])
             return any(scores[other] > scores[overlay] for other in siblings)

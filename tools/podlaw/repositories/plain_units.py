@@ -1,7 +1,7 @@
-"""Divides the files that need no rendering into units, and finds the limits among them that apply to all.
+"""Divides the files that need no rendering into units, and finds the constraints among them that apply to all.
 
-A *unit* is what is deployed together, and *limits* are LimitRanges and ResourceQuotas. All files are one unit, except
-for *separate* folders, such as ``dev`` and ``prod`` with the same objects, and files that go to different clusters.
+All files are one unit, except for *separate* folders, such as ``dev`` and ``prod`` with the same objects, and files
+that go to different clusters.
 """
 
 from collections import defaultdict
@@ -15,25 +15,25 @@ from podlaw.manifests.state import EVERYWHERE
 from podlaw.manifests.subjects import LIMITING, Source
 from podlaw.progress import logged
 from podlaw.repositories.clusters import split_by_cluster
-from podlaw.repositories.discovery import Layout
+from podlaw.repositories.discovery import InputLayout
 from podlaw.repositories.environments import environments
 from podlaw.repositories.files import real
-from podlaw.repositories.named_limits import configured_sources, named_files
-from podlaw.repositories.shared_limits import Shared
+from podlaw.repositories.named_constraints import configured_sources, named_files
+from podlaw.repositories.shared_constraints import Shared
 from podlaw.repositories.units import PLAIN, UnitReader
 
 
 class PlainFiles:
     """The plain files of the input, and those that the settings name under ``limitRanges`` and ``namespaces``."""
 
-    def __init__(self, layout: Layout, reader: UnitReader) -> None:
+    def __init__(self, layout: InputLayout, reader: UnitReader) -> None:
         self._layout = layout
         self._reader = reader
         self._settings = reader.settings
         self._configured = configured_sources(reader.settings)
 
     def read_units(self, destinations: Mapping[Path, set[str]]) -> list[Documents]:
-        """Return the unit ``plain files``, then one for each separate folder or cluster, with the limits above it.
+        """Return the unit ``plain files``, then one for each separate folder or cluster, with the constraints above it.
 
         ``destinations`` has the clusters that each file is deployed to, if there are several.
         """
@@ -49,11 +49,11 @@ class PlainFiles:
         units = {name: self._reader.read(group, name) for name, group in logged(groups.items(), len(groups), "read")}
         for name, unit_clusters in clusters.items():
             units[name].clusters = unit_clusters
-        _inherit_limits(units, outer_units)
+        _inherit_constraints(units, outer_units)
         return list(units.values())
 
-    def find_common_limits(self, names: Sequence[str], plain_unit: Documents) -> Shared:
-        """Return what applies to all units: the settings, named files, and named folders that only hold limits."""
+    def find_common_constraints(self, names: Sequence[str], plain_unit: Documents) -> Shared:
+        """Return what applies to all units: the settings, named files, and named folders that only hold constraints."""
         declared_paths = [real(path) for unit in self._settings.units for path in unit.paths]
         named, without_workloads = named_files(names, self._layout, plain_unit, self._layout.rendered + declared_paths)
         objects = [subject for subject in plain_unit.state.objects if subject.source and subject.source.label in named]
@@ -63,7 +63,7 @@ class PlainFiles:
         configured = self._reader.read(self._configured)
         objects += [subject for subject in configured.state.objects if subject.kind not in LIMITING]
 
-        # Limits without a namespace apply in all, unless workloads are in their file or an option names one.
+        # Constraints without a namespace apply in all, unless workloads are in their file or an option names one.
         sources = list(self._configured)
         if not self._reader.namespace:
             sources += without_workloads
@@ -122,8 +122,8 @@ def _group_by_folder(
     return groups, outer_units
 
 
-def _inherit_limits(units: Mapping[str, Documents], outer_units: Mapping[str, Iterable[str]]) -> None:
-    """Give each unit the limits of the units around it."""
+def _inherit_constraints(units: Mapping[str, Documents], outer_units: Mapping[str, Iterable[str]]) -> None:
+    """Give each unit the constraints of the units around it."""
     shared = {
         name: Shared(unit, unit.state.objects, unit.errors, unit.missing_constraints) for name, unit in units.items()
     }

@@ -22,8 +22,8 @@ from podlaw.repositories.sources import walk
 _MAX_PROGRAMS: Final = 4
 
 
-class Job(NamedTuple):
-    """A folder to render for a unit; ``parts`` are its kustomizations, none for a chart."""
+class RenderJob(NamedTuple):
+    """A folder to render for a unit; a chart has no ``kustomizations``."""
 
     folder: Path
     unit: UnitSettings
@@ -70,13 +70,13 @@ class Renderer:
                 charts.setdefault(name, []).append(folder)
         return charts
 
-    def inputs(self, job: Job) -> list[Path]:
+    def inputs(self, job: RenderJob) -> list[Path]:
         """Return the files and folders that a job reads."""
         if job.kustomizations:
             return [path for kustomization in job.kustomizations for path in kustomization.paths]
         return [*with_local_dependencies(job.folder, self._files), *map(real, job.unit.values)]
 
-    def render(self, jobs: Sequence[Job]) -> Generator[list[Source] | RenderError, None, None]:
+    def render(self, jobs: Sequence[RenderJob]) -> Generator[list[Source] | RenderError, None, None]:
         """Yield the objects of each job, or why there are none."""
         from concurrent.futures import ThreadPoolExecutor
 
@@ -90,7 +90,7 @@ class Renderer:
             self._cancelled.set()
             pool.shutdown(cancel_futures=True)
 
-    def _run_job(self, job: Job) -> list[Source] | RenderError:
+    def _run_job(self, job: RenderJob) -> list[Source] | RenderError:
         import tempfile
 
         roots = list(self._roots)
@@ -106,7 +106,7 @@ class Renderer:
             except RenderError as error:
                 return error
 
-    def _run_kustomize(self, job: Job, runner: Runner, roots: Sequence[Path]) -> list[Source]:
+    def _run_kustomize(self, job: RenderJob, runner: Runner, roots: Sequence[Path]) -> list[Source]:
         from podlaw.repositories.kustomization_maps import KustomizationMap
 
         require_inside([chart for kustomization in job.kustomizations for chart in kustomization.charts], roots)
@@ -115,7 +115,7 @@ class Renderer:
         output = build(job.kustomizations, runner, roots, self._capabilities)
         return list(KustomizationMap(self._files, job.kustomizations).sources(output, runner.folder))
 
-    def _run_helm(self, job: Job, runner: Runner, roots: Sequence[Path]) -> list[Source]:
+    def _run_helm(self, job: RenderJob, runner: Runner, roots: Sequence[Path]) -> list[Source]:
         from podlaw.repositories.chart_maps import ChartMap
 
         require_inside(self.inputs(job), roots)

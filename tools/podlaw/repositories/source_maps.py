@@ -169,7 +169,12 @@ def _sibling_amounts(resources: Any, resource: str | int) -> Sequence[FieldPath]
         return []
     if not resources:
         return [()]  # `resources: {}` itself shows the place
-    siblings = [(side, name) for side, amounts in resources.items() if isinstance(amounts, dict) for name in amounts]
+    siblings = [
+        (requirement, name)
+        for requirement, amounts in resources.items()
+        if isinstance(amounts, dict)
+        for name in amounts
+    ]
     return sorted(siblings, key=lambda keys: keys[1] != resource)
 
 

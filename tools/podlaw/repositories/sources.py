@@ -52,7 +52,7 @@ def _read_folder(folder: Path, names: Iterable[str]) -> Iterator[Source]:
     yield from listing.unread(names)
 
 
-class Listing(NamedTuple):
+class FolderListing(NamedTuple):
     """The files below a folder, the links to folders, why other entries cannot be read, and templates of any sort."""
 
     files: list[Path]
@@ -94,12 +94,12 @@ class Listing(NamedTuple):
                 yield Source(str(path), b"", is_discovered=True, template=data)
 
 
-def walk(folder: Path, suffixes: Container[str], excludes: Callable[[Path], bool] = lambda _: False) -> Listing:
+def walk(folder: Path, suffixes: Container[str], excludes: Callable[[Path], bool] = lambda _: False) -> FolderListing:
     """List the files below a folder whose suffix or whole name is among ``suffixes``, sorted by path.
 
     Links to folders are not followed. Left out are the folders of Git, npm, Go, CUE and virtual environments.
     """
-    listing = Listing([], [], {}, [])
+    listing = FolderListing([], [], {}, [])
 
     def note_error(error: OSError) -> None:
         listing.errors[Path(error.filename)] = str(error.strerror)

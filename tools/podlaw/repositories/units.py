@@ -1,7 +1,4 @@
-"""Renders and reads the files of a unit, and notes what cannot be checked.
-
-*Limits* are LimitRanges and ResourceQuotas.
-"""
+"""Renders and reads the files of a unit, and notes what cannot be checked."""
 
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import closing
@@ -21,7 +18,7 @@ from podlaw.repositories.files import Files, mentions
 from podlaw.repositories.gitops import Content
 from podlaw.repositories.patches import full_path, patch_files
 from podlaw.repositories.programs import RenderError
-from podlaw.repositories.rendering import Job, Renderer
+from podlaw.repositories.rendering import Renderer, RenderJob
 from podlaw.repositories.settings import UnitSettings
 from podlaw.repositories.sources import SUFFIXES, file_source, inside
 
@@ -35,7 +32,7 @@ class Unit(NamedTuple):
     """What is deployed together, before it is read: the folders to render, and the plain files."""
 
     settings: UnitSettings
-    jobs: list[Job]
+    jobs: list[RenderJob]
     plain: list[Source]
 
     @property
@@ -60,8 +57,8 @@ class UnitReader:
         """What each successful job has produced."""
         self.failed: set[Path] = set()
         """The folders that do not render."""
-        self.unrendered_limits = Documents()
-        """The limits in the files of those folders. Other units may be missing them."""
+        self.unrendered_constraints = Documents()
+        """The constraints in the files of those folders. Other units may be missing them."""
 
     def read(self, sources: Sequence[Source], unit: str = "", namespace: str = "") -> Documents:
         """Read files and rendered objects as one unit, with the changes of the draft if there is one."""
@@ -111,7 +108,7 @@ class UnitReader:
                 self._note_success(job, set(result), documents)
         return documents
 
-    def _note_success(self, job: Job, rendered: set[Source], documents: Documents) -> None:
+    def _note_success(self, job: RenderJob, rendered: set[Source], documents: Documents) -> None:
         subjects = [subject for subject in documents.subjects if subject.source in rendered]
         self.renderings.append(Content(job.folder, subjects, documents, job.unit))
 
@@ -122,7 +119,7 @@ class UnitReader:
             reason = "it creates no Pods with its default values: name others in podlaw.yaml"
             documents.unchecked.append(Notice(f"Chart {folder}", reason, self._files.label(job.file)))
 
-    def _note_failure(self, job: Job, error: RenderError, documents: Documents) -> None:
+    def _note_failure(self, job: RenderJob, error: RenderError, documents: Documents) -> None:
         """Note that a folder is not checked. If a broken manifest is the cause, that is an error."""
         self.failed.add(job.folder)
         kind = "Kustomization" if job.kustomizations else "Chart"
@@ -134,9 +131,11 @@ class UnitReader:
         documents.errors += self.read(list(self._find_broken_files(job, error))).errors
 
         reason = f"{title} is not rendered: correct that first"
-        self.unrendered_limits.subjects += [replace(limit, unchecked=reason) for limit in self._find_limits(job)]
+        self.unrendered_constraints.subjects += [
+            replace(constraint, unchecked=reason) for constraint in self._find_constraints(job)
+        ]
 
-    def _find_broken_files(self, job: Job, error: RenderError) -> Iterator[Source]:
+    def _find_broken_files(self, job: RenderJob, error: RenderError) -> Iterator[Source]:
         """Yield the resources and kustomizations of a job that cannot be decoded."""
         files = self._files
         if error.detail:  # else podlaw already knows the cause, such as a missing program
@@ -148,8 +147,8 @@ class UnitReader:
             if not kustomization.fields and not kustomization.is_template:
                 yield file_source(Path(files.label(kustomization.file)))
 
-    def _find_limits(self, job: Job) -> Iterator[Subject]:
-        """Yield the limits in the files of a kustomization, each in the namespace that it probably gets."""
+    def _find_constraints(self, job: RenderJob) -> Iterator[Subject]:
+        """Yield the constraints in the files of a kustomization, each in the namespace that it probably gets."""
         inherited: dict[Path, str] = {}
         for kustomization in job.kustomizations:
             # The namespace of an overlay wins over those of its bases.
@@ -165,7 +164,7 @@ class UnitReader:
                         yield replace(subject, namespace=namespace or subject.namespace)
 
 
-def _may_need_values(job: Job) -> bool:
+def _may_need_values(job: RenderJob) -> bool:
     """Whether a job renders a chart with only its default values, and the templates have Pods."""
     if job.kustomizations or job.unit.values:
         return False

@@ -5,16 +5,16 @@ from itertools import chain
 from typing import Final
 
 from podlaw.manifests.contents import Documents
-from podlaw.manifests.notices import UNUSED_LIMITS, UNUSED_PATCH, Notice
+from podlaw.manifests.notices import UNUSED_CONSTRAINTS, UNUSED_PATCH, Notice
 from podlaw.manifests.subjects import LIMITING
-from podlaw.repositories.discovery import Layout
+from podlaw.repositories.discovery import InputLayout
 from podlaw.repositories.files import Files, real
 from podlaw.repositories.units import Unit, UnitReader
 
 _UNLISTED: Final = "no kustomization deploys it: if it is applied by hand, name it with -f"
 
 
-def note_unlisted(layouts: Sequence[Layout], reader: UnitReader, plain_unit: Documents) -> list[Documents]:
+def note_unlisted(layouts: Sequence[InputLayout], reader: UnitReader, plain_unit: Documents) -> list[Documents]:
     """Note and return the files that no kustomization uses: they may be patches, or may be applied by hand."""
     configured = set(map(real, reader.settings.around))
     contents = []
@@ -32,17 +32,19 @@ def note_unlisted(layouts: Sequence[Layout], reader: UnitReader, plain_unit: Doc
 
 
 def _describe_unlisted(file: str, content: Documents) -> Iterator[Notice]:
-    """Yield a notice for each limit in a file, and one for all the rest."""
-    limits = [subject for subject in content.subjects if subject.kind in LIMITING]
-    for limit in limits:
+    """Yield a notice for each constraint in a file, and one for all the rest."""
+    constraints = [subject for subject in content.subjects if subject.kind in LIMITING]
+    for constraint in constraints:
         advice = f"{_UNLISTED}; else add it to one"
-        yield Notice(limit.title, advice, limit.file, limit.line, name=UNUSED_LIMITS, kind=limit.kind)
+        yield Notice(
+            constraint.title, advice, constraint.file, constraint.line, name=UNUSED_CONSTRAINTS, kind=constraint.kind
+        )
 
-    if content.unchecked or len(content.subjects) > len(limits):
+    if content.unchecked or len(content.subjects) > len(constraints):
         yield Notice("Manifest", f"{_UNLISTED}; else exclude it", file, name=UNUSED_PATCH)
 
 
-def find_unused_components(layouts: Sequence[Layout], units: Sequence[Unit], files: Files) -> Iterator[Notice]:
+def find_unused_components(layouts: Sequence[InputLayout], units: Sequence[Unit], files: Files) -> Iterator[Notice]:
     """Yield a notice for each Component that no unit includes."""
     components = {file for layout in layouts for file in layout.components}
     included = {kustomization.file for unit in units for job in unit.jobs for kustomization in job.kustomizations}
@@ -51,7 +53,7 @@ def find_unused_components(layouts: Sequence[Layout], units: Sequence[Unit], fil
         yield Notice(f"Component {files.label(file.parent)}", advice, files.label(file), name=UNUSED_PATCH)
 
 
-def find_unused_values(layout: Layout, units: Sequence[Unit], files: Files) -> Iterator[Notice]:
+def find_unused_values(layout: InputLayout, units: Sequence[Unit], files: Files) -> Iterator[Notice]:
     """Yield a notice for each values file that no unit is rendered with."""
     used = {real(name) for unit in units for name in unit.settings.all_values}
     for file in layout.values:

@@ -1,8 +1,8 @@
-"""The changes of amounts that may solve a rejection. ``trials.py`` defines *amount*, *holder* and *side*.
+"""The changes of amounts that may solve a rejection.
 
-A finding's explanation guides the choice. Its keys are called *roles*: ``at`` is the rejected field or total,
-``observed`` its value, and ``atLeast`` and ``atMost`` are the *bounds* within which it passes. A *target* is a mapping
-with such roles: the explanation itself, or one that the rules about fixes derive from it.
+A finding's explanation guides the choice. ``at`` is the rejected field or total, ``observed`` its value, and
+``atLeast`` and ``atMost`` are the bounds within which it passes. A *target* is a mapping with these keys: the
+explanation itself, or one that the rules about fixes derive from it.
 """
 
 from collections.abc import Iterator, Mapping
@@ -18,8 +18,8 @@ from podlaw.analysis.fixes.trials import (
     direction,
     holder_of,
     path_of,
+    requirement_of,
     resource_of,
-    side_of,
     text_at,
 )
 from podlaw.engine.values.functions import quantity_of
@@ -48,14 +48,14 @@ def options(trials: Trials, finding: Finding, changes: Amounts) -> Iterator[Amou
 def dictated(trials: Trials) -> Amounts:
     """Return the changes for all rejections that leave no choice: their amounts move to their bounds."""
     changes: Amounts = {}
-    sides = dict.fromkeys(steps[-1] for steps in trials.lists)
+    requirements = dict.fromkeys(steps[-1] for steps in trials.lists)
     for finding in trials.rejections(trials.start):
         holder, resource = trials.group(finding)
         if holder is None or trials.rules.remedy(finding) != "amount":
             continue
 
         explanation = finding.explanation
-        request_and_limit = [((*holder, side), resource) for side in sides]
+        request_and_limit = [((*holder, requirement), resource) for requirement in requirements]
         bound = explanation.get("atMost") or explanation.get("atLeast", "")
         bound = in_units_of(bound, map(trials.written, request_and_limit))
         for amount in request_and_limit:
@@ -76,16 +76,16 @@ def _may_matter(trials: Trials, holder: Steps | None, other: Steps) -> bool:
 
 
 def _summands(quantities: Mapping[Amount, Quantity | None]) -> Iterator[tuple[object, list[Quantity | None]]]:
-    """Yield the amounts of each side that a total may add up: all, those of one list of containers, or a single one."""
-    for side in dict.fromkeys(map(side_of, quantities)):
-        of_side = {steps: quantity for (steps, _), quantity in quantities.items() if steps[-1] == side}
-        yield side, list(of_side.values())
+    """Yield the amounts of each requirement that a total may add up: all, one list of containers, or one alone."""
+    for requirement in dict.fromkeys(map(requirement_of, quantities)):
+        of_requirement = {steps: quantity for (steps, _), quantity in quantities.items() if steps[-1] == requirement}
+        yield requirement, list(of_requirement.values())
 
         # The second step of a path is a field of the spec, such as `initContainers`.
-        for spec_field in dict.fromkeys(steps[1] for steps in of_side):
-            yield side, [quantity for steps, quantity in of_side.items() if steps[1] == spec_field]
+        for spec_field in dict.fromkeys(steps[1] for steps in of_requirement):
+            yield requirement, [quantity for steps, quantity in of_requirement.items() if steps[1] == spec_field]
         # A single absent amount gets the whole total as its share.
-        yield side, [None]
+        yield requirement, [None]
 
 
 class _Proposer:
@@ -134,9 +134,9 @@ class _Proposer:
         wrong_way = "raise" if is_upper else "lower"
         moves = {amount: direction(self._current[amount], text) for amount, text in option.items()}
         moves = {amount: move for amount, move in moves.items() if move}
-        bounded = [amount for amount in self._current if side_of(amount) in explanation.get("at", "")]
+        bounded = [amount for amount in self._current if requirement_of(amount) in explanation.get("at", "")]
         if not self._is_absolute or not bounded:
-            # Any change may help, except for moving the rejected side further beyond its bound.
+            # Any change may help, except for moving the rejected requirement further beyond its bound.
             return any(amount not in bounded or move != wrong_way for amount, move in moves.items())
 
         if is_upper and self._is_about_all:
@@ -203,14 +203,14 @@ class _Proposer:
             if total is None:
                 continue
 
-            for side, summands in _summands(quantities):
+            for requirement, summands in _summands(quantities):
                 share_text = level(summands, total, is_upper=is_upper)
                 share = quantity_of(share_text)
                 if share is None:
                     continue
                 beyond = _beyond_share(present, share, is_upper=is_upper)
-                of_side = [amount for amount in beyond + absent if side_of(amount) == side]
-                for amounts in (beyond, beyond + absent, of_side):
+                of_requirement = [amount for amount in beyond + absent if requirement_of(amount) == requirement]
+                for amounts in (beyond, beyond + absent, of_requirement):
                     yield self._set(amounts, share_text, _ROUNDINGS[role])
 
     def _set(self, amounts: list[Amount], text: str, rounding: Rounding | None = None) -> Amounts:

@@ -1,10 +1,10 @@
 """Searches for the least harmful change of amounts that solves all rejections of an object.
 
 It tries the cheapest change first, and extends a change that solves one rejection but leaves or causes another.
-``candidates.py`` proposes the changes. ``trials.py`` evaluates them, and defines *amount*, *holder* and *side*.
+``candidates.py`` proposes the changes. ``trials.py`` evaluates them.
 
-A *group* is the findings about one holder and resource. A *total* is a finding about a resource but no single holder,
-such as the sum of all cpu limits.
+A ``FindingGroup`` has the findings about one holder and resource. A *total* is a finding about a resource but no single
+holder, such as the sum of all cpu limits.
 """
 
 import math
@@ -16,7 +16,16 @@ from typing import Final, NamedTuple
 
 from podlaw.analysis.fixes.candidates import MAX_OWNERS, dictated, options
 from podlaw.analysis.fixes.shallow_cuts import shallowest
-from podlaw.analysis.fixes.trials import Amount, Amounts, Group, Trials, direction, holder_of, resource_of, side_of
+from podlaw.analysis.fixes.trials import (
+    Amount,
+    Amounts,
+    FindingGroup,
+    Trials,
+    direction,
+    holder_of,
+    requirement_of,
+    resource_of,
+)
 from podlaw.analysis.fixes.whole_amounts import in_whole_amounts
 from podlaw.engine.values.functions import quantity_of
 from podlaw.engine.values.quantity import parse
@@ -132,7 +141,11 @@ class Search:
         return None
 
     def _extend(
-        self, candidate: _Candidate, unsolved: list[Finding], group: Group, seen: set[frozenset[tuple[Amount, str]]]
+        self,
+        candidate: _Candidate,
+        unsolved: list[Finding],
+        group: FindingGroup,
+        seen: set[frozenset[tuple[Amount, str]]],
     ) -> list[_Candidate]:
         """Return the new candidates that may also solve the next finding, and add their changes to ``seen``."""
         next_finding = min(unsolved, key=self._priority)
@@ -179,7 +192,7 @@ class Search:
             other_holder = trials.group(finding).holder
             if not other_holder:
                 continue
-            twins = {amount: ((*other_holder, side_of(amount)), resource) for amount in amounts}
+            twins = {amount: ((*other_holder, requirement_of(amount)), resource) for amount in amounts}
             if all(trials.written(amount) == trials.written(twin) for amount, twin in twins.items()):
                 repeated.update({twin: changes[amount] for amount, twin in twins.items() if amount in changes})
 
@@ -254,7 +267,7 @@ class Search:
         if not move:
             return 0.0, size
 
-        weight: float = self._trials.rules.harm(side_of(amount), resource, move)
+        weight: float = self._trials.rules.harm(requirement_of(amount), resource, move)
         if move == "raise" and resource in self._scarce:
             weight = _CUT_TO_ZERO
         if move == "add":  # the higher a new limit is, the less it restricts

@@ -1,10 +1,7 @@
 """A rejected object with its amounts, and the verdicts on changed copies of it.
 
-The search has a word for each part of a path such as ``spec.containers[0].resources.limits[cpu]``:
-
-- The *holder*, ``spec.containers[0].resources``, belongs to a container or to the whole Pod.
-- The *side* is ``requests`` or ``limits``. A holder has one *list* for each side.
-- An *amount* is the entry of one resource in a list, whether or not it is set.
+In ``spec.containers[0].resources.limits[cpu]``, the holder is ``spec.containers[0].resources``. It has one *list* for
+each requirement. An amount is the entry of one resource in a list, whether or not it is set.
 """
 
 import re
@@ -34,7 +31,7 @@ Amounts = dict[Amount, str]
 """New texts of amounts; "" removes one."""
 
 
-class Group(NamedTuple):
+class FindingGroup(NamedTuple):
     """What a finding is about. Without a holder or a resource, it may be about all of them."""
 
     holder: Steps | None
@@ -134,15 +131,15 @@ class Trials:
             texts[amount] = written or defaults.get(path_of(amount), "")
         return texts
 
-    def group(self, finding: Finding) -> Group:
+    def group(self, finding: Finding) -> FindingGroup:
         """Return the holder and the resource that a finding is about."""
         resource = finding.explanation.get("resource", "")
         for path in (finding.explanation.get("at", ""), finding.field):
             for end in _END_OF_STEP.finditer(path):
                 prefix = path[: end.start()]
                 if prefix in self._holders:
-                    return Group(self._holders[prefix], resource)
-        return Group(None, resource)
+                    return FindingGroup(self._holders[prefix], resource)
+        return FindingGroup(None, resource)
 
     def _correct_typos(self, verdict: Verdict) -> None:
         """Record what was meant by each amount that is invalid, or whose resource the verdict rejects."""
@@ -201,7 +198,7 @@ def holder_of(amount: Amount) -> Steps:
     return amount[0][:-1]
 
 
-def side_of(amount: Amount) -> str:
+def requirement_of(amount: Amount) -> str:
     """Return the name of an amount's list, such as ``limits``."""
     return str(amount[0][-1])
 

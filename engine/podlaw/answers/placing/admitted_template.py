@@ -78,8 +78,8 @@ def _list_requests(container: Any) -> list[str]:
 
 def _find_request(container: Any, resource: str) -> Fraction | None:
     """Return what a container requests, which is its limit if it names only that."""
-    for side in ("requests", "limits"):
-        amount = at(container, ("resources", side, resource))
+    for requirement in ("requests", "limits"):
+        amount = at(container, ("resources", requirement, resource))
         if amount is not None:
             try:
                 return parse(str(amount)).exact
@@ -89,8 +89,8 @@ def _find_request(container: Any, resource: str) -> Fraction | None:
 
 
 def _copy_amounts(container: Any, resource: str, pod: Any, path: str) -> Any:
-    for side in ("requests", "limits"):
-        steps = ("resources", side, resource)
+    for requirement in ("requests", "limits"):
+        steps = ("resources", requirement, resource)
         pod = changed(pod, (*steps_of(path), *steps), at(container, steps))
     return pod
 

@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion
 from podlaw.answers.placing.large_nodes import MAX_SINGLY, Residents
-from podlaw.answers.placing.node_files import NodeFiles, first_node
+from podlaw.answers.placing.node_files import NodeManifests, first_node
 from podlaw.answers.placing.pod_identity import PodKey, PodNames, bound_node, pod_key
 from podlaw.answers.placing.shortcuts import shortcuts_for
 from podlaw.answers.placing.stored_templates import StoredTemplates
@@ -73,7 +73,7 @@ class NodeCollector:
             if kubernetes_admits or _is_stored(answer.subject):
                 self._pods_by_node[_find_node_of(answer.subject)].append(answer)
 
-    def collect(self, files: NodeFiles, given: pb.NodeState, report: pb.NodeReport) -> KnownNodes:
+    def collect(self, files: NodeManifests, given: pb.NodeState, report: pb.NodeReport) -> KnownNodes:
         """Return the Nodes in the files, or else the ``given`` node. Fill in ``report`` for the first measured one."""
         nodes = KnownNodes(are_in_files=bool(files.nodes), has_files=bool(files.nodes or files.summaries))
         nodes.stored_templates = StoredTemplates(self._unit.state.objects)

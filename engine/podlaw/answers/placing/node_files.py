@@ -15,7 +15,7 @@ from podlaw.v1 import policy_pb2 as pb
 _NODE: Final = "Node"
 
 
-class NodeFiles(NamedTuple):
+class NodeManifests(NamedTuple):
     """What one set of manifests says about nodes.
 
     ``summaries`` are the kubelets' usage statistics by the name of their Node; if there are no Nodes, the key is "".
@@ -52,7 +52,7 @@ def first_node(unit: Documents, state: pb.NodeState | None) -> Any:
     return read(state.node, "", _NODE, []) if state is not None and state.HasField("node") else None
 
 
-def node_files(unit: Documents) -> NodeFiles:
+def node_files(unit: Documents) -> NodeManifests:
     """Return the files about nodes in a unit, with remarks about those that are not used."""
     objects = unit.state.objects
     nodes = [node for node in objects if node.kind == _NODE and is_of(node.value, ("",))]
@@ -63,7 +63,7 @@ def node_files(unit: Documents) -> NodeFiles:
         configurations = [subject for subject in objects if subject.kind == CONFIGURATION]
     if len(configurations) > 1:
         remarks.append(f"Of {len(configurations)} kubelet configurations, {configurations[0].place} is used.")
-    return NodeFiles(nodes, summaries, configurations[0] if configurations else None, remarks)
+    return NodeManifests(nodes, summaries, configurations[0] if configurations else None, remarks)
 
 
 def _match_summaries(objects: list[Subject], node_names: set[str]) -> tuple[dict[str, Subject], list[str]]:

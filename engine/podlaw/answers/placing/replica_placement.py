@@ -8,7 +8,7 @@ from dataclasses import dataclass, replace
 from podlaw.answers.placing.known_nodes import Node
 from podlaw.answers.placing.node_filling import NodeFiller, NodeSearch
 from podlaw.answers.placing.node_room import SharedRoom, make_room_warning, new_pod_count
-from podlaw.answers.placing.node_trials import Trials, as_further_replica
+from podlaw.answers.placing.node_trials import NodeTrials, as_further_replica
 from podlaw.answers.placing.rolling_update import Ending
 from podlaw.answers.placing.running_replicas import Replica, RunningReplicas, at_current_scale
 from podlaw.answers.placing.stored_templates import REVISION_KINDS
@@ -50,7 +50,7 @@ class _Rollout:
 class ReplicaPlacer:
     """Places the replicas of the workloads of one unit."""
 
-    def __init__(self, running: RunningReplicas, filler: NodeFiller, trials: Trials, room: SharedRoom) -> None:
+    def __init__(self, running: RunningReplicas, filler: NodeFiller, trials: NodeTrials, room: SharedRoom) -> None:
         self._running = running
         self._filler = filler
         self._trials = trials

@@ -11,7 +11,7 @@ from podlaw.answers.placing.admitted_template import AdmittedTemplate, admit_lik
 from podlaw.answers.placing.known_nodes import KnownNodes, Node
 from podlaw.answers.placing.node_eligibility import may_use
 from podlaw.answers.placing.node_room import to_numbers
-from podlaw.answers.placing.node_trials import Trials
+from podlaw.answers.placing.node_trials import NodeTrials
 from podlaw.answers.placing.pod_identity import PodKey, bound_node, is_daemon, pod_key
 from podlaw.answers.placing.template_changes import differs_beyond_admission, is_made_from, is_same_template
 from podlaw.manifests.json_path import at, items_at, text_at
@@ -39,7 +39,7 @@ class Replica(NamedTuple):
 class RunningReplicas:
     """The Pods on the nodes, by their workloads."""
 
-    def __init__(self, nodes: KnownNodes, trials: Trials) -> None:
+    def __init__(self, nodes: KnownNodes, trials: NodeTrials) -> None:
         self._trials = trials
         self._stored_templates = nodes.stored_templates
 

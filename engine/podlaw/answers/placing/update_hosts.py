@@ -10,7 +10,7 @@ from typing import Any, Final
 from podlaw.answers.placing.known_nodes import Node
 from podlaw.answers.placing.node_filling import NodeSearch
 from podlaw.answers.placing.node_room import SharedRoom, requested_in, to_numbers
-from podlaw.answers.placing.node_trials import Trials
+from podlaw.answers.placing.node_trials import NodeTrials
 from podlaw.answers.placing.pod_identity import pod_key
 from podlaw.answers.placing.rolling_update import Amounts, Host, OldPod, RollingUpdate, count_places
 from podlaw.answers.placing.running_replicas import Replica
@@ -26,7 +26,7 @@ _MILLI: Final = 1000
 class UpdatePlanner:
     """Plans the update of one workload. The ``search`` tries its new Pod on ``nodes``, without the old ones."""
 
-    def __init__(self, search: NodeSearch, nodes: Sequence[Node], trials: Trials, room: SharedRoom) -> None:
+    def __init__(self, search: NodeSearch, nodes: Sequence[Node], trials: NodeTrials, room: SharedRoom) -> None:
         self._search = search
         self._nodes = nodes
         self._trials = trials

@@ -92,7 +92,7 @@ def with_added_fields(
 
     new_facts: list[object] = []
     for tree in expressions(rule_set, Tree, without=("examples",)):
-        new_facts += [part for part in tree.walk() if part.form == "fact"]
+        new_facts += [subtree for subtree in tree.walk() if subtree.form == "fact"]
     new_facts += [fact_left(case.effect) for rule in rule_set.rules for case in rule.cases]
 
     is_affected = any(map(fill, new_facts))  # if not, rewriting would copy every node for nothing

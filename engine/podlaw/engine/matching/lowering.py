@@ -1,6 +1,5 @@
 """Translates match rules to the JSON of durable_rules, *the engine*, within the subset in which it is correct.
 
-A *row* is what the engine matches: a few numbered columns, and a *shape*, the number of the loop that made the row.
 The rule "shape 3, and column 0 equals 1" becomes:
 
     {"all": [{"m": {"$and": [{"k": 3}, {"$eq": {"c0": 1}}]}}], "cap": 65535, "pri": 1}

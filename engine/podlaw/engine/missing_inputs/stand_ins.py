@@ -1,4 +1,4 @@
-"""Makes up *stand-ins*: a few values for a missing input that together represent all its possible values.
+"""Makes up stand-ins: a few values for a missing input that together represent all its possible values.
 
     when: (namespace.labels["tier"] otherwise "") = "free"
 

@@ -1,7 +1,8 @@
 """Connects the doubts of a rule with the requests that need them.
 
 A rule that reads the Namespace and the user has three doubts: one for each input, and one for both. Each is an optional
-part of the compiled rules (``Shape.part``). A request switches on the parts for all subsets of its missing inputs.
+section of the compiled rules (``Shape.section``). A request switches on the sections for all subsets of its missing
+inputs.
 """
 
 from collections.abc import Collection, Iterator
@@ -14,6 +15,6 @@ def list_subsets(names: Collection[str]) -> Iterator[tuple[str, ...]]:
         yield from combinations(sorted(names), size)
 
 
-def name_part(missing_inputs: tuple[str, ...]) -> str:
-    """Return the name of the part that holds the doubts about exactly these inputs."""
+def name_section(missing_inputs: tuple[str, ...]) -> str:
+    """Return the name of the section that holds the doubts about exactly these inputs."""
     return f"unknown {' '.join(missing_inputs)}"

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from podlaw.engine.runtime.fact_reader import RecordReader
-from podlaw.engine.runtime.facts import Record
+from podlaw.engine.runtime.facts import FactRecord
 from podlaw.engine.runtime.json_compare import without_field
 from podlaw.engine.syntax.types import QUANTITIES, QUANTITY
 from podlaw.engine.values.quantity import Quantity
@@ -18,7 +18,7 @@ Steps = tuple[str, ...]
 class Holder(NamedTuple):
     """A field of a fact that is a single amount, or one entry of a resource list."""
 
-    owner: Record
+    owner: FactRecord
     field: str
     key: str | None
 
@@ -28,7 +28,7 @@ class Holder(NamedTuple):
         return amount_of(*self)
 
 
-def amount_of(owner: Record, field: str, key: str | None) -> Quantity | None:
+def amount_of(owner: FactRecord, field: str, key: str | None) -> Quantity | None:
     """Return the amount in a field of a fact: with a key, an entry of a resource list."""
     content = getattr(owner, owner.attributes[field])
     amount: Quantity | None = content if key is None else content.get(key)
@@ -74,7 +74,7 @@ class SharedPlace:
         for fact, steps in self._walk(self._object, self._steps):
             fact.source = without_field(fact.source, steps)
 
-    def _holders_in(self, fact: Record, steps: Steps) -> Iterator[Holder]:
+    def _holders_in(self, fact: FactRecord, steps: Steps) -> Iterator[Holder]:
         for kind, name in self._fields:
             if kind != fact.kind:
                 continue
@@ -84,7 +84,7 @@ class SharedPlace:
             elif field.type == QUANTITIES and field.path == steps[:-1]:
                 yield Holder(fact, name, steps[-1])
 
-    def _walk(self, fact: Record | None, steps: Steps) -> Iterator[tuple[Record, Steps]]:
+    def _walk(self, fact: FactRecord | None, steps: Steps) -> Iterator[tuple[FactRecord, Steps]]:
         """Yield each fact that contains the place, with the steps from there."""
         if fact is None:
             return
@@ -103,16 +103,16 @@ def _leads_into(path: Steps, steps: Steps) -> bool:
     return len(path) < len(steps) and path == steps[: len(path)]
 
 
-def _find_object(inputs: Mapping[str, Any], fact: Record) -> Record | None:
+def _find_object(inputs: Mapping[str, Any], fact: FactRecord) -> FactRecord | None:
     """Return the whole object that a fact belongs to, None for a fact that a rule has made."""
     if not fact.root:
         return None
     name, *index = _split(fact.root)
-    whole: Record | None = _find_element(inputs[name], index[0]) if index else inputs[name]
+    whole: FactRecord | None = _find_element(inputs[name], index[0]) if index else inputs[name]
     return whole
 
 
-def _find_element(facts: Sequence[Record], index: str) -> Record | None:
+def _find_element(facts: Sequence[FactRecord], index: str) -> FactRecord | None:
     return facts[int(index)] if index.isdigit() and int(index) < len(facts) else None
 
 

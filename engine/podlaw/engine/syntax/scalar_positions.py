@@ -12,7 +12,7 @@ _UNITS = {
     '"': re.compile(r"\\(?:x..|u.{4}|U.{8}|.)|.", re.DOTALL),
     "'": re.compile(r"''|.", re.DOTALL),
 }
-"""For each style of quotes, the pattern of a *unit*: the source of one character, which may be an escape."""
+"""For each style of quotes, the pattern of the source of one character, which may be an escape."""
 _WHITE = frozenset(" \t\r\n\x85\u2028\u2029\xa0")
 _WORD = re.compile(f"[^{''.join(_WHITE)}]+")
 _WHITE_ESCAPES = frozenset("t\tn_NLPr \r\n")

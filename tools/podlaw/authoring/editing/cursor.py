@@ -22,7 +22,7 @@ _MAX_REPAIRS: Final = 4
 
 
 @dataclass(frozen=True, slots=True)
-class Cursor:
+class EditorCursor:
     """A place in a file: the steps from the top to a key or a scalar, and the mappings on the way.
 
     ``text`` is that key or scalar, with :data:`MARK` in it. The step into a list is None; a key itself is not a step.
@@ -42,7 +42,7 @@ def word_span(line: str, column: int, pattern: str = "[A-Za-z0-9]+") -> tuple[in
     return column, column
 
 
-def cursor_at(lines: list[str], line: int, column: int) -> Cursor | None:
+def cursor_at(lines: list[str], line: int, column: int) -> EditorCursor | None:
     """Return the cursor at a line and column (from 0); None in a comment, or if the text makes no sense."""
     start, end = word_span(lines[line], column)
     up_to_mark = lines[line][:start] + MARK
@@ -100,9 +100,9 @@ def _find_missing_closers(line: str) -> str:
     return "".join(reversed(expected[-_MAX_CLOSERS:]))
 
 
-def _find_mark(node: Node, steps: tuple[str | None, ...], mappings: tuple[Mapping, ...]) -> Cursor | None:
+def _find_mark(node: Node, steps: tuple[str | None, ...], mappings: tuple[Mapping, ...]) -> EditorCursor | None:
     if isinstance(node, Text):
-        return Cursor(steps, mappings, node.value) if MARK in node.value else None
+        return EditorCursor(steps, mappings, node.value) if MARK in node.value else None
 
     if isinstance(node, Sequence):
         for item in node.items:
@@ -112,7 +112,7 @@ def _find_mark(node: Node, steps: tuple[str | None, ...], mappings: tuple[Mappin
 
     for key, value in node.entries:
         if MARK in key.value:
-            return Cursor(steps, (*mappings, node), key.value, is_key=True)
+            return EditorCursor(steps, (*mappings, node), key.value, is_key=True)
         if cursor := _find_mark(value, (*steps, key.value), (*mappings, node)):
             return cursor
     return None

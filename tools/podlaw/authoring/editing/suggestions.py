@@ -4,7 +4,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from podlaw.authoring.editing.cursor import MARK, Cursor, cursor_at, word_span
+from podlaw.authoring.editing.cursor import MARK, EditorCursor, cursor_at, word_span
 from podlaw.authoring.editing.expression_words import ExpressionWords
 from podlaw.authoring.editing.open_folder import OpenFolder
 from podlaw.authoring.editing.table_words import table_words
@@ -81,7 +81,7 @@ def _apply_shadowing(words: Iterable[Word]) -> Iterable[Word]:
 class _Completer:
     """Uses the JSON Schema of a file, and the declarations of the policy, to find what belongs at the cursor."""
 
-    def __init__(self, folder: OpenFolder, tree: PolicyTree, file: str, cursor: Cursor) -> None:
+    def __init__(self, folder: OpenFolder, tree: PolicyTree, file: str, cursor: EditorCursor) -> None:
         subpolicy = _find_subpolicy(tree, file)
         facts_file = f"{subpolicy}/facts.yaml" if subpolicy else "facts.yaml"
         self._file = file
@@ -254,7 +254,7 @@ class _Completer:
         yield from self._vocabulary.kinds()
 
 
-def _classify_file(tree: PolicyTree, file: str, cursor: Cursor) -> str:
+def _classify_file(tree: PolicyTree, file: str, cursor: EditorCursor) -> str:
     """Return the name of the JSON Schema for a file, going by its name and then by its top-level keys."""
     file_name = file.rpartition("/")[2].replace(".yml", ".yaml")
     kind = SCHEMAS.get(file_name, "ruleset")

@@ -7,7 +7,7 @@ are offered as keys.
 from collections.abc import Iterator
 from contextlib import suppress
 
-from podlaw.authoring.editing.cursor import Cursor
+from podlaw.authoring.editing.cursor import EditorCursor
 from podlaw.authoring.editing.vocabulary_words import Role, Vocabulary, Word
 from podlaw.authoring.values.flow import Cells, Flow
 from podlaw.authoring.values.hints import house_rules_of, infer_sets
@@ -20,7 +20,7 @@ from podlaw.engine.values.own_names import resolved
 _TABLE_SECTIONS = "tables", "example tables"
 
 
-def table_words(vocabulary: Vocabulary, cursor: Cursor) -> Iterator[Word]:
+def table_words(vocabulary: Vocabulary, cursor: EditorCursor) -> Iterator[Word]:
     """Yield the words for a cursor; none if it is not in the contents of a table."""
     start = next((index for index, step in enumerate(cursor.steps) if step in _TABLE_SECTIONS), len(cursor.steps))
     match cursor.steps[start + 1 :]:

@@ -73,7 +73,7 @@ class Cells(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True, eq=False)
-class Value:
+class FlowValue:
     """What is known about a value, or about the elements of a list or map.
 
     Instances are compared by identity, and all uses of a variable share one.
@@ -84,15 +84,15 @@ class Value:
     """The set that this text is declared to belong to, such as the QoS classes."""
     is_choice: bool = False
     """Whether it can only be one of the texts in a list or an ``if``."""
-    parts: tuple["Value", ...] = ()
+    parts: tuple["FlowValue", ...] = ()
     """The values that it can come from."""
 
     amounts: tuple[WrittenAmount, ...] = ()
     unit: str = ""
-    resource: "Value | None" = None
+    resource: "FlowValue | None" = None
     """The key by which an amount was read. It tells the unit if none is declared."""
 
-    keys: "Value | None" = None
+    keys: "FlowValue | None" = None
     """The keys of a map."""
     cells: Cells | None = None
     """The part of a table that it comes from."""
@@ -102,9 +102,9 @@ class Value:
         """Whether it is a text that is written in an expression."""
         return bool(self.texts) and not self.texts[0].is_in_table
 
-    def sources(self) -> Iterator["Value"]:
+    def sources(self) -> Iterator["FlowValue"]:
         """Yield this value and those that it can come from, each once."""
-        seen: set[Value] = set()
+        seen: set[FlowValue] = set()
         waiting = [self]
         while waiting:
             value = waiting.pop()
@@ -122,26 +122,26 @@ class Value:
 class Uses:
     """What a rule does with values."""
 
-    compared: list[tuple[Value, Value]] = field(default_factory=list)
+    compared: list[tuple[FlowValue, FlowValue]] = field(default_factory=list)
     """Texts that are compared with each other."""
-    expected: list[tuple[Value, ValueSet]] = field(default_factory=list)
+    expected: list[tuple[FlowValue, ValueSet]] = field(default_factory=list)
     """Texts that must be in a set."""
-    same_unit: list[tuple[Value, Value]] = field(default_factory=list)
+    same_unit: list[tuple[FlowValue, FlowValue]] = field(default_factory=list)
     """Amounts that meet, as in a comparison or a sum."""
 
 
-Known = Mapping[str, Value]
-"""The values of the variables in scope, by *slot*: the unique name that the checker gives each variable."""
+Known = Mapping[str, FlowValue]
+"""The values of the variables in scope, by slot."""
 
 
-class Flow(TermWalker[Value]):
+class Flow(TermWalker[FlowValue]):
     """Follows the values of one rule or definition. Visiting a term with ``of`` adds what it does to ``uses``."""
 
     def __init__(self, checker: Checker, sets: ValueSets) -> None:
         self._checker = checker
         self._schema = checker.fact_schema
         self._sets = sets
-        self._definition_results: dict[tuple[object, ...], Value] = {}
+        self._definition_results: dict[tuple[object, ...], FlowValue] = {}
         self.uses = Uses()
 
     def follow_rule(self, rule: CheckedRule) -> Uses:
@@ -173,36 +173,36 @@ class Flow(TermWalker[Value]):
         if definition is None:
             return self.uses
 
-        result = self.of_definition(definition, [Value() for _ in definition.slots])
+        result = self.of_definition(definition, [FlowValue() for _ in definition.slots])
         if value_set := self._sets.of(name):
             # If the definition has a declared set, even its fallbacks must be in it.
             texts = tuple(replace(written, is_fallback=False) for written in result.all_texts())
-            self.uses.expected.append((Value(texts), value_set))
+            self.uses.expected.append((FlowValue(texts), value_set))
         return self.uses
 
-    def unknown(self) -> Value:
+    def unknown(self) -> FlowValue:
         """Return a new value, because values are told apart by their identity."""
-        return Value()
+        return FlowValue()
 
-    def folded(self, term: Term, parts: list[Value]) -> Value:
+    def folded(self, term: Term, parts: list[FlowValue]) -> FlowValue:
         """Return the value of ``sum of``, ``list of`` and the like: that of their elements."""
         if term.data != "map":
             return parts[0]
         if term.type == QUANTITIES:
             return replace(parts[1], keys=parts[0], resource=None)
-        return Value()
+        return FlowValue()
 
-    def element(self, source: Term, known: Known) -> Value:
+    def element(self, source: Term, known: Known) -> FlowValue:
         """Return the variable of a loop."""
         value = self.of(source, known)
         if value.parts and all(part.is_literal for part in value.parts):
             return replace(value, is_choice=source.operation == "list")
         return value
 
-    def _visit_parts(self, term: Term, known: Known) -> list[Value]:
+    def _visit_parts(self, term: Term, known: Known) -> list[FlowValue]:
         return [self.of(subterm, known) for subterm in term.parts]
 
-    def _read_resource(self, resource_list: Value, key: Value) -> Value:
+    def _read_resource(self, resource_list: FlowValue, key: FlowValue) -> FlowValue:
         """Record that a key must name a resource, and return the amount under it."""
         if resource_list.keys is not None and resource_list.keys.member is not None:
             self.uses.expected.append((key, resource_list.keys.member))
@@ -212,58 +212,58 @@ class Flow(TermWalker[Value]):
         if key.is_literal:
             resource = key.texts[0].text
             amounts = tuple(amount for amount in amounts if not amount.when or resource in amount.when)
-        return Value(amounts=amounts, unit=resource_list.unit, resource=key)
+        return FlowValue(amounts=amounts, unit=resource_list.unit, resource=key)
 
     # TermWalker calls the following methods by the operation of a term.
 
-    def _constant(self, term: Term, _: Known) -> Value:
+    def _constant(self, term: Term, _: Known) -> FlowValue:
         if term.type == QUANTITY and term.data is not None:
-            return Value(amounts=(WrittenAmount(term.data, term.data.text, term.tree.place),))
+            return FlowValue(amounts=(WrittenAmount(term.data, term.data.text, term.tree.place),))
         if term.type == TEXT and term.data:
-            return Value(texts=(WrittenText(term.data, term.tree.place),))
-        return Value()
+            return FlowValue(texts=(WrittenText(term.data, term.tree.place),))
+        return FlowValue()
 
-    def _input(self, term: Term, _: Known) -> Value:
+    def _input(self, term: Term, _: Known) -> FlowValue:
         sections = {"input": self._schema.inputs, "notes": self._schema.notes, "conclusions": self._schema.conclusions}
         declared = sections[term.operation][term.data]
         return _make_declared_value(term.type, self._sets.of(term.data, declared.words), declared.unit)
 
     _notes = _conclusions = _input
 
-    def _field(self, term: Term, known: Known) -> Value:
+    def _field(self, term: Term, known: Known) -> FlowValue:
         self.of(term.parts[0], known)
         kind, name = term.data
         declared = self._schema.kinds[kind].fields[name]
         return _make_declared_value(declared.type, self._sets.of(f"{kind}.{name}", declared.words), declared.unit)
 
-    def _index(self, term: Term, known: Known) -> Value:
+    def _index(self, term: Term, known: Known) -> FlowValue:
         owner, key = self._visit_parts(term, known)
         if term.parts[0].type == QUANTITIES:
             return self._read_resource(owner, key)
-        return Value(member=owner.member, unit=owner.unit)
+        return FlowValue(member=owner.member, unit=owner.unit)
 
-    def _target(self, term: Term, known: Known) -> Value:
+    def _target(self, term: Term, known: Known) -> FlowValue:
         whole_field = self._field(term, known)
         if len(term.parts) == 1:
             return whole_field
         if whole_field.keys:
             return self._read_resource(whole_field, self.of(term.parts[1], known))
-        return Value()
+        return FlowValue()
 
-    def _keys(self, term: Term, known: Known) -> Value:
+    def _keys(self, term: Term, known: Known) -> FlowValue:
         all_keys = [value.keys for value in self._visit_parts(term, known)]
         written_keys = tuple(keys for keys in all_keys if keys is not None and keys.member is None)
         are_resources = all(subterm.type == QUANTITIES for subterm in term.parts)
-        return Value(member=self._sets.resources if are_resources else None, parts=written_keys)
+        return FlowValue(member=self._sets.resources if are_resources else None, parts=written_keys)
 
-    def _list(self, term: Term, known: Known) -> Value:
+    def _list(self, term: Term, known: Known) -> FlowValue:
         if term.tree.form == "keys":  # the checker turns `keys of TABLE` into a list
             table = self._checker.tables.get(term.tree.parts[0].word)
             if table is not None:
                 return _read_table_keys(table, 0)
         return _merge(self._visit_parts(term, known))
 
-    def _otherwise(self, term: Term, known: Known) -> Value:
+    def _otherwise(self, term: Term, known: Known) -> FlowValue:
         preferred, fallback = self._visit_parts(term, known)
         self.uses.same_unit.append((preferred, fallback))
         merged = _merge([preferred, _mark_as_fallback(fallback)])
@@ -275,7 +275,7 @@ class Flow(TermWalker[Value]):
         wider_set = replace(preferred.member, members=(*preferred.member.members, *fallback_texts))
         return replace(merged, member=wider_set, parts=())
 
-    def _if(self, term: Term, known: Known) -> Value:
+    def _if(self, term: Term, known: Known) -> FlowValue:
         condition = term.parts[0]
         _, first, second = self._visit_parts(term, known)
         if condition.operation == "compare" and condition.data == "=":
@@ -288,18 +288,18 @@ class Flow(TermWalker[Value]):
         merged = _merge([_mark_as_fallback(first), _mark_as_fallback(second)])
         return replace(merged, is_choice=is_choice, unit=unit, resource=None)
 
-    def _binary(self, term: Term, known: Known) -> Value:
+    def _binary(self, term: Term, known: Known) -> FlowValue:
         left, right = self._visit_parts(term, known)
         if term.type == TEXT:
-            return Value()
+            return FlowValue()
         if term.data in ("+", "-"):
             self.uses.same_unit.append((left, right))
             return _merge([left, right])
         if term.type == QUANTITY:  # a multiple or a fraction keeps its unit
-            return Value(unit=left.unit, resource=left.resource)
-        return Value()
+            return FlowValue(unit=left.unit, resource=left.resource)
+        return FlowValue()
 
-    def _compare(self, term: Term, known: Known) -> Value:
+    def _compare(self, term: Term, known: Known) -> FlowValue:
         left, right = self._visit_parts(term, known)
         left_type, right_type = (subterm.type for subterm in term.parts)
         if left_type != TEXT:
@@ -308,16 +308,16 @@ class Flow(TermWalker[Value]):
             self._read_resource(right, left)
         elif right_type.entry is None:  # nothing is known about the keys of other maps
             self.uses.compared.append((left, right))
-        return Value()
+        return FlowValue()
 
-    def _call(self, term: Term, known: Known) -> Value:
+    def _call(self, term: Term, known: Known) -> FlowValue:
         function = term.data
         arguments = self._visit_parts(term, known)
         if function in _BY_RESOURCES:
             self.uses.expected.append((arguments[1], self._sets.resources))
             return arguments[0]
         if function == "quantity":
-            return Value(amounts=_parse_amounts(arguments[0].all_texts()))
+            return FlowValue(amounts=_parse_amounts(arguments[0].all_texts()))
 
         unit_rule = FUNCTIONS[function].counts
         if unit_rule == "both":  # both arguments and the result have one unit
@@ -325,14 +325,14 @@ class Flow(TermWalker[Value]):
             return _merge(arguments)
         if unit_rule == "same" or function in _SAME_TEXTS:
             return arguments[0]
-        return Value()
+        return FlowValue()
 
-    def _apply(self, term: Term, known: Known) -> Value:
+    def _apply(self, term: Term, known: Known) -> FlowValue:
         name = term.data
         arguments = self._visit_parts(term, known)
         definition = self._checker.definitions.get(name)
         if definition is None:
-            return Value()
+            return FlowValue()
 
         # What is known about a field follows from its declaration, so it does not matter which fact is passed.
         relevant_arguments = [
@@ -346,7 +346,7 @@ class Flow(TermWalker[Value]):
             self._definition_results[key] = result
         return self._definition_results[key]
 
-    def _lookup(self, term: Term, known: Known) -> Value:
+    def _lookup(self, term: Term, known: Known) -> FlowValue:
         table = self._checker.tables[term.data]
         for index, key in enumerate(term.parts):
             table_keys = _read_table_keys(table, index, self._checker.fixed_keys)
@@ -358,16 +358,16 @@ class Flow(TermWalker[Value]):
         return replace(value, cells=Cells(table.name))
 
 
-def _make_declared_value(type_: Type, value_set: ValueSet | None, unit: str) -> Value:
+def _make_declared_value(type_: Type, value_set: ValueSet | None, unit: str) -> FlowValue:
     """Return what a declaration says about a value. The set of a resource list is that of its keys."""
     if type_ == QUANTITIES:
-        return Value(unit=unit, keys=Value(member=value_set))
-    return Value(member=value_set, unit=unit)
+        return FlowValue(unit=unit, keys=FlowValue(member=value_set))
+    return FlowValue(member=value_set, unit=unit)
 
 
-def _merge(values: list[Value]) -> Value:
+def _merge(values: list[FlowValue]) -> FlowValue:
     """Return a value that is one of several."""
-    return Value(
+    return FlowValue(
         parts=tuple(values),
         amounts=tuple(dict.fromkeys(amount for value in values for amount in value.amounts)),
         unit=next((value.unit for value in values if value.unit), ""),
@@ -375,22 +375,24 @@ def _merge(values: list[Value]) -> Value:
     )
 
 
-def _mark_as_fallback(value: Value) -> Value:
+def _mark_as_fallback(value: FlowValue) -> FlowValue:
     """Return a literal text as a fallback, and any other value as it is."""
     if not value.texts or value.cells:
         return value
     return replace(value, texts=tuple(replace(written, is_fallback=True) for written in value.texts))
 
 
-def _label_branches(comparison: Term, *, if_equal: Value, if_unequal: Value) -> tuple[Value, Value]:
+def _label_branches(comparison: Term, *, if_equal: FlowValue, if_unequal: FlowValue) -> tuple[FlowValue, FlowValue]:
     """Note on the amounts of both branches which text selects them, as in ``if resource = "cpu" then 2 else 1Gi``."""
-    texts = tuple(side.data for side in comparison.parts if side.operation == "constant" and side.type == TEXT)
+    texts = tuple(
+        operand.data for operand in comparison.parts if operand.operation == "constant" and operand.type == TEXT
+    )
     selected = tuple(replace(amount, when=amount.when + texts) for amount in if_equal.amounts)
     excluded = tuple(replace(amount, unless=amount.unless + texts) for amount in if_unequal.amounts)
     return replace(if_equal, amounts=selected), replace(if_unequal, amounts=excluded)
 
 
-def _read_table_keys(table: Table, index: int, fixed_keys: Iterable[tuple[str, str]] = ()) -> Value:
+def _read_table_keys(table: Table, index: int, fixed_keys: Iterable[tuple[str, str]] = ()) -> FlowValue:
     """Return one key of every row. A key that a rule names itself, such as "default", may be meant as a fallback."""
     table_name = table.name.partition(".")[0]  # without the column
     named_by_rules = {text for name, text in fixed_keys if name == table_name}
@@ -398,7 +400,7 @@ def _read_table_keys(table: Table, index: int, fixed_keys: Iterable[tuple[str, s
     texts = [
         WrittenText(key, place, is_fallback=key in named_by_rules, keys=()) for place, key in keys_by_place.items()
     ]
-    return Value(tuple(texts), cells=Cells(table_name, index))
+    return FlowValue(tuple(texts), cells=Cells(table_name, index))
 
 
 def _select_cells(table: Table, lookup: Term) -> Iterator[tuple[tuple[str, ...], Node]]:
@@ -410,7 +412,7 @@ def _select_cells(table: Table, lookup: Term) -> Iterator[tuple[tuple[str, ...],
             yield keys, cell
 
 
-def _read_cells(table: Table, cells: Iterable[tuple[tuple[str, ...], Node]]) -> Value:
+def _read_cells(table: Table, cells: Iterable[tuple[tuple[str, ...], Node]]) -> FlowValue:
     """Return the value that some cells of a table can give."""
     texts: list[WrittenText] = []
     resources: list[WrittenText] = []
@@ -423,12 +425,12 @@ def _read_cells(table: Table, cells: Iterable[tuple[tuple[str, ...], Node]]) -> 
             resources += [WrittenText(resource.value, resource.place, keys=keys) for resource, _ in cell.entries]
 
     if table.gives == QUANTITIES:
-        return Value(amounts=_parse_amounts(texts), keys=Value(tuple(resources)))
+        return FlowValue(amounts=_parse_amounts(texts), keys=FlowValue(tuple(resources)))
     if table.gives == QUANTITY:
-        return Value(amounts=_parse_amounts(texts))
+        return FlowValue(amounts=_parse_amounts(texts))
     if TEXT in (table.gives, table.gives.of):
-        return Value(tuple(texts))
-    return Value()
+        return FlowValue(tuple(texts))
+    return FlowValue()
 
 
 def _list_items(keys: tuple[str, ...], cell: Node) -> list[tuple[tuple[str, ...], Node]]:

@@ -8,7 +8,7 @@ import re
 from collections.abc import Collection, Iterator
 from typing import Final
 
-from podlaw.authoring.values.flow import Flow, Uses, Value, WrittenAmount, WrittenText
+from podlaw.authoring.values.flow import Flow, FlowValue, Uses, WrittenAmount, WrittenText
 from podlaw.authoring.values.sets import ValueSets
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.units import is_sensible
@@ -68,11 +68,11 @@ def hints_in(lowered: Lowered) -> Iterator[Problem]:
     yield from (hint for hint in hints if tree.is_own(hint.file))
 
 
-def infer_sets(uses: Uses, sets: ValueSets, tree: PolicyTree) -> dict[Value, ValueSet]:
+def infer_sets(uses: Uses, sets: ValueSets, tree: PolicyTree) -> dict[FlowValue, ValueSet]:
     """Return the set of each value: a text that is compared with a member of a set is meant to be one, too."""
-    inferred: dict[Value, ValueSet] = {}
+    inferred: dict[FlowValue, ValueSet] = {}
 
-    def assign(value: Value, value_set: ValueSet) -> None:
+    def assign(value: FlowValue, value_set: ValueSet) -> None:
         sources = [source for source in value.sources() if source not in inferred]
         # If a shipped text does not fit, it is the guess of the set that is wrong.
         shipped_texts = [written for source in sources for written in source.texts if _is_shipped(written, tree)]
@@ -97,7 +97,7 @@ def _is_shipped(written: WrittenText, tree: PolicyTree) -> bool:
     return not tree.is_own(written.place.file) and not tree.is_added(written.place.file)
 
 
-def _in_both_directions(pairs: list[tuple[Value, Value]]) -> Iterator[tuple[Value, Value]]:
+def _in_both_directions(pairs: list[tuple[FlowValue, FlowValue]]) -> Iterator[tuple[FlowValue, FlowValue]]:
     for left, right in pairs:
         yield left, right
         yield right, left
@@ -170,7 +170,7 @@ def _check_units(uses: Uses, sets: ValueSets, tree: PolicyTree) -> Iterator[Prob
                 yield literal.place.problem(message, schema.units[units[0]], written=literal.written)
 
 
-def _infer_units(literal: WrittenAmount, measured: Value, sets: ValueSets) -> list[str]:
+def _infer_units(literal: WrittenAmount, measured: FlowValue, sets: ValueSets) -> list[str]:
     """Return the units that an amount can have where it meets a value; none if that is not known."""
     if not measured.unit and measured.resource is None:
         return []

@@ -1,8 +1,7 @@
 """What ``podlaw audit`` prints: a summary that fits a screen.
 
-A *tally* counts facts. Each is a tuple that starts with its kind, such as ``("unchecked", workload, reason)``;
-``FIELDS`` in :mod:`podlaw.fleet.summary` lists them all. ``sides`` is 2 if the audit compares an old and a new setup,
-else 1. A *sign* is the symbol before a heading, such as a tick.
+``FIELDS`` in :mod:`podlaw.fleet.summary` lists what a tally counts. ``sides`` is 2 if the audit compares an old and a
+new setup, else 1. ``sign`` is the symbol before a heading, such as a tick.
 """
 
 from collections import Counter

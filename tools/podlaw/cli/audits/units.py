@@ -78,7 +78,7 @@ def _read_units(names: Sequence[str], settings: Settings, options: argparse.Name
 
 
 def _compare_renderings(old: Documents, new: Documents) -> Iterator[Notice]:
-    """Yield a notice for each unit that has other Pods or limits in the new version."""
+    """Yield a notice for each unit that has other Pods or constraints in the new version."""
     old_specs = {unit.name: _specs_of(unit) for unit in old.units}
     for unit in new.units:
         if old_specs.get(unit.name) != _specs_of(unit):
@@ -100,16 +100,16 @@ def export_units(documents: Documents, folder: Path) -> Iterator[tuple[str, str]
 
 
 def _objects_to_export(unit: Documents) -> Iterator[Any]:
-    """Yield the Namespaces, classes and limits of a unit, including shared ones, and then its workloads."""
+    """Yield the Namespaces, classes and constraints of a unit, including shared ones, and then its workloads."""
     state = unit.state
     for (kind, _), value in state.surroundings.items():
         yield {**value, "kind": kind}
 
-    for limit in chain(*state.limit_ranges.values(), *state.quotas.values()):
-        manifest = limit.value
+    for constraint in chain(*state.limit_ranges.values(), *state.quotas.values()):
+        manifest = constraint.value
         if isinstance(manifest.get("metadata"), dict):  # its namespace can be a stand-in for a variable
-            manifest = changed(manifest, ("metadata", "namespace"), limit.namespace)
-        yield {**manifest, "kind": limit.kind}
+            manifest = changed(manifest, ("metadata", "namespace"), constraint.namespace)
+        yield {**manifest, "kind": constraint.kind}
 
     for subject in _audited_objects(unit):
         yield {**subject.value, "kind": subject.kind}

@@ -41,9 +41,9 @@ def _create_recorder(options: argparse.Namespace, policy: Policy) -> AuditCases:
     history = LimitHistory()
     recorder = AuditCases(policy, history, options.kubernetes)
     if options.limits:
-        limits = _read_limits(options.limits)
-        history.begin_with(limits)
-        recorder.policies.begin_with(limits)
+        constraints = _read_constraints(options.limits)
+        history.begin_with(constraints)
+        recorder.policies.begin_with(constraints)
     return recorder
 
 
@@ -68,7 +68,7 @@ def _write_summary(recorded: int, recorder: AuditCases, policy: Policy) -> None:
         sys.stderr.write(f"{count:>6}  {printable(reason)}\n")
 
 
-def _read_limits(file: Path) -> list[Any]:
+def _read_constraints(file: Path) -> list[Any]:
     try:
         with file.open("rb") as stream:
             items = decode_file(stream.read(FILE.size + 1), FILE).get("items")

@@ -2,8 +2,8 @@
 
 from typing import Final
 
-from podlaw.cli.command import Group
+from podlaw.cli.command import CommandGroup
 
-COMMAND: Final = Group(
+COMMAND: Final = CommandGroup(
     "cases", "record cases, and replay them against any implementation", ("replay", "record", "answer")
 )

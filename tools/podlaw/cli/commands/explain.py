@@ -71,7 +71,7 @@ def _find_kubelet_config(unit: Documents) -> str:
 
 
 def _heading(answer: Answer, style: Style, *, has_doubt: bool) -> str:
-    """Return the line that names an object. ``has_doubt`` says that some objects were checked without the limits."""
+    """Return the line that names an object. ``has_doubt`` says that some objects were checked without constraints."""
     sign = _SIGNS[answer.outcome]
     if answer.outcome is Outcome.ADMITTED and (answer.warnings or has_doubt):
         sign = "warning"

@@ -1,7 +1,7 @@
 """``podlaw rules init``: starts a folder of house rules with rules that many people want.
 
 The files are copied from ``cli/starter/``. Their rules read all amounts from one table in ``parameters.yaml``, which
-has a *column* for each parameter. A rule does nothing while its value is commented out there.
+has a column for each parameter. A rule does nothing while its value is commented out there.
 """
 
 import argparse

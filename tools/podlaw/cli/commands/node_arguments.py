@@ -58,7 +58,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         ("--limit-ranges", "the LimitRanges of the new Pod's namespace"),
         ("--steps", "for simulate: observations, each with `at` (such as 30s) and `summary`"),
     ):
-        action = "append" if name in ("--pods", "--pod", "--limit-ranges") else options.Store
+        action = "append" if name in ("--pods", "--pod", "--limit-ranges") else options.StoreAction
         parser.add_argument(
             name, metavar="FILE", type=options.text, action=action, help=f"{what}; - for standard input"
         )

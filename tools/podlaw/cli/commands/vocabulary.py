@@ -5,7 +5,7 @@ import sys
 from collections.abc import Iterator
 
 from podlaw.authoring.vocabulary import vocabulary
-from podlaw.authoring.word_search import Search, search
+from podlaw.authoring.word_search import WordMatches, search
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import write_errors
 from podlaw.cli.rules_folder import rules_folder
@@ -27,7 +27,7 @@ def run(options: argparse.Namespace) -> int:
     return 0
 
 
-def _match_lines(result: Search, style: Style) -> Iterator[str]:
+def _match_lines(result: WordMatches, style: Style) -> Iterator[str]:
     subpolicy = ""
     for match in result.matches:
         if match.only_in != subpolicy:

@@ -1,7 +1,4 @@
-"""Puts the answer about a new Pod on a node into the words of ``podlaw node``.
-
-A *gap* is a ``pb.Unknown``: a ``part`` of the answer that is unknown, and the ``input`` that is to blame.
-"""
+"""Puts the answer about a new Pod on a node into the words of ``podlaw node``."""
 
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -13,7 +10,7 @@ from podlaw.answers.answer import Answer
 from podlaw.answers.input_names import InputNames
 from podlaw.answers.placing.node_room import TOGETHER
 from podlaw.messages.findings import labelled
-from podlaw.messages.outcome import NOT_CHECKED_ON_NODE, UNUSABLE, unasked_doubt, unknown_to_report
+from podlaw.messages.outcome import NOT_CHECKED_ON_NODE, UNUSABLE, remark_on_other_signals, unknown_to_report
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -45,7 +42,7 @@ def new_pod(answer: Answer, names: InputNames, *, has_assumed_usage: bool = Fals
     outcome, status = _outcome(answer, pod, unknown, names)
 
     remarks = _finding_remarks(answer)
-    if doubt := unasked_doubt(pod, names.cause):
+    if doubt := remark_on_other_signals(pod, names.cause):
         remarks.append(doubt)
     if pod.fit.is_node_empty:
         remarks.append("the node was taken as empty: --pods names the Pods on it")

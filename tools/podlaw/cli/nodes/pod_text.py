@@ -6,7 +6,7 @@ from typing import Final
 
 from podlaw.cli.nodes.details import Details
 from podlaw.cli.nodes.new_pods import NewPod
-from podlaw.cli.nodes.outcomes import TIE_NOTE, Place, order_of, outcome
+from podlaw.cli.nodes.outcomes import TIE_NOTE, RankedPod, order_of, outcome
 from podlaw.cli.nodes.text import IN_BYTES, Row, pod_name, size, table
 from podlaw.cli.output.style import Style
 from podlaw.manifests.names import amounts
@@ -91,12 +91,12 @@ def rank_table(pods: Sequence[pb.PodOnNode], signals: Sequence[str], style: Styl
         yield f"  {TIE_NOTE}"
 
 
-def _rank_column(order: Sequence[Place], pods: Sequence[pb.PodOnNode]) -> tuple[str, ...]:
+def _rank_column(order: Sequence[RankedPod], pods: Sequence[pb.PodOnNode]) -> tuple[str, ...]:
     cells = {place.pod.about: place.cell for place in order}
     return tuple(cells.get(pod.about, "-") for pod in pods)
 
 
-def _name_first_victim(order: Sequence[Place], pods: Sequence[pb.PodOnNode]) -> str:
+def _name_first_victim(order: Sequence[RankedPod], pods: Sequence[pb.PodOnNode]) -> str:
     """Name the Pod that is evicted first, or all that tie for it. Only an ambiguous name gets its namespace."""
     evictable = [place for place in order if not place.pod.eviction.is_protected]
     victims = [place.pod for place in evictable if place.number == evictable[0].number]

@@ -1,7 +1,4 @@
-"""Formats the report on a node as text: chooses the paragraphs and their order, and adds warnings and doubts.
-
-A *doubt* is an entry of ``pod.unknown``: a part of the answer about a Pod that the input does not decide.
-"""
+"""Formats the report on a node as text: chooses the paragraphs and their order, and adds warnings and unknowns."""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence

@@ -1,7 +1,7 @@
 """The table of `explain`: for each request and limit, what was written, copied, added and checked.
 
-An *amount* is one request or limit. Its *holder* is the path of what it belongs to: ``spec.containers[0]`` for a
-container, ``spec`` for the Pod or claim itself, and "" for the total of all containers.
+The holder of an amount is ``spec.containers[0]`` for a container, ``spec`` for the Pod or claim itself, and "" for the
+total of all containers.
 """
 
 import re
@@ -40,7 +40,7 @@ class _Amount:
     """A request or limit; one that only a finding names has no value and no origin."""
 
     resource: str
-    side: str
+    requirement: str
     value: str = ""
     origin: pb.Origin | None = None
     failed: list[pb.Finding] = field(default_factory=list)
@@ -49,7 +49,7 @@ class _Amount:
 
     @property
     def name(self) -> str:
-        return f"{self.resource} {self.side}"
+        return f"{self.resource} {self.requirement}"
 
     @property
     def cells(self) -> list[str]:
@@ -120,7 +120,7 @@ class _Tables:
         """Set the values of the totals that were checked. They are conclusions, not fields of the object."""
         totals = {"request": conclusions.limit_ranger_pod_requests, "limit": conclusions.limit_ranger_pod_limits}
         for amount in self._amounts.get("", {}).values():
-            amount.value = totals[amount.side].get(amount.resource, "")
+            amount.value = totals[amount.requirement].get(amount.resource, "")
 
     def mark_parts_of_rejected_totals(self) -> None:
         """Mark the amounts of each resource whose total is rejected: any of them can be at fault."""
@@ -142,7 +142,10 @@ class _Tables:
         """Yield the title and the amounts of each table. Totals come last, and a request precedes its limit."""
         for holder in sorted(self._amounts, key=lambda holder: not holder):
             amounts = self._amounts[holder].values()
-            yield self._titles[holder], sorted(amounts, key=lambda amount: (amount.resource, amount.side == "limit"))
+            yield (
+                self._titles[holder],
+                sorted(amounts, key=lambda amount: (amount.resource, amount.requirement == "limit")),
+            )
 
     def _amount_at(self, path: str, subject: str) -> _Amount:
         """Find or add the amount at a path. Any other field gets a placeholder that is in no table."""
@@ -236,7 +239,7 @@ def _describe_bounds(amount: _Amount, results: Sequence[pb.Finding | pb.Check]) 
             phrases.append(f"at least {minimum}")
         if maximum:
             phrases.append(f"at most {maximum}")
-    if max_ratio and amount.side == "limit" and amount.value:
+    if max_ratio and amount.requirement == "limit" and amount.value:
         phrases.append(f"at most {float(size_of(max_ratio)):g} times the request")
     return ", ".join(phrases)
 

@@ -69,10 +69,10 @@ def _describe_parts(pod: Mapping[str, Any]) -> dict[str, str]:
 
 def _describe_resources(resources: Mapping[str, Any]) -> str:
     texts = []
-    for side, values in sorted(resources.items()):
+    for requirement, values in sorted(resources.items()):
         if isinstance(values, Mapping):  # `claims` is a list
             canonical = {resource: _canonical_amount(value) for resource, value in values.items()}
-            texts.append(f"{side} {amounts(canonical)}")
+            texts.append(f"{requirement} {amounts(canonical)}")
     return "; ".join(texts)
 
 

@@ -11,7 +11,7 @@ from podlaw.messages.topics import FindingTopic, topic_of
 
 
 def error_lines(answers: Sequence[Answer], style: Style) -> Iterator[str]:
-    """Yield why objects have no verdict; limits come first, because the other objects repeat their errors."""
+    """Yield why objects have no verdict; constraints come first, because the other objects repeat their errors."""
     failed = [answer for answer in answers if answer.verdict is None]
     failed.sort(key=lambda answer: answer.subject.kind not in LIMITING)
 
@@ -23,7 +23,7 @@ def error_lines(answers: Sequence[Answer], style: Style) -> Iterator[str]:
             yield from _object_error_lines(answer, new_errors, style)
         else:
             affected.append(answer)
-        shown_limit_errors.update(_errors_in_limits(answer))
+        shown_limit_errors.update(_errors_in_constraints(answer))
 
     yield from affected_lines("error", affected, "not checked: correct the limits above first", style)
 
@@ -39,7 +39,7 @@ def _object_error_lines(answer: Answer, errors: Sequence[str], style: Style) -> 
             yield from style.paragraph(error, 2)
 
 
-def _errors_in_limits(answer: Answer) -> Iterator[str]:
+def _errors_in_constraints(answer: Answer) -> Iterator[str]:
     """Yield the errors of an answer that are in a LimitRange or ResourceQuota."""
     for error, path in _paths_by_error(answer).items():
         if path.startswith(("limitRanges", "resourceQuotas")):
@@ -58,8 +58,8 @@ def misnamed_resources(answer: Answer) -> set[str]:
 
 def split_rejections(rejected: Sequence[Answer]) -> tuple[list[Answer], list[Answer]]:
     """Return the objects with causes of their own, and those that suffer from a typo in a LimitRange."""
-    limits = [answer for answer in rejected if answer.subject.kind in LIMITING]
-    misnamed_by_place = {limit.subject.place: misnamed_resources(limit) for limit in limits}
+    constraints = [answer for answer in rejected if answer.subject.kind in LIMITING]
+    misnamed_by_place = {constraint.subject.place: misnamed_resources(constraint) for constraint in constraints}
 
     with_own_cause = []
     affected = []
@@ -73,14 +73,20 @@ def split_rejections(rejected: Sequence[Answer]) -> tuple[list[Answer], list[Ans
 
 def _suffers_from_typo(answer: Answer, misnamed_by_place: dict[str, set[str]]) -> bool:
     """Whether a rejection may come from a LimitRange with a typo in the name of a resource or of a field."""
-    invalid_resources = {name for limit in answer.limit_ranges for name in misnamed_by_place.get(limit.place, ())}
+    invalid_resources = {
+        name for constraint in answer.limit_ranges for name in misnamed_by_place.get(constraint.place, ())
+    }
     # `unknown_resources` come from variables, which are no typos.
-    misspelt_limits = {limit.name for limit in answer.limit_ranges if limit.unchecked and not limit.unknown_resources}
+    misspelt_constraints = {
+        constraint.name
+        for constraint in answer.limit_ranges
+        if constraint.unchecked and not constraint.unknown_resources
+    }
     for cause in causes_of(answer):
         if cause.explanation.resource in invalid_resources:
             return True
         # An amount may be missing only because its default is misspelt.
-        if cause.explanation.limit_range in misspelt_limits and not cause.explanation.observed:
+        if cause.explanation.limit_range in misspelt_constraints and not cause.explanation.observed:
             return True
     return False
 

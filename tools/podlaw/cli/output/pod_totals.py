@@ -24,7 +24,9 @@ _BARE_POD: Final = {"metadata": {"name": "pod"}, "spec": {"containers": [{"name"
 def total_lines(answer: Answer, verdict: pb.Verdict, style: Style) -> Iterator[str]:
     """Yield the totals of a Pod, unless they only repeat the amounts of its single container."""
     totals = {"requests": dict(verdict.conclusions.pod_requests), "limits": dict(verdict.conclusions.pod_limits)}
-    total_amounts = {(side, resource, total) for side in totals for resource, total in totals[side].items()}
+    total_amounts = {
+        (requirement, resource, total) for requirement in totals for resource, total in totals[requirement].items()
+    }
     if not total_amounts:
         return
     single_amounts = {(value.list, value.resource, value.value) for value in verdict.values}
@@ -32,9 +34,9 @@ def total_lines(answer: Answer, verdict: pb.Verdict, style: Style) -> Iterator[s
         return
 
     yield f"  {style.painted('Totals of the Pod, as the scheduler and quotas count them', 'bold')}"
-    for side, by_resource in totals.items():
+    for requirement, by_resource in totals.items():
         if by_resource:
-            yield from style.paragraph(f"{side}: {amounts(by_resource)}", 4, 2)
+            yield from style.paragraph(f"{requirement}: {amounts(by_resource)}", 4, 2)
 
 
 def storage_lines(verdict: pb.Verdict, ask: Ask, style: Style, kubelet_config: str = "") -> Iterator[str]:
@@ -101,8 +103,8 @@ def default_lines(answer: Answer, verdict: pb.Verdict, ask: Ask, style: Style) -
 
     title = "A container without amounts gets" if defaults else "A container without amounts gets nothing"
     yield f"  {style.painted(title, 'bold')}"
-    for side in sorted(defaults, reverse=True):  # requests, then limits
-        yield from style.paragraph(f"{side}: {amounts(defaults[side])}", 4, 2)
+    for requirement in sorted(defaults, reverse=True):  # requests, then limits
+        yield from style.paragraph(f"{requirement}: {amounts(defaults[requirement])}", 4, 2)
     for finding in rejections_among(pod_verdict.findings):
         if finding.reported and not finding.rule.house:
             yield from style.paragraph(f"Its Pod is rejected: {labelled(finding)}", 4, 2)

@@ -1,7 +1,7 @@
 """What was not checked, and the warnings of reading, as text.
 
-A *gap* is a notice about something that was not checked. A quota is *open* if the total that counts against it is
-unknown. If only other units are to blame for that, the quota is listed without the name of its own unit.
+A quota is *open* if the total that counts against it is unknown. If only other units are to blame for that, the quota
+is listed without the name of its own unit.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -12,7 +12,7 @@ from podlaw.answers.answer import Answer
 from podlaw.cli.output.blocks import Block, and_more, fitted
 from podlaw.cli.output.style import Style
 from podlaw.manifests.contents import Documents
-from podlaw.manifests.notices import UNUSED_LIMITS, Notice
+from podlaw.manifests.notices import UNUSED_CONSTRAINTS, Notice
 from podlaw.manifests.subjects import LIMITING, QUOTA
 
 _MAX_GROUPS: Final = 10
@@ -23,8 +23,8 @@ def unchecked_lines(
     answers: Iterable[Answer], documents: Documents, style: Style, detail: int, room: int | None = None
 ) -> Iterator[str]:
     """Yield what was not checked although it has no error."""
-    # Unused limits come first, because other notices follow from them.
-    unchecked = sorted(documents.unchecked, key=lambda notice: notice.name != UNUSED_LIMITS)
+    # Unused constraints come first, because other notices follow from them.
+    unchecked = sorted(documents.unchecked, key=lambda notice: notice.name != UNUSED_CONSTRAINTS)
     unchecked += _notices_of_answers(list(answers), documents, detail)
     notices = (replace(notice, text=f"not checked: {notice.text}") for notice in unchecked)
     return notice_lines("error", notices, style, detail, room)

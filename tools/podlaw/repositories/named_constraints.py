@@ -1,6 +1,6 @@
-"""Finds the files whose LimitRanges and quotas (*limits*) apply to all units, because the user has named them.
+"""Finds the files whose LimitRanges and quotas apply to all units, because the user has named them.
 
-With ``-f apps/ -f limits.yaml``, in either order, each chart and overlay in ``apps`` gets the limits of that file.
+With ``-f apps/ -f limits.yaml``, in either order, each chart and overlay in ``apps`` gets the constraints of that file.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
@@ -12,14 +12,14 @@ from podlaw.manifests.documents import KUSTOMIZATIONS
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.state import NAMESPACE, SURROUNDINGS
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, Source
-from podlaw.repositories.discovery import Layout
+from podlaw.repositories.discovery import InputLayout
 from podlaw.repositories.files import Files, is_within, real
 from podlaw.repositories.settings import Settings
 from podlaw.repositories.sources import file_source, sources
 
 
 def named_files(
-    names: Sequence[str], layout: Layout, plain: Documents, units: Iterable[Path]
+    names: Sequence[str], layout: InputLayout, plain: Documents, units: Iterable[Path]
 ) -> tuple[set[str], list[Source]]:
     """Return the labels of the files that are meant for all units, and the sources of those without workloads.
 
@@ -43,10 +43,10 @@ def named_files(
     return set(named), [source for label, source in named.items() if label in without_workloads]
 
 
-def used_limits(
-    names: Sequence[str], layout: Layout, files: Files, taken: Iterable[Path]
+def used_constraints(
+    names: Sequence[str], layout: InputLayout, files: Files, taken: Iterable[Path]
 ) -> Iterator[tuple[str, Source]]:
-    """Yield the named files that hold only limits, but are not among the plain files since a kustomization uses them.
+    """Yield the named files that hold only constraints, but are no plain files since a kustomization uses them.
 
     Yield none if a kustomization file is named too. The paths in ``taken`` belong to units in ``podlaw.yaml``.
     """
@@ -65,7 +65,7 @@ def used_limits(
 
 
 def configured_sources(settings: Settings) -> list[Source]:
-    """Return the files with the limits and the Namespaces that the settings name, each once."""
-    limits = sources(settings.limit_ranges, (LIMIT_RANGE, QUOTA, *SURROUNDINGS))
-    by_label = {source.label: source for source in chain(limits, sources(settings.namespaces, (NAMESPACE,)))}
+    """Return the files with the constraints and the Namespaces that the settings name, each once."""
+    constraints = sources(settings.limit_ranges, (LIMIT_RANGE, QUOTA, *SURROUNDINGS))
+    by_label = {source.label: source for source in chain(constraints, sources(settings.namespaces, (NAMESPACE,)))}
     return list(by_label.values())

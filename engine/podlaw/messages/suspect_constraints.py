@@ -13,7 +13,7 @@ OTHER_NAMESPACE: Final = "inputs/limit-range-of-another-namespace"
 WITHOUT_STATUS: Final = "inputs/quota-without-status"
 
 
-def suspect_limits(inputs: Mapping[str, Any]) -> Iterator[pb.Finding]:
+def suspect_constraints(inputs: Mapping[str, Any]) -> Iterator[pb.Finding]:
     """For a Pod or claim, warn of each LimitRange of another namespace, and each ResourceQuota without a status."""
     subject = inputs.get("pod") or inputs.get("persistentVolumeClaim")
     if not subject:

@@ -6,7 +6,7 @@ from typing import Any, Final
 
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.kinds import shipped_kinds
-from podlaw.manifests.missing_constraints import misspelt_limit
+from podlaw.manifests.missing_constraints import misspelt_constraint
 from podlaw.manifests.misspellings import misspellings
 from podlaw.manifests.plain_json import encode
 from podlaw.manifests.subjects import LIMIT_RANGE, QUOTA
@@ -22,8 +22,8 @@ Holding each object keeps Python from reusing its ``id``.
 """
 
 
-def misspelt_limits(inputs: Mapping[str, Any]) -> str:
-    """Return why the object of a request is not checked; "" if its limits are spelt correctly."""
+def misspelt_constraints(inputs: Mapping[str, Any]) -> str:
+    """Return why the object of a request is not checked; "" if its constraints are spelt correctly."""
     for name, kind in _INPUTS:
         for value in inputs.get(name, ()):
             if id(value) not in _known_correct and (reason := _find_misspelling(kind, value)):
@@ -37,8 +37,8 @@ def _find_misspelling(kind: str, value: Any) -> str:
 
     entry = shipped_kinds().built_in.get(kind)
     title = f"{kind} {text_at(value, 'metadata', 'name')}".strip()
-    limits = {key: inner for key, inner in value.items() if key not in ("metadata", "status")}
-    if entry and (missing := misspelt_limit(title, "", islice(misspellings(entry, limits), 1))):
+    constraints = {key: inner for key, inner in value.items() if key not in ("metadata", "status")}
+    if entry and (missing := misspelt_constraint(title, "", islice(misspellings(entry, constraints), 1))):
         return f"{missing.reason}; {ADVICE}" if is_from_to_dict(value) else missing.reason
 
     if len(_known_correct) >= _MAX_CACHED:

@@ -1,7 +1,7 @@
-"""Lets limits, Namespaces and classes apply outside of the unit that defines them.
+"""Lets constraints, Namespaces and classes apply outside of the unit that defines them.
 
-Gaps are passed on with them. A *gap* says that a namespace may have limits that were not applied, for example because a
-file could not be read. The objects in that namespace then cannot count as admitted.
+If some are missing, for example because a file could not be read, that is passed on too. The objects in their namespace
+then cannot count as admitted.
 """
 
 from collections import defaultdict
@@ -19,7 +19,7 @@ from podlaw.repositories.clusters import are_apart
 
 
 class Shared:
-    """The limits, Namespaces and classes that one unit, the owner, shares with other units.
+    """The constraints, Namespaces and classes that one unit, the owner, shares with other units.
 
     A unit that has its own object with the same name keeps that one.
     """
@@ -42,8 +42,8 @@ class Shared:
             if is_surrounding(subject):
                 namespace = subject.name if subject.kind == NAMESPACE else EVERYWHERE
                 self._by_namespace[namespace].append(subject)
-        for namespace, limits in (*self._state.limit_ranges.items(), *self._state.quotas.items()):
-            self._by_namespace[namespace] += limits
+        for namespace, constraints in (*self._state.limit_ranges.items(), *self._state.quotas.items()):
+            self._by_namespace[namespace] += constraints
 
     @property
     def places(self) -> set[str]:
@@ -51,7 +51,7 @@ class Shared:
         return {subject.place for subjects in self._by_namespace.values() for subject in subjects}
 
     def give(self, unit: Documents) -> None:
-        """Add to a unit the shared objects and the gaps that apply to its namespaces."""
+        """Add to a unit the shared objects of its namespaces, and mark the missing ones."""
         with_workloads = unit.used_namespaces
         with_objects = {subject.namespace for subject in unit.state.objects}
         self._add_objects(unit.state, (with_workloads | with_objects) - {EVERYWHERE})
@@ -74,7 +74,7 @@ class Shared:
                 state.add_stored(subject)
 
     def _mark_as_used(self, namespaces: set[str]) -> None:
-        """Keep the owner from reporting as unused the limits that apply to these namespaces."""
+        """Keep the owner from reporting as unused the constraints that apply to these namespaces."""
         for namespace in (*namespaces, EVERYWHERE):
             for subject in self._by_namespace.get(namespace, ()):
                 self._owner.shared.add(subject.place)
@@ -89,18 +89,18 @@ def _add_quota_to_each(state: ClusterState, quota: Subject, namespaces: Iterable
         state.add_stored(replace(quota, namespace=namespace, value=manifest))
 
 
-def give_outer_limits(original: Documents, variant: Documents) -> None:
-    """Copy to another rendering of a chart the limits of the original that the chart did not render itself."""
+def give_outer_constraints(original: Documents, variant: Documents) -> None:
+    """Copy to another rendering of a chart the constraints of the original that the chart did not render itself."""
     rendered_ids = {id(subject.source) for subject in original.subjects if subject.source and subject.source.origin}
-    for limit in chain(*original.limit_ranges.values(), *original.quotas.values()):
-        if id(limit.source) not in rendered_ids:
-            variant.state.add_stored(limit)
+    for constraint in chain(*original.limit_ranges.values(), *original.quotas.values()):
+        if id(constraint.source) not in rendered_ids:
+            variant.state.add_stored(constraint)
 
 
 def pass_on_missing_constraints(units: Sequence[Documents], unlisted: Sequence[Documents]) -> None:
-    """Give units the gaps that probably concern them; the first unit is that of the plain files.
+    """Tell units of the missing constraints that probably concern them; the first unit is that of the plain files.
 
-    These are the gaps of plain and unlisted files, and those that apply to nothing in their own unit.
+    These are the ones of plain and unlisted files, and those that apply to nothing in their own unit.
     """
     plain_unit, *other_units = units
     all_missing = [(owner, missing) for owner in (plain_unit, *unlisted) for missing in owner.missing_constraints]
@@ -109,7 +109,7 @@ def pass_on_missing_constraints(units: Sequence[Documents], unlisted: Sequence[D
             (owner, missing) for missing in owner.missing_constraints if not _is_for_own_objects(missing, owner)
         )
 
-    # Units in the same clusters get the same gaps, so these are collected only once.
+    # Units in the same clusters lack the same constraints, so these are collected only once.
     by_clusters: dict[frozenset[str], ClusterState] = {}
     for unit in units:
         if unit.clusters not in by_clusters:
@@ -131,7 +131,7 @@ def _state_lacking(all_missing: Iterable[MissingConstraints]) -> ClusterState:
 
 
 def _copy_missing(outside: ClusterState, unit: Documents) -> None:
-    """Copy gaps to those namespaces of a unit that have Pods or claims, and no gap yet."""
+    """Copy what is missing to those namespaces of a unit that have Pods or claims, and lack nothing so far."""
     reasons = {
         name: outside.missing_constraints_in(name)
         for name in unit.used_namespaces
