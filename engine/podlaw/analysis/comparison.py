@@ -61,7 +61,7 @@ def compare(before: Verdict, after: Verdict) -> VerdictComparison:
 
     # Patches repeat the values, so they are listed only if nothing else differs.
     without_patches = [change for change in changes if change.kind != "patch"]
-    cause = _find_cause(before, after) or _find_concluding_rule(changes, (*after.trace, *before.trace))
+    cause = _find_cause(before, after, changes) or _find_concluding_rule(changes, (*after.trace, *before.trace))
     return VerdictComparison(tuple(without_patches or changes), cause)
 
 
@@ -171,7 +171,7 @@ def _collect_effects(verdict: Verdict) -> dict[object, _Effect]:
     return effects
 
 
-def _find_cause(before: Verdict, after: Verdict) -> RuleReference | None:
+def _find_cause(before: Verdict, after: Verdict, changes: Iterable[ChangedStatement]) -> RuleReference | None:
     """Return the first rule that acts differently.
 
     Rules that begin or end between the two Kubernetes versions take precedence, because the others may only react to
@@ -187,7 +187,14 @@ def _find_cause(before: Verdict, after: Verdict) -> RuleReference | None:
     rejecting = {finding.rule for finding in (*before.refusals, *after.refusals)}
     versioned_and_rejecting = [rule for rule in versioned if rule in rejecting]
 
-    suspects = versioned_and_rejecting or versioned or rules
+    # If the same amounts get another outcome, the rule that rejects is to blame: its definitions can have versions.
+    has_same_amounts = not any(change.kind == "value" for change in changes)
+    if has_same_amounts and before.allowed != after.allowed:
+        rejecting_same_amounts = [rule for rule in rules if rule in rejecting]
+    else:
+        rejecting_same_amounts = []
+
+    suspects = versioned_and_rejecting or rejecting_same_amounts or versioned or rules
     return suspects[0] if suspects else None
 
 
