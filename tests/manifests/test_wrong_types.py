@@ -95,6 +95,7 @@ def test_the_error_names_the_file_with_the_mistake(evaluate, value, error):
     [
         pytest.param(namespace(monitored=True), 2, id="error"),
         pytest.param(within(4711, deployment()), 1, id="rejection"),
+        pytest.param(pod(name="gpu", nodeSelector={"gpu": True}), 1, id="a namespace with only Pods"),
     ],
 )
 def test_an_audit_reports_a_wrong_type(podlaw, tmp_path, value, status):
