@@ -86,6 +86,13 @@ def test_a_fix_keeps_to_the_bounds_of_its_tier(run, selector):
     assert "in LimitRange batch" not in ran.out
 
 
+@pytest.mark.parametrize(
+    ("tier", "closing"), [("web", "Checked against LimitRange web."), ("none", "No LimitRange was applied")]
+)
+def test_the_end_names_only_those_that_apply(run, selector, tier, closing):
+    assert closing in run("evaluate", selector, [BATCH, WEB, pod(tier)]).out
+
+
 def test_explain_lists_those_that_apply(run, selector):
     ran = run("explain", selector, [BATCH, WEB, pod("web")], "-v")
     assert "LimitRanges web " in ran.out
