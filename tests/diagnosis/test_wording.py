@@ -78,7 +78,10 @@ def test_an_unfinished_update(replay):
 @pytest.mark.parametrize(
     ("year", "note"),
     [
-        (2019, f"{DISAGREE}its Pods were created under these limits. A webhook may add what is missing."),
+        (
+            2019,
+            f"{DISAGREE}its Pods were created under these LimitRanges and quotas. A webhook may add what is missing.",
+        ),
         (2021, "Its Pods exist, so the rejection applies to the next one. --dry-run lets the cluster decide."),
     ],
 )

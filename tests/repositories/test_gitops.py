@@ -206,7 +206,7 @@ def test_limits_that_are_deployed_from_a_base_leave_their_namespace_open(reposit
         "app.yaml": json.dumps(flux(path="./limits", targetNamespace=target)),
     }
     text = words(repository(FILES | files))
-    assert ("deploys limits into its namespace" in text) == is_open, text
+    assert ("deploys LimitRanges or quotas into its namespace" in text) == is_open, text
 
 
 @pytest.mark.renderers

@@ -31,16 +31,18 @@ def certain_parts(
     if len(variants) == 1:
         return dict(admission)
     if len(variants) > MAX_VARIANTS:
-        raise NotComparableError("the limits have too many possible orders or states")
+        raise NotComparableError("the LimitRanges and quotas have too many possible orders or states")
 
     try:
         answers = [Question(inputs, minor, ask).answer("admission") for inputs in variants]
     except (RequestError, UnsupportedRequest):
-        raise NotComparableError("the rules cannot tell whether the order of the limits matters") from None
+        raise NotComparableError(
+            "the rules cannot tell whether the order of the LimitRanges and quotas matters"
+        ) from None
 
     varying = {part for part in admission if _varies(part, answers)}
     if varying - {"annotation"}:
-        raise NotComparableError("the answer depends on the order or timing of the limits")
+        raise NotComparableError("the answer depends on the order or timing of the LimitRanges and quotas")
     return {part: value for part, value in admission.items() if part not in varying}
 
 

@@ -110,7 +110,7 @@ class DryRuns:
             if self._namespace.is_unchanged():
                 return is_admitted, response
             self._namespace.restore_usage()
-        raise ClusterError("something else in the cluster adds or changes the limits of scratch namespaces")
+        raise ClusterError("something else in the cluster adds or changes LimitRanges or quotas in scratch namespaces")
 
     def _check_runtime_class(self, inputs: Mapping[str, Any]) -> None:
         """Skip a case whose RuntimeClass the cluster lacks. Classes affect all namespaces, so none is created."""

@@ -104,7 +104,7 @@ class ScratchNamespace:
         is_invalid = field_errors(answer) or code in (HTTPStatus.BAD_REQUEST, HTTPStatus.CONFLICT)
         is_rejected_by_quota = " quota: " in text_at(answer, "message")
         if is_limit and (is_invalid or is_rejected_by_quota):
-            raise NotComparableError("a cluster cannot store these limits")
+            raise NotComparableError("a cluster cannot store these LimitRanges or quotas")
         if not is_limit and code < HTTPStatus.INTERNAL_SERVER_ERROR:
             self.name = ""  # the namespace was not created, so there is nothing to delete
         raise ClusterError(f"cannot prepare a scratch namespace: {_message(code, data)}")

@@ -127,7 +127,7 @@ class UnitReader:
 
         notice = Notice(title, str(error), self._files.label(job.file), name=NOT_RENDERED, reason=error.reason)
         documents.unchecked.append(notice)
-        documents.state.mark_missing(LIMIT_RANGE, f"{title} is not rendered, and may contain limits")
+        documents.state.mark_missing(LIMIT_RANGE, f"{title} is not rendered, and may contain LimitRanges or quotas")
         documents.errors += self.read(list(self._find_broken_files(job, error))).errors
 
         reason = f"{title} is not rendered: correct that first"

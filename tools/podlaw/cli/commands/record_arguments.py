@@ -28,7 +28,10 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         help="the audit log of an API server, or - for standard input",
     )
     parser.add_argument(
-        "--limits", metavar="FILE", type=options.path, help="the limits of the cluster when its audit log began"
+        "--limits",
+        metavar="FILE",
+        type=options.path,
+        help="the cluster's LimitRanges and quotas when its audit log began",
     )
     options.namespace(parser)
     options.kubernetes(parser)

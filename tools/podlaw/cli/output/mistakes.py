@@ -25,7 +25,7 @@ def error_lines(answers: Sequence[Answer], style: Style) -> Iterator[str]:
             affected.append(answer)
         shown_limit_errors.update(_errors_in_constraints(answer))
 
-    yield from affected_lines("error", affected, "not checked: correct the limits above first", style)
+    yield from affected_lines("error", affected, "not checked: correct the LimitRanges or quotas above first", style)
 
 
 def _object_error_lines(answer: Answer, errors: Sequence[str], style: Style) -> Iterator[str]:
