@@ -17,7 +17,7 @@ _REPORTING: Final = frozenset(("deny", "warn", "refuse"))
 
 @lru_cache(256)
 def is_covered(subpolicy: Policy, minor: str, name: str, by: str) -> bool:
-    """Whether the question ``name`` is covered by the question ``by``. Both belong to the subpolicy ``subpolicy``.
+    """Whether the question ``name`` is covered by the question ``by``. Both belong to ``subpolicy``.
 
     A denial or warning counts as covered only in the stages that both questions begin with. After those, it may depend
     on a stage that only one of them runs.

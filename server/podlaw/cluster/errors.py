@@ -5,7 +5,7 @@ class ClusterError(Exception):
     """A cluster that cannot be used; the text is for the user."""
 
 
-class NoAnswerError(ClusterError):
+class NoResponseError(ClusterError):
     """A request that got no answer; ``reason`` is what the network or TLS reported."""
 
     def __init__(self, host: str, reason: str) -> None:

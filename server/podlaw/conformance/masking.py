@@ -1,8 +1,7 @@
 """Replaces all values in objects that no rule can read, such as environment variables and commands.
 
 For example, ``"command": ["sh", "run", "sh"]`` becomes ``["masked 1", "masked 2", "masked 1"]``. Rules can read only
-the fields that a policy declares. Their paths form a tree of ``_Place`` nodes, which is walked together with
-the input.
+the fields that a policy declares. Their paths form a tree of ``_Place`` nodes, which is walked together with the input.
 """
 
 import re

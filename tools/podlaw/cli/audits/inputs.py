@@ -61,14 +61,14 @@ def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
     """
     collected = Inputs()
     aside = Reader("")  # records the files that are left out
-    repository_paths, units = read_repository(options)
+    repository_paths, rendered = read_repository(options)
     for file in _find_plain_files(options.filename or (), repository_paths, folder, aside):
         collected.files.append((file, ""))
-    collected.files.extend(export_units(units, folder))
+    collected.files.extend(export_units(rendered, folder))
 
-    collected.unanswered.extend(unanswered_facts(units))
+    collected.unanswered.extend(unanswered_facts(rendered))
     collected.unanswered.extend(unanswered_facts(aside.documents))
-    for unit in (*units.units, aside.documents):
+    for unit in (*rendered.units, aside.documents):
         for (kind, namespace), reason in unit.state.missing_objects.items():
             collected.missing_objects[unit.name, kind, namespace] = reason
 
