@@ -4,8 +4,10 @@ version: 0.1.0
 about: Which LimitRanges of its namespace apply to a Pod.
 on: [CREATE, UPDATE/resize]
 
+internal: true
 define:
   appliesTo:
+    internal: false
     about: Whether a LimitRange sets the defaults of a Pod and checks its bounds. In Kubernetes, all do, unless the Pod is being deleted.
     given: {range: LimitRange, pod: Pod}
     is: not pod.isBeingDeleted
