@@ -354,6 +354,8 @@ scenes:
         metadata: {generateName: web-, namespace: shop}
         spec:
           hostNetwork: false
+          serviceAccount: web
+          serviceAccountName: web
           terminationGracePeriodSeconds: 10
           nodeSelector: {pool: main}
           affinity:
