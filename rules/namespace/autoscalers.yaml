@@ -2,7 +2,16 @@
 ruleset: autoscalers
 version: 0.3.1
 about: Whether an autoscaler can measure its workload, and scale it to its maximum.
+
 # `demand` is what the object needs (demands.yaml). Amounts are listed by key, QUOTA/RESOURCE; `short` has the keys that lack room.
+# A workload `hasAllPods` if the quotas allow its replicas. That, and the wording of `shortage` and `raiseQuota`, is in quota-room.yaml.
+#
+# For example, a quota allows 8 cpu, and an autoscaler may take 3 replicas of 1 cpu to 10 (`mostReplicas`):
+#   usedAtRest        3    the usage before any scaling
+#   demand.scaling    7    what this autoscaler can add
+#   usedAtFullScale   10   the usage with all autoscalers at their maximum. It decides whether there is a warning
+#   scaleNeed         10   the same with objects that are rejected, if there are any. The advice starts from it
+#   room              8    the replicas that fit
 for each: {object: objects, demand: demands where demand.object = object}
 
 rules:
@@ -44,15 +53,16 @@ rules:
 - name: update at full scale
   about: Autoscalers can use up the quota that the update of any workload needs.
   let:
+    # `fullSurge` is what the extra Pods of an update need at the maximum. rolling-updates.yaml defines how many are made, and fit.
     need: scaleNeed + demand.fullSurge
     short: exceededBy(demand.fullSurge, usedAtFullScale + demand.fullSurge)
-    isStuck: roomIn(demand.perReplica, usedAtFullScale, 0) = 0 and unavailableOf(object, object.mostReplicas) = 0
+    isStuck: extraPodsThatFit(demand, usedAtFullScale) = 0 and unavailableOf(object, object.mostReplicas) = 0
     result: if isStuck then "stuck" else "slow"
     cause: 'message "with the autoscalers at their maximum, a rolling update will be {result}: it needs {shortage(short, need)}"'
   # Other rules warn if scaling alone exceeds the quota, or if an update lacks room even at rest.
   when: >-
     demand.hasAllPods and short is not empty and exceededBy(demand.perReplica, usedAtFullScale) is empty
-    and roomIn(demand.perReplica, usedAtRest, 0) >= surgeOf(object, demand.replicas)
+    and extraPodsThatFit(demand, usedAtRest) >= surgeOf(object, demand.replicas)
   warn: "{cause}. {raiseQuota(short, need)}{demand.lowerMaximum}"
   explain:
     subject: quotaOf(firstOf(short))
@@ -74,6 +84,7 @@ rules:
 
 - name: not checked
   about: This is about a RayCluster that autoscales under a quota.
+  # The first key of a quota that counts its Pods.
   let: {key: "first name in keys of hard where amountOf(demand.perReplica, name) > 0"}
   when: demand.hasAllPods and key is present and object.rayScales
   warn: "it scales itself, and whether ResourceQuota {quotaOf(key)} allows that was not checked"

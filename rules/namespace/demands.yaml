@@ -2,7 +2,12 @@
 ruleset: demands
 version: 0.2.1
 about: What each object needs of the ResourceQuotas, with all that its controller creates.
+
 # The first four rules note autoscalers and claims. The last one uses these notes to work out the demand of each object.
+# An object's `templates` are the Pods and claims that it is or creates, each with the number of its `copies`.
+#
+# For example, a Deployment has 4 replicas of 1 cpu, the default maxSurge of 25 %, and an autoscaler with a maximum of 8. Its demand
+# in cpu is: perReplica 1, atRest 4, surge 1 (the extra Pod of an update), scaling 4, and fullSurge 2 (the extra Pods at 8 replicas).
 for each: {object: objects}
 
 rules:
@@ -80,6 +85,9 @@ rules:
     silent: true
 
 - name: demand
+  about: >-
+    facts.yaml explains each field. Other files decide whether the object is invalid (apply.yaml), its Helm phases (quota-needs.yaml),
+    the extra Pods of an update (rolling-updates.yaml) and what it keeps (history.yaml).
   when: object.isLastOfItsName and not object.isCountedByOwner
   note:
     demands:
@@ -217,6 +225,7 @@ define:
     given: {object: Object}
     let:
       isNew: object.uid is empty and object.currentReplicas = 0
+    # An object that was exported from the cluster stands for itself. For a new one, `stored` is absent.
     is: if object.stored is present or isNew then object.stored else object
 
   # How many Pods a workload has
@@ -310,6 +319,7 @@ define:
         count of claim in numberedClaims where claim.stem = stemOf(template.name)
         and start is present and claim.ordinal >= start and claim.ordinal - start < copies
         and template.kind = "PersistentVolumeClaim"
+    # For example, 3 replicas need data-web-0 to data-web-2. If the input has data-web-1, only 2 claims are created.
     is: multipliedBy(template.usage, copies - existingClaims)
   ordinal:
     about: The number in the name of the first claim of a StatefulSet, which is its ordinals.start. Absent for other names.

@@ -2,8 +2,16 @@
 ruleset: history
 version: 0.3.1
 about: Whether the ResourceQuotas have room for finished Jobs, their Pods and old revisions, which count until they are deleted.
+
 # `demand` is what the object needs (demands.yaml). Amounts are listed by key, QUOTA/RESOURCE; `short` has the keys that lack room.
+# `usedAtRest` is the usage between updates, without rejected objects, and decides whether there is a warning. `restNeed` includes
+# them, and the advice starts from it. rolling-updates.yaml has an example with numbers.
+# A workload `hasAllPods` if the quotas allow its replicas. That, and the wording of `shortage` and `raiseQuota`, is in quota-room.yaml.
 for each: {object: objects, demand: demands where demand.object = object}
+let:
+  # `demand.history` is what this workload keeps, and `historyGrowth` what all of them can still add.
+  need: restNeed + historyGrowth
+  short: exceededBy(demand.history, usedAtRest + historyGrowth)
 explain:
   topic: '"leftovers"'
   subject: quotaOf(firstOf(short))
@@ -14,9 +22,6 @@ explain:
   table: quotaTable(short, need)
   inTable: raises(short, need)
   keys: join(short, " ")
-let:
-  need: restNeed + historyGrowth
-  short: exceededBy(demand.history, usedAtRest + historyGrowth)
 
 rules:
 - name: Jobs
@@ -81,6 +86,7 @@ define:
     given: {object: Object}
     let:
       notYetExpired: object.jobLifetime div interval(object.schedule)
+    # For example, an hourly Job with ttlSecondsAfterFinished: 7200 leaves 2, although the default limits allow 3 + 1.
     is: smaller(object.historyLimit, notYetExpired otherwise object.historyLimit)
   finishedPods:
     about: What a number of finished Pods of a workload need. Only count/pods includes them.
@@ -94,6 +100,8 @@ define:
     let:
       podsOfJob: object.completions otherwise object.replicas
       podsOfCronJob: (object.keptJobs + 1) * (object.jobCompletions otherwise object.replicas)
+    # Each `+ 1` is the current revision or run, beside the kept ones. The Pods that run (`replicas`) are counted already, so a Job
+    # with 5 completions that runs 2 Pods at once adds 3. `controlledUsage` is what that many ReplicaSets, revisions or Jobs count as.
     is: >-
       if object.kind not in ["Job", "CronJob"] then controlledUsage(object, object.keptRevisions + 1)
       else if object.replicas = 0 then {}
@@ -121,6 +129,7 @@ define:
       impliedEnd: if matches(part, "[0-9]+") then least else number
       most: wholeNumber(after(span, "-")) otherwise impliedEnd
       offset: (number - least) mod step otherwise 0
+    # For 8-17/3, `least` is 8, `most` 17 and `step` 3, which includes 8, 11, 14 and 17.
     is: number >= least and offset = 0 and number <= most
   timesOf:
     about: The minutes or hours that a field of a schedule names. The period is 60 or 24.
@@ -129,12 +138,13 @@ define:
       zeroTo59: list of 10 * tens + ones for tens in [0, 1, 2, 3, 4, 5] for ones in [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]
     is: list of time for time in zeroTo59 where time < period and (any part in split(field, ",") where isAmong(time, part))
   leastGap:
-    about: The least distance between two minutes or hours, also into the next period.
+    about: The least distance between two minutes or hours, also into the next period. For the minutes 5 and 50, it is 15.
     given: {times: list of int64, period: int64}
     is: (min of (if later > time then later - time else later + period - time) for time in times for later in times) otherwise 1
   intervalOf:
     about: The seconds between the runs at some minutes of some hours.
     given: {minutes: list of int64, hourGap: int64}
+    # The minutes repeat after `hourGap` hours. Minute 0 of every sixth hour gives 360 minutes; minutes 0 and 30 give 30.
     is: 60 * leastGap(minutes, 60 * hourGap)
   interval:
     about: The seconds that lie at least between two runs of a schedule. One that cannot be read may run every minute.

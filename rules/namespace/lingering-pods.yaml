@@ -2,8 +2,18 @@
 ruleset: lingering-pods
 version: 0.3.2
 about: Pods that still count when their successors start. How long they run is unknown, so these rules go by their settings.
+
 # `demand` is what the object needs (demands.yaml). Amounts are listed by key, QUOTA/RESOURCE; `short` has the keys that lack room.
+# `usedAtRest` is the usage between updates, without rejected objects, and decides whether there is a warning. `restNeed` includes
+# them, and the advice starts from it. rolling-updates.yaml has an example with numbers.
+# A workload `hasAllPods` if the quotas allow its replicas. That, and the wording of `shortage` and `raiseQuota`, is in quota-room.yaml.
 for each: {object: objects, demand: demands where demand.object = object}
+let:
+  # For example, 4 replicas that terminate slowly can be 8 Pods in an update: 1 extra Pod (`surge`) and 3 that linger.
+  extra: demand.surge + lingering(demand, demand.replicas)
+  need: restNeed + extra
+  short: exceededBy(lingering(demand, demand.replicas), usedAtRest + extra)
+# The details of each warning. Every rule words its own `cause`, and an `otherWay` than a larger quota.
 explain:
   shownAs: '"minor"'
   subject: quotaOf(firstOf(short))
@@ -15,10 +25,6 @@ explain:
   inTable: raises(short, need)
   besideTable: besideTable(short, cause + ". Raise ", otherWay)
   keys: join(short, " ")
-let:
-  extra: demand.surge + lingering(demand, demand.replicas)
-  need: restNeed + extra
-  short: exceededBy(lingering(demand, demand.replicas), usedAtRest + extra)
 
 rules:
 - name: overlapping runs

@@ -14,6 +14,7 @@ rules:
   source: core.podEvaluator.MatchingResources, core.pvcEvaluator.MatchingResources, generic.ObjectCountQuotaResourceNameFor
   let:
     reason: if startsWith(name, "count/") then countError(quota, name) else resourceError(quota, name)
+  # The two definitions below hold the tests. They give no reason for a name that works.
   when: contains(name, "/") and reason is not empty
   warn: "Kubernetes counts nothing under {name}: {reason}"
   examples:
@@ -43,6 +44,7 @@ rules:
 - name: outgrown
   about: A new default applies only to new Pods, so the usage grows as the running ones are replaced.
   let:
+    # `outgrownKeys` go above their limit as the Pods are replaced, and `restNeed` is what all objects need: see quota-needs.yaml.
     short: list of key for key in outgrownKeys where quotaOf(key) = quota.name
     cause: message "once the running Pods are replaced, the namespace needs {shortage(short, restNeed)}"
   # One warning for each ResourceQuota, at the first of its keys (QUOTA/RESOURCE) that lack room.

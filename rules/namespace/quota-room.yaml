@@ -2,8 +2,14 @@
 ruleset: quota-room
 version: 0.6.0
 about: Whether the ResourceQuotas allow all replicas, and all objects together.
+
 # `demand` is what the object needs (demands.yaml). Amounts are listed by key, QUOTA/RESOURCE; `short` has the keys that lack room.
+# `usedAtRest` is the usage between updates, without rejected objects, and decides whether there is a warning. `restNeed` includes
+# them, and the advice starts from it. rolling-updates.yaml has an example with numbers.
+# `hard` has the limits of the quotas. `exceededBy(added, total)` lists the keys to which something adds, and whose total is above them.
 for each: {object: objects, demand: demands where demand.object = object}
+# Each rule names its `short` and its `cause`. It can also set another `need`, and an `otherWay` than a larger quota.
+let: {need: restNeed, otherWay: '""'}
 explain:
   topic: '"room"'
   subject: quotaOf(firstOf(short))
@@ -16,8 +22,6 @@ explain:
   besideTable: besideTable(short, cause + ". " + setOrRaise(object, short), otherWay)
   keys: join(short, " ")
   forUpdates: peakAbove(short, need)
-# Each rule names its `short` and its `cause`. It can also set another `need`, and an `otherWay` than a larger quota.
-let: {need: restNeed, otherWay: '""'}
 
 rules:
 - name: needed
@@ -76,7 +80,8 @@ rules:
 - name: together
   about: Controllers compete for what is left, also with the objects that are applied after their workloads. No quota rejects itself.
   let:
-    # An object that is applied before the first workload that adds to a key is safe.
+    # An object that is applied before the first workload that adds to a key is safe. `firstToCreate` holds positions in the input as
+    # quantities, so they are compared as such. Without such a workload, the position past the last object stands in.
     short: >-
       list of key for key in exceededBy(demand.growth, usedAtRest)
       where (if object.kind = "ResourceQuota" then quotaOf(key) != object.name
@@ -127,6 +132,7 @@ rules:
 - name: nodes
   about: Few clusters have fewer than 3 nodes. If the quota suffices for 3 or more, a DaemonSet gets no warning.
   let:
+    # Without a number of nodes, the usage includes 1 Pod of the DaemonSet.
     room: roomIn(demand.perReplica, usedAtRest, 1)
     short: exceededBy(demand.perReplica, usedAtRest + multipliedBy(demand.perReplica, room))
     cause: 'message "ResourceQuota {scopedQuota(firstOf(short))} allows its Pods on " + numberOf(room, "node")'
@@ -187,6 +193,7 @@ define:
     given: {replica: quantities, total: quantities, number: int64}
     let:
       withoutReplicas: minus(total, multipliedBy(replica, number))
+    # For example, a quota allows 10 cpu, and 7 are used, by 2 replicas of 2 cpu and by others. The others leave 7, so 3 replicas fit.
     is: copiesWithin(replica, leftOf(withoutReplicas)) otherwise number
   tightestKey:
     about: The first of some keys whose quota allows the fewest replicas.
@@ -320,6 +327,7 @@ define:
   mainDefaults:
     about: The defaults of an object that count under a key, if together they are more than half the amount of a Pod.
     given: {object: Object, key: text}
+    # Each amount is added twice: twice the defaults are above the whole if the defaults are above its half.
     is: >-
       list of filled for template in object.templates for filled in defaultsIn(template, key)
       where (sum of other.amount + other.amount for other in defaultsIn(template, key)) > amountOf(template.quotaUsage, key)

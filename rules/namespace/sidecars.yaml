@@ -19,6 +19,7 @@ rules:
       where bounds.type in ["Container", "Pod"] and bounds.minimums + bounds.maximums + bounds.ratios is not empty)
     hasPodLevelResources: pod.resources.requests + pod.resources.limits is not empty
     mayLackRequests: injector in ["Linkerd", "Dapr", "Consul", "OpenTelemetry"]
+    # The first reason why the unknown container matters. Without one, it is empty, and there is no warning.
     risk: >-
       if key is present then message "ResourceQuota {quotaOf(key)} may reject the Pod"
       else if range is present then message "LimitRange {range.name} may reject the Pod"

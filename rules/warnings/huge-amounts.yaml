@@ -12,6 +12,7 @@ rules:
   source: resource.Quantity
   since: "1.38"
   let:
+    # `amountLists` has each list of amounts in the Pod, such as the limits of one container. The first huge amount is reported.
     list: first one in pod.amountLists where one.hugeResources is not empty
     resource: if list is present then item(list.hugeResources, 0) else absent
   when: list is present and resource is present
@@ -32,4 +33,5 @@ define:
   hugeResources:
     about: The resources of a list with an amount above 9P.
     given: {list: Amounts}
+    # `maxMilliValue` is 2^63 / 1000, about 9.2P. `plain` and `exact` make both sides numbers without a unit.
     is: list of name for name in keys of list.quantities where plain(amount(list.quantities[name])) > exact(maxMilliValue)

@@ -10,9 +10,10 @@ rules:
   source: qos.ComputePodQOS
   for each: {container: pod.allContainers}
   let:
+    # `classResources` are cpu and memory, and `ownClass` is the class that the container would have by itself.
     different: first name in classResources where not hasEqualAmounts(container, name)
     allDifferent: list of name for name in classResources where not hasEqualAmounts(container, name)
-    # Absent unless a folder replaces how the class is computed.
+    # If your own rules replace how the class is computed, `replacedIn` quotes their reason. Otherwise it is absent, and so is this text.
     replacedCause: 'message "is {container.ownClass}: " + replacedIn(pod.computedClass)'
     cause: replacedCause otherwise ("does not have equal requests and limits of " + join(allDifferent, " and "))
   # The last line keeps the warning quiet if a folder changes the rule that concludes the class, because it could then be false.

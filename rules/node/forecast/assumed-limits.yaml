@@ -5,6 +5,8 @@ about: >-
   Warns if a Pod cannot reach the usage that the request assumes for it (`assumedUsage`), because its memory limit or the size
   of the node stops it first.
 
+# `memoryCap` is the memory limit of the whole Pod in bytes, and `configured` has the kubelet's eviction thresholds. `plain` drops the
+# unit of a number, so that it can be compared with an assumed amount.
 rules:
 - name: memory
   source: cm.ResourceConfigForPod

@@ -5,6 +5,8 @@ about: >-
   Whether a node under pressure keeps a new Pod away. The kubelet rejects the Pod, or the scheduler avoids the taint of the
   condition. A condition counts if the Node reports it, or the summary causes it.
 
+# `reportedConditions` are those in the status of the Node, and `nodeConditions` those that follow from the summary and the assumed
+# usage. `conditionsSeen` are those that earlier cycles of the kubelet found. `isAdmittedUnder` is the kubelet's own check of a Pod.
 rules:
 - name: conditions of the Node
   about: An empty list means that the Node has no pressure, so it needs all three conditions to be False.
@@ -84,7 +86,6 @@ rules:
     conclude:
       obstacle: >-
         Obstacle(reason: "The node had condition: [" + join(conditions, " ") + "]", by: "kubelet", cause: join(conditions, " and "))
-
     keep: first
   - when: taint is present and pod.boundNode is empty
     conclude:

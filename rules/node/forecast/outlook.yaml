@@ -3,6 +3,13 @@ ruleset: outlook
 version: 0.8.2
 about: For each Pod, whether the kubelet evicts it now, and its place in each eviction order with the reason.
 
+# Words from other files:
+#   ranked, place      the eviction orders, and one Pod's entry in the order for a signal (../eviction/ranking.yaml)
+#   distinctSignals    one signal of each group that shares an order (every-signal.yaml)
+#   underPressure      the eviction of a Pod for node pressure, if there is one (evicted.yaml)
+#   ...Doubts          reasons why the input cannot decide a part of the answer; empty if it can (eviction-doubts.yaml)
+#   reprieves          the Pods that go only after the grace period of a soft threshold (shortages.yaml)
+#   assumed usage      what the caller says that one Pod will use, in place of its statistics (assumed-usage.yaml)
 rules:
 - name: order of a signal
   about: Notes each eviction order for which the priorities and the usage are known.

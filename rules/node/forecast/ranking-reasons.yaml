@@ -30,6 +30,6 @@ define:
     given: {one: Ranked, other: Ranked}
     is: keyBetween(ranked, one, other) otherwise "none"
   valueOf:
-
+    about: The value that a Pod has for a sort key, as text. Empty for `none`.
     given: {one: Ranked, key: text}
     is: keyValue(ranked, one, key) otherwise ""

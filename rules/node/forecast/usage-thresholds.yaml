@@ -5,6 +5,10 @@ about: >-
   How much the Pod of the request can use before it is the first that the kubelet evicts, if the other Pods keep their usage.
   To be first, it must rank before its rival: the other Pod that would go first.
 
+# For memory and disks, the kubelet first evicts Pods above their request, then those of lower priority, then those with the larger
+# `excess`, the usage less the request. For example, a Pod requests 2Ki, and a rival of the same priority is 1Ki above its own request.
+# The Pod is above its request from 2049 bytes (`aboveRequest`), and has the larger excess from 3073 (`aboveExcess`), so it is first
+# from 3073. Each `+ 1` below turns "more than" into the smallest such usage.
 rules:
 - name: the Pod and its rival
   about: Notes one `contest` between the two for each eviction order, unless the request already assumes a usage for it.
