@@ -9,4 +9,12 @@ This concerns the inputs that ``facts.yaml`` declares with ``when absent: unknow
 When rules are compiled, ``reads`` finds what each rule asks about such inputs, ``stand_ins`` makes up values that give
 every possible answer, and ``doubts`` derives rules that say whether the input matters to an object at all. For a
 request in which a doubt matches, ``trials`` evaluates the stand-ins. ``subsets`` selects the doubts that run.
+
+If a rule does more than compare with fixed texts, as with `startsWith`, or needs more than 64 stand-ins, it gets none:
+the input is open for that rule. A case that only warns raises no doubt, because it cannot change the outcome.
+
+- The object is admitted if no doubt matches, or if every stand-in admits it.
+- It is not checked if a stand-in gets it rejected or causes an error, or if the doubt of a rule with an open input
+  matches.
+- If it is rejected as it was sent, it stays rejected, with a remark if some value of the input may admit it.
 """
