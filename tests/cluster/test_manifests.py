@@ -28,7 +28,8 @@ def folder(request, api_server):
 def test_the_manifests_are_valid(api_server, folder):
     checked = ("--dry-run=server", "--validate=strict", "--namespace=podlaw")
     ran = api_server.kubectl("apply", *checked, "--kustomize", folder)
-    assert (ran.returncode, ran.stderr) == (0, "")
+    assert ran.stderr == ""
+    assert ran.returncode == 0
     assert "poddisruptionbudget.policy/podlaw" in ran.stdout
 
 

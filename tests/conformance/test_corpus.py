@@ -91,7 +91,8 @@ def test_a_tag_counts_only_where_its_facets_were_compared(podlaw, tmp_path, monk
 @pytest.mark.parametrize(("flag", "tag"), [("--tags", "sidecar"), ("--exclude-tags", "x-other")])
 def test_an_unknown_tag_in_an_option(podlaw, file, flag, tag):
     ran = podlaw("cases", "replay", file, flag, f"qos,{tag}")
-    assert (ran.status, ran.out) == (2, "")
+    assert ran.out == ""
+    assert ran.status == 2
     assert f"{flag}: the tag '{tag}' is unknown; expected one of admission, " in ran.err
 
 
@@ -109,16 +110,32 @@ def container(**requests):
 @pytest.mark.parametrize(
     ("spec", "status", "tags"),
     [
-        ({"containers": [container(cpu="100m", memory="1Gi")], "priority": 1000}, {}, []),
-        ({"containers": [container(memory="100m")]}, {}, ["unusual-quantities"]),
-        ({"containers": [container(memory="0.5Gi")]}, {}, ["unusual-quantities"]),
-        ({"containers": [container(**{"hugepages-2Mi": "2Mi"})]}, {}, ["huge-pages"]),
-        ({"containers": [container(**{"nvidia.com/gpu": "1"})]}, {}, ["extended-resources"]),
-        ({"initContainers": [container()], "resources": {}}, {}, ["init-containers", "pod-level-resources"]),
-        ({"priorityClassName": "system-node-critical", "overhead": {}}, {}, ["critical-pods", "overhead"]),
-        ({"containers": [container(cpu="1")]}, {"containerStatuses": [container(cpu="1")]}, []),
-        ({"containers": [container(cpu="2")]}, {"containerStatuses": [container(cpu="1")]}, ["resize"]),
-        ({"containers": 7, "initContainers": "a", "priority": []}, {"conditions": [1]}, []),
+        pytest.param({"containers": [container(cpu="100m", memory="1Gi")], "priority": 1000}, {}, [], id="plain"),
+        pytest.param(
+            {"containers": [container(memory="100m")]}, {}, ["unusual-quantities"], id="memory in thousandths"
+        ),
+        pytest.param({"containers": [container(memory="0.5Gi")]}, {}, ["unusual-quantities"], id="fraction"),
+        pytest.param({"containers": [container(**{"hugepages-2Mi": "2Mi"})]}, {}, ["huge-pages"], id="huge pages"),
+        pytest.param({"containers": [container(**{"nvidia.com/gpu": "1"})]}, {}, ["extended-resources"], id="GPU"),
+        pytest.param(
+            {"initContainers": [container()], "resources": {}},
+            {},
+            ["init-containers", "pod-level-resources"],
+            id="init container and pod level",
+        ),
+        pytest.param(
+            {"priorityClassName": "system-node-critical", "overhead": {}},
+            {},
+            ["critical-pods", "overhead"],
+            id="critical with overhead",
+        ),
+        pytest.param(
+            {"containers": [container(cpu="1")]}, {"containerStatuses": [container(cpu="1")]}, [], id="status agrees"
+        ),
+        pytest.param(
+            {"containers": [container(cpu="2")]}, {"containerStatuses": [container(cpu="1")]}, ["resize"], id="resized"
+        ),
+        pytest.param({"containers": 7, "initContainers": "a", "priority": []}, {"conditions": [1]}, [], id="malformed"),
     ],
 )
 def test_the_tags_of_a_pod(spec, status, tags):
@@ -157,7 +174,8 @@ def test_compressed_cases(podlaw, file, tmp_path):
     for damaged in (data[:-20], data[:20] + bytes(40), b"text"):
         packed.write_bytes(damaged)
         ran = podlaw("cases", "replay", packed)
-        assert (ran.status, "cases.jsonl.gz" in ran.err) == (2, True)
+        assert "cases.jsonl.gz" in ran.err
+        assert ran.status == 2
 
 
 def test_the_example_program_passes_the_tags_that_it_claims(podlaw):

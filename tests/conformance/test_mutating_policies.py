@@ -31,26 +31,27 @@ def of_policy(second, verb, response=None):
 @pytest.mark.parametrize(
     "stored",
     [
-        {"containers": [MORE]},
-        {"containers": [APP | {"resources": {"requests": {"cpu": "2"}}}]},
-        {"containers": [APP | {"resources": {}}]},
-        {"initContainers": [{"name": "proxy"}]},
-        {"resources": {"limits": {"cpu": "2"}}},
-        {"overhead": {"cpu": "1"}},
-        {"runtimeClassName": "sandbox"},
+        pytest.param({"containers": [MORE]}, id="other container"),
+        pytest.param({"containers": [APP | {"resources": {"requests": {"cpu": "2"}}}]}, id="other request"),
+        pytest.param({"containers": [APP | {"resources": {}}]}, id="no resources"),
+        pytest.param({"initContainers": [{"name": "proxy"}]}, id="init container"),
+        pytest.param({"resources": {"limits": {"cpu": "2"}}}, id="pod-level limit"),
+        pytest.param({"overhead": {"cpu": "1"}}, id="overhead"),
+        pytest.param({"runtimeClassName": "sandbox"}, id="RuntimeClass"),
     ],
 )
 def test_an_unexplained_change_is_left_out(record, stored):
     ran = record([NAMESPACE, admitted(**stored)])
-    assert (ran.out, "1  something else changed the resources" in ran.err) == ("", True)
+    assert ran.out == ""
+    assert "1  something else changed the resources" in ran.err
 
 
 @pytest.mark.parametrize(
     "events",
     [
-        [RANGE, admitted(containers=[MORE])],
-        [admitted(priority=0, tolerations=[{"operator": "Exists"}])],
-        [of_policy(1, "create", policy("pods")), admitted()],
+        pytest.param([RANGE, admitted(containers=[MORE])], id="by a LimitRange"),
+        pytest.param([admitted(priority=0, tolerations=[{"operator": "Exists"}])], id="by built-in plugins"),
+        pytest.param([of_policy(1, "create", policy("pods")), admitted()], id="policy without a change"),
     ],
 )
 def test_an_explained_change_is_recorded(record, events):
@@ -63,23 +64,35 @@ LATE = POD | {"requestReceivedTimestamp": "2026-01-01T00:00:50Z", "stageTimestam
 @pytest.mark.parametrize(
     ("events", "is_left_out"),
     [
-        ([admitted(containers=[MORE])], True),
-        ([of_policy(2, "create", policy("pods"))], True),
-        ([of_policy(2, "create", policy("*", operation="*"))], True),
-        ([of_policy(2, "create")], True),
-        ([of_policy(55, "list", {"items": [policy("pods")]})], True),
-        ([of_policy(55, "delete")], True),
-        ([of_policy(2, "create", policy("pods")), of_policy(49, "delete")], True),
-        ([of_policy(2, "create", policy("pods")), of_policy(3, "delete")], False),
-        ([of_policy(2, "create", policy("pods")), admitted(containers=[MORE]), of_policy(6, "delete")], False),
-        ([of_policy(55, "create", policy("pods")), of_policy(56, "list", {"items": [policy("pods")]})], False),
-        ([of_policy(2, "create", policy("services", "pods/resize"))], False),
-        ([of_policy(2, "create", policy("pods", operation="UPDATE"))], False),
+        pytest.param([admitted(containers=[MORE])], True, id="unexplained change"),
+        pytest.param([of_policy(2, "create", policy("pods"))], True, id="policy for Pods"),
+        pytest.param([of_policy(2, "create", policy("*", operation="*"))], True, id="policy for everything"),
+        pytest.param([of_policy(2, "create")], True, id="policy without a body"),
+        pytest.param([of_policy(55, "list", {"items": [policy("pods")]})], True, id="listed later"),
+        pytest.param([of_policy(55, "delete")], True, id="deleted later"),
+        pytest.param([of_policy(2, "create", policy("pods")), of_policy(49, "delete")], True, id="deleted just before"),
+        pytest.param([of_policy(2, "create", policy("pods")), of_policy(3, "delete")], False, id="deleted long before"),
+        pytest.param(
+            [of_policy(2, "create", policy("pods")), admitted(containers=[MORE]), of_policy(6, "delete")],
+            False,
+            id="deleted after its change",
+        ),
+        pytest.param(
+            [of_policy(55, "create", policy("pods")), of_policy(56, "list", {"items": [policy("pods")]})],
+            False,
+            id="created later",
+        ),
+        pytest.param(
+            [of_policy(2, "create", policy("services", "pods/resize"))], False, id="policy for other resources"
+        ),
+        pytest.param([of_policy(2, "create", policy("pods", operation="UPDATE"))], False, id="policy for updates"),
     ],
 )
 def test_a_rejection_under_a_policy(record, events, is_left_out):
     ran = record([*LOG[:2], LATE, *events])
-    assert ("a MutatingAdmissionPolicy may have changed the object before it was rejected" in ran.err) is is_left_out
+    assert ("a MutatingAdmissionPolicy may have changed the object before it was rejected" in ran.err) is is_left_out, (
+        ran.err
+    )
     assert bool(ran.out) is not is_left_out
 
 

@@ -97,7 +97,8 @@ def test_a_list_of_versions_can_conform(replay, cases):
 
 def test_every_listed_version_must_run(replay):
     ran = replay("--profile", "qos", "--kubernetes", "1.35,1.53")
-    assert (ran.status, ran.out) == (2, "")
+    assert ran.out == ""
+    assert ran.status == 2
     assert "no cases for 1.53; choose from 1.33,1.34," in ran.err
 
 
@@ -131,7 +132,8 @@ def test_a_profile_needs_the_shipped_cases(podlaw, tmp_path, monkeypatch):
     (tmp_path / "shipped").mkdir()
     (tmp_path / "shipped" / FILE.name).write_bytes(FILE.read_bytes().splitlines()[0])
     ran = podlaw("cases", "replay", "shipped", "--profile", "all")
-    assert (ran.status, ran.out) == (2, "")
+    assert ran.out == ""
+    assert ran.status == 2
     assert "a profile needs all shipped cases" in ran.err
     assert heading(podlaw("cases", "replay", "shipped"))["corpus"] == "shipped"
 

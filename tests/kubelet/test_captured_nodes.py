@@ -74,15 +74,15 @@ def test_memory_that_no_threshold_guards(node, mebibytes, is_short):
     calm = RELIEVED | {CONDITIONS: [], (*SETTINGS, "evictionHard"): {"nodefs.available": "300Mi"}}
     memory = {"availableBytes": mebibytes << 20, "workingSetBytes": (2000 - mebibytes) << 20}
     out = node("host-path", calm | {("summary", "node", "memory"): memory})
-    assert out.startswith("Node guest is short of memory") == is_short
-    assert ("Add memory.available" in out) == is_short
+    assert out.startswith("Node guest is short of memory") == is_short, out
+    assert ("Add memory.available" in out) == is_short, out
 
 
 @pytest.mark.parametrize("more", [{}, {("summary",): None}])
 @pytest.mark.parametrize("status", ["True", "Unknown"])
 def test_a_node_that_is_not_ready_comes_first(node, status, more):
     out = node("host-path", more | {CONDITIONS: [{"type": "Ready", "status": status}]})
-    assert out.startswith("Node guest is not Ready") == (status != "True")
+    assert out.startswith("Node guest is not Ready") == (status != "True"), out
 
 
 def test_a_kill_is_mentioned(node):
@@ -114,7 +114,9 @@ def test_after_a_kill_the_report_is_about_memory_although_the_disk_is_closer(nod
 )
 def test_only_kills_of_the_last_day_are_mentioned(node, measured, text):
     out = node("kill-below-limit", {("summary", "node", "memory", "time"): measured})
-    assert (text in out, "OOMKilled" in out, "Next:" in out) == (True, bool(text), bool(text))
+    assert text in out
+    assert ("OOMKilled" in out) == bool(text), out
+    assert ("Next:" in out) == bool(text), out
 
 
 def test_replicas_are_one_user(node):

@@ -36,7 +36,8 @@ def test_no_view_misses_the_eviction(policy, view):
 @pytest.mark.parametrize("view", VIEWS)
 def test_a_smaller_pod_stays(policy, view):
     answer = eviction(policy, view, "100Mi")
-    assert (answer.evicted, list(answer.victims)) == (pb.DECISION_NO, [])
+    assert answer.evicted == pb.DECISION_NO
+    assert list(answer.victims) == []
 
 
 def test_the_summary_shows_the_threshold(policy):

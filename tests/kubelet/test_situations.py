@@ -87,7 +87,9 @@ class TestOtherEnds:
         for cause, manifest in manifests.items():
             wait_for_death(guest, manifest)
             advice = advice_for(guest, manifest)
-            assert (advice["cause"], advice["isFix"], advice["commands"]) == (cause, False, [])
+            assert advice["cause"] == cause
+            assert advice["isFix"] is False
+            assert advice["commands"] == []
 
     def test_the_next_run_of_a_cron_job(self, guest):
         report = program(limits="mem=32Mi") | {"command": ["sh", "-c", touch(48)]}
@@ -269,7 +271,8 @@ class TestProcessIds:
             answers = exhaust(guest, pod("hog", program(run=steps)), "pid-pressure")
         finally:
             guest.shell(f"echo {before} >{most}")
-        assert all(re.search(HOG_FIRST, answer) for answer in answers)
+        for answer in answers:
+            assert re.search(HOG_FIRST, answer)
 
 
 class TestHostPath:

@@ -33,7 +33,8 @@ def test_a_run_without_differences(tmp_path, capsys):
     status, report = run(capsys, tmp_path, {}, "--count", "60")
     assert status == 0
     assert report.splitlines()[-1].startswith("60 requests, 0 differences, 0 out of scope (0.00 %), ")
-    assert all(len(line) <= 80 for line in report.splitlines())
+    for line in report.splitlines():
+        assert len(line) <= 80
 
 
 @pytest.mark.long

@@ -91,7 +91,8 @@ class Namespace:
 
     def failure(self, *words):
         status, text = self.run("why", *words)
-        assert (status, "✓" in text) == (1, False), self.output
+        assert "✓" not in text, self.output
+        assert status == 1, self.output
         return text
 
     def answer(self, *words, status=1, group="pods"):
@@ -102,7 +103,8 @@ class Namespace:
 
     def assert_quiet(self, *words):
         status, text = self.run("why", "--strict", *words)
-        assert (status, text[0]) == (0, "✓"), self.output
+        assert text[0] == "✓", self.output
+        assert status == 0, self.output
 
 
 @pytest.fixture

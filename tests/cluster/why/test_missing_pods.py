@@ -71,8 +71,10 @@ def test_a_stuck_update(namespace, memory, needed):
     namespace.patch(old, new)
     namespace.wait_for(old, "ReplicaFailure")
     text = namespace.failure("deploy/web")
-    assert all(part in text for part in ("exceeded quota", needed))
-    assert not any(part in text for part in ("Fix", "kubectl patch"))
+    assert "exceeded quota" in text
+    assert needed in text
+    assert "Fix" not in text
+    assert "kubectl patch" not in text
     progress, _back_off = namespace.answer("deploy/web")["notes"]
     assert amounts_in(progress) == ["0", "2"]  # new and old Pods
     assert namespace.run("why", "-f", namespace.file(old))[0] == 0  # a rollback needs no new Pod
@@ -93,7 +95,8 @@ def test_an_injected_sidecar(namespace, twin):
         text = namespace.failure(*words)
         assert "must specify limits.cpu for: proxy" in text
         answer = namespace.answer(*words)
-        assert (answer["verdict"]["allowed"], len(answer["notes"])) == (True, 1)
+        assert answer["verdict"]["allowed"] is True
+        assert len(answer["notes"]) == 1
         assert "such Pod" not in text
         twin.assert_quiet(*words)
     assert "already exists" in twin.output

@@ -23,7 +23,8 @@ def test_the_largest_request_is_the_one_that_the_scheduler_takes(cluster, namesp
     assert f"✗ Pod {namespace.name}/above" in namespace.failure()
     (cause,) = namespace.answer("deploy/web")["symptoms"][0]["causes"]
     assert amounts_in(cause) == ["3", "1500m", "2"]  # requested, free, allocatable
-    assert all(name in cause for name in ("cpu", "two"))
+    assert "cpu" in cause
+    assert "two" in cause
     twin.create(requesting("1500m", "web"))
     twin.pods(2)
     twin.assert_quiet("pod/web")
@@ -34,7 +35,8 @@ def test_pending_for_another_reason(namespace):
     namespace.wait_for(web, "Unschedulable")
     assert "didn't match Pod's node affinity/selector" in namespace.failure()
     (symptom,) = namespace.answer()["symptoms"]
-    assert (symptom["topic"], list(map(amounts_in, symptom["causes"]))) == ("other", [[]])
+    assert symptom["topic"] == "other"
+    assert list(map(amounts_in, symptom["causes"])) == [[]]
 
 
 @pytest.mark.parametrize("limits", [{}, {"memory": "32Mi"}])
@@ -45,8 +47,10 @@ def test_out_of_memory(namespace, limits):
     status = STATUS | {"restartCount": 3, "lastState": {"terminated": {"reason": "OOMKilled", "exitCode": 137}}}
     namespace.patch(running, {"status": {"containerStatuses": [status]}}, "/status")
     text = " ".join(namespace.answer()["symptoms"][0]["causes"])
-    assert ("32Mi" in text, "bounds" in text) == (True, not limits)
-    assert ("app limits.memory, app requests.memory" in namespace.failure("pod/web-0", "-v")) == (not limits)
+    assert "32Mi" in text
+    assert ("bounds" in text) == (not limits), text
+    shown = namespace.failure("pod/web-0", "-v")
+    assert ("app limits.memory, app requests.memory" in shown) == (not limits), shown
 
 
 def test_evicted(namespace):
@@ -58,7 +62,9 @@ def test_evicted(namespace):
     namespace.patch(running, {"status": {"phase": "Failed", "reason": "Evicted", "message": message}}, "/status")
     namespace.pods(1)
     text = namespace.failure("deploy/web")
-    assert all(part in text for part in ("budget of 6Gi", "logs 6Gi (set in its spec)", "add nothing to it: app."))
+    assert "budget of 6Gi" in text
+    assert "logs 6Gi (set in its spec)" in text
+    assert "add nothing to it: app." in text
     assert message in namespace.failure("deploy/web", "-v")
 
 

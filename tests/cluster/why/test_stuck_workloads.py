@@ -22,7 +22,7 @@ def test_a_stateful_set_keeps_its_broken_pod(cluster, namespace):
     assert "delete" not in namespace.failure()
     namespace.patch(web, workload("StatefulSet"))
     namespace.wait_for(web, '"observedGeneration": 2')
-    assert any("web-0" in note for note in namespace.answer()["notes"])
+    assert "web-0" in "\n".join(namespace.answer()["notes"])
     cluster.call("DELETE", f"/api/v1/namespaces/{namespace.name}/pods/web-0")
     until_quiet(namespace)
 
@@ -59,7 +59,8 @@ def test_an_update_on_delete(namespace):
     namespace.patch(web, workload("StatefulSet", UPDATED))
     namespace.wait_for(web, '"observedGeneration": 2')
     (symptom,) = namespace.answer(status=0)["symptoms"]
-    assert (symptom["topic"], amounts_in(symptom["message"])) == ("progress", ["0", "1"])  # new and old Pods
+    assert symptom["topic"] == "progress"
+    assert amounts_in(symptom["message"]) == ["0", "1"]  # new and old Pods
 
 
 @pytest.mark.parametrize(
@@ -78,8 +79,10 @@ def test_a_workload_that_wants_no_pod(namespace, web, reason):
 @pytest.mark.parametrize(
     "version",
     [
-        lambda size: workload("Job", pod(container(limits={"memory": size}))),
-        lambda size: workload("StatefulSet", replicas=0, volumeClaimTemplates=[claim(size)]),
+        pytest.param(lambda size: workload("Job", pod(container(limits={"memory": size}))), id="Job"),
+        pytest.param(
+            lambda size: workload("StatefulSet", replicas=0, volumeClaimTemplates=[claim(size)]), id="claim template"
+        ),
     ],
 )
 def test_amounts_that_cannot_change(namespace, version):

@@ -31,7 +31,8 @@ def test_what_exists_counts_once(namespace):
 def test_the_expansion_of_a_claim_of_the_default_class(namespace):
     namespace.quota({"fast.storageclass.storage.k8s.io/requests.storage": "8Gi"})
     answer = namespace.answer("--dry-run", "-f", namespace.file(claim("9Gi")), group="persistentVolumeClaims")
-    assert (answer["verdict"]["allowed"], answer["dryRun"]["accepted"]) == (False, False)
+    assert answer["verdict"]["allowed"] is False
+    assert answer["dryRun"]["accepted"] is False
     assert_foreseen(namespace, claim("3Gi"), status=0)
     namespace.patch(claim("3Gi"), {"status": {"phase": "Bound", "capacity": {"storage": "3Gi"}}}, "/status")
     for size, status in (("2Gi", 1), ("10Gi", 1), ("7Gi", 0)):
@@ -58,7 +59,8 @@ def test_the_update_of_a_pod(namespace):
     namespace.pods(1)
     assert_foreseen(namespace, pod(container(image="app:2", limits=limits)), status=0)
     assert_foreseen(namespace, pod(container(limits=limits, requests={"cpu": "250m"})), status=1)
-    assert ("resize" in namespace.output, "--subresource" in namespace.output) == (True, False)
+    assert "resize" in namespace.output
+    assert "--subresource" not in namespace.output
     larger = pod(container(image="app:2", limits=limits | {"cpu": "1"}, requests=limits | {"cpu": "1"}))
     assert_foreseen(namespace, larger, status=1)
     assert "--subresource" in namespace.output
@@ -72,7 +74,8 @@ def test_a_file_that_fixes_a_failure(namespace):
     namespace.failure("-f", namespace.file(broken))
     for objects in ([fixed], [limit_range(max={"cpu": "2"}), broken]):
         answer = namespace.answer("-f", namespace.file(*objects), status=0)
-        assert ({symptom["failure"] for symptom in answer["symptoms"]}, len(answer["notes"])) == ({False}, 1)
+        assert {symptom["failure"] for symptom in answer["symptoms"]} == {False}
+        assert len(answer["notes"]) == 1
 
 
 def test_the_default_priority_class(namespace):
@@ -92,9 +95,13 @@ def test_a_webhook_adds_what_is_missing(namespace, twin):
     namespace.wait_for(web, '"availableReplicas": 1')
     for words in ((), ("--dry-run",)):
         answer = namespace.answer(*words, status=0)
-        assert (["webhook" in note for note in answer["notes"]], answer["commands"]) == ([True], [])
+        assert len(answer["notes"]) == 1
+        assert "webhook" in answer["notes"][0]
+        assert answer["commands"] == []
     twin.create(workload("Deployment"))
     twin.wait_for(web, '"availableReplicas": 1')
     twin.quota({"limits.cpu": "4"})
     answer = twin.answer()
-    assert (answer["outcome"], ["--dry-run" in note for note in answer["notes"]]) == ("rejected", [True])
+    assert answer["outcome"] == "rejected"
+    assert len(answer["notes"]) == 1
+    assert "--dry-run" in answer["notes"][0]
