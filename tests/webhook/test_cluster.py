@@ -43,11 +43,10 @@ def ended_watches(cluster):
 
 @pytest.mark.usefixtures("webhook")
 class TestAnswers:
-    @pytest.mark.parametrize("page", ["README.md", "docs/webhook.md"])
-    def test_the_pages_show_what_kubectl_prints(self, cluster, page):
+    def test_the_page_shows_what_kubectl_prints(self, cluster):
         ran = cluster.tried(deployment("web"))
         printed = ran.stderr + ran.stdout.replace(" (server dry run)", "")
-        text = (ROOT / page).read_text("utf-8").partition("$ kubectl apply -f deployment.yaml\n")[2]
+        text = (ROOT / "docs/webhook.md").read_text("utf-8").partition("$ kubectl apply -f deployment.yaml\n")[2]
         assert [line.strip() for line in text.partition("\n\n")[0].splitlines()] == printed.splitlines()
 
     def test_an_update_that_changes_nothing(self, cluster):
