@@ -6193,7 +6193,9 @@ func (x *Check) GetComparisons() []*Comparison {
 type DescribePolicyRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The policy to describe, as in EvaluateRequest.
-	Policy        string `protobuf:"bytes,1,opt,name=policy,proto3" json:"policy,omitempty"`
+	Policy string `protobuf:"bytes,1,opt,name=policy,proto3" json:"policy,omitempty"`
+	// Advanced. A Kubernetes minor version, such as "1.35", for which the description gets `field_reads`.
+	FieldReadsFor string `protobuf:"bytes,2,opt,name=field_reads_for,json=fieldReadsFor,proto3" json:"field_reads_for,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6231,6 +6233,13 @@ func (*DescribePolicyRequest) Descriptor() ([]byte, []int) {
 func (x *DescribePolicyRequest) GetPolicy() string {
 	if x != nil {
 		return x.Policy
+	}
+	return ""
+}
+
+func (x *DescribePolicyRequest) GetFieldReadsFor() string {
+	if x != nil {
+		return x.FieldReadsFor
 	}
 	return ""
 }
@@ -6312,7 +6321,9 @@ type PolicyDescription struct {
 	// Those of `facets` that are internal: podlaw's own commands use them, or they reach you in typed fields.
 	InternalFacets []string `protobuf:"bytes,9,rep,name=internal_facets,json=internalFacets,proto3" json:"internal_facets,omitempty"`
 	// The inputs that house rules of admission read, sorted, such as "namespace", "pod" and "user".
-	HouseInputs   []string `protobuf:"bytes,10,rep,name=house_inputs,json=houseInputs,proto3" json:"house_inputs,omitempty"`
+	HouseInputs []string `protobuf:"bytes,10,rep,name=house_inputs,json=houseInputs,proto3" json:"house_inputs,omitempty"`
+	// Advanced. Set only if the request has `field_reads_for`, and never by servers before 0.8.0.
+	FieldReads    *FieldReads `protobuf:"bytes,11,opt,name=field_reads,json=fieldReads,proto3" json:"field_reads,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -6417,6 +6428,214 @@ func (x *PolicyDescription) GetHouseInputs() []string {
 	return nil
 }
 
+func (x *PolicyDescription) GetFieldReads() *FieldReads {
+	if x != nil {
+		return x.FieldReads
+	}
+	return nil
+}
+
+// What a policy reads beyond the shipped rules. `podlaw cases replay` compares it with what a log has masked.
+type FieldReads struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The fields; one can occur several times. Empty for a Kubernetes version that the policy does not cover.
+	Fields        []*FieldRead `protobuf:"bytes,1,rep,name=fields,proto3" json:"fields,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FieldReads) Reset() {
+	*x = FieldReads{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[59]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FieldReads) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FieldReads) ProtoMessage() {}
+
+func (x *FieldReads) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[59]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FieldReads.ProtoReflect.Descriptor instead.
+func (*FieldReads) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{59}
+}
+
+func (x *FieldReads) GetFields() []*FieldRead {
+	if x != nil {
+		return x.Fields
+	}
+	return nil
+}
+
+// A field that rules use, or that is decoded as something other than text.
+type FieldRead struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The input that has it, such as "pod".
+	Input string `protobuf:"bytes,1,opt,name=input,proto3" json:"input,omitempty"`
+	// The keys that lead to it, without steps for the elements of lists.
+	Path []string `protobuf:"bytes,2,rep,name=path,proto3" json:"path,omitempty"`
+	// Whether it is read only for questions about a node.
+	AboutNode bool `protobuf:"varint,3,opt,name=about_node,json=aboutNode,proto3" json:"about_node,omitempty"`
+	// Whether it is a text, or a list or map of texts.
+	HoldsTexts bool `protobuf:"varint,4,opt,name=holds_texts,json=holdsTexts,proto3" json:"holds_texts,omitempty"`
+	// What rules take from it.
+	Uses          []*FieldUse `protobuf:"bytes,5,rep,name=uses,proto3" json:"uses,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FieldRead) Reset() {
+	*x = FieldRead{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[60]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FieldRead) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FieldRead) ProtoMessage() {}
+
+func (x *FieldRead) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[60]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FieldRead.ProtoReflect.Descriptor instead.
+func (*FieldRead) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{60}
+}
+
+func (x *FieldRead) GetInput() string {
+	if x != nil {
+		return x.Input
+	}
+	return ""
+}
+
+func (x *FieldRead) GetPath() []string {
+	if x != nil {
+		return x.Path
+	}
+	return nil
+}
+
+func (x *FieldRead) GetAboutNode() bool {
+	if x != nil {
+		return x.AboutNode
+	}
+	return false
+}
+
+func (x *FieldRead) GetHoldsTexts() bool {
+	if x != nil {
+		return x.HoldsTexts
+	}
+	return false
+}
+
+func (x *FieldRead) GetUses() []*FieldUse {
+	if x != nil {
+		return x.Uses
+	}
+	return nil
+}
+
+// What some rules take from a field. Without `whole_value` and `entries`, that is only its presence, size or keys.
+type FieldUse struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The operations on which these rules run; empty for all.
+	Operations []string `protobuf:"bytes,1,rep,name=operations,proto3" json:"operations,omitempty"`
+	// The inputs without which they do not run.
+	Needs []string `protobuf:"bytes,2,rep,name=needs,proto3" json:"needs,omitempty"`
+	// Whether they can read all of the value.
+	WholeValue bool `protobuf:"varint,3,opt,name=whole_value,json=wholeValue,proto3" json:"whole_value,omitempty"`
+	// The keys of the entries that they read in a map.
+	Entries       []string `protobuf:"bytes,4,rep,name=entries,proto3" json:"entries,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *FieldUse) Reset() {
+	*x = FieldUse{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[61]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *FieldUse) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*FieldUse) ProtoMessage() {}
+
+func (x *FieldUse) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[61]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use FieldUse.ProtoReflect.Descriptor instead.
+func (*FieldUse) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{61}
+}
+
+func (x *FieldUse) GetOperations() []string {
+	if x != nil {
+		return x.Operations
+	}
+	return nil
+}
+
+func (x *FieldUse) GetNeeds() []string {
+	if x != nil {
+		return x.Needs
+	}
+	return nil
+}
+
+func (x *FieldUse) GetWholeValue() bool {
+	if x != nil {
+		return x.WholeValue
+	}
+	return false
+}
+
+func (x *FieldUse) GetEntries() []string {
+	if x != nil {
+		return x.Entries
+	}
+	return nil
+}
+
 // A Kubernetes minor version that the policy covers.
 type MinorDescription struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -6431,7 +6650,7 @@ type MinorDescription struct {
 
 func (x *MinorDescription) Reset() {
 	*x = MinorDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[59]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6443,7 +6662,7 @@ func (x *MinorDescription) String() string {
 func (*MinorDescription) ProtoMessage() {}
 
 func (x *MinorDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[59]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6456,7 +6675,7 @@ func (x *MinorDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinorDescription.ProtoReflect.Descriptor instead.
 func (*MinorDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{59}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *MinorDescription) GetKubernetes() string {
@@ -6490,7 +6709,7 @@ type QuestionDescription struct {
 
 func (x *QuestionDescription) Reset() {
 	*x = QuestionDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[60]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6502,7 +6721,7 @@ func (x *QuestionDescription) String() string {
 func (*QuestionDescription) ProtoMessage() {}
 
 func (x *QuestionDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[60]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6515,7 +6734,7 @@ func (x *QuestionDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QuestionDescription.ProtoReflect.Descriptor instead.
 func (*QuestionDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{60}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *QuestionDescription) GetName() string {
@@ -6563,7 +6782,7 @@ type RuleSetDescription struct {
 
 func (x *RuleSetDescription) Reset() {
 	*x = RuleSetDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[61]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6575,7 +6794,7 @@ func (x *RuleSetDescription) String() string {
 func (*RuleSetDescription) ProtoMessage() {}
 
 func (x *RuleSetDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[61]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6588,7 +6807,7 @@ func (x *RuleSetDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleSetDescription.ProtoReflect.Descriptor instead.
 func (*RuleSetDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{61}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *RuleSetDescription) GetName() string {
@@ -7204,12 +7423,13 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x05stage\x18\x01 \x01(\tR\x05stage\x12,\n" +
 	"\x04rule\x18\x02 \x01(\v2\x18.podlaw.v1.RuleReferenceR\x04rule\x128\n" +
 	"\vexplanation\x18\x03 \x01(\v2\x16.podlaw.v1.ExplanationR\vexplanation\x127\n" +
-	"\vcomparisons\x18\x04 \x03(\v2\x15.podlaw.v1.ComparisonR\vcomparisons\"/\n" +
+	"\vcomparisons\x18\x04 \x03(\v2\x15.podlaw.v1.ComparisonR\vcomparisons\"W\n" +
 	"\x15DescribePolicyRequest\x12\x16\n" +
-	"\x06policy\x18\x01 \x01(\tR\x06policy\"j\n" +
+	"\x06policy\x18\x01 \x01(\tR\x06policy\x12&\n" +
+	"\x0ffield_reads_for\x18\x02 \x01(\tR\rfieldReadsFor\"j\n" +
 	"\x16DescribePolicyResponse\x124\n" +
 	"\x06policy\x18\x01 \x01(\v2\x1c.podlaw.v1.PolicyDescriptionR\x06policy\x12\x1a\n" +
-	"\bversions\x18\x02 \x03(\tR\bversions\"\xa7\x03\n" +
+	"\bversions\x18\x02 \x03(\tR\bversions\"\xdf\x03\n" +
 	"\x11PolicyDescription\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\tR\aversion\x12\x16\n" +
 	"\x06digest\x18\x02 \x01(\tR\x06digest\x123\n" +
@@ -7223,7 +7443,28 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\trule_sets\x18\b \x03(\v2\x1d.podlaw.v1.RuleSetDescriptionR\bruleSets\x12'\n" +
 	"\x0finternal_facets\x18\t \x03(\tR\x0einternalFacets\x12!\n" +
 	"\fhouse_inputs\x18\n" +
-	" \x03(\tR\vhouseInputs\"J\n" +
+	" \x03(\tR\vhouseInputs\x126\n" +
+	"\vfield_reads\x18\v \x01(\v2\x15.podlaw.v1.FieldReadsR\n" +
+	"fieldReads\":\n" +
+	"\n" +
+	"FieldReads\x12,\n" +
+	"\x06fields\x18\x01 \x03(\v2\x14.podlaw.v1.FieldReadR\x06fields\"\x9e\x01\n" +
+	"\tFieldRead\x12\x14\n" +
+	"\x05input\x18\x01 \x01(\tR\x05input\x12\x12\n" +
+	"\x04path\x18\x02 \x03(\tR\x04path\x12\x1d\n" +
+	"\n" +
+	"about_node\x18\x03 \x01(\bR\taboutNode\x12\x1f\n" +
+	"\vholds_texts\x18\x04 \x01(\bR\n" +
+	"holdsTexts\x12'\n" +
+	"\x04uses\x18\x05 \x03(\v2\x13.podlaw.v1.FieldUseR\x04uses\"{\n" +
+	"\bFieldUse\x12\x1e\n" +
+	"\n" +
+	"operations\x18\x01 \x03(\tR\n" +
+	"operations\x12\x14\n" +
+	"\x05needs\x18\x02 \x03(\tR\x05needs\x12\x1f\n" +
+	"\vwhole_value\x18\x03 \x01(\bR\n" +
+	"wholeValue\x12\x18\n" +
+	"\aentries\x18\x04 \x03(\tR\aentries\"J\n" +
 	"\x10MinorDescription\x12\x1e\n" +
 	"\n" +
 	"kubernetes\x18\x01 \x01(\tR\n" +
@@ -7290,7 +7531,7 @@ func file_podlaw_v1_policy_proto_rawDescGZIP() []byte {
 }
 
 var file_podlaw_v1_policy_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 81)
+var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 84)
 var file_podlaw_v1_policy_proto_goTypes = []any{
 	(Operation)(0),                    // 0: podlaw.v1.Operation
 	(TraceLevel)(0),                   // 1: podlaw.v1.TraceLevel
@@ -7357,33 +7598,36 @@ var file_podlaw_v1_policy_proto_goTypes = []any{
 	(*DescribePolicyRequest)(nil),     // 62: podlaw.v1.DescribePolicyRequest
 	(*DescribePolicyResponse)(nil),    // 63: podlaw.v1.DescribePolicyResponse
 	(*PolicyDescription)(nil),         // 64: podlaw.v1.PolicyDescription
-	(*MinorDescription)(nil),          // 65: podlaw.v1.MinorDescription
-	(*QuestionDescription)(nil),       // 66: podlaw.v1.QuestionDescription
-	(*RuleSetDescription)(nil),        // 67: podlaw.v1.RuleSetDescription
-	nil,                               // 68: podlaw.v1.EvaluatedTemplate.PodRequestsEntry
-	nil,                               // 69: podlaw.v1.EvaluatedTemplate.PodLimitsEntry
-	nil,                               // 70: podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
-	nil,                               // 71: podlaw.v1.NodeState.AssumedUsageEntry
-	nil,                               // 72: podlaw.v1.NodeState.MemoriesEntry
-	nil,                               // 73: podlaw.v1.EvaluateManifestsResponse.SkippedEntry
-	nil,                               // 74: podlaw.v1.PodOnNode.RequestsEntry
-	nil,                               // 75: podlaw.v1.PodOnNode.LimitsEntry
-	nil,                               // 76: podlaw.v1.PodOnNode.MemoryVolumesEntry
-	nil,                               // 77: podlaw.v1.ContainerOnNode.RequestsEntry
-	nil,                               // 78: podlaw.v1.ContainerOnNode.LimitsEntry
-	nil,                               // 79: podlaw.v1.Explanation.MoreEntry
-	nil,                               // 80: podlaw.v1.Conclusions.PodRequestsEntry
-	nil,                               // 81: podlaw.v1.Conclusions.PodLimitsEntry
-	nil,                               // 82: podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	nil,                               // 83: podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	nil,                               // 84: podlaw.v1.Conclusions.MoreEntry
-	nil,                               // 85: podlaw.v1.OtherConclusion.EntriesEntry
-	nil,                               // 86: podlaw.v1.Firing.BindingsEntry
-	(*v1.Pod)(nil),                    // 87: podlaw.core.v1.Pod
-	(*v1.PersistentVolumeClaim)(nil),  // 88: podlaw.core.v1.PersistentVolumeClaim
-	(*v1.LimitRange)(nil),             // 89: podlaw.core.v1.LimitRange
-	(*v1.Node)(nil),                   // 90: podlaw.core.v1.Node
-	(*status.Status)(nil),             // 91: google.rpc.Status
+	(*FieldReads)(nil),                // 65: podlaw.v1.FieldReads
+	(*FieldRead)(nil),                 // 66: podlaw.v1.FieldRead
+	(*FieldUse)(nil),                  // 67: podlaw.v1.FieldUse
+	(*MinorDescription)(nil),          // 68: podlaw.v1.MinorDescription
+	(*QuestionDescription)(nil),       // 69: podlaw.v1.QuestionDescription
+	(*RuleSetDescription)(nil),        // 70: podlaw.v1.RuleSetDescription
+	nil,                               // 71: podlaw.v1.EvaluatedTemplate.PodRequestsEntry
+	nil,                               // 72: podlaw.v1.EvaluatedTemplate.PodLimitsEntry
+	nil,                               // 73: podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
+	nil,                               // 74: podlaw.v1.NodeState.AssumedUsageEntry
+	nil,                               // 75: podlaw.v1.NodeState.MemoriesEntry
+	nil,                               // 76: podlaw.v1.EvaluateManifestsResponse.SkippedEntry
+	nil,                               // 77: podlaw.v1.PodOnNode.RequestsEntry
+	nil,                               // 78: podlaw.v1.PodOnNode.LimitsEntry
+	nil,                               // 79: podlaw.v1.PodOnNode.MemoryVolumesEntry
+	nil,                               // 80: podlaw.v1.ContainerOnNode.RequestsEntry
+	nil,                               // 81: podlaw.v1.ContainerOnNode.LimitsEntry
+	nil,                               // 82: podlaw.v1.Explanation.MoreEntry
+	nil,                               // 83: podlaw.v1.Conclusions.PodRequestsEntry
+	nil,                               // 84: podlaw.v1.Conclusions.PodLimitsEntry
+	nil,                               // 85: podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	nil,                               // 86: podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	nil,                               // 87: podlaw.v1.Conclusions.MoreEntry
+	nil,                               // 88: podlaw.v1.OtherConclusion.EntriesEntry
+	nil,                               // 89: podlaw.v1.Firing.BindingsEntry
+	(*v1.Pod)(nil),                    // 90: podlaw.core.v1.Pod
+	(*v1.PersistentVolumeClaim)(nil),  // 91: podlaw.core.v1.PersistentVolumeClaim
+	(*v1.LimitRange)(nil),             // 92: podlaw.core.v1.LimitRange
+	(*v1.Node)(nil),                   // 93: podlaw.core.v1.Node
+	(*status.Status)(nil),             // 94: google.rpc.Status
 }
 var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	10,  // 0: podlaw.v1.EvaluateRequest.pod:type_name -> podlaw.v1.KubernetesObject
@@ -7404,20 +7648,20 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	8,   // 15: podlaw.v1.NamespaceObject.templates:type_name -> podlaw.v1.EvaluatedTemplate
 	7,   // 16: podlaw.v1.NamespaceObject.stored:type_name -> podlaw.v1.NamespaceObject
 	10,  // 17: podlaw.v1.EvaluatedTemplate.object:type_name -> podlaw.v1.KubernetesObject
-	68,  // 18: podlaw.v1.EvaluatedTemplate.pod_requests:type_name -> podlaw.v1.EvaluatedTemplate.PodRequestsEntry
-	69,  // 19: podlaw.v1.EvaluatedTemplate.pod_limits:type_name -> podlaw.v1.EvaluatedTemplate.PodLimitsEntry
-	70,  // 20: podlaw.v1.EvaluatedTemplate.quota_usage:type_name -> podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
+	71,  // 18: podlaw.v1.EvaluatedTemplate.pod_requests:type_name -> podlaw.v1.EvaluatedTemplate.PodRequestsEntry
+	72,  // 19: podlaw.v1.EvaluatedTemplate.pod_limits:type_name -> podlaw.v1.EvaluatedTemplate.PodLimitsEntry
+	73,  // 20: podlaw.v1.EvaluatedTemplate.quota_usage:type_name -> podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
 	51,  // 21: podlaw.v1.EvaluatedTemplate.errors:type_name -> podlaw.v1.Finding
 	57,  // 22: podlaw.v1.EvaluatedTemplate.defaults:type_name -> podlaw.v1.Value
-	87,  // 23: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
-	88,  // 24: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
-	89,  // 25: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
-	90,  // 26: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
+	90,  // 23: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
+	91,  // 24: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
+	92,  // 25: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
+	93,  // 26: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
 	10,  // 27: podlaw.v1.NodeState.node:type_name -> podlaw.v1.KubernetesObject
 	10,  // 28: podlaw.v1.NodeState.pods:type_name -> podlaw.v1.KubernetesObject
-	71,  // 29: podlaw.v1.NodeState.assumed_usage:type_name -> podlaw.v1.NodeState.AssumedUsageEntry
+	74,  // 29: podlaw.v1.NodeState.assumed_usage:type_name -> podlaw.v1.NodeState.AssumedUsageEntry
 	12,  // 30: podlaw.v1.NodeState.disk_info:type_name -> podlaw.v1.DiskInfo
-	72,  // 31: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
+	75,  // 31: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
 	2,   // 32: podlaw.v1.EvaluateResponse.outcome:type_name -> podlaw.v1.Admission
 	47,  // 33: podlaw.v1.EvaluateResponse.verdict:type_name -> podlaw.v1.Verdict
 	45,  // 34: podlaw.v1.EvaluateResponse.orders:type_name -> podlaw.v1.Orders
@@ -7429,13 +7673,13 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	10,  // 40: podlaw.v1.BatchEvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
 	16,  // 41: podlaw.v1.BatchEvaluateResponse.results:type_name -> podlaw.v1.BatchResult
 	13,  // 42: podlaw.v1.BatchResult.response:type_name -> podlaw.v1.EvaluateResponse
-	91,  // 43: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
+	94,  // 43: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
 	18,  // 44: podlaw.v1.EvaluateManifestsRequest.files:type_name -> podlaw.v1.ManifestFile
 	1,   // 45: podlaw.v1.EvaluateManifestsRequest.trace:type_name -> podlaw.v1.TraceLevel
 	11,  // 46: podlaw.v1.EvaluateManifestsRequest.node:type_name -> podlaw.v1.NodeState
 	9,   // 47: podlaw.v1.EvaluateManifestsRequest.user:type_name -> podlaw.v1.User
 	21,  // 48: podlaw.v1.EvaluateManifestsResponse.objects:type_name -> podlaw.v1.ObjectAnswer
-	73,  // 49: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
+	76,  // 49: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
 	26,  // 50: podlaw.v1.EvaluateManifestsResponse.node_report:type_name -> podlaw.v1.NodeReport
 	2,   // 51: podlaw.v1.EvaluateManifestsResponse.outcome:type_name -> podlaw.v1.Admission
 	20,  // 52: podlaw.v1.EvaluateManifestsResponse.not_checked:type_name -> podlaw.v1.Notice
@@ -7460,12 +7704,12 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	28,  // 71: podlaw.v1.Consumer.parts:type_name -> podlaw.v1.Consumer
 	53,  // 72: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
 	33,  // 73: podlaw.v1.PodOnNode.qos:type_name -> podlaw.v1.QualityOfService
-	74,  // 74: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
-	75,  // 75: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
+	77,  // 74: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
+	78,  // 75: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
 	34,  // 76: podlaw.v1.PodOnNode.fit:type_name -> podlaw.v1.Fit
 	37,  // 77: podlaw.v1.PodOnNode.cgroup:type_name -> podlaw.v1.Cgroup
 	36,  // 78: podlaw.v1.PodOnNode.containers:type_name -> podlaw.v1.ContainerOnNode
-	76,  // 79: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
+	79,  // 79: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
 	38,  // 80: podlaw.v1.PodOnNode.storage:type_name -> podlaw.v1.LocalStorage
 	42,  // 81: podlaw.v1.PodOnNode.eviction:type_name -> podlaw.v1.Eviction
 	44,  // 82: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
@@ -7478,8 +7722,8 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	3,   // 89: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
 	35,  // 90: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
 	37,  // 91: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
-	77,  // 92: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
-	78,  // 93: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
+	80,  // 92: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
+	81,  // 93: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
 	39,  // 94: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
 	40,  // 95: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
 	39,  // 96: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
@@ -7502,7 +7746,7 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	61,  // 113: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
 	29,  // 114: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
 	57,  // 115: podlaw.v1.Verdict.removed:type_name -> podlaw.v1.Value
-	79,  // 116: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
+	82,  // 116: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
 	4,   // 117: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
 	48,  // 118: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
 	50,  // 119: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
@@ -7517,36 +7761,39 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	56,  // 128: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
 	55,  // 129: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
 	56,  // 130: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
-	80,  // 131: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
-	81,  // 132: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
-	82,  // 133: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	83,  // 134: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	84,  // 135: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
-	85,  // 136: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
+	83,  // 131: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
+	84,  // 132: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
+	85,  // 133: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	86,  // 134: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	87,  // 135: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
+	88,  // 136: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
 	48,  // 137: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
-	86,  // 138: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
+	89,  // 138: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
 	49,  // 139: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
 	48,  // 140: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
 	50,  // 141: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
 	49,  // 142: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
 	64,  // 143: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
-	65,  // 144: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
-	66,  // 145: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
-	67,  // 146: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
-	59,  // 147: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
-	6,   // 148: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
-	14,  // 149: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
-	17,  // 150: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
-	62,  // 151: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
-	13,  // 152: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
-	15,  // 153: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
-	19,  // 154: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
-	63,  // 155: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
-	152, // [152:156] is the sub-list for method output_type
-	148, // [148:152] is the sub-list for method input_type
-	148, // [148:148] is the sub-list for extension type_name
-	148, // [148:148] is the sub-list for extension extendee
-	0,   // [0:148] is the sub-list for field type_name
+	68,  // 144: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
+	69,  // 145: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
+	70,  // 146: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
+	65,  // 147: podlaw.v1.PolicyDescription.field_reads:type_name -> podlaw.v1.FieldReads
+	66,  // 148: podlaw.v1.FieldReads.fields:type_name -> podlaw.v1.FieldRead
+	67,  // 149: podlaw.v1.FieldRead.uses:type_name -> podlaw.v1.FieldUse
+	59,  // 150: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
+	6,   // 151: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
+	14,  // 152: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
+	17,  // 153: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
+	62,  // 154: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
+	13,  // 155: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
+	15,  // 156: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
+	19,  // 157: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
+	63,  // 158: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
+	155, // [155:159] is the sub-list for method output_type
+	151, // [151:155] is the sub-list for method input_type
+	151, // [151:151] is the sub-list for extension type_name
+	151, // [151:151] is the sub-list for extension extendee
+	0,   // [0:151] is the sub-list for field type_name
 }
 
 func init() { file_podlaw_v1_policy_proto_init() }
@@ -7579,7 +7826,7 @@ func file_podlaw_v1_policy_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_podlaw_v1_policy_proto_rawDesc), len(file_podlaw_v1_policy_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   81,
+			NumMessages:   84,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

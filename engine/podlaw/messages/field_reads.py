@@ -1,0 +1,72 @@
+"""Lists the fields that a policy's own rules read, which replay compares with what a log has masked."""
+
+from collections import defaultdict
+from collections.abc import Iterator, Sequence
+from functools import cache
+
+from podlaw.engine import Policy
+from podlaw.engine.syntax.field_places import FieldPlace, field_places
+from podlaw.engine.syntax.types import TEXT, innermost
+from podlaw.engine.value_reads import RuleUses, Use, find_uses
+from podlaw.v1 import policy_pb2 as pb
+
+_Condition = tuple[tuple[str, ...], tuple[str, ...]]
+"""The operations on which a rule runs, and the inputs that it needs."""
+
+
+def field_reads_message(policy: Policy, minor: str) -> pb.FieldReads:
+    """Return the fields for a Kubernetes version; none for the shipped rules, or a version that the policy lacks."""
+    files = policy.rules.files
+    is_shipped = files is not None and files.is_shipped
+    if is_shipped or minor not in policy.minors:
+        return pb.FieldReads()
+    return _analyse(policy, minor)
+
+
+@cache
+def _analyse(policy: Policy, minor: str) -> pb.FieldReads:
+    fields = list(_list_fields(policy, minor, is_about_node=False))
+    if "node" in policy.parts:
+        fields += _list_fields(policy.parts["node"], minor, is_about_node=True)
+    return pb.FieldReads(fields=fields)
+
+
+def _list_fields(policy: Policy, minor: str, *, is_about_node: bool) -> Iterator[pb.FieldRead]:
+    rules = find_uses(policy, minor)
+    for place in field_places(policy.outline.fact_schema):
+        type_ = place.field.type
+        if innermost(type_).kind:
+            continue
+
+        uses = _merge_uses(place, rules, is_about_node=is_about_node)
+        holds_texts = TEXT in (type_, type_.of, type_.entry)
+        if uses or not holds_texts:
+            yield pb.FieldRead(
+                input=place.input, path=place.path, about_node=is_about_node, holds_texts=holds_texts, uses=uses
+            )
+
+
+def _merge_uses(place: FieldPlace, rules: Sequence[RuleUses], *, is_about_node: bool) -> list[pb.FieldUse]:
+    """Return one use for all rules that run for the same requests."""
+    merged: dict[_Condition, Use] = defaultdict(Use)
+    for rule in rules:
+        use = rule.uses.get(place.name)
+        if use is None:
+            continue
+        if is_about_node:  # these rules get the Pod of the request under several names, whatever the operation
+            total = merged[(), ()]
+        elif _can_reach(rule, place.input):
+            total = merged[tuple(sorted(rule.operations)), tuple(sorted(rule.needed_inputs))]
+        else:
+            continue
+        total.needs_whole_value |= use.needs_whole_value
+        total.entries |= use.entries
+
+    return [
+        pb.FieldUse(operations=operations, needs=needs, whole_value=use.needs_whole_value, entries=sorted(use.entries))
+        for (operations, needs), use in merged.items()
+    ]
+
+
+def _can_reach(rule: RuleUses, input_name: str) -> bool:
+    return ("input", input_name) in rule.reads or any(kind == "notes" for kind, _ in rule.reads)
