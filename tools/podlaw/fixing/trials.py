@@ -13,6 +13,7 @@ from contextlib import suppress
 from dataclasses import replace
 from functools import cache, cached_property, partial
 from pathlib import Path
+from typing import Final
 
 from podlaw.analysis.fixes.preferences import FixRules
 from podlaw.answers.answer import Answer
@@ -34,8 +35,12 @@ _Objects = Mapping[Proposal, list[Key]]
 _SideEffects = Mapping[str, list[RunDifference]]
 """The fields that change although no rejection asks for it, by unit."""
 _Harms = dict[Key | None, Objection]
-"""What gets worse, by object. None stands for the input as a whole."""
+"""What gets worse, by object, or under ``_WHOLE_INPUT``."""
 _Failures = dict[Proposal, Objection]
+
+_WHOLE_INPUT: Final = None
+_LEFT_TO_USER: Final = Objection(reason="")
+"""Has no reason of its own, because the planner gets that from the rules."""
 
 
 class ProposalTrials:
@@ -99,10 +104,9 @@ class ProposalTrials:
     def set_aside(self, answers: Mapping[Proposal, Answer]) -> None:
         """Record as failures the proposals whose amounts a person must decide on.
 
-        Their objections stay empty, because the planner gets the reason from the rules. Those in rendered files still
-        get one trial, since the user must not be sent to a line that other objects use.
+        Those in rendered files still get one trial, since the user must not be sent to a line that other objects use.
         """
-        self.failures.update(dict.fromkeys(answers, Objection("")))
+        self.failures.update(dict.fromkeys(answers, _LEFT_TO_USER))
         rendered = [proposal for proposal in answers if self.draft.readers_of(files_of(proposal))]
         if not rendered:
             return
@@ -120,23 +124,25 @@ class ProposalTrials:
         try:
             draft = self._draft_with(group)
         except RewriteError as error:
-            return self._bisect(group, objects, current, {None: Objection(str(error))})
+            return self._bisect(group, objects, current, {_WHOLE_INPUT: Objection(str(error))})
         after = self._evaluate(draft)
 
         effects = self._find_side_effects(after)
+        # One object for each proposal is enough: the planner has judged the unchecked users of every object.
         answers = {proposal: current.answers[objects[proposal][0]] for proposal in group}
         if blamed := self._blame_for_sharing(group, answers, after, effects):
             return self._retry_without(blamed, group, objects, current)
 
-        if harms := self._judge_side_effects(after, effects) or self._judge_answers(after):
-            # A side effect on an object says nothing against the proposal for that object.
-            blamed = {} if effects else self._blame_for_harms(group, objects, after, harms)
-            if not blamed:
-                return self._bisect(group, objects, current, harms)
-            return self._retry_without(blamed, group, objects, current)
+        harms = self._judge_trial(after, effects)
+        if harms:
+            blamed = self._blame_for_harms(group, objects, after, effects, harms)
+        else:
+            blamed = _blame_for_no_effect(group, objects, current, after)
 
-        if blamed := _blame_for_no_effect(group, objects, current, after):
+        if blamed:
             return self._retry_without(blamed, group, objects, current)
+        if harms:
+            return self._bisect(group, objects, current, harms)
         self.draft = draft
         return after
 
@@ -149,19 +155,21 @@ class ProposalTrials:
 
     def _bisect(self, group: Sequence[Proposal], objects: _Objects, current: Run, harms: _Harms) -> Run | None:
         """Find the harmful proposals by halving the group, and apply the others. A sole suspect is blamed at once."""
-        first_harm = {key.unit: objection for key, objection in reversed(harms.items()) if key}
+        first_harm = _first_harm_by_unit(harms)
         suspects_by_unit = self._find_suspects(group, first_harm)
         blamed = {suspects[0]: first_harm[unit] for unit, suspects in suspects_by_unit.items() if len(suspects) == 1}
         if blamed:
             return self._retry_without(blamed, group, objects, current)
         if len(group) == 1:
-            self.failures[group[0]] = harms[None]
+            # As the sole suspect, it would have been blamed for a harm in any unit. So the whole input is harmed.
+            self.failures[group[0]] = harms[_WHOLE_INPUT]
             return None
 
-        # Each trial evaluates all units anyway, so the suspects of all are halved at once.
-        postponed: set[Proposal] = set()
-        for suspects in suspects_by_unit.values() or [group]:
-            postponed.update(suspects[len(suspects) // 2 :])
+        if suspects_by_unit:
+            # Each trial evaluates all units anyway, so the suspects of all are halved at once.
+            postponed = {proposal for suspects in suspects_by_unit.values() for proposal in _later_half(suspects)}
+        else:
+            postponed = set(_later_half(group))
         first_half = [proposal for proposal in group if proposal not in postponed]
         second_half = [proposal for proposal in group if proposal in postponed]
 
@@ -188,12 +196,18 @@ class ProposalTrials:
             by_unit[effect.key.unit].append(effect)
         return by_unit
 
+    def _judge_trial(self, after: Run, effects: _SideEffects) -> _Harms:
+        """Return the harmful side effects of a trial or, if there are none, the harms to its answers."""
+        if harms := self._judge_side_effects(after, effects):
+            return harms
+        return self._judge_answers(after)
+
     def _judge_side_effects(self, after: Run, effects: _SideEffects) -> _Harms:
         """Return the objections of the rules to the first side effect in each unit."""
         harms: _Harms = {}
         for effect, *_ in effects.values():
             user = changed_user(effect, self._baseline, after)
-            if objection := self.conditions.judge_place((), [user]):
+            if objection := self.conditions.judge_place(edited=(), users=[user]):
                 harms[effect.key] = objection
         return harms
 
@@ -241,7 +255,7 @@ class ProposalTrials:
             if not users:
                 continue
 
-            if objection := self.conditions.judge_place((), users):
+            if objection := self.conditions.judge_place(edited=(), users=users):
                 blamed[proposal] = objection
         return blamed
 
@@ -258,8 +272,13 @@ class ProposalTrials:
                         first_effects.setdefault(proposal, effect)
         return first_effects
 
-    def _blame_for_harms(self, group: Sequence[Proposal], objects: _Objects, after: Run, harms: _Harms) -> _Failures:
+    def _blame_for_harms(
+        self, group: Sequence[Proposal], objects: _Objects, after: Run, effects: _SideEffects, harms: _Harms
+    ) -> _Failures:
         """Return the proposals for objects that are harmed, or that share their fields or quota with a harmed one."""
+        if effects:  # an object may then be harmed by another proposal than its own
+            return {}
+
         short_of_quota = {key for key, answer in after.answers.items() if key in harms and _has_quota_finding(answer)}
         forbidden = self._find_forbidden_fields(group, harms)
 
@@ -286,6 +305,18 @@ class ProposalTrials:
             if fields := changed_fields & fields_of(proposal):
                 forbidden[key] = fields
         return forbidden
+
+
+def _first_harm_by_unit(harms: _Harms) -> dict[str, Objection]:
+    by_unit = {}
+    for key, objection in reversed(harms.items()):  # backwards, so that an earlier harm replaces a later one
+        if key is not _WHOLE_INPUT:
+            by_unit[key.unit] = objection
+    return by_unit
+
+
+def _later_half(proposals: Sequence[Proposal]) -> Sequence[Proposal]:
+    return proposals[len(proposals) // 2 :]
 
 
 def _blame_for_no_effect(group: Sequence[Proposal], objects: _Objects, before: Run, after: Run) -> _Failures:

@@ -1,17 +1,17 @@
 """What ``podlaw audit`` prints: a summary that fits a screen.
 
 ``FIELDS`` in :mod:`podlaw.fleet.summary` lists what a tally counts. ``sides`` is 2 if the audit compares an old and a
-new setup, else 1. ``sign`` is the symbol before a heading, such as a tick.
+new setup, else 1.
 """
 
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
-from typing import Final
+from typing import Final, NamedTuple
 
 from podlaw.cli.nodes.text import size
 from podlaw.cli.output.style import Style
-from podlaw.fleet.counting import LimitTitle, ObjectTitle, Tally
-from podlaw.fleet.summary import Finding, facts, findings, is_complete, number, pod_count, reserved
+from podlaw.fleet.counting import Fact, LimitTitle, ObjectTitle, Tally
+from podlaw.fleet.summary import FIELDS, Finding, facts, findings, is_complete, number, pod_count, reserved
 from podlaw.manifests.names import counted
 
 _MAX_REJECTIONS: Final = 10
@@ -19,19 +19,49 @@ _MAX_LISTED: Final = 5
 _THOUSAND: Final = 1000
 _TWO_DIGITS: Final = 10
 
+# The signs before headings, by their names in `Style`.
+_TICK: Final = "admitted"
+_CROSS: Final = "refused"
+_EXCLAMATION_MARK: Final = "warning"
+_QUESTION_MARK: Final = "error"
+
+# Kinds of facts in a tally.
+_REJECTED: Final = "refused"
+_NEWLY_ADMITTED: Final = "admitted"
+_CHANGED: Final = "changed"
 _HOUSE_WARNING: Final = "house warning"
-_TITLES_FOR_ONE_SIDE: Final = {"refused": "would be rejected if {they_were} created again"}
+_NAMESPACE_WARNING: Final = "warned"
+_OBJECT_WARNING: Final = "warning"
+_SKIPPED: Final = "left"
+_QOS_CHANGE: Final = "class"
+
+_SIGNS_OF_GROUPS: Final = {
+    _REJECTED: _CROSS,
+    _NEWLY_ADMITTED: _TICK,
+    _CHANGED: _EXCLAMATION_MARK,
+    _HOUSE_WARNING: _EXCLAMATION_MARK,
+    _NAMESPACE_WARNING: _EXCLAMATION_MARK,
+}
+_TITLES_FOR_ONE_SIDE: Final = {_REJECTED: "would be rejected if {they_were} created again"}
 _TITLES_FOR_TWO_SIDES: Final = {
-    "refused": "that {are} admitted now would be rejected",
-    "admitted": "that {are} rejected now would be admitted",
-    "changed": "would be different",
+    _REJECTED: "that {are} admitted now would be rejected",
+    _NEWLY_ADMITTED: "that {are} rejected now would be admitted",
+    _CHANGED: "would be different",
 }
-_REMARKS: Final = {
-    "failed": ("error", "object", " without an answer"),
-    "unchecked": ("error", "object", " not checked"),
-    "warning": ("warning", "warning", ""),
+
+
+class _RemarkHeading(NamedTuple):
+    sign: str
+    noun: str
+    suffix: str = ""
+
+
+_REMARK_HEADINGS: Final = {
+    "failed": _RemarkHeading(_QUESTION_MARK, "object", " without an answer"),
+    "unchecked": _RemarkHeading(_QUESTION_MARK, "object", " not checked"),
+    _OBJECT_WARNING: _RemarkHeading(_EXCLAMATION_MARK, "warning"),
 }
-"""The kinds of facts that get only a count and one example: their sign, their noun, and the words after it."""
+"""The kinds of facts that get only a count and one example."""
 
 Units = Mapping[str, str]
 """The unit of each resource, such as ``bytes``."""
@@ -41,46 +71,56 @@ def summary(tally: Tally, style: Style, units: Units, sides: int) -> Iterator[st
     """Yield the lines about a tally of one side, or of two that are compared."""
     for kind, title, group in groups(tally, sides):
         if group:
-            sign = "warning" if kind in ("changed", "warned", _HOUSE_WARNING) else kind
-            yield style.heading(sign, title)
-            yield from _group_lines(group, style, _MAX_REJECTIONS if kind == "refused" else _MAX_LISTED)
-        elif kind == "refused" and not number(tally, "warned"):
+            yield style.heading(_SIGNS_OF_GROUPS[kind], title)
+            yield from _group_lines(group, style, _MAX_REJECTIONS if kind == _REJECTED else _MAX_LISTED)
+        elif kind == _REJECTED and not number(tally, _NAMESPACE_WARNING):
             yield _no_rejection_heading(tally, title, style)
 
     for text in (*requests(tally, units, sides), *classes(tally)):
-        yield from style.paragraph(text, 0, 2)
+        yield from style.paragraph(text, indent=0, hanging=2)
     yield from _node_lines(tally, style)
     yield from _remark_lines(tally, style)
 
-    skipped = [f"{count:,} {fact[1]}" for fact, count in sorted(tally.items()) if fact[0] == "left"]
+    skipped = [f"{tally[_SKIPPED, reason]:,} {reason}" for (reason,) in facts(tally, _SKIPPED)]
     if skipped:
-        yield from style.paragraph(f"Skipped: {', '.join(skipped)}", 0, 2)
+        yield from style.paragraph(f"Skipped: {', '.join(skipped)}", indent=0, hanging=2)
+
+
+def _under_heading(text: str, style: Style) -> Iterator[str]:
+    return style.paragraph(text, indent=2, hanging=2)
 
 
 def _no_rejection_heading(tally: Tally, title: str, style: Style) -> str:
     """Say that nothing is rejected. This gets a tick only if everything was checked, without a warning."""
     if not is_complete(tally):
-        sign = "error"
-    elif number(tally, "warning"):
-        sign = "warning"
+        sign = _QUESTION_MARK
+    elif number(tally, _OBJECT_WARNING):
+        sign = _EXCLAMATION_MARK
     else:
-        sign = "admitted"
+        sign = _TICK
     return style.heading(sign, title if number(tally, "answered") else "No Pod or claim was checked")
 
 
 def _remark_lines(tally: Tally, style: Style) -> Iterator[str]:
     """Yield a count and an example for errors, for unchecked objects and for warnings."""
-    house_warnings = facts(tally, _HOUSE_WARNING) + facts(tally, f"also {_HOUSE_WARNING}")
-    already_shown = {(workload, reason) for _, workload, _, reason, *_ in house_warnings}
-
-    for kind, (sign, noun, words) in _REMARKS.items():
+    already_shown = set(_house_warnings(tally))
+    for kind, heading in _REMARK_HEADINGS.items():
         remarks = facts(tally, kind)
-        if kind == "warning":
+        if kind == _OBJECT_WARNING:
             remarks = [fact for fact in remarks if fact not in already_shown]
         if remarks:
             count = sum(tally[kind, *fact] for fact in remarks)
-            yield style.heading(sign, f"{counted(count, noun)}{words}: -o jsonl lists all")
-            yield from style.paragraph(": ".join(filter(None, remarks[0])), 2, 2)
+            yield style.heading(heading.sign, f"{counted(count, heading.noun)}{heading.suffix}: -o jsonl lists all")
+            example = ": ".join(field for field in remarks[0] if field)
+            yield from _under_heading(example, style)
+
+
+def _house_warnings(tally: Tally) -> Iterator[Fact]:
+    """Yield the workload and reason of each house warning. A tally also has these among the warnings about objects."""
+    for kind in (_HOUSE_WARNING, f"also {_HOUSE_WARNING}"):
+        for fact in facts(tally, kind):
+            fields = dict(zip(FIELDS[kind], fact, strict=False))
+            yield fields["workload"], fields["reason"]
 
 
 def groups(tally: Tally, sides: int) -> Iterator[tuple[str, str, list[Finding]]]:
@@ -95,9 +135,9 @@ def groups(tally: Tally, sides: int) -> Iterator[tuple[str, str, list[Finding]]]
         subject = "1 Pod or claim gets" if count == 1 else f"{count:,} Pods and claims get"
         yield _HOUSE_WARNING, f"{subject} warnings of house rules, such as those on trial", on_trial
 
-    if warned := findings(tally, "warned"):
+    if warned := findings(tally, _NAMESPACE_WARNING):
         noun = "new warning" if sides > 1 else "warning"
-        yield "warned", f"{counted(len(warned), noun)} about namespaces", warned
+        yield _NAMESPACE_WARNING, f"{counted(len(warned), noun)} about namespaces", warned
 
 
 def _group_title(group: list[Finding], predicate: str) -> str:
@@ -125,12 +165,14 @@ def _group_lines(group: Sequence[Finding], style: Style, max_shown: int) -> Iter
         by_rule[finding.rule or "-"] += finding.count
         if not finding.is_further:  # otherwise another finding counts the same Pods
             by_namespace[finding.namespace or "-"] += finding.count
-    yield from style.paragraph(f"by rule: {_format_counts(by_rule)}", 2, 2)
-    yield from style.paragraph(f"by namespace: {_format_counts(by_namespace)}", 2, 2)
+    yield from _under_heading(f"by rule: {_format_counts(by_rule)}", style)
+    yield from _under_heading(f"by namespace: {_format_counts(by_namespace)}", style)
 
     width = len(f"{group[0].count:,}")
     for finding in group[:max_shown]:
-        yield from style.paragraph(f"{finding.count:{width},}  {finding.workload}: {finding.reason}", 2, width + 2)
+        count_column = f"{finding.count:{width},}  "
+        text = f"{count_column}{finding.workload}: {finding.reason}"
+        yield from style.paragraph(text, indent=2, hanging=len(count_column))
     if len(group) > max_shown:
         yield f"  and {counted(len(group) - max_shown, 'more finding')}: -o jsonl lists all"
     yield ""
@@ -196,22 +238,22 @@ def _format_amount(resource: str, thousandths: int, units: Units) -> str:
 
 def classes(tally: Tally) -> Iterator[str]:
     """Yield how many Pods get another QoS class."""
-    moves = sorted((fact[1:], count) for fact, count in tally.items() if fact[0] == "class")
+    moves = [f"{tally[_QOS_CHANGE, old, new]:,} {old} -> {new}" for old, new in facts(tally, _QOS_CHANGE)]
     if moves:
-        yield "QoS classes: " + ", ".join(f"{count:,} {' -> '.join(names)}" for names, count in moves)
+        yield f"QoS classes: {', '.join(moves)}"
 
 
 def _node_lines(tally: Tally, style: Style) -> Iterator[str]:
     """Yield which Pods use too much local storage, and which are evicted first."""
-    for kind, sign, state in (("over", "refused", "over a limit"), ("near", "warning", "near a limit")):
+    for kind, sign, state in (("over", _CROSS, "over a limit"), ("near", _EXCLAMATION_MARK, "near a limit")):
         usages = facts(tally, kind)
         if usages:
             yield style.heading(sign, f"Local storage: {len(usages):,} {state}")
             for node, pod, part, used, limit in usages[:_MAX_LISTED]:
-                yield from style.paragraph(f"{node}: {pod}, {part}: {used} of {limit}", 2, 2)
+                yield from _under_heading(f"{node}: {pod}, {part}: {used} of {limit}", style)
 
     evicted_first = facts(tally, "first")
     if evicted_first:
         yield "Evicted first if a node runs short; -o jsonl lists all:"
         for node, pod, signals in evicted_first[:_MAX_LISTED]:
-            yield from style.paragraph(f"{node}: {pod} ({signals})", 2, 2)
+            yield from _under_heading(f"{node}: {pod} ({signals})", style)
