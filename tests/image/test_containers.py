@@ -41,7 +41,10 @@ def podman(*words, status=0):
 
 
 def volume(folder, files, path):
-    (mount(folder, files) / "..data").chmod(0o755)
+    """Write files as the kubelet does, and return the option of podman that mounts them."""
+    mount(folder, files)
+    data_folder = folder / "..data"
+    data_folder.chmod(0o755)  # it is created for its owner alone, and the container runs as another user
     return f"--volume={folder}:{path}:ro"
 
 
@@ -56,23 +59,53 @@ def objects(tmp_path_factory):
     return rendered(rules=house_rules(tmp_path_factory.mktemp("rules")), webhook=webhook, service={"decisionLog": True})
 
 
+def pod_spec_of(objects, name):
+    (workload,) = (one for one in of_kind(objects, "Deployment") if one["metadata"]["name"] == name)
+    return workload["spec"]["template"]["spec"]
+
+
+def volume_options(objects, pod_spec, folder):
+    """Write the volumes of a Pod's container into a folder, and return the options of podman that mount them."""
+    (container_spec,) = pod_spec["containers"]
+    files = {
+        "house-rules": volume_files(pod_spec, *of_kind(objects, "ConfigMap")),
+        "certificate": secret_files(objects),
+    }
+    mounts = container_spec["volumeMounts"]
+    return [volume(folder / one["name"], files[one["name"]], one["mountPath"]) for one in mounts]
+
+
+def free_addresses(container_spec):
+    """Return a free address of this machine for each port of a container, by the name of the port."""
+    names = [port["name"] for port in container_spec["ports"]]
+    return {name: f"127.0.0.1:{port}" for name, port in zip(names, free_ports(len(names)), strict=True)}
+
+
+def arguments_with(addresses, container_spec):
+    """Return the arguments of a container, with these addresses in place of those that it listens on."""
+    by_number = {str(port["containerPort"]): addresses[port["name"]] for port in container_spec["ports"]}
+    return [re.sub(r"0\.0\.0\.0:(\d+)", lambda match: by_number[match[1]], word) for word in container_spec["args"]]
+
+
+def http_client(objects, name, probe, addresses):
+    """Return a client for the port of a probe. With HTTPS, it expects the certificate of the Service."""
+    scheme = probe.get("scheme", "HTTP").lower()
+    tls = {}
+    if scheme == "https":
+        tls = {"ca_cert_data": secret_files(objects)["ca.crt"], "server_hostname": f"{name}.policy.svc"}
+    return urllib3.connection_from_url(f"{scheme}://{addresses[probe['port']]}", timeout=60, retries=False, **tls)
+
+
 @contextmanager
 def ready_container(objects, name, folder, *options):
     """Run the container of a Deployment until its probe passes; yield its id, its addresses, and a client for HTTP."""
-    specs = {one["metadata"]["name"]: one["spec"]["template"]["spec"] for one in of_kind(objects, "Deployment")}
-    (own,) = specs[name]["containers"]
-    files = {
-        "house-rules": volume_files(specs[name], *of_kind(objects, "ConfigMap")),
-        "certificate": secret_files(objects),
-    }
-    volumes = [volume(folder / one["name"], files[one["name"]], one["mountPath"]) for one in own["volumeMounts"]]
-    names = {str(port["containerPort"]): port["name"] for port in own["ports"]}
-    addresses = {key: f"127.0.0.1:{port}" for key, port in zip(names.values(), free_ports(len(names)), strict=True)}
-    words = [re.sub(r"0\.0\.0\.0:(\d+)", lambda match: addresses[names[match[1]]], word) for word in own["args"]]
-    probe = own["readinessProbe"]["httpGet"]
-    tls = {"ca_cert_data": files["certificate"]["ca.crt"], "server_hostname": f"{name}.policy.svc"}
-    url = f"{probe.get('scheme', 'HTTP').lower()}://{addresses[probe['port']]}"
-    client = urllib3.connection_from_url(url, timeout=60, retries=False, **(tls if "scheme" in probe else {}))
+    pod_spec = pod_spec_of(objects, name)
+    (container_spec,) = pod_spec["containers"]
+    volumes = volume_options(objects, pod_spec, folder)
+    addresses = free_addresses(container_spec)
+    words = arguments_with(addresses, container_spec)
+    probe = container_spec["readinessProbe"]["httpGet"]
+    client = http_client(objects, name, probe, addresses)
 
     def is_ready():
         with suppress(urllib3.exceptions.HTTPError):
@@ -97,13 +130,32 @@ def replay_log(podlaw, running, folder):
     assert ran.status == 0, ran
 
 
-@pytest.mark.parametrize("user", [(), (USER,)])
+def webhook_response(client, memory):
+    """Post the review of a Deployment with a memory limit until the webhook answers it, and return the response."""
+    review = review_of(within("shop", deployment(container(limits={"memory": memory}))))
+    last_answer = None
+
+    def is_answered():
+        nonlocal last_answer
+        last_answer = client.request("POST", "/review", json=review)
+        return last_answer.status == 200
+
+    try:
+        wait_until(is_answered)
+    except AssertionError as error:
+        error.add_note(f"the last answer had status {last_answer.status}: {last_answer.data}")
+        raise
+    return last_answer.json()["response"]
+
+
+@pytest.mark.parametrize("user", [(), (USER,)], ids=["user of the image", "arbitrary user"])
 def test_any_user_gets_the_compiled_rules(user):
     code = (
         "import os, sys; from podlaw.engine.policy import shipped_policy;"
         "from podlaw.engine.precompilation import precompile;"
         "sys.modules['podlaw.engine.compiler'] = None;"  # importing it now fails
-        "assert os.geteuid() and list(precompile(shipped_policy()))"
+        "assert os.geteuid() != 0, 'the container runs as root';"
+        "assert list(precompile(shipped_policy())), 'no compiled rules were loaded'"
     )
     podman(*RUN, *user, "--rm", "--network=none", "--entrypoint=python", IMAGE, "-c", code)
 
@@ -130,12 +182,6 @@ def test_the_webhook_enforces_the_house_rules(objects, podlaw, tmp_path):
             f"--env=KUBERNETES_SERVICE_PORT={server.port}",
         )
         with ready_container(objects, "podlaw-webhook", tmp_path, *options) as (running, _, client):
-
-            def response(memory):
-                review = review_of(within("shop", deployment(container(limits={"memory": memory}))))
-                answer = client.request("POST", "/review", json=review)
-                return answer.status == 200 and answer.json()["response"]
-
-            assert wait_until(lambda: response("256Mi"))["allowed"]
-            assert "more than 8Gi" in wait_until(lambda: response("9Gi"))["status"]["message"]
+            assert webhook_response(client, "256Mi")["allowed"]
+            assert "more than 8Gi" in webhook_response(client, "9Gi")["status"]["message"]
             replay_log(podlaw, running, tmp_path)

@@ -12,22 +12,40 @@ from tests.language.small import load
 from tests.second_opinion.policy import second_opinion
 from tests.second_opinion.random_rules import DEFINITIONS, FACTS, definition, inputs, rules
 
-RULES = 6
-FIRST_LINE = 5
-MANY = range(5, 5 + int(os.environ.get("PODLAW_POLICIES", "80")))
+RULES_PER_POLICY = 6
+QUICK_SEEDS = range(5)
+LONG_SEEDS = range(QUICK_SEEDS.stop, QUICK_SEEDS.stop + int(os.environ.get("PODLAW_POLICIES", "80")))
+TRACED_SHARE = 0.3
+MIN_VALID_SHARE = 0.5
+"""If the checker rejects more of what is generated, the tests compare too little."""
+
+LINES_BEFORE_RULES = ("ruleset", "version", "define", "rules")
+LINE_OF_FIRST_RULE = len(LINES_BEFORE_RULES) + 1
+TEXT, QUANTITY, NUMBER, BOOLEAN = "T", "Q", "N", "B"  # as in the grammar of `random_rules`
+
+
+@pytest.fixture(autouse=True)
+def short_lists(monkeypatch):
+    """Make joins use both the index and the plain loop."""
+    monkeypatch.setattr(expressions, "SHORT_LIST", 3)
+
+
+def rule_set(definitions, generated_rules):
+    """Return the text of a rule set with one line for each rule, so that the line of an error identifies its rule."""
+    lines = "".join(f"\n- {json.dumps(rule, ensure_ascii=False)}" for rule in generated_rules)
+    return f"define: {json.dumps(definitions)}\nrules:{lines}"
 
 
 def valid_policy(folder, candidates):
     """Return a policy without the rules that the checker rejects, such as those that test a value twice."""
     while candidates:
-        lines = "".join(f"\n- {json.dumps(rule, ensure_ascii=False)}" for rule in candidates)
         try:
-            return load(folder, FACTS, f"define: {json.dumps(DEFINITIONS)}\nrules:{lines}"), candidates
+            return load(folder, FACTS, rule_set(DEFINITIONS, candidates)), candidates
         except PolicyError as error:
-            wrong = {problem.line - FIRST_LINE for problem in error.problems}
-            if min(wrong) < 0:
+            wrong_lines = {problem.line for problem in error.problems}
+            if min(wrong_lines) < LINE_OF_FIRST_RULE:
                 raise
-            candidates = [rule for number, rule in enumerate(candidates) if number not in wrong]
+            candidates = [rule for line, rule in enumerate(candidates, LINE_OF_FIRST_RULE) if line not in wrong_lines]
     return None, []
 
 
@@ -36,51 +54,59 @@ def result(verdict):
     return findings, dict(verdict.objects), verdict.conclusions
 
 
-def compare(folder, seed):
+def describe(seed, generated, request):
+    return f"seed {seed} generated\n{json.dumps(generated, indent=2, ensure_ascii=False)}\nand {request}"
+
+
+def compare_rules(folder, seed):
     """Return the numbers of valid rules and of findings."""
-    dice, findings = random.Random(seed), 0  # noqa: S311 - the same rules each time
-    policy, valid = valid_policy(folder, rules(dice, RULES))
+    dice = random.Random(seed)  # noqa: S311 - the same rules each time
+    policy, valid = valid_policy(folder, rules(dice, RULES_PER_POLICY))
     if policy is None:
         return 0, 0
     interpreted = second_opinion(policy.rules.tree)
+    findings = 0
     for size in (0, 1, 1, 2, 2, 3, 3, 4):
-        request = Request(inputs(dice, size), trace=dice.random() < 0.3)
+        request = Request(inputs(dice, size), trace=dice.random() < TRACED_SHARE)
         verdict = policy.evaluate(request)
-        assert result(verdict) == result(interpreted.evaluate(request)), (seed, request)
+        assert result(verdict) == result(interpreted.evaluate(request)), describe(seed, valid, request)
         findings += len(verdict.findings)
     policy.close()
     return len(valid), findings
 
 
-@pytest.mark.parametrize("seeds", [range(5), pytest.param(MANY, marks=pytest.mark.long)], ids=["few", "many"])
+@pytest.mark.parametrize("seeds", [QUICK_SEEDS, pytest.param(LONG_SEEDS, marks=pytest.mark.long)], ids=["few", "many"])
 @pytest.mark.slowest
-def test_random_rules(tmp_path, monkeypatch, seeds):
-    monkeypatch.setattr(expressions, "SHORT_LIST", 3)  # so that joins use both the index and the plain loop
-    valid, findings = map(sum, zip(*(compare(tmp_path, seed) for seed in seeds), strict=True))
-    assert valid > len(seeds) * RULES / 2
-    assert findings > valid
+def test_random_rules(tmp_path, seeds):
+    all_valid = all_findings = 0
+    for seed in seeds:
+        valid, findings = compare_rules(tmp_path, seed)
+        all_valid += valid
+        all_findings += findings
+    assert all_valid > MIN_VALID_SHARE * len(seeds) * RULES_PER_POLICY
+    assert all_findings > all_valid, "the rules fire too rarely to be compared"
 
 
 def compare_definition(folder, seed):
     """Return whether the checker accepts a random definition."""
     dice = random.Random(seed)  # noqa: S311 - the same definition each time
-    definitions = DEFINITIONS | {"random": definition(dice, dice.choice("TQNB"))}
+    generated = definition(dice, dice.choice([TEXT, QUANTITY, NUMBER, BOOLEAN]))
     rule = {"name": "shown", "for each": {"item": "box.items"}, "warn": "{text(item.random)}"}
     try:
-        policy = load(folder, FACTS, f"define: {json.dumps(definitions)}\nrules: [{json.dumps(rule)}]")
+        policy = load(folder, FACTS, rule_set(DEFINITIONS | {"random": generated}, [rule]))
     except PolicyError:
         return False
 
     interpreted = second_opinion(policy.rules.tree)
     for size in (1, 2, 3, 4, 4):
         request = Request(inputs(dice, size))
-        assert result(policy.evaluate(request)) == result(interpreted.evaluate(request)), (seed, request)
+        verdict = policy.evaluate(request)
+        assert result(verdict) == result(interpreted.evaluate(request)), describe(seed, generated, request)
     policy.close()
     return True
 
 
-@pytest.mark.parametrize("seeds", [range(10), pytest.param(MANY, marks=pytest.mark.long)], ids=["few", "many"])
-def test_random_definitions_with_named_values(tmp_path, monkeypatch, seeds):
-    monkeypatch.setattr(expressions, "SHORT_LIST", 3)
+@pytest.mark.parametrize("seeds", [range(10), pytest.param(LONG_SEEDS, marks=pytest.mark.long)], ids=["few", "many"])
+def test_random_definitions_with_named_values(tmp_path, seeds):
     valid = sum(compare_definition(tmp_path, seed) for seed in seeds)
-    assert valid > len(seeds) / 2
+    assert valid > MIN_VALID_SHARE * len(seeds)
