@@ -25,7 +25,7 @@ jobs:
       with:
         go-version: "1.26" # for Kubernetes 1.38, recorder/go.sh sets GOTOOLCHAIN=go1.27.3, which Go downloads
         cache-dependency-path: recorder/versions/*.sum
-    - uses: mamba-org/setup-micromamba@v2
+    - uses: mamba-org/setup-micromamba@v3
       with:
         init-shell: none
     - run: .ci/run ${{ matrix.stage }}
