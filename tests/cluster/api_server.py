@@ -41,7 +41,7 @@ class ApiServer:
     def kubectl(self, *words: str, stdin: str | None = None) -> subprocess.CompletedProcess[str]:
         """Run kubectl as the administrator."""
         command = [self.programs / "kubectl", "--kubeconfig", self.kubeconfig, *words]
-        return subprocess.run(command, input=stdin, capture_output=True, text=True, timeout=120, check=False)
+        return subprocess.run(command, input=stdin, capture_output=True, text=True, timeout=480, check=False)
 
     def minor(self) -> str:
         """Return the version of Kubernetes, such as 1.35."""

@@ -1,6 +1,7 @@
 """The audit log of a real API server with a MutatingAdmissionPolicy gives no wrong case."""
 
 import json
+import time
 
 import pytest
 
@@ -43,6 +44,7 @@ def test_what_the_policy_may_have_changed_is_left_out(podlaw, tmp_path):
         ):
             status, body = cluster.call("POST", path, {"metadata": {"name": name}, "spec": spec})
             assert status == 201, body
+        time.sleep(1)  # a request just after a new LimitRange is left out for that reason
         wait_until(lambda: "maximum memory" in create(cluster, "9000")[1].get("message", ""))
         assert [create(cluster, name)[0] for name in ("2000", "untouched")] == [201, 201]
         wait_until(lambda: '"name":"untouched","apiVersion"' in log.read_text())
@@ -52,6 +54,7 @@ def test_what_the_policy_may_have_changed_is_left_out(podlaw, tmp_path):
         recorded = podlaw("cases", "record", "--audit-log", log)
         assert "1  something else changed the resources" in recorded.err
         assert "a MutatingAdmissionPolicy may have changed the object before it was rejected" in recorded.err
+        assert recorded.out, recorded.err
         assert json.loads(recorded.out.splitlines()[-1])["input"]["pod"]["metadata"]["name"] == "untouched"
         (tmp_path / "cases.jsonl").write_text(recorded.out)
         assert podlaw("cases", "replay", tmp_path / "cases.jsonl").status == 0
