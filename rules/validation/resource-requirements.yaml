@@ -274,6 +274,17 @@ rules:
     denies: [must be equal to example.com/gpu limit of 2]
   - {since: "1.38", given: {container: {requests: {swap: 2Gi}, limits: {swap: 1Gi}}}, silent: true}
 
+- name: swap on windows
+  since: "1.38"
+  source: validation.validateWindows
+  for each: {requirements: pod.requirements}
+  when: pod.osName = "windows" and (any name in keys of requirements.limits where name = "swap")
+  deny: {field: "{requirements.field}.limits[swap]", type: FieldValueForbidden, detail: cannot be set for a windows pod}
+  examples:
+  - {given: {pod.spec.os: {name: windows}, container: {limits: {swap: 1Gi}}}, denies: [cannot be set for a windows pod]}
+  - {given: {pod.spec.os: {name: windows}, container: {requests: {swap: 1Gi}}}, silent: true}
+  - {given: {container: {limits: {swap: 1Gi}}}, silent: true}
+
 - name: request without limit
   source: validation.validateResourceRequirements
   for each: {requirements: pod.requirements, resource: keys of requirements.requests}
