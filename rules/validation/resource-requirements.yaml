@@ -277,13 +277,15 @@ rules:
 - name: swap on windows
   since: "1.38"
   source: validation.validateWindows
-  for each: {requirements: pod.requirements}
-  when: pod.osName = "windows" and (any name in keys of requirements.limits where name = "swap")
-  deny: {field: "{requirements.field}.limits[swap]", type: FieldValueForbidden, detail: cannot be set for a windows pod}
+  for each: {container: pod.allContainers}
+  when: pod.osName = "windows" and (any name in keys of container.limits where name = "swap")
+  deny: {field: "{container.path}.resources.limits[swap]", type: FieldValueForbidden, detail: cannot be set for a windows pod}
   examples:
   - {given: {pod.spec.os: {name: windows}, container: {limits: {swap: 1Gi}}}, denies: [cannot be set for a windows pod]}
   - {given: {pod.spec.os: {name: windows}, container: {requests: {swap: 1Gi}}}, silent: true}
   - {given: {container: {limits: {swap: 1Gi}}}, silent: true}
+  - {given: {pod.spec.os: {name: windows}, initContainer: {limits: {swap: 1Gi}}, container: {}}, denies: [cannot be set for a windows pod]}
+  - {given: {pod.spec.os: {name: windows}, pod.spec.overhead: {swap: 1Gi}, container: {}}, silent: true}
 
 - name: request without limit
   source: validation.validateResourceRequirements
