@@ -36,6 +36,24 @@ rules:
     given: {{{_BATCH_POD}, node.metadata.name: spot, allocatable: {{cpu: 2}}}}
     fills: {{node.allocatable.cpu: 4}}
 """
+NAMED_OVERWRITE = f"""
+stage: preparation
+define:
+  isOnSpot:
+    about: Only the named value reads the Node.
+    let: {{pool: node.nodeName}}
+    is: pool = "spot"
+rules:
+- name: less on spot
+  when: {_IS_BATCH} and isOnSpot
+  for each: {{container: pod.containers}}
+  overwrite: container.requests["cpu"]
+  with: "100m"
+  examples:
+  - question: fit
+    given: {{{_BATCH_POD}, node.metadata.name: spot}}
+    fills: {{container.requests.cpu: 100m}}
+"""
 SIMULATION = f"""
 replace:
   isFinished:

@@ -12,7 +12,7 @@ from podlaw.engine import Policy
 from podlaw.manifests.json_path import changed
 from tests.answers.workers import TAINT, agent, place, replica, warnings_of, worker, workload
 from tests.builders import container, pod
-from tests.fit_rules import ADMISSION, OVERWRITE, SIMULATION, WARNING, load_house_rules
+from tests.fit_rules import ADMISSION, NAMED_OVERWRITE, OVERWRITE, SIMULATION, WARNING, load_house_rules
 
 RULES = {"admission": ADMISSION, "a warning": WARNING, "an overwrite": OVERWRITE, "a simulation": SIMULATION}
 
@@ -51,6 +51,11 @@ ALLOWED = {
 @pytest.mark.parametrize("rules", ALLOWED)
 def test_what_the_rules_allow(policies, rules):
     assert find_shortcuts(LocalClient(policies[rules]).ask, policies[rules].digest) == ALLOWED[rules]
+
+
+def test_a_rule_that_reads_the_node_through_a_named_value_allows_none(tmp_path):
+    house = load_house_rules(tmp_path, NAMED_OVERWRITE)
+    assert find_shortcuts(LocalClient(house).ask, house.digest) == Shortcuts()
 
 
 def test_of_a_server_only_the_shipped_rules_are_known(policies):

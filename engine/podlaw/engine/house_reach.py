@@ -39,7 +39,7 @@ def _find_house_rules(tree: PolicyTree, stage_name: str, inputs: Set[str]) -> It
     definitions = [definition for rule_set in tree.visible_rule_sets for definition in rule_set.definitions]
 
     def words_behind(word: str) -> set[str]:
-        return words_in(*(definition.body for definition in definitions if definition.name == word))
+        return words_in(*(definition.trees for definition in definitions if definition.name == word))
 
     for stage in tree.policy.stages:
         rule_sets = [tree.rule_sets[name] for name in stage.rule_sets if name in tree.rule_sets]
