@@ -59,7 +59,7 @@ def test_the_back_off_is_named_after_the_quota_has_been_raised(replay):
 
 def test_another_rejection_may_be_out_of_date_too(replay):
     out = replay(failing_deployment(TOO_LARGE), "deploy/web").out
-    assert "If you have just changed a limit, the controller may still be in its back-off." in out
+    assert "If you have just changed a LimitRange or quota, the controller may still be in its back-off." in out
     assert "kubectl" not in out
 
 
