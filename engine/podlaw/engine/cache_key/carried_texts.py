@@ -14,7 +14,7 @@ counts as a decision, so a new operation of the language is safe without a chang
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
-from enum import Enum, auto
+from enum import IntEnum, auto
 from typing import Final
 
 from podlaw.engine.checker.base import CheckedDefinition
@@ -27,7 +27,7 @@ from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.types import TEXT, innermost
 
 
-class _Content(Enum):
+class _Content(IntEnum):  # an Enum would be slow to hash
     """What a value, or each element of a list, can contain."""
 
     NOTHING = auto()  # it is empty or absent

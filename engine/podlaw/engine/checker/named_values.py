@@ -50,6 +50,8 @@ def write_out(term: Term, kept_slots: Container[str] = ()) -> Term:
             return replace(term, definition=value)
         # The place of use can know more: that the value is present, or the type of `[]`.
         return replace(value, type=term.type, optional=term.optional)
+    if not term.parts and not term.loops:
+        return term
 
     def write_out_clause(clause: Term | None) -> Term | None:
         return None if clause is None else write_out(clause, kept_slots)

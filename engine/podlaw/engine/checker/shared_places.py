@@ -9,7 +9,7 @@ Kubernetes' own rules set only the field that they name, so any other field at i
 
 from collections.abc import Iterator
 from dataclasses import replace
-from functools import cached_property
+from functools import cache, cached_property
 
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.terms import Term
@@ -24,6 +24,7 @@ class SharedPlaces:
 
     def __init__(self, tree: PolicyTree) -> None:
         self._tree = tree
+        self._sharing_fields = cache(self._list_sharing_fields)
 
     def completed(self, rule: CheckedRule) -> CheckedRule:
         """Return a rule in which each effect that sets an amount lists all fields that change."""
@@ -45,15 +46,18 @@ class SharedPlaces:
     def _list_changing_fields(self, effect: Fill[Term], rule: CheckedRule) -> tuple[FieldName, ...]:
         """Return the fields at the place of a target, the main one first; none if only the target changes."""
         target: FieldName = effect.target.data
+        fields = self._sharing_fields(target)
+        is_main_field = fields[:1] == (target,)
+        if is_main_field and not self._tree.adds_to_kubernetes(rule.rule_set, rule.rule):
+            return ()
+        return fields
+
+    def _list_sharing_fields(self, target: FieldName) -> tuple[FieldName, ...]:
         own_places = [place for place in self._amounts if place.name == target]
         others = [other for place in own_places for other in self._find_other_amounts(place)]
         amounts = sorted((*own_places, *others), key=self._precedence)
         optional_facts = [fact for place in own_places for fact in self._find_optional_facts(place)]
         if not others and not optional_facts:
-            return ()
-
-        is_main_field = amounts[0].name == target
-        if is_main_field and not self._tree.adds_to_kubernetes(rule.rule_set, rule.rule):
             return ()
         return tuple(dict.fromkeys(place.name for place in (*amounts, *optional_facts)))
 
