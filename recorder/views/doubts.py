@@ -58,6 +58,15 @@ def _grace_period_decides(call: Call, part: str) -> bool:
     return lasting[part] != brief[part]
 
 
+def _images_and_grace_period_decide(call: Call, part: str) -> bool:
+    machine = as_assumed(call)
+    if machine.resource != "disk" or not machine.has_soft_threshold:
+        return False
+    worst = replace(machine, unused_images=0, is_pressure_brief=False)
+    best = replace(machine, unused_images=machine.system_disk, is_pressure_brief=True)
+    return outcome(call.kubelet, worst)[part] != outcome(call.kubelet, best)[part]
+
+
 def _disk_is_unmeasured(call: Call, _: str) -> bool:
     return call.view == View.METRICS and (_adds_files(call.machine) or "DiskPressure" in call.conditions)
 
@@ -94,6 +103,12 @@ _WRITER: Final = Machine((Pod("writer", 100, disk=5000),), "disk", is_pod_new=Tr
 _LARGE: Final = Pod("large", 2500)
 _RECOVERING: Final = replace(_WRITER, is_pod_new=False, system_disk=78_000, had_pressure=True)
 _BEYOND_SOFT: Final = Machine((_LARGE,), thresholds=Thresholds(soft_memory=500), system_memory=1200)
+_BEYOND_BOTH: Final = Machine(
+    (Pod("writer", 100, disk=88_000), Pod("goes-first", 100, disk=100, priority=-10)),
+    "disk",
+    thresholds=Thresholds(imagefs=0, soft_nodefs=15),
+    system_disk=4000,
+)
 
 HIDDEN_VOLUME: Final = "metrics leave out a volume in memory"
 REASONS: Final = {
@@ -117,6 +132,12 @@ REASONS: Final = {
     ),
     "the pressure may end within a grace period": Reason(
         _grace_period_decides, View.EVERYTHING, stays=replace(_BEYOND_SOFT, is_pressure_brief=True), goes=_BEYOND_SOFT
+    ),
+    "deleting unused images may be enough, if the rest of the pressure ends within a grace period": Reason(
+        _images_and_grace_period_decide,
+        View.EVERYTHING,
+        stays=replace(_BEYOND_BOTH, unused_images=4000, is_pressure_brief=True),
+        goes=_BEYOND_BOTH,
     ),
     "no default explains a condition": Reason(
         _condition_is_unexplained,

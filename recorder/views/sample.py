@@ -56,8 +56,9 @@ def record() -> None:
         for machine in GROWING.values():
             outcome(kubelet, machine)
         for reason in REASONS.values():
-            outcome(kubelet, reason.stays)
-            outcome(kubelet, reason.goes)
+            for machine in (reason.stays, reason.goes):
+                kubelet.conditions(machine)
+                outcome(kubelet, machine)
             reason.applies(Call(reason.stays, reason.view, kubelet), "evicted")
     _FILE.write_text("".join(f"{json.dumps(cycle)}\n" for cycle in kubelet.cycles.items()), "utf-8")
 
