@@ -47,3 +47,13 @@ examples of:
       fast.storageclass.storage.k8s.io/requests.storage=0,persistentvolumeclaims=0,requests.storage=0, \
       limited: count/persistentvolumeclaims=0,fast.storageclass.storage.k8s.io/persistentvolumeclaims=0,\
       fast.storageclass.storage.k8s.io/requests.storage=0,persistentvolumeclaims=0,requests.storage=0"
+  - about: a claim that grows to what is allocated already adds nothing
+    on: UPDATE
+    given:
+      claim: {requests: {storage: 2Gi}}
+      oldClaim: {requests: {storage: 1Gi}}
+      persistentVolumeClaim.spec: {volumeName: pv}
+      oldPersistentVolumeClaim.spec: {volumeName: pv}
+      oldPersistentVolumeClaim.status: {phase: Bound, capacity: {storage: 1Gi}, allocatedResources: {storage: 2Gi}}
+      quota: {hard: {requests.storage: 2Gi}, used: {requests.storage: 2Gi}}
+    silent: true

@@ -66,3 +66,16 @@ cases:
     container: {}
     pod.spec.initContainers: [{name: setup, image: a, resizePolicy: [{resourceName: cpu, restartPolicy: RestartContainer}]}]
   expect: {denies: ["must not be set to 'RestartContainer' for non-sidecar initContainers"]}
+- name: swap on a Windows Pod is only an unknown resource, up to 1.37
+  kubernetes: "1.37"
+  given: {pod.spec.os: {name: windows}, container: {limits: {swap: 1Gi}}}
+  expect:
+    denies:
+    - must be a standard resource type or fully qualified
+    - must be a standard resource for containers
+    - must be a standard resource type or fully qualified
+    - must be a standard resource for containers
+- name: pod-level swap on a Windows Pod has no error of its own, up to 1.37
+  kubernetes: "1.37"
+  given: {pod.spec.os: {name: windows}, container: {}, podLevel: {limits: {swap: 1Gi}}}
+  expect: {denies: [may not be set for a windows pod]}

@@ -321,6 +321,8 @@ rules:
   examples:
   - given: {container: {limits: {hugepages-2Mi: 4Mi}}}
     denies: [HugePages require cpu or memory]
+  - given: {container: {}, pod.spec.overhead: {hugepages-2Mi: 4Mi}}
+    denies: [HugePages require cpu or memory]
   - given: {container: {limits: {hugepages-2Mi: 4Mi, memory: 1Gi}}}
     silent: true
 
