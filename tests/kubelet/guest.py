@@ -37,6 +37,8 @@ _WORKLOADS = (
 _LIFETIME = 7200
 _PATIENCE = 600
 """The seconds that one step may take. On an idle machine, none takes more than a minute or two."""
+_STATUS_DELAY = 15
+"""Within these seconds, the Node shows a pressure that the kubelet has found."""
 
 _KUBELET = {
     "apiVersion": "kubelet.config.k8s.io/v1beta1",
@@ -158,6 +160,11 @@ class Guest:
                 self.cluster.call("DELETE", f"{group}/namespaces/{namespace}/{plural}?propagationPolicy=Background")
         self.wait("the Deployments are gone", lambda: not self.cluster.items("/apis/apps/v1/replicasets"))
         self.wait("the node is empty", is_empty)
+        if self.cluster.items("/api/v1/events?fieldSelector=reason=EvictionThresholdMet"):
+            time.sleep(_STATUS_DELAY)
+            self.wait("the pressure has ended", is_empty)
+            # The kubelet deletes the image if the disk is short and the last Pod has gone.
+            self.shell("ctr -n k8s.io images ls -q | grep -q busybox || ctr -n k8s.io images import /image.tar")
         for namespace in {event["metadata"]["namespace"] for event in self.cluster.items("/api/v1/events")}:
             self.cluster.call("DELETE", f"/api/v1/namespaces/{namespace}/events")  # `why` takes them as evidence
 
