@@ -25,7 +25,7 @@ from tests.serving import wait_until
 PROGRAMS = "PODLAW_API_SERVER"
 """The environment variable with the folder of the programs; ``make test-cluster`` sets it."""
 
-SECONDS = 1800
+SECONDS = 3600
 """How long a server lives at most. It also ends with the process that started it."""
 
 
