@@ -187,7 +187,10 @@ class _Mutator:
                 yield self._make_mutant(mutated, variation, name, frozenset({(rule_set.name, name)}), minors)
 
     def _mutate_definitions(self, rule_set: RuleSet) -> Iterator[Mutant]:
-        names = dict.fromkeys(definition.name for definition in rule_set.definitions)
+        # At most explanations use the others, and they decide nothing.
+        names = dict.fromkeys(
+            definition.name for definition in rule_set.definitions if self._users.get(definition.name)
+        )
         for name in names:
             yield from self._mutate_definition_contents(rule_set, name)
 
@@ -195,13 +198,9 @@ class _Mutator:
             versions = [definition for definition in rule_set.definitions if definition.name == name]
             for variation, minors in self._shift_bounds(rule_set.definitions, versions):
                 mutated = replace(rule_set, definitions=variation.becomes)
-                yield self._make_mutant(mutated, variation, name, self._users.get(name, frozenset()), minors)
+                yield self._make_mutant(mutated, variation, name, self._users[name], minors)
 
     def _mutate_definition_contents(self, rule_set: RuleSet, name: str) -> Iterator[Mutant]:
-        concerns = self._users.get(name)
-        if not concerns:
-            return  # at most explanations use it, and they decide nothing
-
         by_version = {
             index: of_definition(definition, self._neighbours)
             for index, definition in enumerate(rule_set.definitions)
@@ -215,7 +214,7 @@ class _Mutator:
 
             minors = self._find_active_minors(*(rule_set.definitions[index] for index in variations))
             first_variation = next(iter(variations.values()))
-            yield self._make_mutant(mutated, first_variation, name, concerns, minors)
+            yield self._make_mutant(mutated, first_variation, name, self._users[name], minors)
 
     def _mutate_tables(self, rule_set: RuleSet) -> Iterator[Mutant]:
         for index, table in enumerate(rule_set.tables):
