@@ -47,7 +47,7 @@ examples of:
       fast.storageclass.storage.k8s.io/requests.storage=0,persistentvolumeclaims=0,requests.storage=0, \
       limited: count/persistentvolumeclaims=0,fast.storageclass.storage.k8s.io/persistentvolumeclaims=0,\
       fast.storageclass.storage.k8s.io/requests.storage=0,persistentvolumeclaims=0,requests.storage=0"
-  - about: a claim that grows to what is allocated already adds nothing
+  - about: a claim adds nothing if it grows to an amount that is already allocated
     on: UPDATE
     given:
       claim: {requests: {storage: 2Gi}}

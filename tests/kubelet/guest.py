@@ -38,7 +38,7 @@ _LIFETIME = 7200
 _PATIENCE = 600
 """The seconds that one step may take. On an idle machine, none takes more than a minute or two."""
 _STATUS_DELAY = 15
-"""Within these seconds, the Node shows a pressure that the kubelet has found."""
+"""The seconds that it can take until the Node reports pressure that the kubelet has found."""
 
 _KUBELET = {
     "apiVersion": "kubelet.config.k8s.io/v1beta1",

@@ -187,7 +187,7 @@ class _Mutator:
                 yield self._make_mutant(mutated, variation, name, frozenset({(rule_set.name, name)}), minors)
 
     def _mutate_definitions(self, rule_set: RuleSet) -> Iterator[Mutant]:
-        # At most explanations use the others, and they decide nothing.
+        # A definition without users can still appear in `explain`, but no test would notice a change there.
         names = dict.fromkeys(
             definition.name for definition in rule_set.definitions if self._users.get(definition.name)
         )
