@@ -5,6 +5,6 @@ modules:
   - path: include
 lint:
   use: [STANDARD]
-  ignore: [include] # not ours
+  ignore: [include] # the standard fixes these names
 breaking:
   use: [FILE]

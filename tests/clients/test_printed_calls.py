@@ -70,6 +70,9 @@ def test_with_a_freshly_generated_client(server, tmp_path, language):
     (tmp_path / file).write_text(code)
     assert run(command) == output
 
+    shutil.copy(ROOT / "tests" / "clients" / "error_details" / file, tmp_path)
+    assert run(f"{command} {server.address}").split() == ["INVALID_REQUEST", "kubernetes"]
+
 
 def install_programs(language, folder):
     """Install what the page expects of a reader with this language, and return a PATH that has it."""

@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 from google.protobuf.descriptor_pb2 import FileDescriptorProto, FileDescriptorSet
+from google.rpc import error_details_pb2, status_pb2
 
 from podlaw.core.v1 import core_pb2
 from podlaw.server.calls import Limits
@@ -76,6 +77,16 @@ def test_the_folder_has_the_messages_in_the_details_of_errors():
     sent = re.findall(r"error_details_pb2\.(\w+)", (ROOT / "engine/podlaw/messages/status.py").read_text())
     assert sent
     assert {f"google.rpc.{name}" for name in sent} <= declared
+
+
+@pytest.mark.parametrize("module", [status_pb2, error_details_pb2])
+def test_our_declarations_of_errors_are_those_of_the_standard(module):
+    built = FileDescriptorSet.FromString(run(BUF, "build", PROTO, "--as-file-descriptor-set", "-o", "-").stdout)
+    standard = FileDescriptorProto.FromString(module.DESCRIPTOR.serialized_pb)
+    (ours,) = (file for file in built.file if file.name == standard.name)
+    assert (ours.package, ours.syntax, ours.options) == (standard.package, standard.syntax, standard.options)
+    assert ours.message_type
+    assert set(map(contract, ours.message_type)) <= set(map(contract, standard.message_type))
 
 
 @pytest.mark.parametrize("folder", ["proto/podlaw/v1", "clients/go/v1"])
