@@ -16,7 +16,7 @@ from podlaw.manifests.subjects import LIMITING, Source
 from podlaw.progress import logged
 from podlaw.repositories.clusters import split_by_cluster
 from podlaw.repositories.discovery import InputLayout
-from podlaw.repositories.environments import Environments
+from podlaw.repositories.environments import environments
 from podlaw.repositories.files import real
 from podlaw.repositories.named_constraints import configured_sources, named_files
 from podlaw.repositories.shared_constraints import Shared
@@ -39,11 +39,11 @@ class PlainFiles:
         """
         sources = self._collect_sources()
         pooled = self._reader.read(sources, PLAIN)
-        environments = Environments(pooled)
-        if not environments.units and not destinations:
+        separate = environments(pooled)
+        if not separate and not destinations:
             return [pooled]
 
-        groups, outer_units = _group_by_folder([*sources, *self._follow_links(environments.units)], environments)
+        groups, outer_units = _group_by_folder([*sources, *self._follow_links(separate)], separate)
         clusters = split_by_cluster(groups, outer_units, destinations, PLAIN)
 
         units = {name: self._reader.read(group, name) for name, group in logged(groups.items(), len(groups), "read")}
@@ -108,20 +108,14 @@ class PlainFiles:
 
 
 def _group_by_folder(
-    sources: Iterable[Source], environments: Environments
+    sources: Iterable[Source], separate: Mapping[Path, str]
 ) -> tuple[dict[str, list[Source]], dict[str, dict[str, None]]]:
     """Return the files of each unit, and the units around it as an ordered set, the innermost first."""
     groups: dict[str, list[Source]] = defaultdict(list, {PLAIN: []})
     outer_units: dict[str, dict[str, None]] = defaultdict(dict)
     for source in sources:
-        file = Path(source.label)
-        paths = (file, *file.parents) if source.is_discovered else ()  # a named file is meant for all
-        enclosing = [environments.units[path] for path in paths if path in environments.units]
-        if not enclosing and (units := environments.units_for_outsider(file)):
-            for unit in units:
-                groups[unit].append(source)
-            continue
-
+        folders = Path(source.label).parents if source.is_discovered else ()  # a named file is meant for all
+        enclosing = [separate[folder] for folder in folders if folder in separate]
         unit, *outer = [*enclosing, PLAIN]
         groups[unit].append(source)
         outer_units[unit] |= dict.fromkeys(outer)
