@@ -1,11 +1,14 @@
 """Variables, misspellings, and files that are no manifests."""
 
+import json
+
 import pytest
 
 from podlaw.answers.pipeline import answers
 from podlaw.manifests.documents import Reader
 from podlaw.manifests.subjects import Source
 from podlaw.v1 import policy_pb2 as pb
+from tests import builders
 from tests.manifests.samples import LIMITS, POD
 
 SMALL = POD.replace("3Gi", "1Gi")
@@ -197,3 +200,12 @@ def test_audit_skips_other_files(podlaw, tmp_path):
     ran = podlaw("audit", "--strict", "-f", tmp_path)
     assert ran.out.splitlines()[-1] == "Skipped: 1 other file"
     assert ran.status == 0
+
+
+@pytest.mark.parametrize("field", ["tolerations", "hostNetwork", "nodeSelector"])
+@pytest.mark.parametrize(
+    ("text", "status"), [("${X}", 0), ("__X__", 0), ("MY_X", 0), ("<X>", 0), ("<nil>", 1), ("x", 1)]
+)
+def test_a_variable_of_any_form_can_have_any_type(podlaw, tmp_path, field, text, status):
+    (tmp_path / "app.json").write_text(json.dumps(builders.deployment(**{field: text})))
+    assert podlaw("evaluate", "-f", tmp_path / "app.json").status == status
