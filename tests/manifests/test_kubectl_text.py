@@ -63,3 +63,9 @@ def test_a_message_in_the_place_of_a_name(podlaw, words, command):
     ran = podlaw("why", *words, "--kubeconfig", "absent")
     assert ran.status == 2
     assert f"`kubectl podlaw {command}`" in " ".join(ran.err.split())
+
+
+@pytest.mark.parametrize("heading", ["Type       Resource  Min  Max  Default Request", "Resource  Used  Hard"])
+def test_described_constraints_are_to_be_saved_as_yaml(podlaw, tmp_path, heading):
+    (tmp_path / "pasted.txt").write_text(f"Name:       defaults\nNamespace:  shop\n{heading}\n----  ----  ----\n")
+    assert "`kubectl get limitranges,resourcequotas" in podlaw("evaluate", "-f", tmp_path / "pasted.txt").err
