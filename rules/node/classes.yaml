@@ -1,5 +1,5 @@
 ruleset: classes
-version: 0.4.1
+version: 0.4.2
 about: >-
   The QoS class as the kubelet sees it - the one in the status, or else the one that the resources give. An unknown
   class in the status is treated as none of the three.
@@ -10,10 +10,13 @@ rules:
   let:
     # The usual reason restates qos-class.yaml, so it could be wrong under a folder that changes that rule.
     isRuleChanged: any name in changedRuleSets where name in ["qos-class/*", "qos-class/class"]
+    # During a resize, the requests can be the new ones while the limits are still the old ones.
+    hasMixedAmounts: pod.waitingAmounts is not empty
   conclude:
     cgroupTier: tierOf[pod.class]
     qosReason: >-
       if isRuleChanged then "the rule set qos-class is changed"
+      else if pod.class != pod.computedClass and hasMixedAmounts then "a resize does not change the class"
       else if pod.class != pod.computedClass
       then message "the class in its status is fixed for life; its resources would give {pod.computedClass}"
       else pod.classReason
@@ -34,6 +37,11 @@ rules:
     concludes: {qosReason: "container app has a cpu request of 0 and a limit of 1"}
   - given: {container: {}, pod.status: {qosClass: Guaranteed}}
     concludes: {qosReason: the class in its status is fixed for life; its resources would give BestEffort}
+  - given:
+      container: {requests: {cpu: 2, memory: 1}, limits: {cpu: 1, memory: 1}}
+      pod.spec.containers.0.podlaw: {limits: {cpu: 2}}
+      pod.status: {qosClass: Guaranteed}
+    concludes: {qosReason: a resize does not change the class}
   - kubernetes: "1.36"
     given: {container: {}, podLevel: {}}
     concludes: {qosReason: the pod-level resources set no cpu or memory request or limit}
