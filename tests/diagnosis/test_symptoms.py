@@ -14,6 +14,7 @@ from tests.places import ROOT
 from tests.repositories.manifests import words
 
 NO_CPU = {"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": "1 Insufficient cpu."}
+RESIZING = {"type": "PodResizeInProgress", "status": "True", "lastTransitionTime": "2021-01-01T00:00:00Z"}
 PENDING = {"phase": "Pending", "conditions": [NO_CPU]}
 
 
@@ -49,6 +50,9 @@ def why(podlaw, tmp_path, monkeypatch):
             "1 of 1 Pod ready, 0 restarts",
         ),
         (running(lastState={"terminated": {"reason": "Error", "exitCode": 2}}), "!", "exit code 2"),
+        (READY | {"conditions": [*READY["conditions"], RESIZING]}, "!", "since 2021-01-01T00:00:00Z Its resize is not"),
+        (READY | {"conditions": [*READY["conditions"], RESIZING | {"status": "False"}]}, "✓", "1 of 1 Pod ready"),
+        (READY | {"resize": "InProgress"}, "!", "Its resize is not finished"),
         ({"phase": "Pending"}, "!", "Pod web-0: Pending"),
         (running(state={"waiting": {"reason": "ErrImagePull", "message": "\x1b[2J"}}), "✗", r"\x1b[2J Nothing in"),
         (running(state={"waiting": {"reason": "CrashLoopBackOff"}}, lastState=OOM), "✗", "has no memory limit"),
@@ -263,3 +267,14 @@ def test_a_job_that_has_run_is_not_replaced(why, status):
     job = stored(workload("Job", pod(container(limits={"cpu": "2"})), completions=3), status)
     out = why([job, stored(limit_range(max={"cpu": "1900m"}))]).out
     assert ("kubectl replace" in out) == (not status), out
+
+
+def test_a_report_that_is_not_about_resources_stands_apart(why):
+    failure = {"type": "ReplicaFailure", "status": "True", "message": "exceeded quota: compute"}
+    web = WEB | {"status": WEB["status"] | {"conditions": [failure]}}
+    waiting = stored(pod(name="web-0"), running(state={"waiting": {"reason": "ErrImagePull"}}), web)
+    sections = why([web, waiting]).out.split("The cluster reports")[1:]
+    assert {("exceeded quota" in text, "Nothing in this" in text) for text in sections} == {
+        (True, False),
+        (False, True),
+    }

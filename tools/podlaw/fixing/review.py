@@ -13,6 +13,7 @@ from podlaw.analysis.fixes.preferences import FixRules
 from podlaw.answers.advice import size_of
 from podlaw.answers.answer import Answer
 from podlaw.answers.places import quota_of
+from podlaw.answers.saved_failures import SAVED_FAILURE
 from podlaw.fixing.proposals import changes_of
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import steps_of
@@ -168,6 +169,8 @@ def _is_caused_by_change(
     warning: pb.Finding, key: Key, old: Answer, answers_if_admitted: Callable[[], dict[Key, Answer]]
 ) -> bool:
     """Whether the change is to blame for a warning about an object, whose answer before the change was ``old``."""
+    if warning.name == SAVED_FAILURE:
+        return False  # the status is older than the change
     if _has_misspelt_amount(old) and not quota_of(old, warning):
         return False  # the misspelling only hid the warning
 
