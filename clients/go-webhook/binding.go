@@ -131,8 +131,8 @@ func (h webhook) bind(ctx context.Context, request *admissionv1.AdmissionRequest
 	}
 	state.AssumedUsage = assumedUsage(metadata)
 	question := &podlaw.EvaluateRequest{Operation: podlaw.Operation_OPERATION_BIND, Pod: object(trimmed(pod, h.read["pod"])),
-		Node: state, Facets: []string{"onNode"}, AllowNearestKubernetes: true}
-	answer, err := h.client.Evaluate(ctx, question)
+		Node: state, Facets: []string{"onNode"}}
+	answer, err := h.ask(ctx, question)
 	if err != nil {
 		return nil, err
 	}

@@ -80,6 +80,19 @@ func (h webhook) evaluate(ctx context.Context, request *admissionv1.AdmissionReq
 	for _, item := range limitRanges.Items {
 		question.LimitRanges = append(question.LimitRanges, object(item))
 	}
+	return h.ask(ctx, question)
+}
+
+// ask names the version of the API server, which can be upgraded at any time. The kubelet's version is in the Node.
+func (h webhook) ask(ctx context.Context, question *podlaw.EvaluateRequest) (*podlaw.EvaluateResponse, error) {
+	var version struct{ GitVersion, EmulationMajor, EmulationMinor string }
+	if err := h.get(ctx, &version, h.apiServer.JoinPath("version")); err != nil {
+		return nil, err
+	}
+	question.ControlPlane, question.AllowNearestKubernetes = version.GitVersion, true
+	if version.EmulationMinor != "" {
+		question.ControlPlane = version.EmulationMajor + "." + strings.TrimSuffix(version.EmulationMinor, "+")
+	}
 	return h.client.Evaluate(ctx, question)
 }
 

@@ -56,7 +56,7 @@ ENDS = {
 @pytest.mark.parametrize(("objects", "end"), ENDS.values(), ids=ENDS)
 def test_the_closing_line(podlaw, tmp_path, objects, end):
     (tmp_path / "all.yaml").write_text(yaml.dump_all(objects))
-    assert words(podlaw("evaluate", "-f", tmp_path / "all.yaml")).endswith(end)
+    assert words(podlaw("evaluate", "-f", tmp_path / "all.yaml")).endswith(f"{end} For Kubernetes 1.35 (the default).")
 
 
 @pytest.mark.parametrize(

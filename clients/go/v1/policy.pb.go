@@ -463,11 +463,15 @@ type EvaluateRequest struct {
 	// "decision" is the decision alone, the fastest request: the outcome and the rejections that Kubernetes reports. It has
 	// no digest and no warnings of rules, and goes only with "jsonPatch" and "object".
 	Facets []string `protobuf:"bytes,10,rep,name=facets,proto3" json:"facets,omitempty"`
-	// The Kubernetes version, such as "1.35", "v1.35" or "1.35.4"; only the minor version counts. Default: that of
-	// the Node's kubelet, or else of the policy. If your API server is 1.33, say so here: with a kubelet of 1.33,
-	// admission and the scheduler otherwise use 1.34. The verdict names the version of admission. An unknown version is
-	// an error that lists the known ones.
+	// The Kubernetes version of both the control plane and the kubelet, such as "1.35", "v1.35" or "1.35.4"; only the
+	// minor version counts. Default: that of the Node's kubelet, but at least 1.34 for the control plane; without a
+	// Node, that of the policy. Verdict.kubernetes names the version of admission. An unknown version is an error that
+	// lists the known ones.
 	Kubernetes string `protobuf:"bytes,3,opt,name=kubernetes,proto3" json:"kubernetes,omitempty"`
+	// The version of the API server and the scheduler alone, such as the gitVersion of /version. The kubelet's rules
+	// follow the Node. Use it for a real cluster, instead of kubernetes: setting both is an error.
+	// Servers before 0.9.0 do not know it.
+	ControlPlane string `protobuf:"bytes,41,opt,name=control_plane,json=controlPlane,proto3" json:"control_plane,omitempty"`
 	// Whether the nearest version that the policy covers may answer for an unknown one. The verdict then names the
 	// version that answered, and has the warning "kubernetes/nearest-version".
 	AllowNearestKubernetes bool `protobuf:"varint,26,opt,name=allow_nearest_kubernetes,json=allowNearestKubernetes,proto3" json:"allow_nearest_kubernetes,omitempty"`
@@ -591,6 +595,13 @@ func (x *EvaluateRequest) GetFacets() []string {
 func (x *EvaluateRequest) GetKubernetes() string {
 	if x != nil {
 		return x.Kubernetes
+	}
+	return ""
+}
+
+func (x *EvaluateRequest) GetControlPlane() string {
+	if x != nil {
+		return x.ControlPlane
 	}
 	return ""
 }
@@ -6842,7 +6853,8 @@ var File_podlaw_v1_policy_proto protoreflect.FileDescriptor
 
 const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\n" +
-	"\x16podlaw/v1/policy.proto\x12\tpodlaw.v1\x1a\x17google/rpc/status.proto\x1a\x19podlaw/core/v1/core.proto\"\xe1\t\n" +
+	"\x16podlaw/v1/policy.proto\x12\tpodlaw.v1\x1a\x17google/rpc/status.proto\x1a\x19podlaw/core/v1/core.proto\"\x86\n" +
+	"\n" +
 	"\x0fEvaluateRequest\x12-\n" +
 	"\x03pod\x18\x01 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x03pod\x12>\n" +
 	"\flimit_ranges\x18\x02 \x03(\v2\x1b.podlaw.v1.KubernetesObjectR\vlimitRanges\x12(\n" +
@@ -6851,7 +6863,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	" \x03(\tR\x06facets\x12\x1e\n" +
 	"\n" +
 	"kubernetes\x18\x03 \x01(\tR\n" +
-	"kubernetes\x128\n" +
+	"kubernetes\x12#\n" +
+	"\rcontrol_plane\x18) \x01(\tR\fcontrolPlane\x128\n" +
 	"\x18allow_nearest_kubernetes\x18\x1a \x01(\bR\x16allowNearestKubernetes\x12\x16\n" +
 	"\x06advice\x18\x0e \x01(\bR\x06advice\x12+\n" +
 	"\x05trace\x18\x06 \x01(\x0e2\x15.podlaw.v1.TraceLevelR\x05trace\x12\x16\n" +

@@ -8,6 +8,7 @@ from podlaw.answers.local_client import LocalClient
 from podlaw.answers.outcomes import input_warnings, overall_outcome
 from podlaw.answers.pipeline import answers
 from podlaw.answers.places import Field, fill_places, finding_fields, origin_fields
+from podlaw.answers.unit_versions import describe_versions
 from podlaw.answers.versions import OtherVersion
 from podlaw.engine import FieldViolation, Policy, RequestError, UnsupportedRequest
 from podlaw.engine.questions import minor_of
@@ -20,7 +21,8 @@ from podlaw.manifests.kinds import kinds_of
 from podlaw.manifests.notices import Notice
 from podlaw.manifests.reasons import TOO_MANY
 from podlaw.manifests.subjects import Source
-from podlaw.messages.nearest_version import NEAREST_VERSION, version_for
+from podlaw.messages.cluster_versions import Origin, versions_of_request
+from podlaw.messages.nearest_version import NEAREST_VERSION
 from podlaw.messages.object_lists import expand_pods
 from podlaw.messages.request import OBJECTS
 from podlaw.messages.request_builder import user_input
@@ -35,7 +37,8 @@ def evaluate_manifests(
 ) -> pb.EvaluateManifestsResponse:
     """Return the response to a request; :func:`status_of` converts the errors that this raises."""
     ask = LocalClient(policy, is_cancelled, (RequestError, UnsupportedRequest)).ask
-    kubernetes, notice = version_for(request, policy.minors)
+    version = versions_of_request(request, policy.minors).control_plane
+    kubernetes, notice = version.minor, version.notice
     minor_of(policy.outline, kubernetes)  # an unknown version is one error, not one for each object
     _check_other_version(request.compare_with, policy)
 
@@ -58,6 +61,8 @@ def evaluate_manifests(
     )
 
     response = manifests_message(results, documents)
+    if any(answer.version and answer.version.origin in (Origin.NODE, Origin.ASSUMED) for answer in results):
+        response.notes.append(describe_versions(results))
     if request.node.summary or request.node.metrics or report.pods:
         response.node_report.CopyFrom(report)
     _add_edits(results, response.objects)

@@ -4,7 +4,6 @@ import re
 from collections.abc import Sequence
 from typing import Any, Final
 
-from podlaw.engine.questions import VERSION
 from podlaw.manifests.json_path import changed, text_at
 from podlaw.v1 import policy_pb2 as pb
 
@@ -27,14 +26,11 @@ def nearest_version(version: str, minors: Sequence[str]) -> tuple[str, str]:
     return nearest, f"the rules do not cover Kubernetes {version}: answers are for {nearest}, and may differ"
 
 
-def version_for(
-    request: pb.EvaluateRequest | pb.EvaluateManifestsRequest, minors: Sequence[str], node: Any = None
-) -> tuple[str, str]:
-    """Return the version that a request names, or else that of the Node; and a notice if only the nearest is known."""
-    if not request.kubernetes:
-        return nearest_version(kubelet_version(node), minors) if node else ("", "")
-    match = VERSION.fullmatch(request.kubernetes.strip()) if request.allow_nearest_kubernetes else None
-    return nearest_version(match[1], minors) if match else (request.kubernetes, "")
+def emulation_notice(emulated: str, real: str) -> str:
+    """Return a notice if a server emulates another version. That turns back its feature gates, but no other code."""
+    if emulated == real:
+        return ""
+    return f"the API server is {real} and emulates {emulated}: answers are for the latter, and may differ"
 
 
 def kubelet_version(node: Any) -> str:

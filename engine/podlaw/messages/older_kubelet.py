@@ -1,42 +1,25 @@
-"""Chooses the version of the control plane if a request has only that of a kubelet.
+"""Warns if an older kubelet casts doubt on the version that has answered."""
 
-The control plane is at least as new as its kubelets. podlaw assumes the same version, but none before
-``_OLDEST_ASSUMED``, and warns if that makes a difference to the outcome.
-"""
-
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from typing import Final
 
 from podlaw.engine import Policy, Request
-from podlaw.engine.values.minors import number
 from podlaw.engine.verdict import Verdict
+from podlaw.messages.cluster_versions import Version
 from podlaw.messages.outcome import outcome_of
 from podlaw.v1 import policy_pb2 as pb
 
 OLDER_KUBELET: Final = "kubernetes/older-kubelet"
+COMPARED_QUESTIONS: Final = ("", "localStorage", "localStorageReport", "nodePressure", "ranking", "rankingReasons")
+"""The whole call, and the single questions about evictions."""
 
-_OLDEST_ASSUMED: Final = "1.34"
-"""Earlier API servers drop fields of a Pod, so their rules apply only if somebody names the version."""
-_OBJECTS: Final = ("pod", "persistentVolumeClaim", "limitRanges", "resourceQuotas")
 _VERBS: Final = {pb.ADMISSION_ADMITTED: "admits", pb.ADMISSION_REJECTED: "rejects"}
-
-
-def control_plane_version(kubelet: str) -> str:
-    """Return the minor version to assume for the control plane; "" if that of the kubelet is ""."""
-    return kubelet and max(kubelet, _OLDEST_ASSUMED, key=number)
-
-
-def on_control_plane(request: Request, policy: Policy) -> Request:
-    """Replace the kubelet's version in a request by that of the control plane, unless only the kubelet is asked."""
-    version = control_plane_version(request.kubernetes)
-    if version == request.kubernetes or version not in policy.minors or request.operation not in policy.operations:
-        return request
-    if request.question:
-        asks_control_plane = any(question.name == request.question for question in policy.outline.policy.questions)
-    else:
-        asks_control_plane = not request.inputs.keys().isdisjoint(_OBJECTS)
-    return replace(request, kubernetes=version) if asks_control_plane else request
+_TOPICS: Final[dict[str, Callable[[pb.PodOnNode], object]]] = {
+    "an eviction": lambda pod: (pod.eviction.evicted, {victim.pod: victim.evicted for victim in pod.eviction.victims}),
+    "the fit": lambda pod: pod.fit.fits,
+    "the order of eviction": lambda pod: {rank.signal: rank.rank for rank in pod.ranks},
+}
 
 
 def version_warnings(
@@ -50,6 +33,35 @@ def version_warnings(
             f"and an API server of {kubelet} {_VERBS.get(older_outcome, 'may reject')} the object: "
             "set `kubernetes` or --kubernetes to the version of your API server"
         )
-        yield pb.Finding(
-            name=OLDER_KUBELET, severity=pb.SEVERITY_WARNING, field="kubernetes", summary=text, message=text
-        )
+        yield _warning(text)
+
+
+def add_kubelet_warnings(
+    response: pb.EvaluateResponse, by_own: pb.EvaluateResponse, own: Version, question: str
+) -> None:
+    """Warn if a named version answers differently about an eviction or the fit than the Node's own kubelet does."""
+    if question and response.verdict.conclusions != by_own.verdict.conclusions:
+        response.verdict.findings.append(_kubelet_warning(own, "evictions"))
+    if topic := _differing_topic([response.verdict.on_node], [by_own.verdict.on_node]):
+        response.verdict.findings.append(_kubelet_warning(own, topic))
+    if topic := _differing_topic(response.node_report.pods, by_own.node_report.pods):
+        response.node_report.findings.append(_kubelet_warning(own, topic))
+
+
+def _differing_topic(pods: Sequence[pb.PodOnNode], by_own: Sequence[pb.PodOnNode]) -> str:
+    for topic, read in _TOPICS.items():
+        if {pod.about: read(pod) for pod in pods} != {pod.about: read(pod) for pod in by_own}:
+            return topic
+    return ""
+
+
+def _kubelet_warning(own: Version, topic: str) -> pb.Finding:
+    return _warning(
+        f"the kubelet of {own.node_title} is {own.minor}, and answers differently about {topic} than the version "
+        f"that you named: --kubernetes {own.minor} shows its answer; in a request, replace `kubernetes` by "
+        "`control_plane`"
+    )
+
+
+def _warning(text: str) -> pb.Finding:
+    return pb.Finding(name=OLDER_KUBELET, severity=pb.SEVERITY_WARNING, field="kubernetes", summary=text, message=text)

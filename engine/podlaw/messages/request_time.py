@@ -25,6 +25,6 @@ def _needs_time(message: pb.EvaluateRequest, policy: Policy) -> bool:
     if message.subresource:
         operation += f"/{message.subresource}"
     try:
-        return reads_time(policy, message.kubernetes, operation, message.question)
+        return reads_time(policy, message.kubernetes or message.control_plane, operation, message.question)
     except RequestError:
         return True  # the evaluation reports the error, or finds the nearest version

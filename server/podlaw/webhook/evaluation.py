@@ -92,7 +92,7 @@ class Evaluation:
         """Return the request about the reviewed object itself."""
         user = pb.User(username=self.review.user, groups=self.review.groups)
         return request_with(
-            inputs, pb.EvaluateRequest(kubernetes=self.kubernetes, facets=["values", *facets], user=user)
+            inputs, pb.EvaluateRequest(control_plane=self.kubernetes, facets=["values", *facets], user=user)
         )
 
     def request(self, check: Check, facets: Sequence[str] = (), *, orders: bool = False) -> pb.EvaluateRequest:
@@ -107,7 +107,7 @@ class Evaluation:
         if subject.kind != POD:
             del inputs["owner"]
         options = pb.EvaluateRequest(
-            kubernetes=self.kubernetes,
+            control_plane=self.kubernetes,
             facets=["values", *facets],
             user=controller_user(subject),
             orders=orders,

@@ -11,7 +11,8 @@ from podlaw.engine.questions import minor_of
 from podlaw.manifests.kinds import kinds_of
 from podlaw.manifests.notices import Notice
 from podlaw.manifests.subjects import Source
-from podlaw.messages.nearest_version import NEAREST_VERSION, version_for
+from podlaw.messages.cluster_versions import versions_of_request
+from podlaw.messages.nearest_version import NEAREST_VERSION
 from podlaw.messages.request_builder import user_input
 from podlaw.v1 import policy_pb2 as pb
 
@@ -46,7 +47,8 @@ def evaluate_manifests(  # noqa: PLR0913 - one argument and its options
 
     policy = rules if isinstance(rules, Policy) else load_rules(rules)
     version_request = pb.EvaluateRequest(kubernetes=kubernetes, allow_nearest_kubernetes=allow_nearest_kubernetes)
-    kubernetes, notice = version_for(version_request, policy.minors)
+    version = versions_of_request(version_request, policy.minors).control_plane
+    kubernetes, notice = version.minor, version.notice
     minor_of(policy.outline, kubernetes)  # raises for an unknown version
 
     settings = Settings(kubernetes=kubernetes, kinds=kinds_of(policy), user=user_input(user))

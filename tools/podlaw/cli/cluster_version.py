@@ -1,11 +1,17 @@
-"""Chooses the Kubernetes version of the answers about a cluster."""
+"""Asks a cluster for its version, and prints the notices about it."""
 
 from collections.abc import Iterable, Sequence
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 from podlaw.cli.output.text import write_errors
 from podlaw.cli.rules_folder import rules_folder
 from podlaw.engine import Policy
+from podlaw.messages.cluster_versions import choose_versions
+from podlaw.messages.nearest_version import emulation_notice
+
+if TYPE_CHECKING:
+    from podlaw.cluster.connection import Connection
 
 
 def common_minors(folders: Iterable[Path | None]) -> list[str]:
@@ -13,11 +19,15 @@ def common_minors(folders: Iterable[Path | None]) -> list[str]:
     return sorted(set.intersection(*(set(Policy.load(rules_folder(folder)).minors) for folder in folders)))
 
 
-def covered_version(version: str, minors: Sequence[str], source: str) -> str:
-    """Return the version of a cluster or node if the rules cover it, else the nearest one, with a notice."""
-    from podlaw.messages.nearest_version import nearest_version
+def server_version(cluster: "Connection", minors: Sequence[str]) -> str:
+    """Return the version that answers for a cluster's control plane, with a notice if it is not the real one."""
+    emulated, real = cluster.versions()
+    version = choose_versions(minors, server=emulated).control_plane
+    write_notice(version.notice or emulation_notice(emulated, real), cluster.name)
+    return version.minor
 
-    nearest, notice = nearest_version(version, minors)
+
+def write_notice(notice: str, source: str) -> None:
+    """Print a notice about a version, if there is one."""
     if notice:
         write_errors([f"{source}: {notice}; --kubernetes chooses a different version"])
-    return nearest

@@ -12,6 +12,7 @@ from podlaw.diagnosis.symptoms import Symptom, Topic, condition
 from podlaw.diagnosis.usage import largest_users, workload_of
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.json_path import at, items_at, text_at
+from podlaw.messages.cluster_versions import ClusterVersions
 from podlaw.v1 import policy_pb2 as pb
 
 _NODE_EVENTS: Final = "default"
@@ -24,10 +25,10 @@ class NodeEvidence:
     Whatever cannot be read is left out, and the rules then claim less.
     """
 
-    def __init__(self, inventory: Inventory, ask: Ask, kubernetes: str) -> None:
+    def __init__(self, inventory: Inventory, ask: Ask, versions: ClusterVersions) -> None:
         self._inventory = inventory
         self._ask = ask
-        self._kubernetes = kubernetes
+        self._versions = versions
         self._evictions_by_workload: dict[str, list[dict[str, Any]]] = {}
         self._reports: dict[tuple[str, str], pb.NodeReport] = {}
 
@@ -132,8 +133,10 @@ class NodeEvidence:
 
         state = pb.NodeState(summary=encode(summary).decode(), signal=signal, node={"manifest": encode(node)})
         state.pods.extend(pb.KubernetesObject(manifest=encode(pod)) for pod in self._pods_on_node(death))
+        request = self._versions.as_request()
+        request.node.CopyFrom(state)
         try:
-            return self._ask(pb.EvaluateRequest(kubernetes=self._kubernetes, node=state)).node_report
+            return self._ask(request).node_report
         except RefusedQuestion:
             return pb.NodeReport()
 

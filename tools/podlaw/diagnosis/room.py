@@ -172,7 +172,7 @@ class NodeRoom:
         state = pb.NodeState(stored=not is_bound, node={"manifest": encode(node)})
         state.pods.extend(pb.KubernetesObject(manifest=encode(neighbour)) for neighbour in neighbours)
 
-        settings = pb.EvaluateRequest(kubernetes=self._kubernetes, node=state, facets=[WHOLE_VERDICT])
+        settings = pb.EvaluateRequest(control_plane=self._kubernetes, node=state, facets=[WHOLE_VERDICT])
         response = self._ask(request_with({"pod": {**pod, "status": {}}}, settings))
         self._policy_digest = response.verdict.policy_digest
         return list(response.verdict.on_node.fit.resources)

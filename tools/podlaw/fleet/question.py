@@ -54,6 +54,8 @@ class Question:
     user: Mapping[str, Any] | None = None
     namespaces: tuple[Any, ...] = ()
     """The Namespaces of the settings; those of a cluster replace them."""
+    configured_version: str = ""
+    """The version that the settings name for plain files. It stands for their kubelets too."""
 
     def states(self) -> Mapping[str, ClusterState]:
         """Return the state of each cluster; for any other name, it has only the user and the Namespaces."""

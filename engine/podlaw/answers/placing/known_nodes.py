@@ -163,7 +163,13 @@ def ask_for_report(
     ask: Ask, settings: pb.EvaluateRequest, state: pb.NodeState, unbound: Sequence[pb.KubernetesObject] = ()
 ) -> pb.NodeReport | None:
     """Return the report on a node and its Pods; None if its state has an error."""
-    request = pb.EvaluateRequest(kubernetes=settings.kubernetes, node=state, facets=[NODE_REPORT])
+    request = pb.EvaluateRequest(
+        kubernetes=settings.kubernetes,
+        control_plane=settings.control_plane,
+        allow_nearest_kubernetes=settings.allow_nearest_kubernetes,
+        node=state,
+        facets=[NODE_REPORT],
+    )
     request.node.ClearField("assumed_usage")
     request.node.pods.extend(unbound)
     request.node.unbound_pods += len(unbound)

@@ -22,9 +22,9 @@ _TITLES: Final = {
 }
 
 
-def html(tally: Tally, units: Units, sides: int) -> str:
+def html(tally: Tally, units: Units, sides: int, notes: Sequence[str] = ()) -> str:
     """Return the page about a tally, the counted facts of an audit. ``sides`` is 2 for a comparison, else 1."""
-    totals = [*requests(tally, units, sides), *classes(tally)]
+    totals = [*requests(tally, units, sides), *classes(tally), *notes]
     return page("podlaw audit", map(printable, totals), _tables(tally, sides))
 
 

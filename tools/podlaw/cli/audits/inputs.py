@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import IO, TYPE_CHECKING, Any, Final
 
 from podlaw.cli.audits.units import export_units, read_repository, set_aside, unanswered_facts
-from podlaw.cli.cluster_version import common_minors, covered_version
+from podlaw.cli.cluster_version import common_minors, server_version
 from podlaw.cli.nodes.files import NodeFiles
 from podlaw.cli.output.text import write_errors
 from podlaw.fleet.files import COMPRESSED, SUFFIXES, parts
@@ -167,10 +167,10 @@ def _download_cluster(options: argparse.Namespace, context: str, folder: Path, c
     from podlaw.cli.connecting import connection_for
 
     cluster = connection_for(options, context)
-    version = cluster.version()
-    if not (options.kubernetes or options.before):
-        version = covered_version(version, common_minors(options.rules or [None]), cluster.name)
-    collected.versions[context] = version
+    if options.kubernetes or options.before:
+        collected.versions[context] = cluster.version()
+    else:
+        collected.versions[context] = server_version(cluster, common_minors(options.rules or [None]))
 
     folder.mkdir()
     file = folder / "objects.jsonl"

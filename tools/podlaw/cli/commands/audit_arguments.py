@@ -38,7 +38,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         help="the rules folder; a second one is compared with the first",
     )
     options.minors(parser, is_required=False)
-    options.kubernetes(parser)
+    options.kubernetes(parser, "the Kubernetes version (default: that of the cluster or its newest Node, or 1.35)")
     parser.add_argument(
         "--nodes",
         metavar="FILE",

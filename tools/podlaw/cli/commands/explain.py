@@ -8,6 +8,7 @@ from typing import Final
 
 from podlaw.answers.answer import Answer, Ask, Outcome, RefusedQuestion
 from podlaw.answers.outcomes import input_warnings
+from podlaw.answers.unit_versions import describe_versions
 from podlaw.cli.evaluation import client_for, readable, show
 from podlaw.cli.output.amount_table import amount_tables
 from podlaw.cli.output.closing import namespace_advice
@@ -61,7 +62,7 @@ def _text_lines(
 
     yield from notice_lines("warning", input_warnings(documents), style, detail=1)
     yield from unchecked_lines((), documents, style, detail=1)
-    for note in (*documents.notes, advice):
+    for note in (*documents.notes, describe_versions(answers), advice):
         yield from style.paragraph(note, 0, 2)
 
 

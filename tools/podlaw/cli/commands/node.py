@@ -10,7 +10,7 @@ from google.protobuf.json_format import MessageToDict
 
 from podlaw.answers.answer import Answer
 from podlaw.answers.input_names import InputNames
-from podlaw.cli.cluster_version import covered_version
+from podlaw.cli.cluster_version import write_notice
 from podlaw.cli.nodes.assessment import Assessment, assess
 from podlaw.cli.nodes.conclusions import SyncCycle
 from podlaw.cli.nodes.details import Details
@@ -29,9 +29,9 @@ from podlaw.diagnosis.usage import workload_of
 from podlaw.engine import Policy, RequestError
 from podlaw.engine.questions import minor_of
 from podlaw.manifests.decoder import encode
+from podlaw.messages.cluster_versions import ClusterVersions, choose_versions
 from podlaw.messages.findings import labelled
-from podlaw.messages.nearest_version import kubelet_version, nearest_version, with_kubelet_version
-from podlaw.messages.older_kubelet import control_plane_version
+from podlaw.messages.nearest_version import with_kubelet_version
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -45,11 +45,11 @@ def run(options: argparse.Namespace) -> int:
     try:
         inputs = read_inputs(options)
         names = name_inputs(inputs, options, policy)
-        minor = _settle_version(inputs, options, policy)
+        versions = _find_versions(inputs, options, policy)
         if options.what == "simulate":
-            return _run_simulation(policy, inputs, minor, options.output)
+            return _run_simulation(policy, inputs, versions.kubelet.minor, options.output)
 
-        assessment = assess(policy, inputs, minor, names)
+        assessment = assess(policy, inputs, versions, names)
         _print_report(assessment, inputs, policy, options)
         return _exit_status(assessment)
     except NodeFilesError as error:
@@ -59,34 +59,23 @@ def run(options: argparse.Namespace) -> int:
     return 2
 
 
-def _settle_version(inputs: NodeInputs, options: argparse.Namespace, policy: Policy) -> str:
-    """Return the Kubernetes version to evaluate with: the one that the user names, or else the kubelet's.
+def _find_versions(inputs: NodeInputs, options: argparse.Namespace, policy: Policy) -> ClusterVersions:
+    """Collect what is known about the versions. The API server is asked only if it has to admit a new Pod."""
+    server = ""
+    if options.pod and not options.kubernetes and options.what not in (None, "simulate"):
+        from podlaw.cli.nodes.live import live_version
 
-    A new Pod may be admitted by an API server that is newer than the kubelet. In that case, this writes the kubelet's
-    version into the Node and returns "", so that each call chooses its version.
-    """
-    if requested := options.kubernetes or inputs.workloads.kubernetes:
-        return minor_of(policy.outline, requested)
+        server = live_version(options, policy.minors)
 
-    version = covered_version(kubelet_version(inputs.state.get("node")), policy.minors, "kubelet")
-    minor = minor_of(policy.outline, version)
-    if options.pod and version and _may_have_newer_server(options, minor, policy):
-        inputs.state["node"] = with_kubelet_version(inputs.state["node"], minor)
-        return ""
-    return minor
-
-
-def _may_have_newer_server(options: argparse.Namespace, kubelet: str, policy: Policy) -> bool:
-    """Whether admission assumes a newer version than the kubelet's, and no cluster says otherwise."""
-    if control_plane_version(kubelet) == kubelet:
-        return False
-    if options.what is None:  # the node comes from files, so there is no cluster to ask
-        return True
-
-    from podlaw.cli.nodes.live import server_version
-
-    server, _ = nearest_version(server_version(options), policy.minors)
-    return minor_of(policy.outline, server) != kubelet
+    named = options.kubernetes or ("" if server else inputs.workloads.kubernetes)
+    node = inputs.state.get("node")
+    versions = choose_versions(
+        policy.minors, named=named and minor_of(policy.outline, named), server=server, nodes=[node]
+    )
+    if versions.kubelet.notice:
+        write_notice(versions.kubelet.notice, "kubelet")
+        inputs.state["node"] = with_kubelet_version(node, versions.kubelet.minor)  # or each call would repeat it
+    return versions
 
 
 def _print_report(assessment: Assessment, inputs: NodeInputs, policy: Policy, options: argparse.Namespace) -> None:

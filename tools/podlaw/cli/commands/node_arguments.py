@@ -79,7 +79,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         help="file systems: one for all, one of images and containers, one split off for images "
         "(default: as the summary shows)",
     )
-    options.kubernetes(parser, "the Kubernetes version (default: that of the Node's kubelet)")
+    options.kubernetes(parser, "the Kubernetes version (default: that of the cluster and the Node, or 1.35)")
     options.output(parser, "text", "json", "html")
     parser.epilog = f"{_TYPED_FILES}\n{parser.epilog}"
 

@@ -12,6 +12,7 @@ from podlaw.answers.answer import Answer
 from podlaw.answers.outcomes import input_warnings
 from podlaw.answers.quota_needs import NamespaceNeeds, caveats, quota_needs
 from podlaw.answers.scopes import scopes
+from podlaw.answers.unit_versions import describe_versions
 from podlaw.cli.evaluation import client_for, readable
 from podlaw.cli.output.data import yaml_text
 from podlaw.cli.output.style import Style
@@ -58,6 +59,8 @@ def run(options: argparse.Namespace) -> int:
         return 2
 
     _print_needs(namespaces, notices, options.output)
+    if options.output == "text":
+        sys.stdout.writelines(f"{line}\n" for line in Style.of(sys.stdout).paragraph(describe_versions(answers), 0))
     return 1 if notices and getattr(options, "strict", False) else 0
 
 

@@ -34,7 +34,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         help="the cluster's LimitRanges and quotas when its audit log began",
     )
     options.namespace(parser)
-    options.kubernetes(parser)
+    options.kubernetes(parser, "the Kubernetes version (default: 1.35)")
     options.config(parser)
 
 

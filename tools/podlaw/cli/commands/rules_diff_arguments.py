@@ -24,7 +24,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     options.context(supplied, "no cluster")
     options.kubeconfig(parser)
     options.namespace(parser, "default; of a cluster, all of them")
-    options.kubernetes(parser)
+    options.kubernetes(parser, "the Kubernetes version (default: 1.35)")
     options.config(parser)
     options.user(parser)
     options.strict(parser, "also fail if something is not checked")

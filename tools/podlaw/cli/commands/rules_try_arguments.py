@@ -32,7 +32,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     )
     options.filename(parser, required=False)
     options.namespace(parser)
-    options.kubernetes(parser)
+    options.kubernetes(parser, "the Kubernetes version (default: 1.35)")
     options.rules(parser)
     options.config(parser)
 

@@ -57,6 +57,8 @@ class Details:
     """The value of ``--signal``, else ""."""
     names: InputNames
     has_kubelet_config: bool = False
+    version_remark: str = ""
+    """What follows the version: its origin, and the version of the kubelet if that differs."""
 
     @classmethod
     def of(

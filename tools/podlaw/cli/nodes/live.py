@@ -1,8 +1,10 @@
 """Reads from a cluster what it knows about a node."""
 
 import argparse
+from collections.abc import Sequence
 from typing import Final
 
+from podlaw.cli.cluster_version import server_version
 from podlaw.cli.connecting import connection_for
 from podlaw.cli.live import Live, add_surroundings, kinds_read
 from podlaw.cli.nodes.files import NodeFiles, NodeFilesError, NodeSources
@@ -76,9 +78,9 @@ def live_inputs(options: argparse.Namespace) -> tuple[NodeSources, Documents]:
         raise NodeFilesError([str(error)]) from None
 
 
-def server_version(options: argparse.Namespace) -> str:
+def live_version(options: argparse.Namespace, minors: Sequence[str]) -> str:
     """Return the version of the cluster's API server; "" if it does not say."""
     try:
-        return connection_for(options).version()
+        return server_version(connection_for(options), minors)
     except ClusterError:
         return ""

@@ -133,7 +133,7 @@ def status_line(details: Details, report: pb.NodeReport) -> str:
     conditions = ", ".join(sorted({*report.conditions, *details.reported_conditions}))
     if not conditions:
         conditions = "none" if details.has_conditions else "unknown"
-    return f"Kubernetes {details.kubernetes}; conditions: {conditions}"
+    return f"Kubernetes {details.kubernetes}{details.version_remark}; conditions: {conditions}"
 
 
 def remarks(details: Details, report: pb.NodeReport, parts: Collection[str] = _PARTS) -> Iterator[str]:

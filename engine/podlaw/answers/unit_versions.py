@@ -1,0 +1,46 @@
+"""Which Kubernetes answers about a set of manifests, and the sentence that says so."""
+
+from collections.abc import Iterable
+
+from podlaw.answers.answer import Answer
+from podlaw.answers.placing.node_files import first_node, node_files
+from podlaw.manifests.contents import Documents
+from podlaw.messages.cluster_versions import ClusterVersions, choose_versions
+from podlaw.v1 import policy_pb2 as pb
+
+
+def versions_of_units(
+    documents: Documents, wanted: pb.EvaluateRequest, state: pb.NodeState | None
+) -> list[ClusterVersions]:
+    """Return the versions of each unit. One without Nodes uses those of named files, as in ``-f node.yaml chart/``."""
+    versions = []
+    shared = []
+    for unit in documents.units:
+        files = node_files(unit)
+        nodes = [node.value for node in files.nodes]
+        if unit is documents.units[0] and files.are_named:
+            shared = nodes
+        nodes = nodes or shared or [first_node(unit, state)]
+        versions.append(choose_versions(named=wanted.kubernetes, server=wanted.control_plane, nodes=nodes))
+    return versions
+
+
+def describe_versions(answers: Iterable[Answer]) -> str:
+    """Say which Kubernetes has answered, and why; "" if none has."""
+    versions = list_versions(answers)
+    return versions and f"For Kubernetes {versions}."
+
+
+def list_versions(answers: Iterable[Answer]) -> str:
+    """Return the versions of some answers, as :func:`format_versions` does."""
+    return format_versions(
+        (answer.verdict.kubernetes, answer.version.origin_text)
+        for answer in answers
+        if answer.verdict is not None and answer.version is not None
+    )
+
+
+def format_versions(minors_and_origins: Iterable[tuple[str, str]]) -> str:
+    """Return a text such as "1.35 (the default)", with each version once."""
+    origins = dict(sorted(set(minors_and_origins)))
+    return " and ".join(f"{minor} ({origin})" if origin else minor for minor, origin in origins.items() if minor)

@@ -1,0 +1,152 @@
+"""Chooses the two versions of a cluster: that of its control plane, and that of a node's kubelet.
+
+They differ during an upgrade, because the control plane goes first. Everything that needs a version asks here.
+"""
+
+from collections.abc import Iterable, Sequence
+from enum import Enum
+from typing import Any, Final, NamedTuple
+
+from podlaw.engine import Policy, Request
+from podlaw.engine.questions import VERSION
+from podlaw.engine.values.minors import number
+from podlaw.manifests.json_path import text_at
+from podlaw.messages.nearest_version import kubelet_version, nearest_version
+from podlaw.v1 import policy_pb2 as pb
+
+_OLDEST_ASSUMED: Final = "1.34"
+"""Earlier API servers drop fields of a Pod, so their rules apply only if somebody names the version."""
+_ADMITTED_OBJECTS: Final = ("pod", "persistentVolumeClaim", "limitRanges", "resourceQuotas")
+
+
+class Origin(Enum):
+    """Where a version came from. The values are the words for readers."""
+
+    NAMED = ""
+    SERVER = "from the API server"
+    NODE = "from {node}"
+    ASSUMED = "assumed although {node} is older"
+    DEFAULT = "the default"
+
+
+class Version(NamedTuple):
+    """A version to evaluate with; "" stands for the default of the rules."""
+
+    minor: str = ""
+    origin: Origin = Origin.DEFAULT
+    notice: str = ""
+    """Set if the rules lack the real version, so that this is only the nearest."""
+    node: str = ""
+
+    @property
+    def origin_text(self) -> str:
+        """Such as "from Node a"; "" if the user named the version."""
+        return self.origin.value.format(node=self.node_title)
+
+    @property
+    def node_title(self) -> str:
+        """How a sentence names the Node that the version came from."""
+        return f"Node {self.node}" if self.node else "the Node"
+
+
+class ClusterVersions(NamedTuple):
+    """The version for admission and the scheduler, and that for the kubelet of one node."""
+
+    control_plane: Version = Version()
+    kubelet: Version = Version()
+
+    def as_request(self) -> pb.EvaluateRequest:
+        """Return the settings with which a request about any Node of the cluster gets the right versions."""
+        minor, origin = self.control_plane.minor, self.control_plane.origin
+        if origin is Origin.NAMED:
+            return pb.EvaluateRequest(kubernetes=minor)
+        if origin in (Origin.SERVER, Origin.NODE):
+            return pb.EvaluateRequest(control_plane=minor, allow_nearest_kubernetes=True)
+        return pb.EvaluateRequest()  # each call makes the same assumption, and warns if it matters
+
+    def leading(self, request: Request, policy: Policy) -> Version:
+        """Return the version of a request's verdict: that of the control plane, unless only the kubelet is asked."""
+        if request.operation not in policy.operations:  # a binding: the scheduler has already decided
+            return self.kubelet
+        if request.question:
+            asks_control_plane = any(question.name == request.question for question in policy.outline.policy.questions)
+        else:
+            asks_control_plane = not request.inputs.keys().isdisjoint(_ADMITTED_OBJECTS)
+        return self.control_plane if asks_control_plane else self.kubelet
+
+
+DEFAULT_VERSIONS: Final = ClusterVersions()
+
+
+def choose_versions(
+    minors: Sequence[str] = (), *, named: str = "", server: str = "", nodes: Iterable[Any] = ()
+) -> ClusterVersions:
+    """Return the versions of a cluster, from whatever is known.
+
+    :param minors: the versions that the rules cover. Without them, each call has to find the nearest.
+    :param named: what the user asks for. It stands for both versions.
+    :param server: what the API server reports.
+    :param nodes: Node objects. The result has the kubelet of the first.
+    """
+    if named:
+        version = Version(named, Origin.NAMED)
+        return ClusterVersions(version, version)
+
+    kubelets = [_kubelet_of(node, minors) for node in nodes]
+    if server:
+        minor, notice = nearest_version(server, minors)
+        control_plane = Version(_without_patch(minor), Origin.SERVER, notice)
+    else:
+        control_plane = _control_plane_above(kubelets, minors)
+    return ClusterVersions(control_plane, kubelets[0] if kubelets and kubelets[0].minor else control_plane)
+
+
+def versions_of_request(
+    request: pb.EvaluateRequest | pb.EvaluateManifestsRequest, minors: Sequence[str] = (), node: Any = None
+) -> ClusterVersions:
+    """Return the versions for a call. One that it names and the rules lack stays, unless it allows the nearest."""
+    named = request.kubernetes
+    server = request.control_plane if isinstance(request, pb.EvaluateRequest) else ""
+    if not (named or server or node):
+        return DEFAULT_VERSIONS
+
+    minor, notice = named or server, ""
+    if request.allow_nearest_kubernetes and VERSION.fullmatch(minor.strip()):
+        minor, notice = nearest_version(_without_patch(minor), minors)
+    if named:
+        version = Version(minor, Origin.NAMED, notice)
+        return ClusterVersions(version, version)
+
+    versions = choose_versions(minors, server=server, nodes=[node])
+    if server:
+        return versions._replace(control_plane=Version(_without_patch(minor), Origin.SERVER, notice))
+    return versions
+
+
+def overruled_kubelet(versions: ClusterVersions, minors: Sequence[str], node: Any) -> Version | None:
+    """Return the version of a Node's own kubelet, if it is older than the one that the user has named."""
+    if versions.kubelet.origin is not Origin.NAMED:
+        return None
+    own, named = _kubelet_of(node, minors), _without_patch(versions.kubelet.minor)
+    return own if own.minor and named in minors and number(own.minor) < number(named) else None
+
+
+def _kubelet_of(node: Any, minors: Sequence[str]) -> Version:
+    minor, notice = nearest_version(kubelet_version(node), minors)
+    return Version(minor, Origin.NODE, notice, text_at(node, "metadata", "name"))
+
+
+def _control_plane_above(kubelets: Iterable[Version], minors: Sequence[str]) -> Version:
+    """A control plane is at least as new as its newest kubelet."""
+    by_name = sorted((kubelet for kubelet in kubelets if kubelet.minor), key=lambda kubelet: kubelet.node)
+    if not by_name:
+        return Version()
+    newest = max(by_name, key=lambda kubelet: number(kubelet.minor))
+    if number(newest.minor) < number(_OLDEST_ASSUMED) and (not minors or _OLDEST_ASSUMED in minors):
+        return Version(_OLDEST_ASSUMED, Origin.ASSUMED, node=newest.node)
+    return newest
+
+
+def _without_patch(version: str) -> str:
+    match = VERSION.fullmatch(version.strip())
+    return match[1] if match else version
