@@ -20,6 +20,7 @@ from podlaw.repositories.environments import environments
 from podlaw.repositories.files import real
 from podlaw.repositories.named_constraints import configured_sources, named_files
 from podlaw.repositories.shared_constraints import Shared
+from podlaw.repositories.tenants import environments_in
 from podlaw.repositories.units import PLAIN, UnitReader
 
 
@@ -31,9 +32,10 @@ class PlainFiles:
         self._reader = reader
         self._settings = reader.settings
         self._configured = configured_sources(reader.settings)
+        self._outer_units: dict[str, dict[str, None]] = {}
 
     def read_units(self, destinations: Mapping[Path, set[str]]) -> list[Documents]:
-        """Return the unit ``plain files``, then one for each separate folder or cluster, with the constraints above it.
+        """Return the unit ``plain files``, then one for each separate folder or cluster.
 
         ``destinations`` has the clusters that each file is deployed to, if there are several.
         """
@@ -49,13 +51,40 @@ class PlainFiles:
         units = {name: self._reader.read(group, name) for name, group in logged(groups.items(), len(groups), "read")}
         for name, unit_clusters in clusters.items():
             units[name].clusters = unit_clusters
-        _inherit_constraints(units, outer_units)
+        self._outer_units = outer_units
         return list(units.values())
+
+    def inherit_constraints(self, units: Sequence[Documents]) -> None:
+        """Give each unit the constraints of the units around it."""
+        shared = {unit.name: Shared(unit, unit.state.objects, unit.errors, unit.missing_constraints) for unit in units}
+        for unit in units:
+            for outer in (unit.part_of, *self._outer_units.get(unit.part_of or unit.name, ())):
+                if outer in shared:  # a folder without files of its own is not a unit
+                    shared[outer].give(unit)
+
+    def find_picked_files(self, names: Sequence[str], plain_unit: Documents) -> set[str]:
+        """Return the files that apply to all environments, because the user has picked them.
+
+        ``-f apps limits/dev`` picks the constraints of one environment, while ``-f apps limits`` picks none.
+        """
+        named, _ = self._find_named_files(names, plain_unit)
+        configured = {real(source.label) for source in self._configured}
+        arguments = set(map(real, names))
+
+        picked = {source.label for source in self._configured}
+        for label in {subject.file for subject in plain_unit.subjects if subject.kind in LIMITING}:
+            file = real(label)
+            if file in configured or (label in named and _is_picked(file, arguments)):
+                picked.add(label)
+        return picked
+
+    def _find_named_files(self, names: Sequence[str], plain_unit: Documents) -> tuple[set[str], list[Source]]:
+        declared = [real(path) for unit in self._settings.units for path in unit.paths]
+        return named_files(names, self._layout, plain_unit, self._layout.rendered + declared)
 
     def find_common_constraints(self, names: Sequence[str], plain_unit: Documents) -> Shared:
         """Return what applies to all units: the settings, named files, and named folders that only hold constraints."""
-        declared_paths = [real(path) for unit in self._settings.units for path in unit.paths]
-        named, without_workloads = named_files(names, self._layout, plain_unit, self._layout.rendered + declared_paths)
+        named, without_workloads = self._find_named_files(names, plain_unit)
         objects = [subject for subject in plain_unit.state.objects if subject.source and subject.source.label in named]
         errors = [error for error in plain_unit.errors if ReadError.of(error).file in named]
         all_missing = [missing for missing in plain_unit.missing_constraints if missing.file in named]
@@ -107,6 +136,14 @@ class PlainFiles:
                 yield source._replace(label=label, is_discovered=True)
 
 
+def _is_picked(file: Path, arguments: Container[Path]) -> bool:
+    """Whether the closest argument of ``-f`` leaves no choice of environment on the way to a file."""
+    argument = next((path for path in (file, *file.parents) if path in arguments), file)
+    if environments_in(str(file.relative_to(argument))):
+        return False
+    return argument in (file, file.parent) or bool(environments_in(argument.name))
+
+
 def _group_by_folder(
     sources: Iterable[Source], separate: Mapping[Path, str]
 ) -> tuple[dict[str, list[Source]], dict[str, dict[str, None]]]:
@@ -120,14 +157,3 @@ def _group_by_folder(
         groups[unit].append(source)
         outer_units[unit] |= dict.fromkeys(outer)
     return groups, outer_units
-
-
-def _inherit_constraints(units: Mapping[str, Documents], outer_units: Mapping[str, Iterable[str]]) -> None:
-    """Give each unit the constraints of the units around it."""
-    shared = {
-        name: Shared(unit, unit.state.objects, unit.errors, unit.missing_constraints) for name, unit in units.items()
-    }
-    for name, unit in units.items():
-        for outer in outer_units.get(name, ()):
-            if outer in shared:  # a folder without files of its own is not a unit
-                shared[outer].give(unit)

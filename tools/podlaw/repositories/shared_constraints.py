@@ -5,8 +5,9 @@ then cannot count as admitted.
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
 from dataclasses import replace
+from functools import cache, partial
 from itertools import chain
 
 from podlaw.answers.answer import AFTER_ERROR
@@ -36,48 +37,68 @@ class Shared:
         self._has_errors = bool(errors)
         self._state = _state_lacking(all_missing)
 
-        self._by_namespace: dict[str, list[Subject]] = defaultdict(list)
-        for subject in objects:
+        self._objects = [subject for subject in objects if subject.kind in LIMITING or is_surrounding(subject)]
+        for subject in self._objects:
             self._state.add(subject)
-            if is_surrounding(subject):
-                namespace = subject.name if subject.kind == NAMESPACE else EVERYWHERE
-                self._by_namespace[namespace].append(subject)
-        for namespace, constraints in (*self._state.limit_ranges.items(), *self._state.quotas.items()):
-            self._by_namespace[namespace] += constraints
+        self._get_objects = cache(partial(shared_by_namespace, self._objects))
+        self._by_namespace = self._get_objects(frozenset())
 
     @property
     def places(self) -> set[str]:
         """Where the shared objects are defined."""
         return {subject.place for subjects in self._by_namespace.values() for subject in subjects}
 
+    @property
+    def places_for_all_namespaces(self) -> set[str]:
+        """Where the constraints without a namespace are defined."""
+        return {subject.place for subject in self._objects if subject.namespace == EVERYWHERE}
+
     def give(self, unit: Documents) -> None:
-        """Add to a unit the shared objects of its namespaces, and mark the missing ones."""
+        """Add to a unit the shared objects of its namespaces, except foreign ones, and mark the missing ones."""
         with_workloads = unit.used_namespaces
         with_objects = {subject.namespace for subject in unit.state.objects}
-        self._add_objects(unit.state, (with_workloads | with_objects) - {EVERYWHERE})
-        self._mark_as_used(with_workloads)
+        given = self._get_objects(frozenset(unit.foreign))
+        _add_objects(unit.state, given, (with_workloads | with_objects) - {EVERYWHERE})
+        self._mark_as_used(with_workloads, given)
+        self._mark_as_used(with_workloads, self._by_namespace)  # a foreign constraint is not in the wrong namespace
 
         _copy_missing(self._state, unit)
         if self._has_errors:
             unit.state.mark_missing(LIMIT_RANGE, AFTER_ERROR)
 
-    def _add_objects(self, state: ClusterState, namespaces: set[str]) -> None:
-        for namespace in namespaces:
-            for subject in self._by_namespace.get(namespace, ()):
-                state.add_stored(subject)
-
-        # What is added first wins, so the objects for all namespaces come last.
-        for subject in self._by_namespace.get(EVERYWHERE, ()):
-            if subject.kind == QUOTA:
-                _add_quota_to_each(state, subject, sorted(namespaces))
-            else:
-                state.add_stored(subject)
-
-    def _mark_as_used(self, namespaces: set[str]) -> None:
+    def _mark_as_used(self, namespaces: set[str], by_namespace: dict[str, list[Subject]]) -> None:
         """Keep the owner from reporting as unused the constraints that apply to these namespaces."""
         for namespace in (*namespaces, EVERYWHERE):
-            for subject in self._by_namespace.get(namespace, ()):
+            for subject in by_namespace.get(namespace, ()):
                 self._owner.shared.add(subject.place)
+
+
+def shared_by_namespace(objects: Iterable[Subject], foreign: Container[str]) -> dict[str, list[Subject]]:
+    """Return the Namespaces, classes and constraints as a cluster stores them, but no ``foreign`` constraints."""
+    state = ClusterState()
+    by_namespace: dict[str, list[Subject]] = defaultdict(list)
+    for subject in objects:
+        if is_surrounding(subject):
+            namespace = subject.name if subject.kind == NAMESPACE else EVERYWHERE
+            by_namespace[namespace].append(subject)
+        elif subject.file not in foreign:
+            state.add(subject)
+    for namespace, constraints in (*state.limit_ranges.items(), *state.quotas.items()):
+        by_namespace[namespace] += constraints
+    return by_namespace
+
+
+def _add_objects(state: ClusterState, by_namespace: dict[str, list[Subject]], namespaces: set[str]) -> None:
+    for namespace in namespaces:
+        for subject in by_namespace.get(namespace, ()):
+            state.add_stored(subject)
+
+    # What is added first wins, so the objects for all namespaces come last.
+    for subject in by_namespace.get(EVERYWHERE, ()):
+        if subject.kind == QUOTA:
+            _add_quota_to_each(state, subject, sorted(namespaces))
+        else:
+            state.add_stored(subject)
 
 
 def _add_quota_to_each(state: ClusterState, quota: Subject, namespaces: Iterable[str]) -> None:
