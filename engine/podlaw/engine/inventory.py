@@ -24,6 +24,11 @@ def house_rule_count(policy: "Policy") -> int:
     return count + sum(map(house_rule_count, policy.parts.values()))
 
 
+def rule_set_names(policy: "Policy") -> frozenset[str]:
+    """Return the names of the rule sets of a policy and its subpolicies."""
+    return frozenset(policy.rules.rule_set_names()).union(*map(rule_set_names, policy.parts.values()))
+
+
 def unparsed_files(folder: Path, files: RuleFiles) -> list[Problem]:
     """Return a problem for each skipped file that cannot be parsed: it may be a damaged rule file."""
     problems = []

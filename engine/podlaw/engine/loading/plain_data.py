@@ -43,12 +43,10 @@ def from_data(data: Any) -> Any:
     """Return the value that was converted to plain data; lists become tuples."""
     class_ = type(data)
     if class_ is tuple:
-        name, *parts = data
-        if name == _QUANTITY:
-            mantissa, exponent, scale, is_big, notation, kept = parts
-            return Quantity(ParsedQuantity(mantissa, exponent, scale, is_big, Notation(notation), kept))
-        return _find_constructor(name)(*[part if type(part) in _PLAIN else from_data(part) for part in parts])
+        return _generate_builder(data[0], len(data))(data)
     if class_ is list:
+        if not data:
+            return ()
         return tuple([item if type(item) in _PLAIN else from_data(item) for item in data])
     if class_ is dict:
         return {key: from_data(item) for key, item in data.items()}
@@ -75,6 +73,20 @@ def _generate_converter(class_: Any, left_out: frozenset[str]) -> Callable[[Any,
 
 
 @cache
+def _generate_builder(tag: str, length: int) -> Callable[[tuple[Any, ...]], Any]:
+    """Generate :func:`from_data` for the tuples of one tag, likewise without a loop."""
+    create = _build_quantity if tag == _QUANTITY else _find_constructor(tag)
+    values = ", ".join(f"v if type(v := data[{index}]) in _PLAIN else from_data(v)" for index in range(1, length))
+    names = {"create": create, "from_data": from_data, "_PLAIN": _PLAIN}
+    builder: Callable[[tuple[Any, ...]], Any] = eval(f"lambda data: create({values})", names)  # noqa: S307
+    return builder
+
+
+def _build_quantity(*parts: Any) -> Quantity:
+    mantissa, exponent, scale, is_big, notation, kept = parts
+    return Quantity(ParsedQuantity(mantissa, exponent, scale, is_big, Notation(notation), kept))
+
+
 def _find_constructor(name: str) -> Any:
     """Return the constructor of a dataclass of this package.
 
