@@ -17,7 +17,7 @@ from podlaw.conformance.logged import CaseMaker, NodeTooLargeError
 from podlaw.conformance.secret_fields import secret_fields
 from podlaw.engine import Policy
 from podlaw.manifests.decoder import encode
-from podlaw.server.decision_log import SECRETS, STANDARD_OUTPUT, Entry, open_private
+from podlaw.server.decision_log import SECRETS, STANDARD_OUTPUT, WRITTEN, Entry, open_private
 
 _MEBIBYTE: Final = 1024 * 1024
 _NICE: Final = 10
@@ -47,6 +47,8 @@ def main(file: Path, folder: Path, max_bytes: int, *others: Path) -> None:
             _report_failure(str(error))
         except Exception as error:  # one call must not stop the others; the message could contain a manifest
             _report_failure(type(error).__name__)
+        else:
+            _send_to_server(WRITTEN)
 
 
 def _switch_rules(maker: CaseMaker, pickled_files: bytes) -> None:
