@@ -1,4 +1,4 @@
-"""Behind a real API server, no review waits for the compiler: that can take all its time, and let the object pass."""
+"""No review waits for the compiler: that can take all its time, and let the object pass."""
 
 import os
 import signal
@@ -6,11 +6,13 @@ import signal
 import pytest
 
 from tests import builders
+from tests.cluster.fake_cluster import fake_cluster
 from tests.places import PYTHONPATH
+from tests.serving import started, wait_until
+from tests.webhook.asking import asked
+from tests.webhook.conftest import DEFAULT, limit_range
 from tests.webhook.real_cluster import real_cluster
 from tests.webhook.rule_folders import write_folder
-
-pytestmark = pytest.mark.cluster
 
 NOTES_LATE_COMPILING = """
 import os, pathlib
@@ -23,6 +25,21 @@ def noting(*arguments, code=Rules._code):
 os.register_at_fork(after_in_child=lambda: setattr(Rules, "_code", noting))
 """
 
+HOLDS_OTHER_VERSIONS = """
+import time
+from podlaw.server import preparation
+from podlaw.webhook import view
+
+def prepare_rest(policies, prepare=preparation.prepare_rest):
+    while not pathlib.Path(__file__).with_name("go on").exists():
+        time.sleep(0.01)
+        yield "a step"
+    yield from prepare(policies)
+
+preparation.prepare_rest = prepare_rest
+view._VERSION_SECONDS = 0.1
+"""
+
 
 def pod_of_team(team, name):
     pod = builders.within("strict", builders.pod(name=name))
@@ -30,6 +47,7 @@ def pod_of_team(team, name):
     return pod
 
 
+@pytest.mark.cluster
 def test_the_first_update_after_a_reload_compiles_nothing(tmp_path, monkeypatch):
     (tmp_path / "sitecustomize.py").write_text(NOTES_LATE_COMPILING)
     monkeypatch.setattr("tests.serving.PYTHONPATH", f"{tmp_path}{os.pathsep}{PYTHONPATH}")
@@ -47,4 +65,28 @@ def test_the_first_update_after_a_reload_compiles_nothing(tmp_path, monkeypatch)
         cluster.server.apply(pod_of_team("other", "stored"))  # only an allowed change reaches the rules for updates
         assert "a former team" in cluster.tried(pod_of_team("closed", "stored")).stderr
         assert webhook.send("GET", "/readyz")[0] == 200
+    assert not (tmp_path / "a worker compiled").exists()
+
+
+@pytest.mark.long
+def test_only_an_upgrade_waits_for_the_other_versions(tmp_path, monkeypatch):
+    (tmp_path / "sitecustomize.py").write_text(NOTES_LATE_COMPILING + HOLDS_OTHER_VERSIONS)
+    monkeypatch.setattr("tests.serving.PYTHONPATH", f"{tmp_path}{os.pathsep}{PYTHONPATH}")
+    monkeypatch.setattr("tests.webhook.asking.serving", started)
+
+    with fake_cluster(tmp_path, limit_range("shop", DEFAULT)) as cluster:
+        cluster.version = "v1.37.2-eks-4096722"
+        with asked(tmp_path, cluster.kubeconfig) as webhook:
+            wait_until(lambda: webhook.send("GET", "/readyz")[0] == 200)
+            webhook.running.process.send_signal(signal.SIGHUP)
+            webhook.running.wait_for("serving", 2)
+
+            cluster.version, reads = "v1.99.0", cluster.requests.count("/version")
+            wait_until(lambda: cluster.requests.count("/version") > reads + 1)
+            assert "will be rejected" in webhook.warnings("Deployment web")[0]
+            assert webhook.send("GET", "/readyz")[0] == 200
+
+            (tmp_path / "go on").touch()
+            webhook.running.wait_for("prepared")
+            assert "do not cover Kubernetes v1.99.0" in webhook.warnings("Deployment web")[0]
     assert not (tmp_path / "a worker compiled").exists()

@@ -1,7 +1,8 @@
 """Compiles and warms up newly loaded rules, so that callers do not spend their deadlines on that.
 
 Preparing everything takes much longer than preparing what callers use, so there are two phases:
-:func:`prepare_expected_calls` runs before the rules answer, and :func:`prepare_rest` can run while they do.
+:func:`prepare_expected_calls` or :func:`prepare_for_cluster` runs before the rules answer, and :func:`prepare_rest`
+can run while they do.
 """
 
 from collections.abc import Collection, Iterable, Iterator
@@ -9,7 +10,14 @@ from math import inf
 from typing import Final
 
 from podlaw.engine import Policy
-from podlaw.engine.precompilation import modules_in_use, precompile, precompile_modules, precompile_questions
+from podlaw.engine.precompilation import (
+    modules_in_use,
+    precompile,
+    precompile_modules,
+    precompile_questions,
+    precompile_version,
+)
+from podlaw.messages.cluster_versions import choose_versions
 from podlaw.messages.description import policy_message
 from podlaw.messages.response_cache import AdaptiveResponseCache
 from podlaw.server.answering import answer
@@ -42,6 +50,15 @@ def prepare_expected_calls(policy: Policy, in_use: Collection[str]) -> None:
     _make_first_calls(policy)
 
 
+def prepare_for_cluster(policy: Policy, server_version: str) -> None:
+    """Prepare every call about a cluster, given the version that its API server reports."""
+    minor = choose_versions(policy.minors, server=server_version).control_plane.minor
+    if minor not in policy.minors:
+        return  # the version cannot be read, which each call reports
+    list(precompile_version(policy, minor, shares=policy.outline.has_house_rules))
+    _make_first_calls(policy, minor)
+
+
 def prepare_rest(policies: Iterable[Policy]) -> Iterator[str]:
     """Describe and compile everything; yield after each step, so that the process can fork workers in between."""
     for policy in policies:
@@ -50,13 +67,13 @@ def prepare_rest(policies: Iterable[Policy]) -> Iterator[str]:
         yield from precompile(policy)
 
 
-def _make_first_calls(policy: Policy) -> None:
+def _make_first_calls(policy: Policy, minor: str = "") -> None:
     """Answer some calls, which import and generate code. The workers that are forked later share that code."""
     cache = AdaptiveResponseCache(0)
     limit_range = pb.KubernetesObject(text=_RANGE)
     for number in range(_FIRST_CALLS):
         pod = pb.KubernetesObject(text=_POD % number)
         facets = ["values"] if number % 2 else []
-        request = pb.EvaluateRequest(pod=pod, limit_ranges=[limit_range], facets=facets)
+        request = pb.EvaluateRequest(pod=pod, limit_ranges=[limit_range], facets=facets, kubernetes=minor)
         job = Job("Evaluate", request.SerializeToString(), request_id="", deadline=inf, turn=inf)
         answer(job, policy, lambda: False, cache)
