@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from tests.builders import container, pod
+from tests.builders import claim, container, pod
 
 UNREADABLE = pod(container(limits={"memory": "512MB"}))
 
@@ -36,6 +36,8 @@ def test_a_patch_version_is_recorded_as_its_minor(podlaw, tmp_path):
 
 NO_CASES = {
     "no answer": ({"facets": ["qosClass"], "input": {"pod": UNREADABLE}}, "there is no answer to qosClass"),
+    "not decoded": ({"facets": ["limitRangerInject"], "input": {"pod": UNREADABLE}}, "quantities must match"),
+    "no Pod": ({"facets": ["limitRangerInject"], "input": {"persistentVolumeClaim": claim()}}, "needs a `pod`"),
     "no facet": ({"facets": [], "input": {"pod": pod()}}, "cannot be a case: expect"),
     "unknown input": ({"facets": ["qosClass"], "input": {"pod": pod(), "limitRange": []}}, "'limitRange'"),
     "long id": ({"id": "a" * 201, "facets": ["qosClass"], "input": {"pod": pod()}}, "cannot be a case: id"),
