@@ -1,5 +1,6 @@
 """An evaluation does not become more expensive unnoticed. Its cost is a count, so the machine does not matter."""
 
+import json
 import sys
 from itertools import count, islice
 
@@ -7,11 +8,13 @@ import pytest
 
 from bench.pod_on_node import REMEMBERED, requests
 from bench.workloads import request_of, workload
+from podlaw.api import evaluate_manifests
 from podlaw.engine import Policy
 from podlaw.engine.runtime.fact_reader import WARM_UP
 from podlaw.messages.evaluation import evaluate
 from podlaw.messages.response_cache import ResponseCache
 from podlaw.v1 import policy_pb2 as pb
+from tests.builders import container, deployment, manifest, quota
 from tests.places import ROOT
 
 STEPS = {"w1": 2650, "w2": 5500, "w3": 30_500, "w2 decision": 3000, "known node": 38_000, "new node": 89_000}
@@ -81,3 +84,27 @@ def test_disk_pressure_costs_no_more_for_each_pod_on_a_larger_node(policy):
         return steps(lambda: evaluate(message, policy)) / size
 
     assert cost_per_pod(120) < cost_per_pod(30)
+
+
+def application(name):
+    """A Deployment with both kinds of autoscalers."""
+    target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": name}
+    return (
+        deployment(container(requests={"cpu": "1"}), name=name),
+        manifest("HorizontalPodAutoscaler", name, "autoscaling/v2", spec={"scaleTargetRef": target, "maxReplicas": 3}),
+        manifest("VerticalPodAutoscaler", name, "autoscaling.k8s.io/v1", spec={"targetRef": target}),
+    )
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("cpu_for_each", [0.5, 2], ids=["short at rest", "short at full scale"])
+def test_each_further_application_in_a_namespace_costs_the_same(policy, cpu_for_each):
+    def cost(size):
+        items = [quota({"requests.cpu": str(size * cpu_for_each)})]
+        items += (item for number in range(size) for item in application(f"app-{number}"))
+        text = json.dumps({"apiVersion": "v1", "kind": "List", "items": items})
+        assert not evaluate_manifests(text, rules=policy).errors
+        return steps(lambda: evaluate_manifests(text, rules=policy))
+
+    large, medium, small = map(cost, (60, 40, 20))
+    assert large - medium < (medium - small) * 1.01

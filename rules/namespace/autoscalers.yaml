@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: autoscalers
-version: 0.3.1
+version: 0.3.2
 about: Whether an autoscaler can measure its workload, and scale it to its maximum.
 
 # `demand` is what the object needs (demands.yaml). Amounts are listed by key, QUOTA/RESOURCE; `short` has the keys that lack room.
@@ -33,8 +33,7 @@ rules:
     # If autoscalers exceed the quota only together, the first warning stands for all.
     shownAs: >-
       if room < object.mostReplicas then absent
-      else if (any other in demands where other.position < demand.position and other.hasAllPods and amountOf(other.scaling, tightest) > 0)
-      then "minor"
+      else if (firstToScale(tightest) otherwise demand.position) < demand.position then "minor"
       else absent
     # For screens that show several keys as a table: see "Effects" in docs/rule-language.md.
     table: quotaTable(short, scaleNeed)
@@ -148,6 +147,10 @@ define:
       if scaler.keda is present then ofTriggers
       else if scaler.metrics is empty then [ResourceMetric(name: "cpu", container: "", utilization: absent)]
       else ofPods + ofContainers
+  firstToScale:
+    about: The position of the first workload whose autoscaler adds to a key.
+    given: {key: text}
+    is: min of demand.position for demand in demands where demand.hasAllPods and amountOf(demand.scaling, key) > 0
   usedAtFullScale:
     about: The usage with each autoscaler at its maximum.
     is: usedAtRest + (sum of demand.scaling for demand in demands where demand.isRunning)

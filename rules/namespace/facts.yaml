@@ -108,6 +108,11 @@ kinds:
         path: byKind.VerticalPodAutoscaler.spec.targetRef
         internal: true
         about: What a VerticalPodAutoscaler resizes.
+      resizedName:
+        type: text
+        path: byKind.VerticalPodAutoscaler.spec.targetRef.name
+        internal: true
+        about: The name in `resized`. Only a field of the object itself can be the key of a join.
       containerPolicies:
         type: list of ContainerPolicy
         path: byKind.VerticalPodAutoscaler.spec.resourcePolicy.containerPolicies

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quota-room
-version: 0.6.0
+version: 0.6.1
 about: Whether the ResourceQuotas allow all replicas, and all objects together.
 
 # `demand` is what the object needs (demands.yaml). Amounts are listed by key, QUOTA/RESOURCE; `short` has the keys that lack room.
@@ -92,7 +92,7 @@ rules:
   warn: "{cause}. {makeRoom(object, short, need)}{otherWay}"
   explain:
     # Minor if `kubectl apply` already rejects an object for each of these keys.
-    shownAs: if (no key in short where (no other in demands where key in other.exceededAtOnce)) then "minor" else absent
+    shownAs: if (every key in short where isExceededAtOnce(key)) then "minor" else absent
   examples:
   - given:
       hard: {cpu: 2}
@@ -331,6 +331,10 @@ define:
     is: >-
       list of filled for template in object.templates for filled in defaultsIn(template, key)
       where (sum of other.amount + other.amount for other in defaultsIn(template, key)) > amountOf(template.quotaUsage, key)
+  isExceededAtOnce:
+    about: Whether `kubectl apply` rejects any object for a key.
+    given: {key: text}
+    is: any demand in demands where key in demand.exceededAtOnce
   finishedUnder:
     about: How many Pods that have succeeded or failed are known to count under a key (core.PodUsageFunc).
     given: {key: text}
