@@ -2926,7 +2926,7 @@ type PodOnNode struct {
 	NodeName string `protobuf:"bytes,3,opt,name=node_name,json=nodeName,proto3" json:"node_name,omitempty"`
 	// Its QoS class.
 	Qos *QualityOfService `protobuf:"bytes,4,opt,name=qos,proto3" json:"qos,omitempty"`
-	// Its effective requests, by resource.
+	// Its effective requests, by resource. During a resize, those that the kubelet has allocated, not those of the spec.
 	Requests map[string]string `protobuf:"bytes,5,rep,name=requests,proto3" json:"requests,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	// Its effective limits, by resource.
 	Limits map[string]string `protobuf:"bytes,6,rep,name=limits,proto3" json:"limits,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
@@ -3284,8 +3284,9 @@ func (x *Remark) GetBytes() int64 {
 // Something that the input cannot decide.
 type Unknown struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The part: "qos", "fit", "oomScoreAdj", "cgroup", "memoryVolumes", "storage", "eviction", "nodePressure", "ranks"
-	// or "swap". "otherSignals" is pressure that NodeState.signal, or else the assumed usage, does not ask about.
+	// The part: "qos", "fit", "oomScoreAdj", "cgroup", "memoryVolumes", "storage", "eviction", "nodePressure", "ranks",
+	// "requests" or "swap". "otherSignals" is pressure that NodeState.signal, or else the assumed usage, does not ask
+	// about.
 	Part string `protobuf:"bytes,1,opt,name=part,proto3" json:"part,omitempty"`
 	// The field of the request that is missing or unusable, such as "node.summary".
 	Input string `protobuf:"bytes,2,opt,name=input,proto3" json:"input,omitempty"`
@@ -4670,8 +4671,9 @@ type Verdict struct {
 	// SHA-256 in hexadecimal, to compare answers. Empty for the facet "decision"; else it does not depend on
 	// facets, trace and advice. It covers a JSON object,
 	// in UTF-8, with sorted keys and without blanks, with these keys: allowed, stage, code, findings (for each of them the
-	// list [name, "refused" or "warning", field, message]; without order/random, kubernetes/* and misspellings in LimitRanges
-	// and quotas), values (the values by path), conclusions (by name; numbers and booleans as text), kubernetes, policyDigest.
+	// list [name, "refused" or "warning", field, message]; without order/random, kubernetes/*, inputs/unknown-overhead and
+	// misspellings in LimitRanges and quotas), values (the values by path), conclusions (by name; numbers and booleans
+	// as text), kubernetes, policyDigest.
 	Digest string `protobuf:"bytes,11,opt,name=digest,proto3" json:"digest,omitempty"`
 	// The names of the LimitRanges in the order of the request, which the verdict uses.
 	Order []string `protobuf:"bytes,18,rep,name=order,proto3" json:"order,omitempty"`
@@ -5861,7 +5863,10 @@ type Conclusions struct {
 	QosClass string `protobuf:"bytes,1,opt,name=qos_class,json=qosClass,proto3" json:"qos_class,omitempty"`
 	// The annotation kubernetes.io/limit-ranger; "" if LimitRanger set no value.
 	Annotation string `protobuf:"bytes,2,opt,name=annotation,proto3" json:"annotation,omitempty"`
-	// The pod's effective requests, as the scheduler computes them.
+	// The requests of the whole pod, with init containers and overhead. The facet "podRequests" adds up the spec, so
+	// during a resize it has the desired amounts. The question "totals" has those that the kubelet has allocated.
+	// Until the resize ends, the scheduler can count either. If the overhead is unknown, both add the warning
+	// "inputs/unknown-overhead".
 	PodRequests map[string]string `protobuf:"bytes,3,rep,name=pod_requests,json=podRequests,proto3" json:"pod_requests,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	// The pod's effective limits, as the scheduler computes them.
 	PodLimits map[string]string `protobuf:"bytes,4,rep,name=pod_limits,json=podLimits,proto3" json:"pod_limits,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
