@@ -81,5 +81,15 @@ def depends_on(quota: Any, kind: str) -> bool:
     return False
 
 
+def limited_storage_classes(quota: Any) -> set[str]:
+    """Return the StorageClasses that the keys of a ResourceQuota name."""
+    names: set[str] = set()
+    for path, words in _table_entry(STORAGE_CLASS).get("quotaWords", {}).items():
+        amounts = at(quota, steps_of(path))
+        if isinstance(amounts, dict):
+            names.update(key.partition(word)[0] for key in map(str, amounts) for word in words if word in key)
+    return names
+
+
 def _table_entry(kind: str) -> Any:
     return shipped_kinds().classes.get(kind, {})
