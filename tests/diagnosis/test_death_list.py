@@ -167,7 +167,7 @@ def test_the_tick_says_what_was_checked(replay):
     ran = replay(without(objects("only-events"), "Event"), "deploy/once", "-n", "plain")
     assert ran.status == 0
     assert ran.out.startswith("✓ Deployment plain/once is running")
-    assert ran.out.endswith("1 of 1 Pod ready, 0 restarts, and no eviction in any status or event.")
+    assert "1 of 1 Pod ready, 0 restarts, and no eviction in any status or event. For Kubernetes" in ran.out
 
 
 @pytest.mark.parametrize(("ready", "status"), [("Unknown", 1), ("True", 0)])
