@@ -63,6 +63,8 @@ class Guest:
     def __init__(self, cluster, folder, proxy):
         """``proxy`` is the URL of an HTTP proxy that leads to the kubelet, and nowhere else."""
         self.cluster, self.folder, self.proxy = cluster, folder, proxy
+        self.is_spoiled = False
+        """Whether a test has failed on it. It is then replaced, so nothing needs to be restored."""
 
     def shell(self, command):
         """Run a command in the guest, and return its output."""

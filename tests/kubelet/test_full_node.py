@@ -50,8 +50,9 @@ def reservation(running_guest):
 
     restart("10s", kubeReserved={"memory": "450Mi"}, evictionHard=THRESHOLDS | {MEMORY: "200Mi"})
     yield
-    running_guest.clear()
-    restart()
+    if not running_guest.is_spoiled:
+        running_guest.clear()
+        restart()
 
 
 def screen(guest, name):

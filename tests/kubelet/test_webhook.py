@@ -154,7 +154,8 @@ def logged(guest, tmp_path_factory):
         server.wait_for("serving")
         wait_for_answers(guest.cluster, lines, NODE)
         yield lines
-    guest.shell("rm -f /dev/shm/ballast.*")
+    if not guest.is_spoiled:
+        guest.shell("rm -f /dev/shm/ballast.*")
 
 
 class TestBindings:
