@@ -41,10 +41,20 @@ class CacheOfTests(Cache):
     def __init__(self, shared: Cache, folder: Path) -> None:
         super().__init__(folder, compiled.code_digest(Path(compiled.__file__).parent))
         self._shared = shared
+        self._outlines: dict[str, Any] = {}
         self._checked: dict[bytes, Any] = {}
         """The rules that passed a check, by digest; podlaw keeps only those of the last folder with the same name."""
         for part in ("", *(file.parent.name for file in RULES.glob("*/policy.yaml"))):
             self._checked |= shared.read(f"checked {RULES.name}/{part}") or {}
+
+    def kept(self, name: str, make: Callable[[], Any], use: Callable[[Any], Any]) -> Any:
+        """Keep the last outline in memory: each command with a folder of rules would decode it twice."""
+        if "outline" not in name.split("/"):
+            return super().kept(name, make, use)
+        outlines = self._outlines
+        if name not in outlines:
+            outlines = self._outlines = {name: super().kept(name, make, use)}
+        return outlines[name]
 
     def read(self, name: str) -> Any:
         """Return the data of an entry in either folder."""

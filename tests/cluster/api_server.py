@@ -10,15 +10,19 @@ import json
 import os
 import secrets
 import socket
+import ssl
 import subprocess
+import time
 from base64 import b64encode
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager
 from dataclasses import dataclass
+from http import HTTPStatus
 from pathlib import Path
 from typing import Any
 
 import trustme
+import urllib3
 
 from tests.serving import wait_until
 
@@ -42,6 +46,16 @@ class ApiServer:
         """Run kubectl as the administrator."""
         command = [self.programs / "kubectl", "--kubeconfig", self.kubeconfig, *words]
         return subprocess.run(command, input=stdin, capture_output=True, text=True, timeout=480, check=False)
+
+    def open_connections(self) -> urllib3.HTTPSConnectionPool:
+        """Return connections of the administrator, which the caller closes."""
+        context = ssl.create_default_context()
+        self.authority.configure_trust(context)
+        token = json.loads(self.kubeconfig.read_text())["users"][0]["user"]["token"]
+        headers = {"Authorization": f"Bearer {token}"}
+        return urllib3.HTTPSConnectionPool(
+            "127.0.0.1", self.port, timeout=120, maxsize=16, headers=headers, ssl_context=context
+        )
 
     def minor(self) -> str:
         """Return the version of Kubernetes, such as 1.35."""
@@ -94,8 +108,18 @@ def api_server(folder: Path, *flags: str, seconds: int = SECONDS) -> Iterator[Ap
     with ExitStack() as processes:
         for program, options in (("etcd", store), ("kube-apiserver", serve)):
             processes.enter_context(running(programs / program, options, folder / f"{program}.log", seconds))
-        wait_until(lambda: server.kubectl("get", "--raw", "/readyz").returncode == 0)
+        with server.open_connections() as connections:
+            wait_until(lambda: _is_ready(connections))
         yield server
+
+
+def _is_ready(connections: urllib3.HTTPSConnectionPool) -> bool:
+    """Starting kubectl again and again for this would take as much CPU time as the server's start."""
+    time.sleep(0.2)
+    try:
+        return connections.request("GET", "/readyz", retries=False).status == HTTPStatus.OK
+    except urllib3.exceptions.HTTPError:
+        return False
 
 
 def free_ports(count: int) -> list[int]:

@@ -8,8 +8,6 @@ No container runs: a thread stands in for the kubelet. It marks Pods ready, exce
 :data:`KEEP_STATUS`, and removes those that are being deleted.
 """
 
-import json
-import ssl
 from collections.abc import Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, contextmanager
@@ -96,7 +94,7 @@ def control_plane(
 @contextmanager
 def connect(server: ApiServer) -> Iterator[ControlPlane]:
     """Open connections to an API server."""
-    with _connections(server) as connections:
+    with server.open_connections() as connections:
         yield ControlPlane(server.programs, server.kubeconfig, server.port, server.authority, connections)
 
 
@@ -104,16 +102,6 @@ def client_options(server: ApiServer) -> list[str]:
     """Return the options that the scheduler and the controller manager share."""
     options = [f"--kubeconfig={server.kubeconfig}", "--secure-port=0", "--leader-elect=false"]
     return [*options, "--kube-api-qps=1000", "--kube-api-burst=1000"]
-
-
-def _connections(server: ApiServer) -> urllib3.HTTPSConnectionPool:
-    context = ssl.create_default_context()
-    server.authority.configure_trust(context)
-    token = json.loads(server.kubeconfig.read_text())["users"][0]["user"]["token"]
-    headers = {"Authorization": f"Bearer {token}"}
-    return urllib3.HTTPSConnectionPool(
-        "127.0.0.1", server.port, timeout=120, maxsize=16, headers=headers, ssl_context=context
-    )
 
 
 def _kubelet(cluster: ControlPlane, stopped: Event, *, needs_node: bool) -> None:
