@@ -56,6 +56,6 @@ def test_check_warns_and_passes(podlaw, tmp_path):
 @pytest.mark.long
 @pytest.mark.slowest
 def test_a_server_with_a_decision_log_warns(tmp_path):
-    with serving("--decision-log", tmp_path / "log", rules=house(tmp_path, VALUE)) as running:
+    with serving("--decision-log", tmp_path / "log", rules=house(tmp_path, VALUE), until="serving") as running:
         (warning,) = running.wait_for("decision log can contain secrets")
     assert "Pod spec.containers.env.value" in warning["unmasked"]

@@ -1,14 +1,12 @@
 """What the webhook does when something is wrong: under ``warn`` the cluster goes on, under ``deny`` the call fails."""
 
 import json
-import os
-import signal
 import time
 
 import pytest
 
 from tests.cluster.fake_cluster import fake_cluster
-from tests.serving import DEADLINE, wait_until
+from tests.serving import DEADLINE, stopping, wait_until
 from tests.webhook.asking import REVIEWS, asked, changed, issue
 from tests.webhook.conftest import DEFAULT, limit_range, namespace
 from tests.webhook.in_process import View, answered
@@ -46,11 +44,14 @@ def test_it_follows_the_cluster_and_its_own_certificate(tmp_path):
 @pytest.mark.long
 def test_workers_that_hang(tmp_path):
     """Nobody waits longer than a second, and under `deny` the failurePolicy decides."""
-    with fake_cluster(tmp_path, namespace("strict", "deny")) as cluster, asked(tmp_path, cluster.kubeconfig) as webhook:
+    with (
+        fake_cluster(tmp_path, namespace("strict", "deny")) as cluster,
+        asked(tmp_path, cluster.kubeconfig) as webhook,
+        stopping() as stop,
+    ):
         wait_until(lambda: webhook.send("GET", "/readyz")[0] == 200)
-        workers = webhook.running.processes()[1:]
-        for worker in workers:
-            os.kill(worker, signal.SIGSTOP)
+        for worker in webhook.running.processes()[1:]:
+            stop(worker)
         begin = time.monotonic()
         status, text = webhook.send(
             "POST", "/review", json.dumps(changed("Deployment web", namespace="strict")).encode()
@@ -59,8 +60,6 @@ def test_workers_that_hang(tmp_path):
         assert status == 500
         assert text.startswith(b"podlaw did not check Deployment: ")
         assert "warnings" not in webhook.first(REVIEWS["Deployment web"])
-        for worker in workers:
-            os.kill(worker, signal.SIGCONT)
 
 
 @pytest.mark.long
