@@ -2,6 +2,7 @@
 
 from collections import defaultdict
 from collections.abc import Container, Iterable
+from pathlib import Path
 from typing import Any
 
 import pytest
@@ -18,6 +19,11 @@ def sampled_except(values: Iterable[Any], always: Container[Any]) -> list[Any]:
     """Return the values for ``parametrize``; all but some are marked as long, and CI runs a sample of those."""
     marks = pytest.mark.long, pytest.mark.sampled
     return [value if value in always else pytest.param(value, marks=marks) for value in values]
+
+
+def third_of(file: Path) -> int:
+    """Return 0, 1 or 2 for a test file. The files of a folder take turns."""
+    return sorted(file.parent.glob("test_*.py")).index(file) % 3
 
 
 def left_out(items: Iterable[pytest.Item], seed: int) -> list[pytest.Item]:

@@ -3,38 +3,87 @@
 import os
 import re
 import shutil
+import signal
 import subprocess
+import sys
+from pathlib import Path
 
 import pytest
 import yaml
 
 from tests.places import ROOT
+from tests.serving import wait_until
+
+pytestmark = [pytest.mark.long, pytest.mark.skipif(sys.platform != "linux", reason="the stages need Linux")]
 
 STAGES = """
-DEFAULT=(good) ALL=(bad good worse lacking)
-run_stage() {
+DEFAULT=(good) ALL=(${STAGES:-bad good worse lacking}) WITH_GUEST=(guest)
+prepare_stage() {
     case $1 in
-    bad) false; true ;;
+    lacking) needs no-such-program ;;
+    unprepared) false; true ;;
+    served) sleep 600 &>/dev/null & echo $! >build/pid ;;
+    esac
+}
+meet() {
+    nproc >build/$1
+    timeout 100 sh -c "until [ -e build/$2 ]; do sleep 0.1; done"
+}
+run_stage() {
+    echo $SEED >>build/$1.seeds
+    case $1 in
+    good) [[ ! -e build/broken ]] ;;
+    bad | lacking) false; true ;;
     worse) exit 3 ;;
-    lacking) needs no-such-program; false ;;
+    editing) touch edited ;;
+    guest) meet guest beside ;;
+    beside) meet beside guest ;;
+    leaking) setsid env -i sleep 600 & echo $! >build/pid ;;
+    lingering) sleep 0.3 & ;;
+    endless) sleep 600 & echo $! >build/new; mv build/new build/pid; wait ;;
+    interruptible) [[ -z $(trap -p INT QUIT PIPE) ]] ;;
     esac
 }
 """
+RESULTS = {"bad": "FAILED", "good": "passed", "worse": "FAILED", "lacking": "skipped"}
+
+
+def start(*stages, **variables):
+    environment = {"PATH": os.environ["PATH"]} | variables
+    return subprocess.Popen(["/bin/bash", ".ci/run", *stages], env=environment, stdout=subprocess.PIPE, text=True)
 
 
 @pytest.fixture
-def ci(tmp_path):
-    """Returns the exit status, and the result of each stage in the table."""
+def ci(tmp_path, monkeypatch):
+    """Returns the exit status, and the result of each stage in the table, or "earlier"."""
     shutil.copytree(ROOT / ".ci", tmp_path / ".ci")
     with (tmp_path / ".ci/stages.sh").open("a") as file:
         file.write(STAGES)
+    monkeypatch.chdir(tmp_path)
 
     def run(*stages, **variables):
-        command, environment = ["/bin/bash", tmp_path / ".ci/run", *stages], {"PATH": os.environ["PATH"]} | variables
-        ran = subprocess.run(command, env=environment, capture_output=True, text=True, check=False)
-        return ran.returncode, dict(re.findall(r"(?m)^(?!total)(\w+) +(\w+) +\d+:\d\d", ran.stdout))
+        with start(*stages, **variables) as process:
+            rows = re.findall(r"(?m)^(?!total)(\w+) +(\w+) +\d+:\d\d(.*)", process.stdout.read())
+        return process.returncode, {name: "earlier" if "earlier" in remark else result for name, result, remark in rows}
 
     return run
+
+
+def commit():
+    if not shutil.which("git"):
+        pytest.skip("needs git")
+    Path(".gitignore").write_text("build\n")
+    git = "git", "-c", "user.name=test", "-c", "user.email=test@example.com"
+    for words in (["init"], ["add", "."], ["commit", "--allow-empty", "-m", "Next"]):
+        subprocess.run([*git, *words], capture_output=True, check=True)
+
+
+def seeds_of(stage):
+    return Path(f"build/{stage}.seeds").read_text().split()
+
+
+def noted_process():
+    return Path("/proc", Path("build/pid").read_text().strip())
 
 
 def test_the_default_stages(ci):
@@ -42,7 +91,8 @@ def test_the_default_stages(ci):
 
 
 def test_later_stages_go_on_after_a_failure(ci):
-    assert ci("all") == (1, {"bad": "FAILED", "good": "passed", "worse": "FAILED", "lacking": "skipped"})
+    assert ci("all") == (1, RESULTS)
+    assert ci("all", STAGES="unprepared good") == (1, {"unprepared": "FAILED", "good": "passed"})
 
 
 def test_a_skipped_stage_fails_only_in_ci(ci):
@@ -54,7 +104,88 @@ def test_nothing_runs_if_a_name_is_wrong(ci):
     assert ci("good", "goood") == (2, {})
 
 
-def test_the_workflow_has_the_default_stages():
-    workflow = yaml.safe_load((ROOT / ".github/workflows/ci.yml").read_bytes())
-    stages = workflow["jobs"]["stage"]["strategy"]["matrix"]["stage"]
-    assert f"DEFAULT=({' '.join(stages)})" in (ROOT / ".ci/stages.sh").read_text()
+@pytest.mark.parametrize("variables", [{"JOBS": "0"}, {"SEED": "new"}], ids=str)
+def test_nor_if_a_number_is_wrong(ci, variables):
+    assert ci(**variables) == (2, {})
+
+
+def test_all_repeats_only_what_has_not_passed(ci):
+    commit()
+    assert ci("all") == (1, RESULTS)
+    assert ci("all") == (1, RESULTS | {"good": "earlier"})
+    assert seeds_of("bad") == seeds_of("good") * 2
+
+
+@pytest.mark.parametrize("change", ["commit", "edit", "seed"])
+def test_a_result_counts_only_for_its_clean_commit_and_seed(ci, change):
+    commit()
+    ci("all", SEED="5")
+    if change == "commit":
+        commit()
+    elif change == "edit":
+        Path("edited").touch()
+    assert ci("all", SEED="6" if change == "seed" else "5") == (1, RESULTS)
+
+
+def test_a_result_does_not_count_after_an_edit_during_the_stage(ci):
+    commit()
+    for _ in range(2):
+        assert ci("all", STAGES="editing") == (0, {"editing": "passed"})
+        Path("edited").unlink()
+
+
+def test_a_default_run_repeats_everything_and_its_failure_counts(ci):
+    commit()
+    ci("all", SEED="1")
+    Path("build/broken").touch()
+    assert ci() == (1, {"good": "FAILED"})
+    assert ci("all", SEED="1") == (1, RESULTS | {"good": "FAILED"})
+    assert seeds_of("good") == ["1"] * 3
+
+
+def test_each_search_has_a_new_seed_unless_it_gets_one(ci):
+    commit()
+    for variables in ({}, {}, {"SEED": "7"}):
+        assert ci("search", **variables) == (0, {"search": "passed"})
+    first, second, named = seeds_of("search")
+    assert first != second
+    assert named == "7"
+
+
+def test_a_stage_runs_beside_the_guest_and_leaves_it_a_core(ci):
+    if (cores := len(os.sched_getaffinity(0))) == 1:
+        pytest.skip("needs two cores")
+    assert ci("all", STAGES="beside guest") == (0, {"beside": "passed", "guest": "passed"})
+    assert int(Path("build/beside").read_text()) < cores
+
+
+def test_only_the_stage_that_leaves_a_process_fails(ci):
+    assert ci("all", STAGES="leaking good", PODLAW_GRACE_SECONDS="0.5") == (1, {"leaking": "FAILED", "good": "passed"})
+    assert "sleep 600" in Path("build/ci/leaking.log").read_text()
+    assert not noted_process().exists()
+
+
+def test_a_process_may_end_late_and_a_package_may_start_a_service(ci):
+    try:
+        assert ci("all", STAGES="served lingering") == (0, {"served": "passed", "lingering": "passed"})
+    finally:
+        os.kill(int(noted_process().name), signal.SIGKILL)
+
+
+def test_a_stage_ignores_no_signal_although_it_runs_in_the_background(ci):
+    assert ci("all", STAGES="interruptible") == (0, {"interruptible": "passed"})
+
+
+@pytest.mark.usefixtures("ci")
+def test_an_interrupted_run_ends_its_stages():
+    with start("all", STAGES="endless") as process:
+        wait_until(Path("build/pid").exists)
+        process.terminate()
+    wait_until(lambda: not noted_process().exists())
+
+
+@pytest.mark.parametrize(("name", "stages"), [("ci", "${DEFAULT[*]}"), ("scheduled", "${ALL[*]} search")])
+def test_a_workflow_has_its_stages(name, stages):
+    workflow = yaml.safe_load((ROOT / f".github/workflows/{name}.yml").read_bytes())
+    listed = subprocess.check_output(["/bin/bash", "-c", f"source .ci/stages.sh; echo {stages}"], cwd=ROOT, text=True)
+    assert workflow["jobs"]["stage"]["strategy"]["matrix"]["stage"] == listed.split()

@@ -4,7 +4,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from tests.repetition import ONE_IN, left_out
+from tests.repetition import ONE_IN, left_out, third_of
 
 
 def items(function, count, *marks):
@@ -23,6 +23,13 @@ def test_successive_seeds_run_everything_and_none_skips_a_function(count):
         assert 1 <= len(kept) <= count // ONE_IN + 1
         ran |= kept
     assert len(ran) == count
+
+
+def test_the_files_of_a_folder_are_spread_over_the_thirds(tmp_path):
+    files = [tmp_path / f"test_{name}.py" for name in "abcdef"]
+    for file in files:
+        file.touch()
+    assert sorted(map(third_of, files)) == [0, 0, 1, 1, 2, 2]
 
 
 def test_no_sample_has_the_slowest_tests():

@@ -13,7 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [static, example, test, python-3.15, long, comparison, cluster, browser, wheel]
+        stage: [example, static, browser, cluster, comparison, wheel, python-3.15, test, long]
     steps:
     - uses: actions/checkout@v5
       with:

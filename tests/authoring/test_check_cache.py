@@ -157,8 +157,7 @@ def remembered(policy, tmp_path_factory):
 
 
 @pytest.mark.long
-@pytest.mark.sampled
-@pytest.mark.parametrize("number", range(3))
+@pytest.mark.parametrize("number", [0, *(pytest.param(number, marks=pytest.mark.search) for number in (1, 2))])
 @pytest.mark.slowest
 def test_changed_rules_are_told_as_by_a_check_of_everything(policy, remembered, number):
     """Mutants of the shipped rules: what is remembered of the rules hides no example that does not hold."""

@@ -12,6 +12,7 @@ from tests.builders import pod
 from tests.cluster.api_server import free_ports, running
 from tests.places import ROOT
 from tests.serving import wait_until
+from tests.shared_work import locked
 
 ASSUMED_USAGE = "podlaw.dev/assumed-usage"
 REGISTRATION = ROOT / "clients" / "go-webhook" / "registration.yaml"
@@ -44,7 +45,9 @@ def go_webhook(folder, cluster, podlaw, resource, *flags, proxy=""):
     """Run the Go webhook with the shipped role, and yield a function that returns the lines of its log."""
     program = ROOT / "build" / "go-webhook"  # Go links it again only after a change
     build = ["go", "build", "-o", program]
-    subprocess.run(build, cwd=ROOT / "clients" / "go-webhook", check=True, timeout=900)
+    source = ROOT / "clients" / "go-webhook"
+    with locked(source / "go.mod"):  # another stage of CI may be building it
+        subprocess.run(build, cwd=source, check=True, timeout=900)
     address, pem = listening(folder, cluster)
     variables = [f"KUBECONFIG={_as_node_caller(folder, cluster)}", f"HTTPS_PROXY={proxy}"]
     log = folder / "webhook.log"

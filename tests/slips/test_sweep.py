@@ -13,13 +13,12 @@ from tests.slips.entry_points import CALLS
 from tests.slips.read_fields import is_read
 from tests.slips.slips import SCENES, is_undecodable, slips_of, valid_files
 
-SEED = os.environ.get("SEED", "1")
 GIVES_TICKS = ("evaluate", "explain", "EvaluateManifests")
 """The entry points that say whether whole manifests are admitted."""
 
 
-def sample(items, count, topic):
-    chance = random.Random(f"{SEED} {topic}")  # noqa: S311 - the same sample each time
+def sample(items, count, topic, seed):
+    chance = random.Random(f"{seed} {topic}")  # noqa: S311 - the same sample each time
     return chance.sample(items, min(count, len(items)))
 
 
@@ -34,7 +33,7 @@ def sweep(podlaw, policy, tmp_path, monkeypatch):
         name, *arguments = entry_point.split()
         return CALLS[name](policy, *arguments) if name in CALLS else podlaw(name, *arguments)
 
-    def find_faults(scene, slips):
+    def find_faults(scene, slips, seed):
         files = valid_files(scene)
         write(tmp_path, files)
         main, *others = SCENES[scene]["entry points"]
@@ -44,7 +43,7 @@ def sweep(podlaw, policy, tmp_path, monkeypatch):
         for slip in slips:
             Path(slip.file).write_text(slip.file_text())
             # A wrong indentation rarely gets past the parser, which all entry points share.
-            second = [] if slip.text else sample(others, 1, slip)
+            second = [] if slip.text else sample(others, 1, slip, seed)
             for entry_point in (main, *second):
                 try:
                     fault = fault_in(run(entry_point), slip, entry_point)
@@ -76,14 +75,14 @@ def fault_in(ran, slip, entry_point):
 
 @pytest.mark.parametrize("scene", SCENES)
 def test_a_sample_of_slips(sweep, scene):
-    slips = sample(slips_of(scene), 4, scene)
-    faults = sweep(scene, slips)
+    slips = sample(slips_of(scene), 4, scene, seed=1)
+    faults = sweep(scene, slips, seed=1)
     assert not faults, "\n".join(faults)
 
 
 @pytest.mark.long
-@pytest.mark.slowest
+@pytest.mark.search
 @pytest.mark.parametrize("scene", SCENES)
 def test_all_slips(sweep, scene):
-    faults = sweep(scene, slips_of(scene))
+    faults = sweep(scene, slips_of(scene), os.environ.get("SEED", "1"))
     assert not faults, "\n".join(faults)

@@ -1,0 +1,90 @@
+"""supervise.py RUNNER COMMAND...: runs a stage, and fails if it leaves a process behind, which it then ends.
+
+Linux makes this process the parent of the stage's orphans, so it finds all of them, and no process of anybody else.
+The stage is also ended when the process RUNNER has ended.
+"""
+
+import ctypes
+import os
+import signal
+import sys
+import time
+from collections.abc import Callable
+from contextlib import suppress
+from pathlib import Path
+
+PR_SET_CHILD_SUBREAPER = 36
+GRACE_SECONDS = float(os.environ.get("PODLAW_GRACE_SECONDS", "60"))
+"""How long orphans get to end by themselves, as the workers of a killed server and the helpers of Go and git do."""
+CLEANUP_SECONDS = 5
+INTERRUPTED = 130
+
+
+def children() -> dict[int, str]:
+    """Return the command of each child by its process id."""
+    found = {}
+    for folder in Path("/proc").glob("[0-9]*"):
+        with suppress(OSError):  # it has just ended
+            if f"\nPPid:\t{os.getpid()}\n".encode() in (folder / "status").read_bytes():
+                found[int(folder.name)] = (folder / "cmdline").read_text(errors="replace").replace("\0", " ")
+    return found
+
+
+def wait_for_stage(stage: int, is_interrupted: Callable[[], bool]) -> int:
+    """Return the exit status. Orphans are reaped meanwhile, because tests wait for them to disappear."""
+    while not is_interrupted():
+        ended, status = os.waitpid(-1, os.WNOHANG)
+        if ended == stage:
+            return os.waitstatus_to_exitcode(status)
+        if not ended:
+            time.sleep(0.05)
+    os.killpg(stage, signal.SIGTERM)
+    return INTERRUPTED
+
+
+def have_all_ended(seconds: float) -> bool:
+    """Wait for the children, at most so long."""
+    deadline = time.monotonic() + seconds
+    while True:
+        try:
+            ended, _ = os.waitpid(-1, os.WNOHANG)
+        except ChildProcessError:
+            return True
+        if not ended:
+            if time.monotonic() > deadline:
+                return False
+            time.sleep(0.05)
+
+
+def kill_orphans() -> dict[int, str]:
+    """Kill the children, and then theirs; return their commands."""
+    killed = {}
+    while orphans := children():
+        for process in orphans:
+            os.kill(process, signal.SIGKILL)
+            os.waitpid(process, 0)
+        killed |= orphans
+    return killed
+
+
+def main(runner: str, *command: str) -> int | str:
+    """Return the exit status of the stage, or an error message."""
+    if ctypes.CDLL(None).prctl(PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0):
+        return "cannot adopt the orphans of the stage: .ci/run needs Linux"
+    received = []
+    for number in (signal.SIGINT, signal.SIGTERM):
+        signal.signal(number, lambda number, _: received.append(number))
+
+    # Linux shares the cores among sessions, so a stage does not starve the low-priority workers of another one.
+    ignored_here = signal.SIGPIPE, signal.SIGQUIT, signal.SIGXFSZ
+    stage = os.posix_spawnp(command[0], command, os.environ, setsid=True, setsigdef=ignored_here)
+    status = wait_for_stage(stage, lambda: bool(received) or not Path("/proc", runner).exists())
+
+    if have_all_ended(CLEANUP_SECONDS if status == INTERRUPTED else GRACE_SECONDS):
+        return status
+    lines = (f"  {process} {words}" for process, words in kill_orphans().items())
+    return "\n".join(("The stage left these processes behind, and they were killed:", *lines))
+
+
+if __name__ == "__main__":
+    sys.exit(main(*sys.argv[1:]))
