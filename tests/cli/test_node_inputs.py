@@ -240,3 +240,8 @@ def test_only_the_main_call_surveys_a_node():
 def test_the_summary_of_a_large_node_may_exceed_the_size_of_an_object(podlaw, saved):
     large = saved("summary.json", SUMMARY | {"padding": "x" * 4 * MI})
     assert podlaw("node", "--pods", saved("pods.yaml", RUNNING), "--summary", large).status == 0
+
+
+def test_a_kubelet_configuration_alone_gets_a_next_step(podlaw, tmp_path):
+    (tmp_path / "kubelet.yaml").write_text("kind: KubeletConfiguration\nevictionHard: {nodefs.available: 8%}\n")
+    assert "--summary" in podlaw("node", "--kubelet-config", tmp_path / "kubelet.yaml").out

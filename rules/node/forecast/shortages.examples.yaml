@@ -595,6 +595,38 @@ examples of:
         - >-
           web fills the node. It needs an ephemeral-storage limit below what it uses, or it needs a larger node. A higher request would only
           have its neighbours evicted first.
+  - about: a Pod above its own limit needs no lower one
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "100"}}
+      measured: {fs: {availableBytes: 90, capacityBytes: 1100}}
+      first: {spec: {priority: 1, containers: [{name: app, resources: {limits: {ephemeral-storage: 500}}}]}}
+      second: {}
+      statistics: {containers: [{name: app, rootfs: {usedBytes: 900}}]}
+      secondStatistics: {containers: [{name: app, rootfs: {usedBytes: 10}}]}
+    concludes:
+      shortages:
+      - signal: nodefs.available
+        signals: [nodefs.available, imagefs.available, containerfs.available]
+        resource: ephemeral-storage
+        title: disk space
+        state: reclaiming
+        available: 90
+        capacity: 1100
+        threshold: 100
+        isAssumed: false
+        summary: >-
+          nodefs.available is 90 bytes of 1.1Ki, below the hard threshold of 100 bytes. Pods are evicted unless deleting unused containers
+          and images frees 10 bytes.
+        pods:
+        - {name: api, pod: api, usage: 10, parts: [{name: writable layer of app, usage: 10, parts: []}], isNeeded: true}
+        - {name: web, pod: web, usage: 900, parts: [{name: writable layer of app, usage: 900, parts: []}], isNeeded: false}
+        outsidePods: {name: outside Pods, usage: 100, parts: []}
+        advice:
+        - >-
+          web fills the node. It needs to write less, or it needs a larger node. A higher request would only
+          have its neighbours evicted first.
   - about: under changed rules, only the facts remain
     question: outlook
     given:

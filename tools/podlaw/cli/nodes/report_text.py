@@ -96,6 +96,8 @@ def _screen_without_measurements(
 
     if details.reported_conditions and not details.config_error and not details.unanswered:
         yield ["Next: To see who uses the node, pass the kubelet's /stats/summary with --summary."]
+    elif details.has_kubelet_config and not (details.config_error or report.name or report.pods or new_pods):
+        yield ["Next: To check its thresholds, pass the kubelet's /stats/summary with --summary."]
 
 
 def _running_pods(details: Details, report: pb.NodeReport) -> list[pb.PodOnNode]:
