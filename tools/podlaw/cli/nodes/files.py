@@ -1,7 +1,7 @@
 """Reads the files about a node: API objects, kubelet statistics and settings, observations over time."""
 
 import argparse
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, Final
 
 from podlaw.answers.outcomes import input_warnings
@@ -16,6 +16,7 @@ from podlaw.manifests.kubelet_files import CONFIGURATION, SUMMARY, configuration
 from podlaw.manifests.metrics import metrics_inputs
 from podlaw.manifests.missing_constraints import EVERYWHERE, INCOMPLETE, is_incomplete
 from podlaw.manifests.named_files import ANY, mismatch
+from podlaw.manifests.notices import Notice
 from podlaw.manifests.subjects import LIMIT_RANGE, POD, Source, Subject
 from podlaw.repositories.reading import read
 from podlaw.repositories.sources import sources
@@ -74,7 +75,7 @@ class NodeFiles:
     def workloads(self, options: argparse.Namespace, namespace: str = "") -> Documents:
         """Read ``--pod`` and ``--limit-ranges`` with the project's settings. A workload without a kind is a Pod."""
         documents = read(options.pod, namespace, settings_for(options), default_kind=POD)
-        write_errors(f"{notice.place}: warning: {notice.title}: {notice.text}" for notice in input_warnings(documents))
+        write_warnings(input_warnings(documents))
         write_errors(documents.notes)
 
         self.errors += _check_workloads(documents, options.pod)
@@ -158,6 +159,11 @@ class NodeFiles:
             for number, document in enumerate(documents):
                 write_errors([f"{source.label}:{key.line}: warning: {key}" for key in document.duplicates])
                 yield document.value, Place(source, document.line, (number,))
+
+
+def write_warnings(notices: Iterable[Notice]) -> None:
+    """Print warnings about the files of ``--pod``."""
+    write_errors(f"{notice.place}: warning: {notice.title}: {notice.text}" for notice in notices)
 
 
 def _sources_of(name: Name) -> Iterator[Source]:

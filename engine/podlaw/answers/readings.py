@@ -1,0 +1,126 @@
+"""Compares the two readings of amounts without a value: `kubectl apply` drops them, and other tools store 0.
+
+The answers are those for `kubectl apply`. An object that the other reading gives another outcome is not checked.
+"""
+
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
+from itertools import chain
+from typing import Final
+
+from podlaw.answers.answer import Answer, Outcome
+from podlaw.answers.places import Field, fill_places
+from podlaw.manifests.contents import Documents
+from podlaw.manifests.empty_amounts import documents_as_applied, find_empty_amounts
+from podlaw.manifests.json_path import Steps, path_text
+from podlaw.manifests.notices import Notice
+from podlaw.manifests.subjects import Subject
+from podlaw.v1 import policy_pb2 as pb
+
+EMPTY_AMOUNT: Final = "manifest/empty-amount"
+DEPENDS_ON_TOOL: Final = "an amount has no value, so the outcome depends on the tool that applies it"
+_MAX_WARNINGS: Final = 10
+"""How many amounts of one object get a warning."""
+
+_Key = tuple[str, ...]
+
+
+class Readings:
+    """Evaluate ``applied`` in place of the documents, and pass the answers through :meth:`compare`."""
+
+    def __init__(self, documents: Documents) -> None:
+        self._written = documents
+        self._with_empty_amounts: dict[_Key, list[Subject]] = defaultdict(list)
+        for unit in documents.units:
+            for subject in chain(unit.subjects, *unit.limit_ranges.values(), *unit.quotas.values()):
+                if find_empty_amounts(subject.value):
+                    self._with_empty_amounts[_key_of(subject, unit.name)].append(subject)
+        self.applied = documents_as_applied(documents) if self._with_empty_amounts else documents
+
+    def compare(self, answers: Iterable[Answer], evaluate: Callable[[Documents], Iterable[Answer]]) -> Iterator[Answer]:
+        """Yield the answers, and add a warning to the documents for each empty amount that makes a difference.
+
+        ``evaluate`` gives the answers for the other reading. It is called only if there are empty amounts.
+        """
+        if not self._with_empty_amounts:
+            yield from answers
+            return
+
+        results = list(answers)
+        dropped = _group_by_object(results)
+        as_zero = _group_by_object(evaluate(replace(self._written, skipped=Counter())))  # count nothing twice
+
+        undecided: set[_Key] = set()
+        causes: set[_Key] = set()
+        for key, group in (as_zero | dropped).items():
+            if _has_other_outcome(dropped[key], as_zero[key]):
+                undecided.add(key)
+                if not dropped[key]:  # an object such as a Service has an answer only if it has findings
+                    results += group
+            if key in undecided or _warning_names(as_zero[key]) - _warning_names(dropped[key]):
+                causes.update(self._find_causes(group[0]))
+
+        self._warn_of(causes)
+        for answer in results:
+            yield _leave_unchecked(answer) if _key_of(answer.subject, answer.unit) in undecided else answer
+
+    def _find_causes(self, answer: Answer) -> set[_Key]:
+        """Return where the empty amounts are: in an object and its constraints, or else in its rivals for a quota."""
+        inputs = {_key_of(subject, answer.unit) for subject in (answer.subject, *answer.limit_ranges, *answer.quotas)}
+        if causes := inputs & self._with_empty_amounts.keys():
+            return causes
+        namespace = answer.subject.namespace
+        return {key for key, subjects in self._with_empty_amounts.items() if subjects[0].namespace == namespace}
+
+    def _warn_of(self, causes: set[_Key]) -> None:
+        fields: list[Field] = []
+        for key in sorted(causes):
+            for subject in self._with_empty_amounts[key]:
+                paths = [path for path in find_empty_amounts(subject.value) if path[0] == "spec"]
+                fields += ((subject, path, pb.Place()) for path in paths[:_MAX_WARNINGS])
+        fill_places(fields)
+
+        known = set(self._written.warnings)
+        warnings = dict.fromkeys(_make_warning(*field) for field in fields)
+        self._written.warnings += (warning for warning in warnings if warning not in known)
+
+
+def _make_warning(subject: Subject, path: Steps, place: pb.Place) -> Notice:
+    amount = path_text(path[-2:])[:100]
+    text = f"{amount} has no value: `kubectl apply` drops it, but other tools store 0. Remove that key"
+    return Notice(subject.title, text, place.file, place.line, place.column, name=EMPTY_AMOUNT)
+
+
+def _key_of(subject: Subject, unit: str) -> _Key:
+    """Return a key that the Pods and claims of one object share."""
+    return unit, subject.place, *subject.object_key
+
+
+def _group_by_object(answers: Iterable[Answer]) -> dict[_Key, list[Answer]]:
+    groups = defaultdict(list)
+    for answer in answers:
+        groups[_key_of(answer.subject, answer.unit)].append(answer)
+    return groups
+
+
+def _has_other_outcome(answers: Sequence[Answer], others: Sequence[Answer]) -> bool:
+    """Whether only one reading rejects an object, or only the other one has a doubt about it."""
+    outcomes = {answer.outcome for answer in answers}
+    other_outcomes = {answer.outcome for answer in others}
+    if Outcome.REJECTED in outcomes | other_outcomes:
+        return Outcome.REJECTED not in outcomes & other_outcomes
+    return Outcome.NOT_CHECKED in other_outcomes - outcomes
+
+
+def _warning_names(answers: Iterable[Answer]) -> set[str]:
+    return {warning.name for answer in answers for warning in answer.warnings}
+
+
+def _leave_unchecked(answer: Answer) -> Answer:
+    """Return an answer without its rejections and their fixes, which hold for only one reading."""
+    if answer.verdict is not None and answer.refused:
+        verdict = pb.Verdict(allowed=True, kubernetes=answer.verdict.kubernetes)
+        verdict.values.extend(answer.verdict.values)
+        answer = replace(answer, verdict=verdict, orders=None, later=[], after_changes=None, without_cuts=None)
+    return replace(answer, why_not_checked=DEPENDS_ON_TOOL)

@@ -1,0 +1,65 @@
+"""Finds and drops amounts without a value, such as ``cpu: null``.
+
+`kubectl apply` drops them. Other tools send them, and then the API server and the rules read them as 0.
+"""
+
+from collections import defaultdict
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any
+
+from podlaw.manifests.contents import Documents
+from podlaw.manifests.json_path import Steps, at, changed
+from podlaw.manifests.kinds import shipped_kinds
+from podlaw.manifests.state import ClusterState
+from podlaw.manifests.subjects import KINDS, Subject
+from podlaw.manifests.variables import walk_fields
+
+
+def find_empty_amounts(value: Any) -> list[Steps]:
+    """Return the path of each amount without a value in a Pod, claim, LimitRange or ResourceQuota."""
+    roles = shipped_kinds().variable_roles | {"status": "fields"}  # the status of a quota repeats its spec
+    return [path for path, role, amount in walk_fields(value, roles, ()) if role == "amount" and amount is None]
+
+
+def drop_empty_amounts(value: Any) -> Any:
+    """Return such an object as `kubectl apply` sends it; the same object if all its amounts have values."""
+    for parent in {path[:-1] for path in find_empty_amounts(value)}:
+        amounts = {resource: amount for resource, amount in at(value, parent).items() if amount is not None}
+        value = changed(value, parent, amounts)
+    return value
+
+
+def documents_as_applied(documents: Documents) -> Documents:
+    """Return documents without their empty amounts. The copy shares the remarks, warnings and counts."""
+    if not documents.summed_units:
+        state = state_as_applied(documents.state)
+        subjects = list(map(_subject_as_applied, documents.subjects))
+        return replace(documents, subjects=subjects, limit_ranges=state.limit_ranges, quotas=state.quotas, _state=state)
+
+    units = {id(unit): documents_as_applied(unit) for unit in documents.units}
+    shared = [
+        namespace._replace(units=[units[id(unit)] for unit in namespace.units])
+        for namespace in documents.shared_namespaces
+    ]
+    return replace(documents, summed_units=list(units.values()), shared_namespaces=shared)
+
+
+def state_as_applied(state: ClusterState) -> ClusterState:
+    """Return a state without the empty amounts of its objects."""
+    return replace(
+        state,
+        objects=list(map(_subject_as_applied, state.objects)),
+        limit_ranges=_constraints_as_applied(state.limit_ranges),
+        quotas=_constraints_as_applied(state.quotas),
+    )
+
+
+def _constraints_as_applied(by_namespace: Mapping[str, list[Subject]]) -> dict[str, list[Subject]]:
+    applied = {name: list(map(_subject_as_applied, constraints)) for name, constraints in by_namespace.items()}
+    return defaultdict(list, applied)
+
+
+def _subject_as_applied(subject: Subject) -> Subject:
+    value = drop_empty_amounts(subject.value) if subject.kind in KINDS else subject.value
+    return subject if value is subject.value else replace(subject, value=value)
