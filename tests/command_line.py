@@ -7,6 +7,7 @@ from typing import NamedTuple
 import pytest
 
 from podlaw.cli.__main__ import main
+from tests.agreement import check_agreement
 from tests.places import ROOT
 
 
@@ -34,12 +35,14 @@ def podlaw(capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) 
     monkeypatch.setenv("PODLAW_TRACEBACK", "1")
 
     def run(*arguments: object) -> Ran:
+        words = [str(argument) for argument in arguments]
         try:
-            status = main([str(argument) for argument in arguments])
+            status = main(words)
         except SystemExit as ended:
             status = int(ended.code or 0)
         written = capsys.readouterr()
         assert "podlaw: crashed" not in written.err, written.err  # it has the same status as bad input
+        check_agreement(words, status, written.out)
         return Ran(status, written.out, written.err)
 
     return run

@@ -1,0 +1,45 @@
+"""Checks that the exit status, the outcome and the reasons of a command agree. The fixture ``podlaw`` calls it."""
+
+import json
+import re
+
+_COMMANDS_WITH_OUTCOMES = {"evaluate", "explain", "why", "audit", "upgrade", "node"}
+_ANSWER_LISTS = ("pods", "persistentVolumeClaims", "limitRanges", "resourceQuotas", "others")
+_CROSS = re.compile(r"^✗ ", re.MULTILINE)
+_CROSSED_OBJECT = re.compile(r"^✗ \D", re.MULTILINE)
+
+
+def check_agreement(words: list[str], status: int, out: str) -> None:
+    """Check a screen or a JSON report. The other formats are made from the same answers."""
+    if not words or words[0] not in _COMMANDS_WITH_OUTCOMES:
+        return
+    # Otherwise, status 1 can also stand for a warning, or for a failure in a cluster.
+    is_about_admission = words[0] in ("evaluate", "explain")
+    needs_rejection = status == 1 and is_about_admission and "--strict" not in words
+
+    if out.startswith("{\n") and "passedOver" in (report := json.loads(out)) and "outcome" in report:
+        is_rejected = _check_report(report, is_live=words[0] == "why")
+    elif re.search(r"^[✓!?✗] ", out, re.MULTILINE):
+        is_rejected = bool(_CROSS.search(out))
+        if is_rejected and is_about_admission:
+            assert _CROSSED_OBJECT.search(out), f"a rejection names no object:\n{out}"
+    else:
+        return
+
+    assert status or not is_rejected, f"a rejection has status 0:\n{out}"
+    assert is_rejected or not needs_rejection, f"status 1 has no rejection:\n{out}"
+
+
+def _check_report(report: dict, *, is_live: bool) -> bool:
+    """Check that each outcome has its reason, and return whether an object is rejected."""
+    entries = [entry for key in _ANSWER_LISTS for entry in report.get(key, ())]
+    for entry in entries:
+        verdict = entry.get("verdict", {})
+        rejection = verdict.get("violations") or verdict.get("unreported") or (is_live and entry.get("clusterMessage"))
+        assert (entry["outcome"] == "rejected") == bool(rejection), entry
+        if entry["outcome"] in ("admitted", "not checked"):
+            assert (entry["outcome"] == "not checked") == ("reason" in entry), entry
+
+    is_rejected = any(entry["outcome"] == "rejected" for entry in entries)
+    assert (report["outcome"] == "rejected") == is_rejected, report
+    return is_rejected
