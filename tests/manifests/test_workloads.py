@@ -248,7 +248,7 @@ def test_wrong_shapes(podlaw, tmp_path, document, said):
 
 
 def test_lists_of_lists(podlaw, tmp_path):
-    inner = {"kind": "DeploymentList", "apiVersion": "apps/v1", "items": [workload("Deployment", "apps/v1")]}
+    inner = {"kind": "DeploymentList", "apiVersion": "apps/v1", "items": [whole(workload("Deployment", "apps/v1"))]}
     del inner["items"][0]["kind"], inner["items"][0]["apiVersion"]
     claim = {"apiVersion": "v1", "kind": "PersistentVolumeClaim", **claim_template("data")}
     data = answered(podlaw, tmp_path, {"kind": "List", "items": [inner, claim, {"kind": "Secret"}]})
