@@ -42,7 +42,7 @@ def _find_constraints(unit: Documents, paths: NamespacePaths, picked: Container[
     """Return the paths of the constraints that may reach a unit, by environment."""
     by_environment = defaultdict(set)
     for path, owner, _ in paths.constraints:
-        environments = paths.words_in(path) & paths.environments
+        environments = paths.constraint_words[path] & paths.environments
         is_left_out = path in unit.foreign and owner is not unit
         if not environments or is_left_out or path in picked:
             continue
@@ -62,12 +62,15 @@ def _make_part(unit: Documents, environment: str) -> Documents:
     )
 
 
+def _serves_others(subject: Subject) -> bool:
+    return subject.kind in LIMITING or is_surrounding(subject) or is_deployer(subject)
+
+
 def _move_objects(unit: Documents, parts: Mapping[str, Documents], namespace: str, paths: NamespacePaths) -> None:
     """Move the objects of a namespace into the parts. Those of an environment without a part stay."""
 
     def homes_of(subject: Subject) -> list[Documents]:
-        serves_others = subject.kind in LIMITING or is_surrounding(subject) or is_deployer(subject)
-        if subject.namespace != namespace or serves_others:
+        if subject.namespace != namespace or _serves_others(subject):
             return [unit]
         environments = paths.names_in(subject.file) & paths.environments
         return [part for name, part in parts.items() if name in environments or not environments] or [unit]

@@ -54,7 +54,7 @@ class NamespacePaths:
         self._top = list(commonprefix([_split(path) for path in paths]))  # noqa: RUF071 - lists of names
         self.workload_names = {name for workload in workloads for name in self.names_in(workload.path)}
         self._constraint_names = {name for constraint in constraints for name in self.names_in(constraint.path)}
-        self._constraint_words = {constraint.path: self.words_in(constraint.path) for constraint in constraints}
+        self.constraint_words = {constraint.path: self.words_in(constraint.path) for constraint in constraints}
 
     def names_in(self, path: str) -> set[str]:
         """Return the names of the folders and the file in a path."""
@@ -81,7 +81,7 @@ class NamespacePaths:
         words = set.intersection(*(self.names_in(workload.path) for workload in workloads)) | self.words_in(unit.name)
 
         foreign = set()
-        if any(words & self.environments & its_words for its_words in self._constraint_words.values()):
+        if any(words & self.environments & its_words for its_words in self.constraint_words.values()):
             foreign |= self._find_named_otherwise(words, self.environments)
         for names in set(map(frozenset, variants)):
             if names & self._constraint_names:
@@ -98,7 +98,7 @@ class NamespacePaths:
         own = words & alternatives
         if not own:
             return set()
-        return {path for path, named in self._constraint_words.items() if named & alternatives and not named & own}
+        return {path for path, named in self.constraint_words.items() if named & alternatives and not named & own}
 
 
 def locate_workloads(plain: Iterable[Documents], rendered: Iterable[Documents]) -> dict[str, list[Workload]]:
