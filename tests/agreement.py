@@ -5,7 +5,7 @@ import re
 
 _COMMANDS_WITH_OUTCOMES = {"evaluate", "explain", "why", "audit", "upgrade", "node"}
 _ANSWER_LISTS = ("pods", "persistentVolumeClaims", "limitRanges", "resourceQuotas", "others")
-_CROSS = re.compile(r"^✗ ", re.MULTILINE)
+_CROSS = re.compile(r"^✗ (?!Local storage)", re.MULTILINE)  # in an audit, that is no rejection
 _CROSSED_OBJECT = re.compile(r"^✗ \D", re.MULTILINE)
 
 
