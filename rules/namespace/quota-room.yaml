@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quota-room
-version: 0.6.1
+version: 0.7.0
 about: Whether the ResourceQuotas allow all replicas, and all objects together.
 
 # `demand` is what the object needs (demands.yaml). Amounts are listed by key, QUOTA/RESOURCE; `short` has the keys that lack room.
@@ -74,6 +74,12 @@ rules:
     - >-
       ResourceQuota q allows 5 of 6 replicas. Raise cpu of quota q to 8 (with updates and scaling), or run 4 replicas so that an update
       has room
+  - about: only an update exceeds the memory, and nothing the number of Pods
+    given: {hard: {cpu: 5, memory: 7Gi, pods: 8}, template: {copies: 6, quotaUsage: {q/cpu: 1, q/memory: 1Gi, q/pods: 1}}}
+    warns:
+    - >-
+      ResourceQuota q allows 5 of 6 replicas. Raise cpu of quota q to 8 and memory of quota q to 8Gi (with updates and scaling), or run
+      4 replicas so that an update has room
   - given: {hard: {cpu: 3}, template: {copies: 3}}
     silent: true
 
@@ -277,9 +283,14 @@ define:
     given: {short: list of text, need: quantities}
     let:
       total: larger(need, peakNeed)
-      newLimits: list of message "{resourceOf(key)} of quota {quotaOf(key)} to {toWrite(total, key)}" for key in short
       isPeakHigher: any key in short where amountOf(peakNeed, key) > amountOf(need, key)
+      # Advice that promises room for updates and scaling must cover the other keys that they exceed, too.
+      others: list of key for key in exceededAtPeak where isPeakHigher and key not in short
+      newLimits: list of message "{resourceOf(key)} of quota {quotaOf(key)} to {toWrite(total, key)}" for key in short + others
     is: join(newLimits, " and ") + (if isPeakHigher then " (with updates and scaling)" else "")
+  exceededAtPeak:
+    about: The keys to which updates or scaling add, and which they exceed. Bans are left out.
+    is: list of key for key in exceededBy(hard, peakNeed) where amountOf(peakNeed, key) > amountOf(restNeed, key)
   hasTable:
     about: Whether the advice for some keys is easier to read as a table.
     given: {short: list of text}

@@ -3,6 +3,21 @@ examples of:
   - given: {container: {requests: {ephemeral-storage: 100m}}}
     warns:
     - "ephemeral-storage request 100m of container app is a fraction of a byte: the suffix m means thousandths, Mi mebibytes"
+  - about: the amount keeps its unit and all its decimals
+    given: {container: {requests: {memory: 0.85Gi, ephemeral-storage: 0.1Ti}, limits: {memory: 900.1Mi}}}
+    warns:
+    - >-
+      memory request 0.85Gi of container app is not a whole number of bytes, so Kubernetes prints it as 912680550400m: write 871Mi or 870Mi
+    - >-
+      ephemeral-storage request 0.1Ti of container app is not a whole number of bytes, so Kubernetes prints it as 109951162777600m:
+      write 104858Mi or 104857Mi
+    - >-
+      memory limit 900.1Mi of container app is not a whole number of bytes, so Kubernetes prints it as 943823257600m: write 901Mi or 900Mi
+  - about: just above 1Mi, and in no unit
+    given: {container: {requests: {memory: "1048576.5"}}}
+    warns:
+    - >-
+      memory request 1048576.5 of container app is not a whole number of bytes, so Kubernetes prints it as 1048576500m: write 2Mi or 1Mi
 
   missing unit:
   - given: {container: {requests: {ephemeral-storage: 1}}}
