@@ -12,6 +12,7 @@ FIXED_REQUESTS = {RAISED: {"cpu": "600m", "memory": "1200Mi"}, LOWERED: {"cpu": 
 
 _NODE_SIZE = {"cpu": 16_000, "memory": 32_000}
 _UNITS = {"cpu": "m", "memory": "Mi"}
+_RESTART = {"kubectl.kubernetes.io/restartedAt": "2026-01-01T00:00:00Z"}
 
 _STRATEGIES = [
     *[{}] * 8,
@@ -41,7 +42,7 @@ def generate_updates(seed: int, count: int) -> list[Update]:
 
 def _generate(name, seed):
     random = Random(seed)  # noqa: S311 - it must be repeatable
-    kind = random.choices(["Deployment", "StatefulSet", "DaemonSet"], [17, 2, 1])[0]
+    kind = random.choices(["Deployment", "StatefulSet", "DaemonSet"], [14, 2, 4])[0]
     admission = random.choices(["", SIDECAR, MIRROR, RAISED, LOWERED], [10, 4, 2, 1, 1])[0]
     node_count = random.choice([2, 2, 3])
 
@@ -52,8 +53,8 @@ def _generate(name, seed):
 
     old_size = {"cpu": random.choice([200, 250, 300, 400, 500]), "memory": random.choice([384, 512, 768, 1024])}
     tight = random.choice([["cpu"], ["memory"], ["cpu", "memory"]])
-    edit = random.choices(["requests", "image", "removal", "none"], [12, 3, 2, 3])[0]
-    factor = random.choice([0.5, 1.25, 1.5, 1.5, 2, 2, 3]) if edit == "requests" else 1
+    edit = random.choices(["requests", "image", "removal", "merger", "restart", "none"], [10, 2, 2, 3, 1, 2])[0]
+    factor = random.choice([0.5, 1.25, 1.5, 1.5, 2, 2, 3]) if edit in ("requests", "merger") else 1
     new_size = old_size | {resource: int(old_size[resource] * factor) for resource in tight}
 
     old_container = _container(old_size) | {"env": [{"name": "DEBUG", "value": "1"}]}
@@ -62,6 +63,11 @@ def _generate(name, seed):
         del new_container["env"]
 
     old_pod, new_pod = _admitted(old_size, admission), _admitted(new_size, admission)
+    old_containers = [old_container]
+    if edit == "merger":  # the app takes over the work of a second container
+        old_containers.append(_container(old_size) | {"name": "worker"})
+        old_pod = {resource: amount + old_size[resource] for resource, amount in old_pod.items()}
+
     nodes, residents = [], []
     for letter in "abc"[:node_count]:
         used = {}
@@ -72,8 +78,11 @@ def _generate(name, seed):
         residents.append(_resident(name, letter, used))
 
     strategy = random.choice(_STRATEGIES)
-    old = _workload(name, kind, old_replicas, old_container, strategy)
-    return Update(name, admission, nodes, residents, old, _workload(name, kind, new_replicas, new_container, strategy))
+    old = _workload(name, kind, old_replicas, old_containers, strategy)
+    new = _workload(name, kind, new_replicas, [new_container], strategy)
+    if edit == "restart":
+        new["spec"]["template"]["metadata"]["annotations"] = _RESTART
+    return Update(name, admission, nodes, residents, old, new)
 
 
 def _admitted(size, admission):
@@ -109,8 +118,8 @@ def _resident(namespace, letter, size):
     return {"apiVersion": "v1", "kind": "Pod", "metadata": metadata, "spec": spec}
 
 
-def _workload(namespace, kind, replicas, container, strategy):
-    template = {"metadata": {"labels": {"app": "web"}}, "spec": {"containers": [container]}}
+def _workload(namespace, kind, replicas, containers, strategy):
+    template = {"metadata": {"labels": {"app": "web"}}, "spec": {"containers": containers}}
     spec = {"selector": {"matchLabels": {"app": "web"}}, "template": template}
     if kind != "DaemonSet":
         spec["replicas"] = replicas
