@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: update-strategy
-version: 0.2.0
+version: 0.3.0
 about: How many Pods a workload adds and stops at a time during an update. That decides whether it can replace its Pods on full nodes.
 
 rules:
@@ -69,6 +69,31 @@ rules:
     concludes: {extraPods: 0, unavailablePods: 3}
   - given: {plannedUpdate: {replicas: 3, workload: {kind: StatefulSet, spec: {updateStrategy: {rollingUpdate: {partition: 1}}}}}}
     concludes: {extraPods: 0, unavailablePods: 3}
+
+- name: pinned Pods
+  about: A new Pod of a StatefulSet gets the claims of the old one. Their volumes may be available only on its node, or in its zone.
+  source: statefulset.updateStatefulSet, volumebinding.checkBoundClaims
+  let:
+    start: plannedUpdate.firstOrdinal otherwise 0
+  when: plannedUpdate.kind = "StatefulSet" and (plannedUpdate.hasClaims otherwise false) and plannedUpdate.setStrategy != "OnDelete"
+  conclude:
+    firstPinnedOrdinal: start + (plannedUpdate.partition otherwise 0)
+    lastPinnedOrdinal: start + plannedUpdate.replicas - 1
+  examples:
+  - given: {plannedUpdate: {replicas: 3, hasClaims: true, workload: {kind: StatefulSet}}}
+    concludes: {firstPinnedOrdinal: 0, lastPinnedOrdinal: 2}
+  - given:
+      plannedUpdate:
+        replicas: 3
+        hasClaims: true
+        workload: {kind: StatefulSet, spec: {ordinals: {start: 5}, updateStrategy: {rollingUpdate: {partition: 1}}}}
+    concludes: {firstPinnedOrdinal: 6, lastPinnedOrdinal: 7}
+  - given: {plannedUpdate: {replicas: 3, workload: {kind: StatefulSet}}}
+    silent: true
+  - given: {plannedUpdate: {replicas: 3, hasClaims: true, workload: {kind: Deployment}}}
+    silent: true
+  - given: {plannedUpdate: {replicas: 3, hasClaims: true, workload: {kind: StatefulSet, spec: {updateStrategy: {type: OnDelete}}}}}
+    silent: true
 
 internal: true
 define:

@@ -2,7 +2,7 @@
 
 Each entry under ``pods`` in that table describes a group of equal Pods. That of a Deployment is:
 
-    {template: spec.template, replicas: spec.replicas, existing: status.replicas}
+    {template: spec.template, replicas: spec.replicas, existing: status.replicas, ready: status.readyReplicas}
 
 docs/manifests.md explains all keys.
 """

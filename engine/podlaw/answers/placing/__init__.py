@@ -17,5 +17,7 @@ Deployment, which runs on ``a``.
 In large clusters, :mod:`alike_nodes`, :mod:`large_nodes` and :mod:`full_nodes` save requests, as far as
 :mod:`shortcuts` allows.
 
+:mod:`left_out` names the settings of a Pod that none of this checks.
+
 If the files have no Node, the only node is the one that the caller gives.
 """

@@ -9,17 +9,19 @@ from podlaw.answers.placing.known_nodes import Node
 from podlaw.answers.placing.node_filling import NodeFiller, NodeSearch
 from podlaw.answers.placing.node_room import SharedRoom, make_room_warning, new_pod_count
 from podlaw.answers.placing.node_trials import NodeTrials, as_further_replica
+from podlaw.answers.placing.pod_identity import is_daemon
 from podlaw.answers.placing.rolling_update import Ending
 from podlaw.answers.placing.running_replicas import Replica, RunningReplicas, at_current_scale
 from podlaw.answers.placing.stored_templates import REVISION_KINDS
 from podlaw.answers.placing.update_hosts import UpdatePlanner
-from podlaw.answers.placing.update_strategy import find_strategy
+from podlaw.answers.placing.update_strategy import find_pinned_ordinals, find_strategy
 from podlaw.answers.placing.update_warnings import (
     ADD_REVISIONS,
     IF_NOT_LOWERED,
     ON_RESUMING,
     ONLY_AFTER_UPDATE,
     add_sentence,
+    describe_displaced,
     describe_ending,
     find_room_warnings,
 )
@@ -61,6 +63,28 @@ class ReplicaPlacer:
         running = self._running.find(template)
         if not running:
             return self._place_first_pods(template, owner)
+        result = self._take_over(template, owner, running)
+        if _has_room_for_all(result) and (shortage := self._check_waiting(template, owner, running)):
+            return shortage
+        return result
+
+    def _check_waiting(self, template: Subject, owner: Owner, running: list[Replica]) -> pb.PodOnNode | None:
+        """Return the result for the replicas that may be pending, if they lack room.
+
+        They take none, because the files may have them twice more: as Pods, and in a ReplicaSet.
+        """
+        waiting = self._running.count_waiting(template)
+        count = min(waiting + owner.missing, owner.wanted - len(running))
+        if not waiting or count <= 0 or is_daemon(template):
+            return None
+        if self._running.find_outdated(template, running):
+            return None  # the update has counted them
+
+        admitted = self._running.predict_admission(template, running).likely
+        result = self._filler.try_alone(as_further_replica(admitted), count)
+        return result if find_room_warnings(result) else None
+
+    def _take_over(self, template: Subject, owner: Owner, running: list[Replica]) -> pb.PodOnNode:
         likely, largest = self._running.predict_admission(template, running)
         if owner.wanted == 0:
             return self.describe_running(template, likely, running[0])
@@ -76,11 +100,14 @@ class ReplicaPlacer:
             with self._room.trying():
                 fits_as_written = _has_room_for_all(self._roll_out(largest, rollout))
 
+        displaced = self._find_displaced(likely, rollout)
         result = self._roll_out(likely, rollout)
         if _has_room_for_all(result):
             if rollout.leaving or likely is not template:
                 result = self._describe_success(template, rollout, result)
-            if not fits_as_written:
+            if displaced:
+                result.findings.append(make_room_warning(result, describe_displaced(displaced)))
+            elif not fits_as_written:
                 result.findings.append(make_room_warning(result, IF_NOT_LOWERED))
 
         if outdated and at(owner.value, ("spec", "paused")):
@@ -136,9 +163,29 @@ class ReplicaPlacer:
             else:
                 kept.append(replica)
 
-        # A stored workload may have more Pods than the files show. Those need no room.
-        needed = min(owner.wanted, len(running) + new_pod_count(template))
+        # A stored workload may have more Pods than the files show. An update needs room for those that may be pending.
+        waiting = self._running.count_waiting(template) if outdated else 0
+        needed = min(owner.wanted, len(running) + new_pod_count(template) + waiting)
         return _Rollout(owner, kept, leaving, max(needed - len(kept), 0), is_complete=needed == owner.wanted)
+
+    def _find_displaced(self, admitted: Subject, rollout: _Rollout) -> Replica | None:
+        """Return a Pod that its volume may tie to its node, although its successor has no place there."""
+        if not rollout.old or not (pinned := find_pinned_ordinals(rollout.owner)):
+            return None
+
+        # The Pods below a partition stay as they are, and those above the last ordinal get no successor.
+        stopping = [replica for replica in rollout.leaving if replica.ordinal >= pinned.start]
+        replaced = [replica for replica in stopping if replica.ordinal in pinned]
+        new_pod = as_further_replica(admitted)
+        selected = {node.name for node in self._filler.find_candidates(new_pod)}
+        search = self._filler.start_search(new_pod)
+        search.leave_out(stopping)
+
+        with self._room.trying():
+            for replica in sorted(replaced, key=lambda replica: replica.ordinal, reverse=True):
+                if replica.node.name not in selected or not self._room.take(search.try_on(replica.node), 1):
+                    return replica
+        return None
 
     def _roll_out(self, admitted: Subject, rollout: _Rollout) -> pb.PodOnNode:
         """Let the new Pods take their room, and warn if they lack it at the end of the update or on the way."""

@@ -9,13 +9,14 @@ from typing import Any, Final, NamedTuple
 
 from podlaw.answers.placing.admitted_template import AdmittedTemplate, admit_like, find_added_containers
 from podlaw.answers.placing.known_nodes import KnownNodes, Node
-from podlaw.answers.placing.node_eligibility import may_use
+from podlaw.answers.placing.node_eligibility import may_use, runs_on
 from podlaw.answers.placing.node_room import to_numbers
 from podlaw.answers.placing.node_trials import NodeTrials
 from podlaw.answers.placing.pod_identity import PodKey, bound_node, is_daemon, pod_key
 from podlaw.answers.placing.template_changes import differs_beyond_admission, is_made_from, is_same_template
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.names import workload_name
+from podlaw.manifests.pod_groups import has_ended
 from podlaw.manifests.subjects import POD, Owner, Subject
 
 _FINISHED: Final = ("Succeeded", "Failed")
@@ -35,6 +36,13 @@ class Replica(NamedTuple):
         """Whether the Pod goes away, whatever its template says."""
         return bool(at(self.pod, ("metadata", "deletionTimestamp")))
 
+    @property
+    def ordinal(self) -> int:
+        """The number of a Pod of a StatefulSet; -1 if its name has none."""
+        _, name = pod_key(self.pod)
+        number = name.rpartition("-")[2]
+        return int(number) if number.isdecimal() else -1
+
 
 class RunningReplicas:
     """The Pods on the nodes, by their workloads."""
@@ -49,6 +57,21 @@ class RunningReplicas:
                 if _runs_on(pod, node):
                     for workload in _find_workloads(pod):
                         self._by_workload[workload].setdefault(pod_key(pod), Replica(pod, node))
+
+        # The files may also have Pods of Nodes that they lack.
+        pods = trials.list_plain_pods()
+        pods += [pod for node in nodes.by_name.values() for pod in node.pods]
+        self._bound_but_unready: dict[_WorkloadKey, set[PodKey]] = defaultdict(set)
+        for pod in filter(_is_bound_but_unready, pods):
+            for workload in _find_workloads(pod):
+                self._bound_but_unready[workload].add(pod_key(pod))
+
+    def count_waiting(self, template: Subject) -> int:
+        """Return how many Pods of a stored workload may be pending: they are neither ready nor known to be bound."""
+        owner = template.owner
+        if owner is None or not text_at(owner.value, "metadata", "uid"):
+            return 0
+        return max(owner.unready - len(self._bound_but_unready[template.object_key]), 0)
 
     def find(self, subject: Subject) -> list[Replica]:
         """Return the running Pods of a template. If a workload has several templates, its Pods do not say which."""
@@ -69,7 +92,11 @@ class RunningReplicas:
 
         def is_outdated(replica: Replica) -> bool:
             if stored := self._stored_templates.find(replica.pod):
-                return not is_same_template(stored, owner.template)
+                if is_same_template(stored, owner.template):
+                    return False
+                # A DaemonSet starts no new Pod on a Node that has got a taint.
+                if not is_daemon(template) or runs_on(template.value, replica.node.manifest):
+                    return True
             # A DaemonSet rewrites the affinity and tolerations of its Pods. If they do not grow, each keeps its room.
             if not is_daemon(template) and _shows_edit(replica, template, owner):
                 return True
@@ -106,6 +133,14 @@ def at_current_scale(owner: Owner, running: list[Replica]) -> Owner:
 def _runs_on(pod: Any, node: Node) -> bool:
     is_bound = bool(node.name) and bound_node(pod) == node.name
     return is_bound and text_at(pod, "status", "phase") not in _FINISHED
+
+
+def _is_bound_but_unready(pod: Any) -> bool:
+    if not bound_node(pod) or has_ended(pod) or at(pod, ("metadata", "deletionTimestamp")):
+        return False
+    # If an export lacks the condition, its running Pods may be the ready ones.
+    conditions = {text_at(one, "type"): text_at(one, "status") for one in items_at(pod, "status", "conditions")}
+    return conditions.get("Ready") == "False" or text_at(pod, "status", "phase") == "Pending"
 
 
 def _find_workloads(pod: Any) -> Iterator[_WorkloadKey]:

@@ -5,13 +5,12 @@ from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from math import ceil
 from operator import sub
-from typing import Any, Final
+from typing import Final
 
 from podlaw.answers.placing.known_nodes import Node
 from podlaw.answers.placing.node_filling import NodeSearch
 from podlaw.answers.placing.node_room import SharedRoom, requested_in, to_numbers
 from podlaw.answers.placing.node_trials import NodeTrials
-from podlaw.answers.placing.pod_identity import pod_key
 from podlaw.answers.placing.rolling_update import Amounts, Host, OldPod, RollingUpdate, count_places
 from podlaw.answers.placing.running_replicas import Replica
 from podlaw.engine.values.quantity import parse
@@ -51,9 +50,10 @@ class UpdatePlanner:
 
     def _describe_own_nodes(self, owner: Owner, old: Sequence[Replica], kept: Sequence[Replica]) -> dict[str, Host]:
         old_pods = defaultdict(list)
-        for pod, node in old:
+        for replica in old:
+            pod, node = replica
             requests = self._to_amounts(to_numbers(self._trials.find_requests(node, pod)))
-            old_pods[node.name].append(OldPod(requests, _find_ordinal(pod) if owner.kind == _STATEFUL_SET else 0))
+            old_pods[node.name].append(OldPod(requests, replica.ordinal + 1 if owner.kind == _STATEFUL_SET else 0))
         new_pods = Counter(replica.node.name for replica in kept)
 
         selected = {node.name for node in self._nodes}
@@ -93,9 +93,3 @@ class UpdatePlanner:
 
     def _to_amounts(self, by_resource: Mapping[str, Fraction]) -> Amounts:
         return tuple(ceil(by_resource.get(resource, 0) * _MILLI) for resource in self._requests)
-
-
-def _find_ordinal(pod: Any) -> int:
-    _, name = pod_key(pod)
-    number = name.rpartition("-")[2]
-    return int(number) + 1 if number.isdecimal() else 0

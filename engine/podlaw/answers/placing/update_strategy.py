@@ -3,6 +3,7 @@
 from typing import NamedTuple
 
 from podlaw.answers.placing.shipped_questions import ask_shipped_rules
+from podlaw.manifests.json_path import at, items_at
 from podlaw.manifests.subjects import Owner
 
 
@@ -18,6 +19,15 @@ def find_strategy(owner: Owner) -> Strategy:
     update = {"workload": owner.manifest, "replicas": owner.wanted}
     conclusions = ask_shipped_rules("updateStrategy", {"plannedUpdate": update})
     return Strategy(conclusions.get("extraPods", 0), conclusions.get("unavailablePods", owner.wanted))
+
+
+def find_pinned_ordinals(owner: Owner) -> range:
+    """Return the numbers of the Pods that an update replaces, and that a volume may tie to their nodes."""
+    claims = [at(volume, ("persistentVolumeClaim",)) for volume in items_at(owner.template, "spec", "volumes")]
+    claims += items_at(owner.value, "spec", "volumeClaimTemplates")
+    update = {"workload": owner.manifest, "replicas": owner.wanted, "hasClaims": any(claims)}
+    conclusions = ask_shipped_rules("updateStrategy", {"plannedUpdate": update})
+    return range(conclusions.get("firstPinnedOrdinal", 0), conclusions.get("lastPinnedOrdinal", -1) + 1)
 
 
 def needs_extra_pod(owner: Owner) -> bool:

@@ -3,7 +3,9 @@
 from typing import Final
 
 from podlaw.answers.placing.node_room import TOGETHER
+from podlaw.answers.placing.pod_identity import pod_key
 from podlaw.answers.placing.rolling_update import Ending, RollingUpdate
+from podlaw.answers.placing.running_replicas import Replica
 from podlaw.answers.placing.update_strategy import Strategy
 from podlaw.manifests.subjects import Owner
 from podlaw.messages.topics import FindingTopic, topic_of
@@ -18,6 +20,15 @@ ON_RESUMING: Final = "The Deployment is paused, so this holds once it is resumed
 ADD_REVISIONS: Final = (
     "Its Pods differ from the template, by an edit or by a webhook: adding the {kind}s to the input settles which"
 )
+
+
+def describe_displaced(replica: Replica) -> str:
+    """Say that a Pod would have to leave the node of its volume, and what to do."""
+    _, name = pod_key(replica.pod)
+    return (
+        f"the update may get stuck: Pod {name} stops, but no longer fits on node {replica.node.name}, and its volume "
+        "may tie it to that node or zone. Make room there, or check that a node with room can attach the volume"
+    )
 
 
 def describe_ending(ending: Ending, update: RollingUpdate, owner: Owner, strategy: Strategy) -> str:

@@ -8,6 +8,7 @@ from google.protobuf.json_format import MessageToDict
 
 from podlaw.answers.answer import Answer
 from podlaw.answers.input_names import InputNames
+from podlaw.answers.placing.left_out import describe_left_out
 from podlaw.answers.placing.node_room import TOGETHER
 from podlaw.messages.findings import labelled
 from podlaw.messages.outcome import NOT_CHECKED_ON_NODE, UNUSABLE, remark_on_other_signals, unknown_to_report
@@ -44,6 +45,8 @@ def new_pod(answer: Answer, names: InputNames, *, has_assumed_usage: bool = Fals
     remarks = _finding_remarks(answer)
     if doubt := remark_on_other_signals(pod, names.cause):
         remarks.append(doubt)
+    if pod.fit.fits == pb.DECISION_YES and (left_out := describe_left_out(answer.subject)):
+        remarks.append(f"the fit was checked {left_out}")
     if pod.fit.is_node_empty:
         remarks.append("the node was taken as empty: --pods names the Pods on it")
 
