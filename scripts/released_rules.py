@@ -1,6 +1,7 @@
 """Records what the releases in ``tests/released`` offered.
 
 Copies of their rules do not count as house rules, and their words can be used even if they are internal today.
+Copies of their public definitions mean the shipped ones.
 """
 
 import json
@@ -11,7 +12,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from podlaw.engine import simulations
-from podlaw.engine.loading import house_rules
+from podlaw.engine.loading import house_rules, released_copies
 from podlaw.engine.loading.loader import load
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax import internal_words
@@ -29,15 +30,16 @@ def offered(tree: PolicyTree) -> Iterator[str]:
 
 
 def wrapped(value: object) -> str:
-    """Return JSON in long lines."""
-    text = json.dumps(value).replace("stage ", "stage\0")
+    """Return JSON in long lines, with sets as sorted lists."""
+    text = json.dumps(value, default=sorted).replace("stage ", "stage\0")
     return textwrap.fill(text, 120, break_on_hyphens=False).replace("\0", " ") + "\n"
 
 
 def main() -> None:
-    """Write the fingerprints of the rules, the digests of the rule sets, and the words."""
+    """Write the fingerprints of the rules and definitions, the digests of the rule sets, and the words."""
     fingerprints: set[str] = set()
     words: dict[str, set[str]] = {}
+    definitions: dict[str, dict[str, set[str]]] = {}
     digests = []
     for path in sorted(Path(__file__).resolve().parent.parent.glob("tests/released/*/rules.tar.xz")):
         with tempfile.TemporaryDirectory() as folder, tarfile.open(path) as archive:
@@ -46,11 +48,15 @@ def main() -> None:
         digests.append(simulations.rule_set_digests(tree))
         for part in (tree, *tree.parts.values()):
             fingerprints.update(map(house_rules.fingerprint, part.rules()))
+            by_name = definitions.setdefault(part.policy.name, {})
+            for rule_set, declared in released_copies.list_declarations(part.rule_sets.values()):
+                by_name.setdefault(declared.name, set()).add(released_copies.fingerprint(rule_set, declared))
             # 44580e0 could not be extended, and 13b3c2b only in its main policy.
             if path.parent.name != "44580e0" and (path.parent.name != "13b3c2b" or part is tree):
                 words.setdefault(tree.policy.name, set()).update(offered(part))
     simulations.RELEASED.write_text(wrapped(digests), "ascii")
     house_rules.RELEASED.write_text(wrapped(sorted(fingerprints)), "ascii")
+    released_copies.RELEASED.write_text(wrapped(definitions), "ascii")
     internal_words.RELEASED.write_text(wrapped({name: sorted(each) for name, each in words.items()}), "ascii")
 
 

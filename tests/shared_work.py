@@ -21,6 +21,7 @@ from podlaw.engine.loading.loader import tree_of
 from podlaw.engine.loading.parsed_files import ParsedFile, parse_file
 from podlaw.engine.loading.plain_data import from_data, to_data
 from podlaw.engine.loading.policy_tree import PolicyTree
+from podlaw.engine.loading.released_copies import Dropping
 from podlaw.engine.precompilation import precompile
 from podlaw.engine.syntax import rule_files as reading
 from podlaw.engine.syntax.rule_files import RuleFile, RuleFiles, rule_files
@@ -115,10 +116,10 @@ def sharing(folder: Path) -> Iterator[None]:
     def shared_parse(file: RuleFile) -> ParsedFile:
         return parsed(file) if file.data in shipped else parse_other(file)
 
-    def shared_tree(files: RuleFiles, given: Cache) -> PolicyTree:
+    def shared_tree(files: RuleFiles, given: Cache, dropping: Dropping = Dropping.PUBLIC) -> PolicyTree:
         if given is not entries:
-            return tree(files, given)
-        return tree_of(files, shared_parse)
+            return tree(files, given, dropping)
+        return tree_of(files, shared_parse, dropping=dropping)
 
     with pytest.MonkeyPatch.context() as changed:
         changed.setenv("XDG_CACHE_HOME", str(folder))

@@ -87,10 +87,30 @@ def test_a_fix_keeps_to_the_bounds_of_its_tier(run, selector):
 
 
 @pytest.mark.parametrize(
-    ("tier", "closing"), [("web", "Checked against LimitRange web."), ("none", "No LimitRange was applied")]
+    ("tier", "closing"),
+    [("web", "Checked against LimitRange web."), ("none", "For 1 object, no LimitRange of its namespace applies.")],
 )
 def test_the_end_names_only_those_that_apply(run, selector, tier, closing):
     assert closing in run("evaluate", selector, [BATCH, WEB, pod(tier)]).out
+
+
+def test_the_end_tells_skipped_limit_ranges_from_missing_ones(run, selector):
+    elsewhere = pod("web") | {"metadata": {"name": "app", "namespace": "other"}}
+    shown = run("evaluate", selector, [WEB, deployment("web"), pod("none"), elsewhere]).out
+    assert "web; for 1 object, no LimitRange of its namespace applies; no LimitRange or quota was found for 1" in shown
+    assert "add one" not in run("evaluate", selector, [WEB, pod("none")]).out
+    assert "add one" in run("evaluate", selector, [WEB, elsewhere]).out
+
+
+def test_a_claim_is_checked_against_every_limit_range(run, selector):
+    bounds = limit_range("web", type="PersistentVolumeClaim", max={"storage": "5Gi"})
+    spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "6Gi"}}}
+    claim = pod("batch") | {"kind": "PersistentVolumeClaim", "spec": spec}
+    assert "LimitRange web allows at most 5Gi" in run("evaluate", selector, [bounds, claim]).out
+
+
+def test_the_check_lists_what_is_replaced(podlaw, selector):
+    assert "; replaced or switched off there:\n  appliesTo " in podlaw("rules", "check", selector).out
 
 
 def test_explain_lists_those_that_apply(run, selector):

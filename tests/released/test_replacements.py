@@ -6,28 +6,15 @@ import shutil
 from pathlib import Path
 
 import pytest
-import yaml
 
 from podlaw.engine import Policy
 from tests.places import ROOT, RULES
+from tests.released.copying import BEFORE_REPLACE, list_public
 from tests.rule_folders import write
 
 pytestmark = pytest.mark.long
 
-BEFORE_REPLACE = "13b3c2b", "44580e0", "28000ff", "9dbc305", "3e3239d"
 RECOMMENDED = "qosClassOf", "computedClass", "storageBudget", "oomScoreOfRequest", "isProtected"
-
-
-def list_public(rules):
-    """Yield the subfolder, the name and the parameters of each public definition."""
-    for file in sorted(rules.rglob("*.yaml")):
-        top = file.relative_to(rules).parts[0]
-        if top in ("diagnosis", "fixes") or file.name.endswith(("retired.yaml", ".examples.yaml")):
-            continue
-        document = yaml.load(file.read_bytes(), yaml.CBaseLoader)  # noqa: S506
-        for name, entry in document.get("define", {}).items():
-            if entry.get("internal", document.get("internal")) != "true":
-                yield top if top in ("node", "namespace") else ".", name, tuple(entry.get("given", {}).items())
 
 
 @pytest.fixture(scope="module")

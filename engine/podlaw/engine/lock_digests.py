@@ -19,11 +19,15 @@ import hashlib
 import json
 from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 from typing import Any, Final
 
 from podlaw.engine.codegen.digest import summary
 from podlaw.engine.loading.parsed_files import SCHEMAS, parse_file
 from podlaw.engine.loading.policy_tree import PolicyTree
+from podlaw.engine.loading.released_copies import Dropping
+from podlaw.engine.loading.replacing import explained_rules
+from podlaw.engine.loading.shadowing import used_words
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.rule_files import MANIFEST, RuleFiles
 from podlaw.engine.syntax.rule_tree import RuleSet, Source
@@ -71,20 +75,29 @@ def digest_as_written(policy: Policy, files: RuleFiles) -> Versions:
     return {POLICY: policy_entry, **versions}
 
 
-def digest_as_merged(policy: Policy, files: RuleFiles, recorded: Versions | None = None) -> Versions:
+def digest_as_merged(
+    policy: Policy, files: RuleFiles, recorded: Versions | None = None, dropping: Dropping = Dropping.PUBLIC
+) -> Versions:
     """Return the lock of a folder in the way of releases before 0.7.0.
 
     ``recorded`` is the stored lock. A rule set that matches it as written is hashed as written: none of its names
     clashed when the lock was made, even if one clashes with the shipped rules of today.
+
+    ``dropping`` says which unedited copies that release left out: all, if they were copied from it.
     """
     main = policy.rules.tree
-    versions = _digest_extended_folders(files, digest_as_merged)
+    if files.extends_shipped and dropping is not Dropping.PUBLIC:
+        main = policy.rules.merge_again(dropping)
+    versions = _digest_extended_folders(files, partial(digest_as_merged, dropping=dropping))
     to_hash: list[Any] = [entry["digest"] for entry in versions.values()]
     as_written_by_file = _find_recorded_as_written(main, files, recorded) if recorded and main.extends else {}
+    written = _parse_rule_sets(files) if dropping is Dropping.ALL else []
 
     for tree in (main, *main.parts.values()):
         for rule_set in sorted(tree.own_rule_sets, key=lambda rule_set: unqualified(rule_set.name)):
             own_parts = _keep_own_parts(rule_set, tree)
+            if dropping is Dropping.ALL and not tree.is_own(rule_set.place.file):
+                own_parts = _restore_copied_rules(own_parts, written)
             entry = _make_entry(as_written_by_file.get(rule_set.place.file, own_parts))
             to_hash.append(entry["digest"])
             if tree.is_own(rule_set.place.file):  # replaced rules keep the version of the shipped rule set
@@ -163,6 +176,19 @@ def _keep_own_parts(rule_set: RuleSet, tree: PolicyTree) -> RuleSet:
         definitions=tuple(item for item in rule_set.definitions if tree.is_own(item.place.file)),
         tables=tuple(table for table in rule_set.tables if tree.is_own(table.place.file)),
     )
+
+
+def _restore_copied_rules(merged: RuleSet, written: list[RuleSet]) -> RuleSet:
+    """Undo what later releases do to copied rules: they reorder them, and add fields and the labels of sort keys."""
+    merged_by_place = {rule.place: rule for rule in merged.rules}
+    rules = []
+    for rule_set in written:
+        for rule in explained_rules(rule_set):
+            if merged_rule := merged_by_place.get(rule.place):
+                # The name of an edited definition had its prefix in that release too.
+                has_prefix = any(word != unqualified(word) for word in used_words(merged_rule))
+                rules.append(merged_rule if has_prefix else rule)
+    return replace(merged, rules=tuple(rules))
 
 
 def _stage_and_rule_set(source: Source) -> tuple[str, str]:

@@ -21,10 +21,12 @@ class Contents:
     version: str = ""
     also_serves: tuple[str, ...] = ()
     """The earlier policy versions whose callers this folder answers, too."""
+    disabling_replacements: tuple[str, ...] = ()
+    """A message for each replacement that switches rules off."""
 
 
 def log_losses(now: Sequence[Contents], before: Sequence[Contents]) -> None:
-    """Warn about unparsed files, simulations, versions that two folders serve, and rule sets that are gone.
+    """Warn about unparsed files, simulations, versions that two folders serve, and rules that are off or gone.
 
     ``now`` has the folders just loaded, the default one first; ``before`` has those of the previous load.
     """
@@ -34,6 +36,8 @@ def log_losses(now: Sequence[Contents], before: Sequence[Contents]) -> None:
             log_event("file not parsed", logging.WARNING, message=message)
         if contents.simulations:
             log_event("simulation", logging.WARNING, folder=contents.folder, changes=", ".join(contents.simulations))
+        for message in contents.disabling_replacements:
+            log_event("rules switched off", logging.WARNING, message=message)
 
         default = now[0]
         if contents is not default and contents.version in default.also_serves:

@@ -1,4 +1,4 @@
-"""Finds house rules that run on creation and read the object's status, which is still empty then."""
+"""Finds house rules and replacements that run on creation and read the object's status, which is still empty then."""
 
 from collections.abc import Iterator
 
@@ -6,6 +6,7 @@ from podlaw.authoring.variations import trees
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.errors import Problem
 from podlaw.engine.loading.policy_tree import PolicyTree
+from podlaw.engine.replacement_checks import list_replacements
 from podlaw.engine.syntax.facts import FactSchema, Field, reached
 from podlaw.engine.syntax.rule_tree import Definition, Rule
 
@@ -24,6 +25,12 @@ def status_hints(tree: PolicyTree) -> Iterator[Problem]:
         if tree.is_own(source.rule.place.file):
             yield from _check_rule(source.rule, own_definitions, status_fields)
 
+    for replacement in list_replacements(tree):
+        # What the original reads too is meant for stored objects.
+        added = {name for _, name in replacement.reads}
+        added_fields = {written: field for written, field in status_fields.items() if field.name in added}
+        yield from _check_rule(replacement.definition, own_definitions, added_fields)
+
 
 def _find_status_fields(schema: FactSchema) -> dict[str, Field]:
     """Return the fields in the status of the objects that get admitted, by ``INPUT.FIELD``."""
@@ -38,8 +45,10 @@ def _find_status_fields(schema: FactSchema) -> dict[str, Field]:
     return fields
 
 
-def _check_rule(rule: Rule, definitions: dict[str, Definition], status_fields: dict[str, Field]) -> Iterator[Problem]:
-    """Yield the hints about a rule, including any of the ``definitions`` that it uses."""
+def _check_rule(
+    rule: Rule | Definition, definitions: dict[str, Definition], status_fields: dict[str, Field]
+) -> Iterator[Problem]:
+    """Yield the hints about a rule or replacement, including any of the ``definitions`` that it uses."""
     words = reached(words_in(rule), lambda name: words_in(definitions[name]) if name in definitions else ())
     used_definitions = [definitions[name] for name in words & definitions.keys()]
     nodes = [node for expression in trees((rule, *used_definitions)) for node in expression.walk()]

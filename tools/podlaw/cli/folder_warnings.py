@@ -29,7 +29,7 @@ def warn_of_folders(options: argparse.Namespace) -> bool:
             unparsed.update(unparsed_files(folder, files))
             if files.extends and "filename" in options:  # the command answers about manifests
                 other_warnings += _input_warnings(folder, files)
-            other_warnings += _simulation_warnings(files)
+            other_warnings += _change_warnings(files)
 
     write_errors(f"warning: {warning}" for warning in (*sorted(unparsed), *dict.fromkeys(other_warnings)))
     return bool(unparsed)
@@ -49,12 +49,15 @@ def _input_warnings(folder: Path, files: RuleFiles) -> list[str]:
     return [str(replace(problem, message=f"{problem.message}: {_UNSUPPLIED}", hint="")) for problem in problems]
 
 
-def _simulation_warnings(files: RuleFiles) -> list[str]:
-    """Return a warning if a folder has other rules for what Kubernetes does."""
+def _change_warnings(files: RuleFiles) -> list[str]:
+    """Return warnings if a folder has other rules for what Kubernetes does, or a replacement switches rules off."""
     from podlaw.engine import Policy
 
-    names = ", ".join(Policy.trusting(files).rules.described_simulations())
-    return [f"this is a simulation: {files.folder} changes Kubernetes' rules: {names}"] if names else []
+    rules = Policy.trusting(files).rules
+    warnings = []
+    if names := ", ".join(rules.described_simulations()):
+        warnings.append(f"this is a simulation: {files.folder} changes Kubernetes' rules: {names}")
+    return [*warnings, *map(str, rules.disabling_replacements())]
 
 
 def _named_folders(options: argparse.Namespace) -> list[Path | None]:

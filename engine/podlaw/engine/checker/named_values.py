@@ -1,7 +1,7 @@
 """Rewrites definitions without their named values, for the code generator and the cache key."""
 
 from collections import Counter
-from collections.abc import Container, Iterator
+from collections.abc import Container, Iterator, Mapping
 from dataclasses import replace
 
 from podlaw.engine.checker.base import CheckedDefinition
@@ -42,10 +42,15 @@ def _list_uses(term: Term, *, is_in_loop: bool = False) -> Iterator[str]:
         yield from _list_uses(subterm, is_in_loop=is_in_loop or is_repeated)
 
 
-def write_out(term: Term, kept_slots: Container[str] = ()) -> Term:
-    """Return a term with the value of each name in its place, except for the names that are kept."""
+def write_out(term: Term, kept_slots: Container[str] = (), arguments: Mapping[str, Term] | None = None) -> Term:
+    """Return a term with the value of each name in its place, except for the names that are kept.
+
+    ``arguments`` has the values of parameters, by slot.
+    """
+    if arguments and term.operation == "variable" and term.data in arguments:
+        return replace(arguments[term.data], optional=term.optional)
     if term.definition is not None:
-        value = write_out(term.definition, kept_slots)
+        value = write_out(term.definition, kept_slots, arguments)
         if term.data in kept_slots:
             return replace(term, definition=value)
         # The place of use can know more: that the value is present, or the type of `[]`.
@@ -54,13 +59,13 @@ def write_out(term: Term, kept_slots: Container[str] = ()) -> Term:
         return term
 
     def write_out_clause(clause: Term | None) -> Term | None:
-        return None if clause is None else write_out(clause, kept_slots)
+        return None if clause is None else write_out(clause, kept_slots, arguments)
 
-    parts = tuple(write_out(subterm, kept_slots) for subterm in term.parts)
+    parts = tuple(write_out(subterm, kept_slots, arguments) for subterm in term.parts)
     loops = tuple(
         Loop(
             loop.name,
-            write_out(loop.source, kept_slots),
+            write_out(loop.source, kept_slots, arguments),
             loop.running,
             write_out_clause(loop.running_of),
             write_out_clause(loop.running_where),

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 
 from podlaw.engine.loading.extension import OWN, extended
 from podlaw.engine.loading.parsed_files import ParsedFile
+from podlaw.engine.loading.released_copies import Dropping
 from podlaw.engine.loading.replacing import SwitchedOff
 from podlaw.engine.loading.shadowing import FACTS, Shadows
 from podlaw.engine.loading.subpolicy_extension import take_additions
@@ -29,6 +30,7 @@ class Merged:
     """For each added folder, the names that were renamed because they clash; see ``shadowing.py``."""
     simulates: bool = True
     """Whether folders may change the rules that say what Kubernetes does."""
+    dropping: Dropping = Dropping.NONE
 
     def add(self, added: Mapping[str, ParsedFile], of_subpolicies: Iterable[ParsedFile] = ()) -> None:
         """Add the files of a folder, whose keys begin with ``OWN``."""
@@ -36,7 +38,11 @@ class Merged:
         self.earlier_facts[folder_of(manifest.place.file)] = self.files[FACTS].node
 
         merged, switched_off = extended(
-            {**self.files, **added}, self.shadows, simulates=self.simulates, of_subpolicies=of_subpolicies
+            {**self.files, **added},
+            self.shadows,
+            simulates=self.simulates,
+            of_subpolicies=of_subpolicies,
+            dropping=self.dropping,
         )
         self.switched_off += switched_off
 

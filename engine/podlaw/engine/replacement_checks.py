@@ -1,0 +1,80 @@
+"""Lists the replacements of a folder, and finds those that switch rules off.
+
+A rule does not run without each object that it reads, even through a definition. So if a replacement of ``appliesTo``
+reads ``oldPod``, no LimitRange applies to a new Pod.
+"""
+
+from collections.abc import Iterator
+
+from podlaw.engine.checker.checked_rules import CheckedRule
+from podlaw.engine.checker.replacement_reads import OriginalReads, Replacement, find_replacements
+from podlaw.engine.compiler import lower_needed, lower_policy
+from podlaw.engine.errors import Problem
+from podlaw.engine.loading.policy_tree import PolicyTree
+from podlaw.engine.syntax.minors import distinct, unlike
+
+
+def list_replacements(tree: PolicyTree) -> Iterator[Replacement]:
+    """Yield the replacements of a policy or subpolicy for all Kubernetes versions, without their users."""
+    if not tree.replacements:
+        return
+    definitions = [definition for rule_set in tree.visible_rule_sets for definition in rule_set.definitions]
+    for minor in distinct(tree.policy.minors, definitions):
+        lowered = lower_policy(tree.with_rules(()), minor, definitions=sorted(tree.replacements))
+        yield from find_replacements(lowered.checker, ())
+
+
+def find_disabling_replacements(main: PolicyTree) -> list[Problem]:
+    """Return a problem for each object that a replacement needs, and without which one of its users used to run."""
+    problems: dict[tuple[object, str], Problem] = {}
+    for tree in (main, *main.parts.values()):
+        if not any(replacement.needs for replacement in list_replacements(tree)):
+            continue  # this saves lowering all rules
+        for minor in unlike(tree.policy.minors, tree.visible_rule_sets):
+            for replacement, name, rule in _find_disabled_rules(tree, minor, is_subpolicy=tree is not main):
+                problems.setdefault((replacement.definition.place, name), _describe(replacement, name, rule))
+    return sorted(problems.values())
+
+
+def _find_disabled_rules(
+    tree: PolicyTree, minor: str, *, is_subpolicy: bool
+) -> Iterator[tuple[Replacement, str, CheckedRule]]:
+    """Yield each replacement with an object that it needs, and a rule that no longer runs without that object."""
+    lowered = lower_needed(tree, minor, None, "")
+    originals = OriginalReads(lowered.checker)
+
+    at_hand: dict[int, set[str]] = {}  # by rule, the objects that a request had whenever it took effect
+    at_hand_with_notes: dict[str, set[str]] = {}
+    for rule in lowered.rules:
+        objects = _find_required_inputs(tree, rule.stage, is_subpolicy=is_subpolicy)
+        objects |= originals.completed(rule).shape.inputs
+        for binding in rule.shape.bindings:
+            if binding.source.operation == "notes":
+                objects |= at_hand_with_notes.get(binding.source.data, set())
+        for kind, name in rule.writes:
+            if kind == "notes":
+                at_hand_with_notes[name] = objects & at_hand_with_notes.get(name, objects)
+        at_hand[id(rule)] = objects
+
+    for replacement in find_replacements(lowered.checker, lowered.rules):
+        for rule in replacement.users:
+            for name in replacement.needs - at_hand[id(rule)]:
+                yield replacement, name, rule
+
+
+def _find_required_inputs(tree: PolicyTree, stage_name: str, *, is_subpolicy: bool) -> set[str]:
+    """Return the inputs that every request for a stage must have. Only questions require any."""
+    is_for_questions = any(stage.for_questions for stage in tree.policy.stages if stage.name == stage_name)
+    needs = [set(question.needs) for question in tree.policy.questions if stage_name in question.stages]
+    if needs and (is_subpolicy or is_for_questions):
+        return set.intersection(*needs)
+    return set()
+
+
+def _describe(replacement: Replacement, name: str, rule: CheckedRule) -> Problem:
+    message = (
+        f"this replacement of `{replacement.name}` reads `{name}`, so in a request without one, "
+        f"it switches off every rule that uses it, such as {rule.rule.finding(rule.rule_set.name)}"
+    )
+    hint = f"remove `{name}` from it and its helpers, or replace the rule instead: see docs/extending.md"
+    return replacement.definition.place.problem(message, hint)
