@@ -64,6 +64,7 @@ class _Cluster:
     """What the reviewer of the webhook knows of a cluster and of its workers."""
 
     kubernetes = "v1.35.4"
+    emulation_notice = ""
     is_complete = True
     modes = Modes()
     age = 0
