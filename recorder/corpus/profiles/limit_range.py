@@ -121,6 +121,7 @@ def _ratios() -> Iterator[Named]:
     yield "at-the-bound", under(pod_of("cpu=250m / cpu=1"), each)
     yield "just-above", under(pod_of("cpu=250m / cpu=1001m"), each)
     yield "above-by-less-than-a-thousandth", under(pod_of("memory=4Gi / memory=8193Mi"), _item(ratio="memory=2"))
+    yield "one-byte-above", under(pod_of("memory=1Gi / memory=2147483649"), _item(ratio="memory=2"))
     yield "one-thousandth-is-not-zero", under(pod_of("/ cpu=1m"), each)
     yield "no-request", under(pod_of(), each)
     yield "request-of-zero", under(pod_of("cpu=0 / cpu=1"), each)

@@ -40,8 +40,12 @@ _REALISTIC: Final = {
 }
 """By profile: its further random inputs, their number in each version, and the resources that containers can gain."""
 
-_FIRST_VERSION: Final = {"disks/git-repo": "1.38", "disks/request-beside-pod-level-resources": "1.38"}
-"""Inputs that came later. The cases of a released version stay as they are, so that conforming programs still do."""
+_FIRST_VERSION: Final = {
+    "disks/git-repo": "1.38",
+    "disks/request-beside-pod-level-resources": "1.38",
+    "ratios/one-byte-above": "1.38",
+}
+"""Inputs that came later. Earlier versions keep their cases, so that programs which conform for them still do."""
 
 _ATTEMPTS: Final = 200
 
