@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: fix-advice
-version: 0.7.0
+version: 0.7.1
 about: >-
   What people must know before they apply a fix: its risks, what would do instead, and the quota that all replicas need.
   A cut is a change after which a container may get less.
@@ -96,7 +96,7 @@ rules:
   let:
     largest: >-
       max of quantity(other.observed) otherwise 0 for other in fix.rejections
-      where other.name = finding.name and other.resource = finding.resource and other.scope = finding.scope
+      where other.name = finding.name and other.resource = finding.resource and other.isAboutTotal = finding.isAboutTotal
     field: if finding.isRatio then "maxLimitRequestRatio" else "max"
     amount: (if finding.isRatio then text(value(largest)) else toType(finding.resource, largest otherwise 0)) otherwise ""
     request: toType(finding.resource, quantity(finding.observed) otherwise 0)
@@ -115,7 +115,7 @@ rules:
         changes: [{side: limits, resource: cpu, direction: lower, old: 3}]
         rejections:
         - {name: resource-requirements/request-within-limit, resource: cpu, observed: "3"}
-        - {name: limit-range/maximum, limitRange: a, resource: cpu, observed: 800m}
+        - {name: limit-range/maximum, limitRange: a, resource: cpu, observed: 800m, at: "spec.containers[0].resources.limits[cpu]"}
         - {name: limit-range/maximum, limitRange: b, resource: cpu, observed: 500m}
         - {name: limit-range/maximum, limitRange: a, resource: cpu, observed: "7", at: "the sum of limits[cpu]"}
         - {name: limit-range/limit-to-request-ratio, limitRange: a, resource: cpu, observed: "8.5"}
@@ -149,7 +149,7 @@ rules:
   about: Without a default, a higher maximum becomes the limit and the request of every container that sets none.
   source: v1.SetDefaults_LimitRangeItem
   for each:
-    finding: fix.rejections where finding.name = "limit-range/maximum" and finding.scope is empty
+    finding: fix.rejections where finding.name = "limit-range/maximum" and not finding.isAboutTotal
     range: fix.ranges where range.name = finding.limitRange
   when: >-
     any bounds in range.items
@@ -163,7 +163,7 @@ rules:
       fix:
         rejections:
         - {name: limit-range/maximum, limitRange: a, item: "0", resource: cpu, bound: "2"}
-        - {name: limit-range/maximum, limitRange: a, resource: cpu, bound: "9", at: "the sum of limits[cpu]"}
+        - {name: limit-range/maximum, limitRange: a, resource: cpu, bound: "9", at: "a total in other words"}
         - {name: limit-range/maximum, limitRange: a, resource: memory, bound: 1Gi}
         - {name: limit-range/maximum, limitRange: a, resource: ephemeral-storage, bound: 1Gi}
         - {name: limit-range/maximum, limitRange: b, resource: cpu, bound: "3"}
@@ -368,10 +368,14 @@ define:
     about: The changes after which a container may get less.
     given: {result: Fix}
     is: list of edit for edit in result.changes where edit.isCut
+  isAboutTotal:
+    about: Whether a rejection is about a total of the Pod. Unlike a single amount, a total has no path in the object.
+    given: {finding: Rejection}
+    is: finding.at is not empty and not startsWith(finding.at, "spec.")
   scope:
     about: The words for the item of a LimitRange that limits whole Pods.
     given: {finding: Rejection}
-    is: if startsWith(finding.at, "the sum") then "for Pods " else ""
+    is: if finding.isAboutTotal then "for Pods " else ""
   remainsUnderWiderLimits:
     about: Whether only a cut is known to solve a rejection.
     given: {finding: Rejection, result: Fix}
@@ -389,4 +393,4 @@ define:
     let:
       number: quantity(finding.bound)
       bound: if finding.isRatio and number is present then message "{amount(number)} times the request" else finding.bound
-    is: bound + (if finding.scope is empty then "" else " for the whole Pod")
+    is: bound + (if finding.isAboutTotal then " for the whole Pod" else "")

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: local-storage-report
-version: 0.9.1
+version: 0.9.2
 about: >-
   A report on the local storage of each running Pod: what its limit and its usage consist of, how much space is left, and what to
   change. It explains the checks of local-storage.yaml, and evicts nothing itself.
@@ -110,7 +110,7 @@ define:
   isDisk:
     about: Whether a volume counts as local storage.
     given: {pod: Pod, name: text}
-    is: 'whatIs(pod, name) in ["an emptyDir on disk", "files of a ConfigMap", "a repository"]'
+    is: any volume in pod.countedVolumes where volume.name = name and volume.hostPath is absent
   whatIs:
     about: The type of a volume, as far as local storage is concerned.
     given: {pod: Pod, name: text}
