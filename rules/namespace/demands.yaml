@@ -297,7 +297,9 @@ define:
   # What Pods and claims need
   usage:
     internal: false
-    about: What a Pod or claim adds to the ResourceQuotas and to the whole namespace.
+    about: >-
+      What a Pod or claim adds to the ResourceQuotas and to the whole namespace. From 1.38, it changes as `quotaUsage` and
+      `podRequests` do, but keys such as /limits.memory keep the declared sum.
     given: {template: Template}
     let:
       # A key without the name of a quota, such as /requests.cpu, stands for the whole namespace.

@@ -18,7 +18,11 @@ notes:
   demands: {type: list of Demand, internal: true, about: What each object needs.}
 
 conclusions:
-  quotaNeeds: {type: list of QuotaNeed, about: What the namespace needs of each resource.}
+  quotaNeeds:
+    type: list of QuotaNeed
+    about: >-
+      What the namespace needs of each resource. From 1.38, the rows change as `usage` does, and a pod-level amount frees containers
+      only from that amount.
   smallestPods: {type: list of ResizedPod, internal: true, about: The smallest Pods that VerticalPodAutoscalers can make.}
   largestPods: {type: list of ResizedPod, internal: true, about: The largest ones.}
 
@@ -243,10 +247,18 @@ kinds:
         path: object.spec.terminationGracePeriodSeconds
         reading: number or text
         about: How long it may take to end.
-      podRequests: {type: quantities, path: podRequests, about: "The requests of the whole Pod, with its overhead."}
-      podLimits: {type: quantities, path: podLimits, about: Its limits.}
+      podRequests:
+        type: quantities
+        path: podRequests
+        about: The requests of the whole Pod, with its overhead. From 1.38, without swap and pids, which no valid Pod requests.
+      podLimits: {type: quantities, path: podLimits, about: "The limits that it declares, even if one container has none."}
       copies: {type: int64, path: copies, about: How many of it the workload asks for.}
-      quotaUsage: {type: quantities, path: quotaUsage, about: "What it adds to the ResourceQuotas, by key."}
+      quotaUsage:
+        type: quantities
+        path: quotaUsage
+        about: >-
+          What it adds to the ResourceQuotas, by key. From 1.38, a quota counts no partial sum of cpu or memory limits, so cap
+          `podLimits`.
       rejection: {type: text, path: rejection, about: The name of the finding that rejects it. Empty if it is admitted.}
       defaults: {type: list of Default, path: defaults, about: The amounts that LimitRanges have filled in.}
       errors: {type: list of Error, path: errors, internal: true, about: Why it would be rejected without LimitRanges.}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: cgroups
-version: 0.3.3
+version: 0.3.4
 about: >-
   The cgroup values of a Pod and of its containers. Shares and weights divide the CPU between containers. Quotas and
   memory.max are limits; the Pod has them only if all of its containers are limited.
@@ -10,7 +10,7 @@ rules:
   source: cm.ResourceConfigForPod
   let:
     cpuRequest: milliValue(pod.requestsOfPod["cpu"] otherwise 0)
-    cpuLimit: milliValue(pod.limitsOfPod["cpu"] otherwise 0)
+    cpuLimit: milliValue(asEnforced(pod.limitsOfPod, pod)["cpu"] otherwise 0)
     shares: 'if pod.class in ["Guaranteed", "Burstable"] then sharesOf(cpuRequest) else 2'
     isCpuLimited: pod.class = "Guaranteed" or (pod.class = "Burstable" and isCapped(pod, "cpu"))
   conclude:
@@ -128,7 +128,7 @@ define:
     given: {pod: Pod}
     let:
       isLimited: pod.class = "Guaranteed" or (pod.class = "Burstable" and isCapped(pod, "memory"))
-    is: if isLimited then value(pod.limitsOfPod["memory"] otherwise 0) else absent
+    is: if isLimited then value(asEnforced(pod.limitsOfPod, pod)["memory"] otherwise 0) else absent
   hugePages:
     about: Bytes of huge pages by page size, from the requests. Different spellings of one size are added.
     given: {pod: Pod}
@@ -227,7 +227,7 @@ define:
   memoryLimit:
     about: The memory limit of the Pod in bytes.
     given: {pod: Pod}
-    is: value(pod.limitsOfPod["memory"] otherwise 0)
+    is: value(asEnforced(pod.limitsOfPod, pod)["memory"] otherwise 0)
   highFor:
     about: The memory.high of a container.
     given: {pod: Pod, container: Container}

@@ -61,6 +61,6 @@ tables:
 define:
   class:
     internal: false
-    about: The QoS class of a Pod.
+    about: The QoS class of a Pod. It follows `computedClass`, which changes in 1.37 and 1.38.
     given: {pod: Pod}
     is: if pod.qosClass is not empty then pod.qosClass else pod.computedClass

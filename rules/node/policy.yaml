@@ -19,6 +19,7 @@ shares:
 - podLevelLimits
 - limitsBeforeOverhead
 - limitedResources
+- asEnforced
 - computedClass
 - classReason
 - storageBudget
@@ -41,7 +42,7 @@ shares:
 questions:
 - question: totals
   about: The requests, the limits and the QoS class of a stored Pod, as the kubelet sees them.
-  stages: [kubeletSettings, totals]
+  stages: [kubeletSettings, totals, reportedLimits]
   needs: [pod]
   each: {pod: nodePods}
 - question: oomScore
@@ -233,3 +234,7 @@ stages:
 - stage: kubeletAdmission
   about: The kubelet decides which new Pods it admits.
   rulesets: [kubelet-admission]
+- stage: reportedLimits
+  internal: true
+  about: The answer leaves out the total limits that Kubernetes does not count.
+  rulesets: [reported-limits-on-node]

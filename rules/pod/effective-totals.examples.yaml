@@ -1,5 +1,7 @@
 examples of:
   totals:
+  - given: {container: {requests: {cpu: 1}, limits: {cpu: 2}}}
+    concludes: {podRequests: {cpu: 1}, podLimits: {cpu: 2}}
   - about: the limits are added up even if one container has none
     until: "1.38"
     given: {container: {limits: {memory: 1Gi}}, sidecar: {}}

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Literal, NamedTuple, TypeVar
 
 from podlaw.engine.values.minors import number
-from podlaw.engine.verdict import Finding, Firing, RuleReference, Verdict
+from podlaw.engine.verdict import PARTIAL_LIMITS, REPORTING_STAGE, Finding, Firing, RuleReference, Verdict
 
 _Item = TypeVar("_Item")
 Kind = Literal["outcome", "rejection", "value", "conclusion", "warning", "patch"]
@@ -112,6 +112,8 @@ def statements(verdict: Verdict) -> Iterator[Statement]:
         yield Statement("value", value.path, "removed", value.origin.rule)
 
     for name, conclusion in verdict.conclusions.items():
+        if name == PARTIAL_LIMITS:
+            continue  # it would repeat the change of the total limits
         if text := _format_conclusion(conclusion):
             yield Statement("conclusion", name, text)
     for name, patch in verdict.patches.items():
@@ -158,6 +160,8 @@ def _collect_effects(verdict: Verdict) -> dict[object, _Effect]:
     effects: dict[object, _Effect] = {}
     first_positions: dict[RuleReference, int] = {}
     for position, firing in enumerate(verdict.trace):
+        if firing.stage == REPORTING_STAGE:
+            continue  # no rule runs after it, so it causes no other change
         bindings = frozenset(firing.bindings.items())
         firing_key = firing.rule.finding, firing.effect, bindings, firing.target, firing.value
         effects[firing_key] = _Effect(position, firing.rule)

@@ -4,6 +4,7 @@ import json
 from collections.abc import Iterable, Mapping
 from typing import Any, Final
 
+from podlaw.engine.verdict import PARTIAL_LIMITS
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.state import NAMESPACE, ClusterState
@@ -25,6 +26,7 @@ def evaluated_template(subject: Subject, verdict: pb.Verdict, alone: pb.Verdict 
     rejections = rejections_among(verdict.findings)
     conclusions = verdict.conclusions
     amounts = json.loads(conclusions.more[AMOUNTS].json) if AMOUNTS in conclusions.more else ()
+    partial_limits = json.loads(conclusions.more[PARTIAL_LIMITS].json) if PARTIAL_LIMITS in conclusions.more else {}
 
     returned = verdict.pod if subject.kind == POD else verdict.persistent_volume_claim
     manifest = returned.manifest
@@ -37,7 +39,7 @@ def evaluated_template(subject: Subject, verdict: pb.Verdict, alone: pb.Verdict 
         object=pb.KubernetesObject(manifest=manifest),
         copies=1 if subject.owner is None else min(subject.owner.wanted, _MAX_INT32),
         pod_requests=conclusions.pod_requests,
-        pod_limits=conclusions.pod_limits,
+        pod_limits={**conclusions.pod_limits, **partial_limits},
         quota_usage={f"{amount['quota']}/{amount['resource']}": amount["requested"] for amount in amounts},
         rejection=rejections[0].name if rejections and not subject.counts_anyway else "",
         errors=rejections_among(alone.findings) if alone is not None else (),
