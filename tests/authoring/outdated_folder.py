@@ -1,29 +1,40 @@
-"""A folder whose example and test were right until Kubernetes 1.38, where a partly limited Pod has no total limit."""
+"""Folders whose example and test were right until Kubernetes 1.38, where LimitRanger counts pod-level huge pages."""
+
+from tests.rule_folders import edit
 
 POLICY = "policy: house\nversion: 1.0.0\nextends: kubernetes-resources\n"
-RULE_SET = """\
+GIVEN = "given: {container: {}, podLevel: {limits: {memory: 1Gi, hugepages-2Mi: 2Mi}}}, "
+RULE_SET = f"""\
 ruleset: own
 version: 1.0.0
 stage: limitRanger
 rules:
-- name: large
-  when: (pod.totalLimits["cpu"] otherwise 0) > 1
-  deny: too large
+- name: pages
+  when: pod.limitRangerLimits["hugepages-2Mi"] is present
+  deny: wrong pages
   examples:
-  - {given: {container: {limits: {cpu: 2}}}, denies: [too large]}
-  - {given: {container: {limits: {cpu: 2}}, sidecar: {}}, denies: [too large]}
+  - {{{GIVEN}silent: true}}
 """
-TESTS = """\
+TESTS = f"""\
 tests: own
 cases:
-- {name: partly limited, given: {container: {limits: {cpu: 2}}, sidecar: {}}, expect: {allowed: false}}
+- {{name: pod-level pages, {GIVEN}expect: {{allowed: true}}}}
 """
 
 
 def write(folder, addition=""):
-    """Write the folder, with more keys in the outdated example and the test."""
+    """Write a folder that rejects more on 1.38, with further keys in the example and the test."""
     folder.mkdir(exist_ok=True)
     (folder / "policy.yaml").write_text(POLICY)
     for name, text in {"own.yaml": RULE_SET, "tests.yaml": TESTS}.items():
-        (folder / name).write_text(text.replace("sidecar: {}}, ", f"sidecar: {{}}}}, {addition}"))
+        (folder / name).write_text(text.replace(GIVEN, GIVEN + addition))
+    return folder
+
+
+def write_with_hole(folder):
+    """Write a folder that rejects less on 1.38."""
+    write(folder)
+    edit(folder / "own.yaml", "is present", "is absent")
+    edit(folder / "own.yaml", "silent: true", "denies: [wrong pages]")
+    edit(folder / "tests.yaml", "allowed: true", "allowed: false")
     return folder

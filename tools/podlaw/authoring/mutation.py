@@ -1,6 +1,7 @@
 """Mutation testing: runs each mutant against the rules' own examples and tests."""
 
 from collections.abc import Container
+from functools import cached_property
 from pathlib import Path
 
 from podlaw.authoring.checks import check
@@ -105,9 +106,14 @@ class Mutation:
         :raises PolicyError: if the change causes an error in the rules.
         """
         for result in run_tests(policy, self.folder):
-            if result.failure:
+            if result.failure or (result.warning and (result.file, result.line) not in self._outdated_tests):
                 return f"{result.file}:{result.line}"
         return ""
+
+    @cached_property
+    def _outdated_tests(self) -> set[tuple[str, int]]:
+        """The places of the tests that get a warning without a change, too."""
+        return {(result.file, result.line) for result in run_tests(self.policy, self.folder) if result.warning}
 
     def of(self, mutant: Mutant) -> PolicyTree:
         """Return the original policy or subpolicy that a mutant belongs to."""

@@ -15,7 +15,7 @@ from podlaw.authoring.examples import (
     needs_later_version,
     same_messages,
 )
-from podlaw.authoring.new_versions import advise_range, is_only_outdated
+from podlaw.authoring.new_versions import advise_closing, advise_range, describe_hole, find_last_passing
 from podlaw.authoring.unknown_names import unknown_conclusion, unknown_inputs, unknown_place
 from podlaw.engine.errors import EvaluationFault, Place, PolicyError, Problem, RequestError, UnsupportedRequest
 from podlaw.engine.house_defaults import ASSUMED
@@ -114,9 +114,28 @@ def _run_suite(policy: Policy, node: Node) -> Iterator[TestResult]:
             result = TestResult(suite_name, case["name"], minor, place.file, place.line, failure)
             if failure and not first_failing:
                 first_failing = minor
-            if failure and is_only_outdated(policy.rules.tree, first_failing, minors):
-                result = replace(result, failure="", warning=f"{failure} ({advise_range(first_failing, 'test')})")
+            if failure and (last_passing := find_last_passing(policy, first_failing, minors)):
+                if rule := _find_rule_with_hole(tested_policy, case, given, last_passing, minor):
+                    warning = f"{describe_hole(rule, last_passing, first_failing)} ({advise_closing(first_failing)})"
+                else:
+                    warning = f"{failure} ({advise_range(first_failing, 'test')})"
+                result = replace(result, failure="", warning=warning)
             yield result
+
+
+def _find_rule_with_hole(policy: Policy, case: Mapping[str, Any], given: Keys, passing: str, failing: str) -> str:
+    """Return the house rule that rejects the object of a test on one version, if the other admits it; else ""."""
+    tree = policy.rules.tree
+    inputs, _ = given_inputs(tree.fact_schema, given)
+    try:
+        before = _evaluate(policy, case, inputs, passing)
+        after = _evaluate(policy, case, inputs, failing)
+    except (RequestError, EvaluationFault, UnsupportedRequest):
+        return ""  # the failure of the test names the error
+    if not after.allowed:
+        return ""
+    rejecting = (finding.rule for finding in before.refusals + before.unreported)
+    return next((rule.rule for rule in rejecting if rule.file and tree.is_added(rule.file)), "")
 
 
 def _choose_policy(policy: Policy, question: str | None) -> Policy:
@@ -150,12 +169,16 @@ def _run_case(policy: Policy, kinds: Kinds, case: Mapping[str, Any], given: Keys
     if unknown := list(_find_unknown_names(policy, kinds, case, inputs)):
         return "; ".join(unknown)
 
-    operation, _, subresource = case.get("on", policy.operations[0]).partition("/")
     try:
-        verdict = policy.evaluate(Request(inputs, minor, operation, subresource, question))
+        verdict = _evaluate(policy, case, inputs, minor)
     except (RequestError, EvaluationFault, UnsupportedRequest) as error:
         return f"cannot be evaluated: {error}"
     return "; ".join(_compare_verdict(fact_schema, verdict, case["expect"]))
+
+
+def _evaluate(policy: Policy, case: Mapping[str, Any], inputs: Mapping[str, Any], minor: str) -> Verdict:
+    operation, _, subresource = case.get("on", policy.operations[0]).partition("/")
+    return policy.evaluate(Request(inputs, minor, operation, subresource, case.get("question", "")))
 
 
 def _find_unknown_names(
