@@ -85,3 +85,22 @@ def test_a_live_server_admits_by_its_own_version(podlaw, command, emulated, stat
 @pytest.mark.parametrize("command", ["evaluate", "explain", "node", "audit"])
 def test_the_help_names_the_default_of_the_rules(podlaw, policy, command):
     assert f"or {policy.default_minor})" in words(podlaw(command, "--help").out)
+
+
+@pytest.mark.parametrize("command", ["evaluate", "audit", "quota"])
+def test_a_named_node_chooses_the_version_of_all_units(podlaw, command):
+    for folder in (Path("apps/dev"), Path("apps/prod")):
+        folder.mkdir(parents=True)
+        (folder / "pod.json").write_text(json.dumps(MESHED))
+    assert "For Kubernetes 1.38 (from Node new)." in words(podlaw(command, "-f", "apps", "new.json").out)
+
+
+@pytest.mark.parametrize("command", ["upgrade", "audit"])
+def test_an_upgrade_starts_from_the_settings_or_the_remaining_nodes(podlaw, command):
+    arguments = (command, "--to", "v1.38.2", "-f", "meshed.json", "old.json", "new.json")
+    ran = podlaw(*arguments)
+    assert re.search(r"1.37 \(from Node old\) (->|and) 1.38", words(ran.out))
+    assert ran.status == 1
+
+    Path("podlaw.yaml").write_text('kubernetes: "1.36"')
+    assert "Kubernetes 1.36 " in words(podlaw(*arguments).out)

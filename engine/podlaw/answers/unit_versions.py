@@ -1,6 +1,7 @@
 """Which Kubernetes answers about a set of manifests, and the sentence that says so."""
 
 from collections.abc import Iterable
+from typing import Any
 
 from podlaw.answers.answer import Answer
 from podlaw.answers.placing.node_files import first_node, node_files
@@ -12,17 +13,24 @@ from podlaw.v1 import policy_pb2 as pb
 def versions_of_units(
     documents: Documents, wanted: pb.EvaluateRequest, state: pb.NodeState | None
 ) -> list[ClusterVersions]:
-    """Return the versions of each unit. One without Nodes uses those of named files, as in ``-f node.yaml chart/``."""
-    versions = []
+    """Return the versions of each unit."""
+    return [
+        choose_versions(named=wanted.kubernetes, server=wanted.control_plane, nodes=nodes or [first_node(unit, state)])
+        for unit, nodes in zip(documents.units, nodes_of_units(documents), strict=True)
+    ]
+
+
+def nodes_of_units(documents: Documents) -> list[list[Any]]:
+    """Return the Nodes of each unit. One without any uses those of named files, as in ``-f node.yaml chart/``."""
+    by_unit = []
     shared = []
     for unit in documents.units:
         files = node_files(unit)
         nodes = [node.value for node in files.nodes]
         if unit is documents.units[0] and files.are_named:
             shared = nodes
-        nodes = nodes or shared or [first_node(unit, state)]
-        versions.append(choose_versions(named=wanted.kubernetes, server=wanted.control_plane, nodes=nodes))
-    return versions
+        by_unit.append(nodes or shared)
+    return by_unit
 
 
 def describe_versions(answers: Iterable[Answer]) -> str:

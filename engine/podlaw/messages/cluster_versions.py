@@ -95,10 +95,15 @@ def choose_versions(
     kubelets = [_kubelet_of(node, minors) for node in nodes]
     if server:
         minor, notice = nearest_version(server, minors)
-        control_plane = Version(_without_patch(minor), Origin.SERVER, notice)
+        control_plane = Version(without_patch(minor), Origin.SERVER, notice)
     else:
         control_plane = _control_plane_above(kubelets, minors)
     return ClusterVersions(control_plane, kubelets[0] if kubelets and kubelets[0].minor else control_plane)
+
+
+def nodes_to_upgrade(nodes: Sequence[Any], target: str) -> Sequence[Any]:
+    """Return the Nodes that show where an upgrade starts: those that lack its version, if there are any."""
+    return [node for node in nodes if kubelet_version(node) not in ("", without_patch(target))] or nodes
 
 
 def versions_of_request(
@@ -112,14 +117,14 @@ def versions_of_request(
 
     minor, notice = named or server, ""
     if request.allow_nearest_kubernetes and VERSION.fullmatch(minor.strip()):
-        minor, notice = nearest_version(_without_patch(minor), minors)
+        minor, notice = nearest_version(without_patch(minor), minors)
     if named:
         version = Version(minor, Origin.NAMED, notice)
         return ClusterVersions(version, version)
 
     versions = choose_versions(minors, server=server, nodes=[node])
     if server:
-        return versions._replace(control_plane=Version(_without_patch(minor), Origin.SERVER, notice))
+        return versions._replace(control_plane=Version(without_patch(minor), Origin.SERVER, notice))
     return versions
 
 
@@ -127,7 +132,7 @@ def overruled_kubelet(versions: ClusterVersions, minors: Sequence[str], node: An
     """Return the version of a Node's own kubelet, if it is older than the one that the user has named."""
     if versions.kubelet.origin is not Origin.NAMED:
         return None
-    own, named = _kubelet_of(node, minors), _without_patch(versions.kubelet.minor)
+    own, named = _kubelet_of(node, minors), without_patch(versions.kubelet.minor)
     return own if own.minor and named in minors and number(own.minor) < number(named) else None
 
 
@@ -147,6 +152,7 @@ def _control_plane_above(kubelets: Iterable[Version], minors: Sequence[str]) -> 
     return newest
 
 
-def _without_patch(version: str) -> str:
+def without_patch(version: str) -> str:
+    """Return "1.38" for "v1.38.2"."""
     match = VERSION.fullmatch(version.strip())
     return match[1] if match else version

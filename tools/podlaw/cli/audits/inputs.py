@@ -14,6 +14,7 @@ from itertools import chain
 from pathlib import Path
 from typing import IO, TYPE_CHECKING, Any, Final
 
+from podlaw.answers.unit_versions import nodes_of_units
 from podlaw.cli.audits.units import export_units, read_repository, set_aside, unanswered_facts
 from podlaw.cli.cluster_version import common_minors, server_version
 from podlaw.cli.nodes.files import NodeFiles
@@ -51,6 +52,8 @@ class Inputs:
     unanswered: list[tuple[str, ...]] = field(default_factory=list)
     """Facts for the tally about what is in none of the files, such as ``("unchecked", "Node a", reason)``."""
     kubelet_configs: dict[Node, Any] = field(default_factory=dict)
+    unit_nodes: dict[str, list[Any]] = field(default_factory=dict)
+    """The Nodes of each unit of a repository, including shared ones."""
 
 
 def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
@@ -65,6 +68,8 @@ def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
     for file in _find_plain_files(options.filename or (), repository_paths, folder, aside):
         collected.files.append((file, ""))
     collected.files.extend(export_units(rendered, folder))
+    for unit, nodes in zip(rendered.units, nodes_of_units(rendered), strict=True):
+        collected.unit_nodes[unit.name] = nodes
 
     collected.unanswered.extend(unanswered_facts(rendered))
     collected.unanswered.extend(unanswered_facts(aside.documents))

@@ -12,7 +12,7 @@ from podlaw.answers.answer import Answer
 from podlaw.answers.outcomes import input_warnings
 from podlaw.answers.quota_needs import NamespaceNeeds, caveats, quota_needs
 from podlaw.answers.scopes import scopes
-from podlaw.answers.unit_versions import describe_versions
+from podlaw.answers.unit_versions import describe_versions, nodes_of_units
 from podlaw.cli.evaluation import client_for, readable
 from podlaw.cli.output.data import yaml_text
 from podlaw.cli.output.style import Style
@@ -20,6 +20,7 @@ from podlaw.cli.output.text import printable, printable_json, write_errors
 from podlaw.cli.output.unchecked import notice_lines
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.notices import Notice, in_unit
+from podlaw.messages.cluster_versions import choose_versions
 
 _COLUMNS: Final = {
     "atRest": "at rest",
@@ -68,9 +69,12 @@ def _ask_needs(documents: Documents, options: argparse.Namespace) -> tuple[list[
     """Return what each namespace needs, and the answers that its objects would get with that much quota."""
     namespaces: list[NamespaceNeeds] = []
     answers: list[Answer] = []
+    nodes_by_unit = dict(zip(map(id, documents.units), nodes_of_units(documents), strict=True))
     with client_for(options) as client:
         for scope in scopes(documents):
-            needs, scope_answers = quota_needs(scope.documents, documents.kubernetes, client.ask, options.nodes or 0)
+            nodes = [node for unit in scope.units for node in nodes_by_unit[id(unit)]]
+            versions = choose_versions(named=documents.kubernetes, nodes=nodes)
+            needs, scope_answers = quota_needs(scope.documents, versions, client.ask, options.nodes or 0)
             namespaces.extend(needs)
             answers.extend(scope_answers)
     return namespaces, answers
