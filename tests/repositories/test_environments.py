@@ -231,3 +231,9 @@ def test_another_environment_changes_nothing(repository, example, has_workloads,
     }
     development = {"limits/dev/a.yaml": strict[kind]} | ({"apps/dev/a.yaml": pod} if has_workloads else {})
     assert answers_in_production(development) == alone
+
+
+@pytest.mark.parametrize("apps", [APPS, {"apps/prod/a.yaml": FITTING}], ids=["both in use", "one unused"])
+def test_each_quota_is_printed_once(repository, apps):
+    printed = repository(apps | QUOTAS, "-o", "yaml", command="quota").out
+    assert (printed.count("name: dev"), printed.count("name: prod")) == (1, 1)

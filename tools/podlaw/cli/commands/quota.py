@@ -4,13 +4,13 @@ import argparse
 import json
 import sys
 from collections.abc import Iterator, Sequence
-from dataclasses import asdict, replace
+from dataclasses import replace
 from itertools import groupby
 from typing import Final, NamedTuple
 
 from podlaw.answers.answer import Answer
 from podlaw.answers.outcomes import input_warnings
-from podlaw.answers.quota_needs import NamespaceNeeds, caveats, quota_needs
+from podlaw.answers.quota_needs import NamespaceNeeds, caveats, quota_needs, without_idle_copies
 from podlaw.answers.scopes import scopes
 from podlaw.answers.unit_versions import describe_versions, nodes_of_units
 from podlaw.cli.evaluation import client_for, readable
@@ -77,7 +77,7 @@ def _ask_needs(documents: Documents, options: argparse.Namespace) -> tuple[list[
             needs, scope_answers = quota_needs(scope.documents, versions, client.ask, options.nodes or 0)
             namespaces.extend(needs)
             answers.extend(scope_answers)
-    return namespaces, answers
+    return list(without_idle_copies(namespaces)), answers
 
 
 def _collect_notices(documents: Documents, answers: Sequence[Answer]) -> list[Notice]:
@@ -100,7 +100,7 @@ def _print_needs(namespaces: Sequence[NamespaceNeeds], notices: Sequence[Notice]
         sys.stdout.writelines(f"# {printable(remark)}\n" for remark in remarks)
         sys.stdout.write("---\n".join(_quota_manifests(namespaces)))
     elif output == "json":
-        data = {"namespaces": list(map(asdict, namespaces)), "caveats": [notice.data() for notice in notices]}
+        data = {"namespaces": [entry.data() for entry in namespaces], "caveats": [notice.data() for notice in notices]}
         sys.stdout.write(printable_json(json.dumps(data, indent=2, default=str)) + "\n")
     else:
         sys.stdout.write("".join(f"{line}\n" for line in _text_lines(namespaces, notices, Style.of(sys.stdout))))
