@@ -35,10 +35,11 @@ CASES = {
 }
 
 
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
 @pytest.mark.parametrize(("objects", "expected"), CASES.values(), ids=CASES)
-def test_a_claim_under_the_quota_of_a_class(podlaw, tmp_path, objects, expected):
+def test_a_claim_under_the_quota_of_a_class(podlaw, tmp_path, command, objects, expected):
     file = tmp_path / "all.yaml"
     file.write_text("\n---\n".join(map(json.dumps, objects)))
-    ran = podlaw("evaluate", "-f", str(file))
+    ran = podlaw(command, "-f", str(file))
     assert ("not checked" in ran.out) == (expected == "not checked")
     assert ran.status == int(expected == "rejected")
