@@ -132,3 +132,14 @@ def test_a_pod_has_one_class_during_a_resize(podlaw, tmp_path):
     out = podlaw("explain", "-f", tmp_path / "pod.json").out
     assert "Guaranteed" in out
     assert "Burstable" not in out
+
+
+@pytest.mark.parametrize("log", ["", "a: b: c\n", '{"level": "info"}\n\0no end of line'])
+def test_the_logs_in_a_dump_are_skipped(podlaw, tmp_path, log):
+    first, second = (json.dumps(part, indent=4) for part in as_typed_lists([BOUNDS, failing()]))
+    start, end = (f"==== {word} logs for container app of pod shop/web ====\n" for word in ("START", "END"))
+    before = f"{first}\n{start}{log}{end}"
+    (tmp_path / "dump.json").write_text(f"{before}{second}\n{start}{log}{end}")
+    ran = podlaw("evaluate", "-f", tmp_path / "dump.json")
+    assert ran.status == 1
+    assert f"dump.json:{len(before.splitlines()) + 1} " in ran.out
