@@ -209,3 +209,21 @@ def test_audit_skips_other_files(podlaw, tmp_path):
 def test_a_variable_of_any_form_can_have_any_type(podlaw, tmp_path, field, text, status):
     (tmp_path / "app.json").write_text(json.dumps(builders.deployment(**{field: text})))
     assert podlaw("evaluate", "-f", tmp_path / "app.json").status == status
+
+
+@pytest.mark.parametrize("spec", [{"nodeSelector": "NODE_TYPE=gpu"}, {"tolerations": ["GPU_ONLY:NoSchedule"]}])
+def test_a_pair_in_capitals_is_no_variable(podlaw, tmp_path, spec):
+    (tmp_path / "app.json").write_text(json.dumps(builders.deployment(**spec)))
+    assert podlaw("evaluate", "-f", tmp_path / "app.json").status == 1
+
+
+@pytest.mark.parametrize("field", ["schedule", "concurrencyPolicy"])
+@pytest.mark.parametrize(
+    ("text", "status"),
+    [("${X}", 0), ("__X__", 0), ("<x>", 0), ("<nil>", 1), ("FORBID_ALL", 1), ("CRON_TZ=UTC 0 * * * *", 1)],
+)
+def test_a_setting_can_be_a_placeholder(podlaw, tmp_path, field, text, status):
+    template = {"spec": {"containers": [builders.container()], "restartPolicy": "Never"}}
+    spec = {"schedule": "@daily", "jobTemplate": {"spec": {"template": template}}, field: text}
+    (tmp_path / "app.json").write_text(json.dumps(builders.manifest("CronJob", "report", "batch/v1", spec=spec)))
+    assert podlaw("evaluate", "-f", tmp_path / "app.json").status == status
