@@ -10,7 +10,7 @@ from podlaw.answers.response import evaluate_manifests
 from podlaw.messages.evaluation import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from tests.answers.empty_values import NO_LIMIT, SCENES
-from tests.builders import claim, container, manifest, node, pod, quota
+from tests.builders import claim, container, limit_range, manifest, node, pod, quota
 
 UNDECIDED = [name for name, scene in SCENES.items() if scene.is_applied != scene.is_created]
 
@@ -111,3 +111,26 @@ def test_the_command_node_names_the_amount(podlaw, save, tmp_path):
     ran = podlaw("node", "--node", tmp_path / "node.json", "--pod", save([pod(NO_LIMIT)]))
     assert "is not checked" in ran.out
     assert "limits.cpu has no value" in ran.err
+
+
+@pytest.mark.parametrize("constraint", [limit_range(default={"cpu": "50m"}), quota({"limits.cpu": "4"})])
+def test_no_fix_sets_a_limit_in_place_of_an_empty_one(podlaw, policy, save, constraint):
+    file = save([constraint, pod(NO_LIMIT)])
+    before = file.read_text()
+    ran = podlaw("evaluate", "--fix", "-f", file)
+    assert (ran.status, file.read_text()) == (1, before)
+    assert not re.search(r"limits.cpu: |set limits.cpu", ran.out)
+    assert "limits.cpu has no value" in ran.out
+    assert not any(answer.edits for answer in ask(policy, file).objects)
+
+
+def test_the_fix_of_another_amount_stays(podlaw, save):
+    app = container(requests={"memory": "1Gi"}, limits={"cpu": None})
+    ran = podlaw("evaluate", "-f", save([limit_range(default={"memory": "800Mi"}), pod(app)]))
+    assert "Fix: limits.memory: 1Gi" in ran.out
+
+
+@pytest.mark.parametrize("name", ["limit", "rival"])
+def test_an_audit_names_the_command_that_shows_the_line(podlaw, save, name):
+    file = save(SCENES[name].objects)
+    assert "`podlaw evaluate` shows its line" in " ".join(podlaw("audit", "-f", file).out.split())

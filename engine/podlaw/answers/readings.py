@@ -5,6 +5,7 @@ The answers are those for `kubectl apply`. An object that the other reading give
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from copy import deepcopy
 from dataclasses import replace
 from itertools import chain
 from typing import Final
@@ -13,13 +14,16 @@ from podlaw.answers.answer import Answer, Outcome
 from podlaw.answers.places import Field, fill_places
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.empty_amounts import documents_as_applied, find_empty_amounts
-from podlaw.manifests.json_path import Steps, path_text
+from podlaw.manifests.json_path import Steps, path_text, steps_of
 from podlaw.manifests.notices import Notice
 from podlaw.manifests.subjects import Subject
+from podlaw.messages.fix_notes import withdraw_fix
 from podlaw.v1 import policy_pb2 as pb
 
 EMPTY_AMOUNT: Final = "manifest/empty-amount"
 DEPENDS_ON_TOOL: Final = "an amount has no value, so the outcome depends on the tool that applies it"
+DEPENDS_ON_TOOL_WITH_STEP: Final = f"{DEPENDS_ON_TOOL}: `podlaw evaluate` shows its line"
+"""The reason in a report that has no lines, such as an audit."""
 _MAX_WARNINGS: Final = 10
 """How many amounts of one object get a warning."""
 
@@ -61,9 +65,20 @@ class Readings:
             if key in undecided or _warning_names(as_zero[key]) - _warning_names(dropped[key]):
                 causes.update(self._find_causes(group[0]))
 
+        for position, answer in enumerate(results):
+            if self._fills_empty_limit(answer):
+                results[position] = _without_fix(answer)
+                causes.add(_key_of(answer.subject, answer.unit))
+
         self._warn_of(causes)
         for answer in results:
             yield _leave_unchecked(answer) if _key_of(answer.subject, answer.unit) in undecided else answer
+
+    def _fills_empty_limit(self, answer: Answer) -> bool:
+        """Whether the fix of an object sets a limit where its author has asked for none."""
+        written = self._with_empty_amounts.get(_key_of(answer.subject, answer.unit), ())
+        empty_limits = {path for subject in written for path in find_empty_amounts(subject.value) if "limits" in path}
+        return any(steps_of(change.path) in empty_limits for finding in answer.findings for change in finding.changes)
 
     def _find_causes(self, answer: Answer) -> set[_Key]:
         """Return where the empty amounts are: in an object and its constraints, or else in its rivals for a quota."""
@@ -115,6 +130,14 @@ def _has_other_outcome(answers: Sequence[Answer], others: Sequence[Answer]) -> b
 
 def _warning_names(answers: Iterable[Answer]) -> set[str]:
     return {warning.name for answer in answers for warning in answer.warnings}
+
+
+def _without_fix(answer: Answer) -> Answer:
+    later = [] if answer.refused else answer.later  # those of a rejected Pod are about the fixed one
+    answer = replace(answer, verdict=deepcopy(answer.verdict), later=later, after_changes=None, without_cuts=None)
+    for finding in answer.findings:
+        withdraw_fix(finding)
+    return answer
 
 
 def _leave_unchecked(answer: Answer) -> Answer:

@@ -66,6 +66,15 @@ def add_notes(finding: pb.Finding, fix: "Fix") -> None:
         finding.alternative_steps.add(text=step.text, root=step.root, path=step.path, after=step.after)
 
 
+def withdraw_fix(finding: pb.Finding) -> None:
+    """Remove the changes of a finding, and the notes that only hold with them."""
+    finding.ClearField("changes")
+    finding.ClearField("alternative_steps")
+    for key in (RISK, _ALTERNATIVE, _ALTERNATIVE_RISK, _HOW_TO_APPLY, QUOTA_NEEDED, ALTERNATIVE_QUOTA_NEEDED):
+        for suffix in ("", TABLE, IN_TABLE, BESIDE_TABLE):
+            finding.explanation.more.pop(key + suffix, None)
+
+
 def set_alternative(finding: pb.Finding, texts: Iterable[str]) -> None:
     """Replace the note about the alternative with these steps."""
     finding.explanation.more[_ALTERNATIVE] = ", and ".join(texts)
