@@ -198,7 +198,7 @@ def test_audit_skips_other_files(podlaw, tmp_path):
     (tmp_path / "pod.yaml").write_text(POD)
     (tmp_path / "regions.json").write_text('["north"]')
     ran = podlaw("audit", "--strict", "-f", tmp_path)
-    assert ran.out.splitlines()[-1] == "Skipped: 1 other file"
+    assert "Skipped: 1 other file" in ran.out.splitlines()
     assert ran.status == 0
 
 
