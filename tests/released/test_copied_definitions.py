@@ -117,3 +117,19 @@ def test_the_priority_of_an_absent_pod_is_absent_as_in_the_placement_of_0_3_0(tm
     for name, priority in (("web", "7"), ("other", "-1")):
         verdict = policy.evaluate(Request({"pod": {"metadata": {"name": name}, "spec": spec}, "priorityClass": high}))
         assert priority in [finding.message for finding in verdict.findings]
+
+
+def test_copies_of_0_8_0_still_count_no_partial_limit_on_1_38(tmp_path, policy):
+    paths = "pod/effective-totals.yaml", "quota/quota-usage.yaml", "scheduling/memory-volumes.yaml"
+    copied = Policy.load(write_chain(tmp_path, {path: read_files("9dc072c")[path] for path in paths}))
+    limited = {"name": "app", "image": "app:1", "resources": {"limits": {"memory": "1Gi"}}}
+    volume = {"name": "cache", "emptyDir": {"medium": "Memory"}}
+    spec = {"containers": [limited, {"name": "other", "image": "app:1"}], "volumes": [volume]}
+    pod = {"metadata": {"name": "web"}, "spec": spec}
+    node = {"status": {"allocatable": {"memory": "8Gi"}}}
+    quota = {"metadata": {"name": "pods"}, "spec": {"hard": {"pods": "5"}}}
+    for request in (
+        Request({"pod": pod, "resourceQuotas": [quota]}, "1.38"),
+        Request({"pod": pod, "node": node}, "1.38", question="memoryVolumes"),
+    ):
+        assert copied.evaluate(request).conclusions == policy.evaluate(request).conclusions

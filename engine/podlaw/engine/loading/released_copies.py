@@ -26,6 +26,9 @@ from podlaw.engine.values.own_names import unqualified
 RELEASED: Final = Path(__file__).parents[1] / "syntax" / "schema" / "released_definitions.json"
 """The fingerprints of all releases, by policy and name; ``python -m scripts.released_rules`` writes them."""
 
+_ADAPTED: Final = frozenset(("countedLimits", "limitOfMemory", "memoryCap", "memoryLimit"))
+"""Internal definitions that keep their meaning only in their new text, because a word in the old one has changed."""
+
 Files = Mapping[str, ParsedFile]
 Declared = TypeVar("Declared", Definition, Table)
 
@@ -106,7 +109,8 @@ def drop_copies(
     """Return the files of a folder without the unedited ``copies`` that mean the shipped definitions."""
     dropped = set(copies)
     if dropping is Dropping.PUBLIC:
-        dropped &= {declared.name for _, declared in _list_shipped(base, shadows) if not declared.internal_to}
+        shipped = [declared for _, declared in _list_shipped(base, shadows)]
+        dropped &= {declared.name for declared in shipped if not declared.internal_to or declared.name in _ADAPTED}
 
     files = dict(added)
     for path, file in added.items():
