@@ -35,6 +35,8 @@ class FindingTopic(StrEnum):
     """A quota slows an update down, or may stop a later one."""
     SLIP = "slip"
     """An amount is valid, but probably a typo. ``analysis/fixes`` uses this word too, without importing it."""
+    SPELLING = "spelling"
+    """An amount has a better spelling, but is no slip, so a fix can build on it."""
     RESOURCE_NAME = "resourceName"
     """The name of a resource is wrong."""
     LEFTOVERS = "leftovers"

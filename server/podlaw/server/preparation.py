@@ -10,14 +10,13 @@ from math import inf
 from typing import Final
 
 from podlaw.engine import Policy
-from podlaw.engine.inspection import questions
 from podlaw.engine.precompilation import (
     modules_in_use,
+    modules_without_node,
     precompile,
     precompile_modules,
     precompile_questions,
 )
-from podlaw.engine.rules import module_name
 from podlaw.messages.cluster_versions import choose_versions
 from podlaw.messages.description import policy_message
 from podlaw.messages.response_cache import AdaptiveResponseCache
@@ -56,21 +55,8 @@ def prepare_for_cluster(policy: Policy, server_version: str) -> None:
     minor = choose_versions(policy.minors, server=server_version).control_plane.minor
     if minor not in policy.minors:
         return  # the version cannot be read, which each call reports
-    precompile_modules(policy, set(_modules_of_reviews(policy, minor)))
+    precompile_modules(policy, set(modules_without_node(policy, minor)))
     _make_first_calls(policy, minor)
-
-
-def _modules_of_reviews(policy: Policy, minor: str) -> Iterator[str]:
-    """Yield the names of all modules of a version, except for those about a node: a review has none."""
-    for operation in policy.operations:
-        yield module_name(minor, None, operation)
-
-    for question, part in questions(policy):
-        is_about_node = part.outline.policy.handover is not None or "node" in question.needs
-        if not is_about_node:
-            # Rules that are the same in all versions, such as those about fixes, declare only one.
-            declared = minor if minor in part.minors else part.default_minor
-            yield module_name(declared, question, part.operations[0])
 
 
 def prepare_rest(policies: Iterable[Policy]) -> Iterator[str]:
