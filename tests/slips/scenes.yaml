@@ -338,6 +338,7 @@ scenes:
             spec:
               nodeSelector: {pool: main}
               tolerations: [{key: team, operator: Equal, value: shop, effect: NoSchedule}]
+              topologySpreadConstraints: [{maxSkew: 1, topologyKey: zone, whenUnsatisfiable: ScheduleAnyway}]
               affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: pool, operator: In, values: [main]}]}]}}}
               containers: [{name: app, image: "example.com/app:2", resources: {requests: {cpu: 200m}}}]
   placement:
