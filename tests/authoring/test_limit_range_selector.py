@@ -102,6 +102,18 @@ def test_the_end_tells_skipped_limit_ranges_from_missing_ones(run, selector):
     assert "add one" in run("evaluate", selector, [WEB, elsewhere]).out
 
 
+@pytest.mark.long
+def test_the_end_names_one_that_rejects_although_it_applies_only_after_the_defaults(run, tmp_path):
+    by_class = SELECTOR.replace(
+        'pod.labels["tier"] otherwise ""', 'if pod.computedClass = "Burstable" then "web" else ""'
+    )
+    folder = write(tmp_path / "house", {"policy.yaml": MANIFEST, "selector.yaml": by_class})
+    bounds = limit_range("web", type="Pod", max={"cpu": "500m"})
+    shown = run("evaluate", folder, [BATCH, GENERAL, bounds, pod("none")]).out
+    assert "LimitRange web allows at most 500m" in shown
+    assert "Checked against LimitRange general, web." in shown
+
+
 def test_a_claim_is_checked_against_every_limit_range(run, selector):
     bounds = limit_range("web", type="PersistentVolumeClaim", max={"storage": "5Gi"})
     spec = {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "6Gi"}}}

@@ -30,7 +30,9 @@ def skipped_ranges(verdict: pb.Verdict | None) -> list[str]:
     """Return the names of the LimitRanges that do not apply to the Pod."""
     if verdict is None or SKIPPED_RANGES not in verdict.conclusions.more:
         return []
-    return verdict.conclusions.more[SKIPPED_RANGES].items[:]
+    # The list is made before the defaults, and a selector that reads amounts can choose a LimitRange after them.
+    rejecting = {finding.explanation.limit_range for finding in rejections_among(verdict.findings)}
+    return [name for name in verdict.conclusions.more[SKIPPED_RANGES].items if name not in rejecting]
 
 
 def is_rejected(verdict: pb.Verdict | Verdict) -> bool:
