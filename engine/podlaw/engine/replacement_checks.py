@@ -57,7 +57,8 @@ def _find_disabled_rules(
         at_hand[id(rule)] = objects
 
     for replacement in find_replacements(lowered.checker, lowered.rules):
-        for rule in replacement.users:
+        deciding_first = sorted(replacement.users, key=lambda rule: not rule.added_reads)
+        for rule in deciding_first:
             for name in replacement.needs - at_hand[id(rule)]:
                 yield replacement, name, rule
 
@@ -76,5 +77,5 @@ def _describe(replacement: Replacement, name: str, rule: CheckedRule) -> Problem
         f"this replacement of `{replacement.name}` reads `{name}`, so in a request without one, "
         f"it switches off every rule that uses it, such as {rule.rule.finding(rule.rule_set.name)}"
     )
-    hint = f"remove `{name}` from it and its helpers, or replace the rule instead: see docs/extending.md"
+    hint = f"remove `{name}` from it and its helpers, and read it only in a separate rule: see docs/extending.md"
     return replacement.definition.place.problem(message, hint)
