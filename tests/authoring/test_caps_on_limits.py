@@ -54,3 +54,23 @@ class TestCaps:
         assert ran.status == 0
         for number in range(len(SUMS_BY_STAGE["controllers"])):
             assert (f"above controllers {number}" in ran.out) == is_above
+
+
+@pytest.mark.parametrize("minor", ["1.37", "1.38"])
+def test_only_a_check_of_each_container_finds_a_partly_limited_pod(tmp_path, minor):
+    conditions = {
+        "total": 'pod.totalLimits["memory"] is absent',
+        "each": 'any container in pod.allContainers where container.limits["memory"] is absent',
+    }
+    rules = [{"name": name, "when": condition, "warn": name} for name, condition in conditions.items()]
+    rule_set = {"ruleset": "required", "version": "1.0.0", "stage": "warnings", "rules": rules}
+    policy = Policy.load(write(tmp_path, {"policy.yaml": POLICY, "required.yaml": json.dumps(rule_set)}))
+
+    def find_warnings(tried):
+        verdict = policy.evaluate(Request({"pod": tried}, minor))
+        return {warning.rule.rule for warning in verdict.warnings if warning.rule.house}
+
+    limited = container(limits={"memory": "1Gi"})
+    assert find_warnings(pod(container())) == {"total", "each"}
+    assert find_warnings(pod(limited, **UNLIMITED)) == {"each"}
+    assert find_warnings(pod(limited)) == set()

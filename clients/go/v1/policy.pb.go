@@ -842,7 +842,8 @@ type EvaluatedTemplate struct {
 	Copies uint32 `protobuf:"varint,2,opt,name=copies,proto3" json:"copies,omitempty"`
 	// The conclusion podRequests.
 	PodRequests map[string]string `protobuf:"bytes,3,rep,name=pod_requests,json=podRequests,proto3" json:"pod_requests,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	// The conclusion podLimits.
+	// The sum of the declared limits. Unlike the conclusion podLimits from 1.38, it counts a resource even if one
+	// container has no limit for it.
 	PodLimits map[string]string `protobuf:"bytes,4,rep,name=pod_limits,json=podLimits,proto3" json:"pod_limits,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	// The requested amounts of the conclusion quotaAmounts, by "QUOTA/RESOURCE".
 	QuotaUsage map[string]string `protobuf:"bytes,5,rep,name=quota_usage,json=quotaUsage,proto3" json:"quota_usage,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
