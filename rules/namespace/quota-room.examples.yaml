@@ -125,6 +125,22 @@ examples of:
     - >-
       ResourceQuota q allows 1000 of 1001 replicas. Raise cpu of quota q to 2002 (with updates and scaling), or run 500
       replicas so that an update has room
+  - about: a key to which no update adds is left to the workload that exceeds it
+    given:
+      hard: {cpu: 5, memory: 2Gi}
+      template: {copies: 6}
+      second: {kind: StatefulSet, templates: [{object: {kind: Pod}, copies: 2, quotaUsage: {q/memory: 1.1Gi}}]}
+    warns:
+    - >-
+      ResourceQuota q allows 5 of 6 replicas. Raise cpu of quota q to 8 (with updates and scaling), or run 4 replicas so that an update
+      has room
+    - ResourceQuota q allows 1 of 2 replicas. Raise memory of quota q to 2253Mi, or run 1 replica
+  - about: an update counts even if it adds less than the rounding to whole Mi
+    given: {hard: {memory: 1Mi, limits.memory: 1.5Mi}, template: {copies: 6, quotaUsage: {q/memory: 0.2Mi, q/limits.memory: 0.2Mi}}}
+    warns:
+    - >-
+      ResourceQuota q allows 5 of 6 replicas. Raise memory of quota q to 2Mi and limits.memory of quota q to 2Mi (with updates and
+      scaling), or run 4 replicas so that an update has room
 
   together:
   - about: a Pod before all workloads is safe
