@@ -74,7 +74,7 @@ def test_action(project, given, status):
     ran = run(project, command, **{name: values[value] for name, value in step["env"].items()})
     assert ran.stderr == ""
     assert ran.returncode == status
-    lines = ran.stdout.splitlines()
+    lines = [line for line in ran.stdout.splitlines() if not line.startswith("::notice title=podlaw::For Kubernetes")]
     assert len(lines) == status
     for line in lines:
         assert line.startswith("::error file=deploy/web.yaml,line=10,col=9,title=")
