@@ -18,6 +18,7 @@ def test_no_stuck_update_gets_a_tick(policy, sample):
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_the_whole_sample_agrees(policy, sample):
     assert find_update_faults(compare_updates(sample, policy)) == []
 
