@@ -7,8 +7,7 @@ the same workload, which cannot be in the same cluster. A unit that matches no e
 import re
 from collections import defaultdict
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
-from itertools import chain
-from os.path import commonprefix
+from itertools import chain, takewhile
 from pathlib import Path
 from typing import Final, NamedTuple
 
@@ -51,7 +50,8 @@ class NamespacePaths:
 
         # The folders around all files say nothing, even if one is called `dev`.
         paths = {workload.path for workload in workloads} | {constraint.path for constraint in constraints}
-        self._top = list(commonprefix([_split(path) for path in paths]))  # noqa: RUF071 - lists of names
+        levels = map(set, zip(*map(_split, paths), strict=False))
+        self._top = [name for (name,) in takewhile(lambda names: len(names) == 1, levels)]
         self.workload_names = {name for workload in workloads for name in self.names_in(workload.path)}
         self._constraint_names = {name for constraint in constraints for name in self.names_in(constraint.path)}
         self.constraint_words = {constraint.path: self.words_in(constraint.path) for constraint in constraints}
