@@ -123,6 +123,7 @@ class TestDenying:
         (neighbour,) = (json.loads(one.manifest) for one in request.node.pods)
         assert neighbour["spec"]["containers"][0]["resources"] == {"requests": {"memory": "64Mi"}}
         assert "workingSetBytes" in request.node.summary
+        assert (request.control_plane, request.kubernetes) == (cluster.minor(), "")
         assert "evictionHard" in request.node.kubelet_config
         for unread in (UNREAD, "managedFields", "pageFaults", "daemonEndpoints", "cgroupDriver"):
             assert unread.encode() not in request.SerializeToString()

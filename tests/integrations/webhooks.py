@@ -46,7 +46,7 @@ def go_webhook(folder, cluster, podlaw, resource, *flags, proxy=""):
     program = ROOT / "build" / "go-webhook"  # Go links it again only after a change
     build = ["go", "build", "-o", program]
     source = ROOT / "clients" / "go-webhook"
-    with locked(source / "go.mod"):  # another stage of CI may be building it
+    with locked(REGISTRATION):  # another stage of CI may be building it; Go itself locks go.mod
         subprocess.run(build, cwd=source, check=True, timeout=900)
     address, pem = listening(folder, cluster)
     variables = [f"KUBECONFIG={_as_node_caller(folder, cluster)}", f"HTTPS_PROXY={proxy}"]
