@@ -104,3 +104,9 @@ def test_an_upgrade_starts_from_the_settings_or_the_remaining_nodes(podlaw, comm
 
     Path("podlaw.yaml").write_text('kubernetes: "1.36"')
     assert "Kubernetes 1.36 " in words(podlaw(*arguments).out)
+
+
+def test_an_audit_does_not_compare_the_version_of_its_nodes_with_itself(podlaw):
+    ran = podlaw("audit", "--to", "1.38", "-f", "new.json", "meshed.json")
+    assert ran.status == 1, ran.out
+    assert "1.35 (the default) and 1.38" in ran.out

@@ -102,8 +102,8 @@ def choose_versions(
 
 
 def nodes_to_upgrade(nodes: Sequence[Any], target: str) -> Sequence[Any]:
-    """Return the Nodes that show where an upgrade starts: those that lack its version, if there are any."""
-    return [node for node in nodes if kubelet_version(node) not in ("", without_patch(target))] or nodes
+    """Return the Nodes that show where an upgrade starts: those that do not have its version yet."""
+    return [node for node in nodes if kubelet_version(node) not in ("", without_patch(target))]
 
 
 def versions_of_request(
