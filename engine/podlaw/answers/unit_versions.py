@@ -35,7 +35,11 @@ def nodes_of_units(documents: Documents) -> list[list[Any]]:
 
 def describe_versions(answers: Iterable[Answer]) -> str:
     """Say which Kubernetes has answered, and why; "" if none has."""
-    versions = list_versions(answers)
+    return version_sentence(list_versions(answers))
+
+
+def version_sentence(versions: str) -> str:
+    """Return the sentence for a result of :func:`format_versions`; "" if that is empty."""
     return versions and f"For Kubernetes {versions}."
 
 

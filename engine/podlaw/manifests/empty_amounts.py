@@ -20,7 +20,7 @@ def find_empty_amounts(value: Any) -> list[Steps]:
     """Return the path of each amount without a value in a Pod, claim, LimitRange or ResourceQuota."""
     roles = shipped_kinds().variable_roles | {"status": "fields"}  # the status of a quota repeats its spec
     empty = (path for path, role, amount in walk_fields(value, roles, ()) if role == "amount" and amount is None)
-    return [path for path in empty if roles.get(str(path[-1])) != "amounts"]  # that is a `limits:` indented too far
+    return [path for path in empty if roles.get(str(path[-1])) != "amounts"]  # not a `limits:` indented too far
 
 
 def drop_empty_amounts(value: Any) -> Any:

@@ -109,7 +109,7 @@ def nodes_to_upgrade(nodes: Sequence[Any], target: str) -> Sequence[Any]:
 def versions_of_request(
     request: pb.EvaluateRequest | pb.EvaluateManifestsRequest, minors: Sequence[str] = (), node: Any = None
 ) -> ClusterVersions:
-    """Return the versions for a call. One that it names and the rules lack stays, unless it allows the nearest."""
+    """Return the versions for a call. An unknown one becomes the nearest only if the call allows that."""
     named = request.kubernetes
     server = request.control_plane if isinstance(request, pb.EvaluateRequest) else ""
     if not (named or server or node):

@@ -58,7 +58,7 @@ def _differing_topic(pods: Sequence[pb.PodOnNode], by_own: Sequence[pb.PodOnNode
 def _kubelet_warning(own: Version, topic: str) -> pb.Finding:
     return _warning(
         f"the kubelet of {own.node_title} is {own.minor}, and answers differently about {topic} than the version "
-        f"that you named: --kubernetes {own.minor} shows its answer; in a request, replace `kubernetes` by "
+        f"that you named: --kubernetes {own.minor} shows its answer; in a request, replace `kubernetes` with "
         "`control_plane`"
     )
 

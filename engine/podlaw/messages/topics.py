@@ -36,7 +36,7 @@ class FindingTopic(StrEnum):
     SLIP = "slip"
     """An amount is valid, but probably a typo. ``analysis/fixes`` uses this word too, without importing it."""
     SPELLING = "spelling"
-    """An amount has a better spelling, but is no slip, so a fix can build on it."""
+    """An amount has a better spelling, but is not a typo, so a fix can build on it."""
     RESOURCE_NAME = "resourceName"
     """The name of a resource is wrong."""
     LEFTOVERS = "leftovers"
