@@ -110,3 +110,11 @@ def test_an_audit_does_not_compare_the_version_of_its_nodes_with_itself(podlaw):
     ran = podlaw("audit", "--to", "1.38", "-f", "new.json", "meshed.json")
     assert ran.status == 1, ran.out
     assert "1.35 (the default) and 1.38" in ran.out
+
+
+def test_the_warning_about_an_older_kubelet_can_be_ignored(podlaw):
+    command = ["evaluate", "--strict", "--kubernetes", "1.38", "-f", "old.json", "shm.json", "summary.json"]
+    assert podlaw(*command).status == 1
+    Path("podlaw.yaml").write_text("ignore: [{finding: kubernetes/older-kubelet, reason: The upgrade has begun.}]")
+    ran = podlaw(*command)
+    assert ran.status == 0, ran.out
