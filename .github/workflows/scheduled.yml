@@ -19,8 +19,8 @@ jobs:
       matrix:
         stage: [
           static, kubelet-newest, clients, ray, browser-all, image, repositories, comparison-all, wheel-all,
-          python-3.12, python-3.13, python-3.14, python-3.11-all, python-3.15-all,
-          kubelet, cluster-newest, long-all, cluster-all, search,
+          python-3.12, python-3.13, python-3.14, kubelet, cluster-newest, cluster-all, long-all,
+          python-3.11-all, python-3.15-all, search,
         ]
     steps:
     - run: |

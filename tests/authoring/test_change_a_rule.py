@@ -26,6 +26,7 @@ def test_the_files_on_the_page_are_those_of_the_example():
 
 
 @pytest.mark.long
+@pytest.mark.slowest
 def test_the_steps_work_in_their_order(podlaw, tmp_path, monkeypatch, capsys):
     (tmp_path / "examples").symlink_to(ROOT / "examples")
     monkeypatch.chdir(tmp_path)

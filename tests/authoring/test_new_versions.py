@@ -59,6 +59,7 @@ def test_one_that_fails_on_an_earlier_version_too_fails(podlaw, tmp_path):
     assert ran.status == 1
 
 
+@pytest.mark.slowest
 def test_it_kills_no_mutant_by_failing_anyway(tmp_path):
     mutation = Mutation(write(tmp_path))
     mutant = next(mutant for mutant in mutation.mutants if "1.38" in mutant.minors)

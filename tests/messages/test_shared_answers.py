@@ -90,6 +90,7 @@ def compare(policy, count):
 
 
 @pytest.mark.parametrize("count", [400, pytest.param(2000, marks=pytest.mark.long)])
+@pytest.mark.slowest
 def test_the_cache_changes_no_answer(policy, count):
     compare(policy, count)
 

@@ -37,7 +37,7 @@ def test_with_a_program(first_installed, tmp_path):
 @pytest.mark.slowest
 def test_with_a_server(first_installed, tmp_path):
     serve = [first_installed / "podlaw", "serve", "--listen", "127.0.0.1:0", "--workers", "1"]
-    variables = {"XDG_CACHE_HOME": tmp_path}
+    variables = {"XDG_CACHE_HOME": tmp_path.parent / "served"}
     with subprocess.Popen(serve, cwd=tmp_path, env=variables, stdout=subprocess.PIPE, text=True) as server:
         try:
             replay(first_installed, tmp_path, "--server", server.stdout.readline().removeprefix("serving on ").strip())
