@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Any, Final, TypeVar
 
 MAX_ENTRIES: Final = 1024
-"""The maximum number of entries; the oldest are removed first."""
+"""The maximum number of entries; those that were not used for the longest time are removed first."""
 
 _DIGEST_BYTES: Final = 32
 _SUFFIX: Final = ".compiled"
@@ -122,6 +122,8 @@ def _read(path: Path) -> Any:
                 return None
             digest = file.read(_DIGEST_BYTES)
             data = file.read()
+            with contextlib.suppress(OSError):  # the entries of an image are read-only
+                os.utime(file.fileno())  # so that `remove_oldest` keeps it
     except OSError:
         return None
 
