@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 
 ONE_IN = 3
+SEARCH = pytest.mark.long, pytest.mark.search
 
 
 def long_except(values: Iterable[Any], short: Container[Any]) -> list[Any]:
@@ -19,6 +20,11 @@ def sampled_except(values: Iterable[Any], always: Container[Any]) -> list[Any]:
     """Return the values for ``parametrize``; all but some are marked as long, and CI runs a sample of those."""
     marks = pytest.mark.long, pytest.mark.sampled
     return [value if value in always else pytest.param(value, marks=marks) for value in values]
+
+
+def search_except(values: Iterable[Any], sample: Container[Any]) -> list[Any]:
+    """Return the values for ``parametrize``; all but a fixed sample are left to ``make search``."""
+    return [value if value in sample else pytest.param(value, marks=SEARCH) for value in values]
 
 
 def third_of(file: Path) -> int:

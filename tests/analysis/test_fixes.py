@@ -15,7 +15,7 @@ from podlaw.engine.values.quantity import parse
 from tests import builders
 from tests.analysis.evaluations import record_evaluations
 from tests.places import CASES
-from tests.repetition import long_except
+from tests.repetition import search_except
 
 AMOUNTS = ("100m", "200m", "500m", "1", "2", "4")
 BOUNDS = ("min", "max", "default", "defaultRequest", "maxLimitRequestRatio")
@@ -111,9 +111,7 @@ def refused_cases(first, every):
             yield case
 
 
-@pytest.mark.sampled
-@pytest.mark.parametrize("part", long_except([(0, 100), (0, 3), (1, 3), (2, 3)], [(0, 100)]), ids=str)
-@pytest.mark.slowest
+@pytest.mark.parametrize("part", search_except([(0, 100), (0, 3), (1, 3), (2, 3)], [(0, 100)]), ids=str)
 def test_recorded_refusals_have_a_fix_or_a_reason(policy, part):
     fixed = 0
     for case in refused_cases(*part):

@@ -13,7 +13,7 @@ from podlaw.messages.response_cache import ResponseCache
 from tests.answers.situations import LISTS, NO_FILES, by_audit, by_call, by_evaluate, by_node, situation
 from tests.places import RULES
 from tests.random_house_rules import write_rules
-from tests.repetition import sampled_except
+from tests.repetition import search_except
 
 IN_EVERY_CLUSTER = ("namespace", "user", "time", "node", "pods", "summary", "kubelet_config")
 NAMED_BY_THE_POD = ("priority_class", "runtime_class")
@@ -142,7 +142,7 @@ QUICK = (0, 3)
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("seed", sampled_except(range(8), QUICK))
+@pytest.mark.parametrize("seed", search_except(range(8), QUICK))
 @pytest.mark.slowest
 def test_a_no_never_becomes_a_plain_yes(seed, policy, podlaw, tmp_path, monkeypatch):
     has_house_rules, (count, by_commands) = seed % 4 > 0, (24, 4) if seed in QUICK else (48, 6)
