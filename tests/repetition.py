@@ -8,7 +8,6 @@ from typing import Any
 import pytest
 
 ONE_IN = 3
-SEARCH = pytest.mark.long, pytest.mark.search
 
 
 def long_except(values: Iterable[Any], short: Container[Any]) -> list[Any]:
@@ -24,7 +23,8 @@ def sampled_except(values: Iterable[Any], always: Container[Any]) -> list[Any]:
 
 def search_except(values: Iterable[Any], sample: Container[Any]) -> list[Any]:
     """Return the values for ``parametrize``; all but a fixed sample are left to ``make search``."""
-    return [value if value in sample else pytest.param(value, marks=SEARCH) for value in values]
+    marks = pytest.mark.long, pytest.mark.search
+    return [value if value in sample else pytest.param(value, marks=marks) for value in values]
 
 
 def third_of(file: Path) -> int:

@@ -13,6 +13,7 @@ from podlaw.engine.inspection import policy_of
 from podlaw.engine.policy import Policy as Loaded
 from podlaw.engine.rules import Rules
 from tests.language import small
+from tests.repetition import search_except
 
 FACTS = """
 inputs:
@@ -157,7 +158,7 @@ def remembered(policy, tmp_path_factory):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("number", [0, *(pytest.param(number, marks=pytest.mark.search) for number in (1, 2))])
+@pytest.mark.parametrize("number", search_except(range(3), [0]))
 @pytest.mark.slowest
 def test_changed_rules_are_told_as_by_a_check_of_everything(policy, remembered, number):
     """Mutants of the shipped rules: what is remembered of the rules hides no example that does not hold."""

@@ -18,7 +18,7 @@ from pathlib import Path
 from typing import Any, Final, TypeVar
 
 MAX_ENTRIES: Final = 1024
-"""The maximum number of entries; those that were not used for the longest time are removed first."""
+"""The maximum number of entries; the least recently used are removed first."""
 
 _DIGEST_BYTES: Final = 32
 _SUFFIX: Final = ".compiled"
