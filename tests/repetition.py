@@ -33,15 +33,15 @@ def third_of(file: Path) -> int:
 
 
 def left_out(items: Iterable[pytest.Item], seed: int) -> list[pytest.Item]:
-    """Return the ``slowest`` tests, and the long ``sampled`` ones that a seed skips: never all of a function."""
+    """Return the ``slowest`` tests, and the long ``sampled`` ones that a seed skips: never all of a group."""
     skipped = []
-    by_function = defaultdict(list)
+    groups = defaultdict(list)
     for item in items:
         if item.get_closest_marker("slowest"):
             skipped.append(item)
-        elif item.get_closest_marker("sampled") and item.get_closest_marker("long"):
-            by_function[item.nodeid.partition("[")[0]].append(item)
-    for tests in by_function.values():
+        elif (mark := item.get_closest_marker("sampled")) and item.get_closest_marker("long"):
+            groups[mark.args or item.nodeid.partition("[")[0]].append(item)
+    for tests in groups.values():
         step = min(ONE_IN, len(tests))
         skipped += (test for number, test in enumerate(tests) if number % step != seed % step)
     return skipped

@@ -7,8 +7,9 @@ import pytest
 from tests.repetition import ONE_IN, left_out, third_of
 
 
-def items(function, count, *marks):
-    return [SimpleNamespace(nodeid=f"{function}[{n}]", get_closest_marker=marks.__contains__) for n in range(count)]
+def items(function, count, *marks, group=()):
+    by_name = dict.fromkeys(marks, SimpleNamespace(args=group))
+    return [SimpleNamespace(nodeid=f"{function}[{n}]", get_closest_marker=by_name.get) for n in range(count)]
 
 
 @pytest.mark.parametrize("count", [1, 2, 3, 7])
@@ -23,6 +24,12 @@ def test_successive_seeds_run_everything_and_none_skips_a_function(count):
         assert 1 <= len(kept) <= count // ONE_IN + 1
         ran |= kept
     assert len(ran) == count
+
+
+def test_the_functions_of_a_group_take_turns():
+    a, b, c = (items(name, 1, "long", "sampled", group=("advice",))[0] for name in "abc")
+    alone = items("d", 1, "long", "sampled")
+    assert [left_out([a, b, c, *alone], seed) for seed in range(3)] == [[b, c], [a, c], [a, b]]
 
 
 def test_the_files_of_a_folder_are_spread_over_the_thirds(tmp_path):

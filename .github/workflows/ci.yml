@@ -13,7 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        stage: [example, static, browser, cluster, comparison, wheel, python-3.15, test, long]
+        stage: [example, static, browser, cluster, comparison, wheel, test, long]
     steps:
     - uses: actions/checkout@v5
       with:

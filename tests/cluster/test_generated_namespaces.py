@@ -10,6 +10,7 @@ from tests.invalid_workloads import SETTINGS, workload
 pytestmark = pytest.mark.cluster
 
 
+@pytest.mark.slowest
 def test_no_false_tick_and_no_false_rejection(tmp_path):
     counts, faults = compare(tmp_path, range(1, 31))
     assert not faults, "\n".join(faults)

@@ -34,7 +34,6 @@ def cannot_decode(cluster, slip):
     return "cannot be handled" in answer["message"] or "unmarshal" in answer["message"]
 
 
-@pytest.mark.slowest
 def test_the_recording_is_what_the_api_server_says(api_server):
     slips = [slip for scene in SCENES for slip in slips_of(scene) if slip.is_in_built_in_object]
     with connect(api_server) as cluster:

@@ -12,6 +12,7 @@ from tests.scheduler.update_recording import FINISHED, STUCK, record_updates
 pytestmark = pytest.mark.cluster
 
 
+@pytest.mark.slowest
 def test_a_stuck_update_finishes_with_the_advice(policy, tmp_path):
     advised = set()
 

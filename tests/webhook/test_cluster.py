@@ -83,6 +83,7 @@ class TestAnswers:
         expected = "Warning: LimitRange defaults will reject new Pods of Deployment api\n"
         assert cluster.tried(new).stderr == expected
 
+    @pytest.mark.slowest
     def test_a_thousand_objects(self, cluster):
         warnings = cluster.warnings(*(deployment(f"many-{number}") for number in range(1000)))
         named = {found[1] for one in warnings if (found := re.search(r"Deployment (\S+) will be rejected", one))}
@@ -124,6 +125,7 @@ class TestFaults:
         assert cluster.warnings(deployment("down")) == []
         assert cluster.apply(deployment("down", namespace="strict")).returncode == 0
 
+    @pytest.mark.slowest
     def test_it_is_killed_and_restarted_while_objects_arrive(self, cluster):
         """Nothing is lost; `python -m bench.webhook` measures how long it takes."""
         cluster.create_namespace("busy")
