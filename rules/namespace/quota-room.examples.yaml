@@ -66,6 +66,19 @@ examples of:
     - >-
       the namespace needs 4 cpu, but ResourceQuota q allows 2. Container init has no cpu request of its own: LimitRange sizes adds 4.
       Set what it needs, or raise cpu of quota q to 4
+  - about: beside 1.2Gi, a default of 1229Mi is just over half of the Pod
+    given:
+      hard: {memory: 2Gi}
+      object: {kind: Job}
+      template:
+        copies: 5
+        quotaUsage: {q/memory: 2457.8Mi}
+        rejection: quota-limits/exceeded
+        defaults: [{path: "spec.containers[0]", container: app, list: requests, resource: memory, amount: 1229Mi, limitRange: sizes}]
+    warns:
+    - >-
+      the namespace needs 12289Mi memory, but ResourceQuota q allows 2Gi. Container app has no memory request of its own: LimitRange sizes
+      adds 1229Mi. Set what it needs, or raise memory of quota q to 12289Mi
   - about: a sidecar runs beside the others, so its default adds up
     given:
       hard: {cpu: 2}
