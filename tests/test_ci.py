@@ -127,6 +127,16 @@ def test_a_result_counts_only_for_its_clean_commit_and_seed(ci, change):
     assert ci("all", SEED="6" if change == "seed" else "5") == (1, RESULTS)
 
 
+def test_all_warns_if_it_cannot_keep_its_results(ci, capfd):
+    commit()
+    ci("all", STAGES="good")
+    Path("notes.txt").touch()
+    ci()
+    assert "git status" not in capfd.readouterr().err
+    ci("all", STAGES="good")
+    assert "git status" in capfd.readouterr().err
+
+
 def test_a_result_does_not_count_after_an_edit_during_the_stage(ci):
     commit()
     for _ in range(2):
@@ -189,3 +199,8 @@ def test_a_workflow_has_its_stages(name, stages):
     workflow = yaml.safe_load((ROOT / f".github/workflows/{name}.yml").read_bytes())
     listed = subprocess.check_output(["/bin/bash", "-c", f"source .ci/stages.sh; echo {stages}"], cwd=ROOT, text=True)
     assert workflow["jobs"]["stage"]["strategy"]["matrix"]["stage"] == listed.split()
+
+
+def test_the_file_that_joins_each_third_exists():
+    [file] = re.findall(r"--also=([\w/.]+)", (ROOT / "Makefile").read_text())
+    assert (ROOT / "tests" / file).is_file()
