@@ -1,12 +1,12 @@
 """Which Kubernetes answers about a set of manifests, and the sentence that says so."""
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import Any
 
 from podlaw.answers.answer import Answer
 from podlaw.answers.placing.node_files import first_node, node_files
 from podlaw.manifests.contents import Documents
-from podlaw.messages.cluster_versions import ClusterVersions, choose_versions
+from podlaw.messages.cluster_versions import ClusterVersions, UpgradeStart, choose_versions, start_of_upgrade
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -18,6 +18,22 @@ def versions_of_units(
         choose_versions(named=wanted.kubernetes, server=wanted.control_plane, nodes=nodes or [first_node(unit, state)])
         for unit, nodes in zip(documents.units, nodes_of_units(documents), strict=True)
     ]
+
+
+def starts_of_units(
+    documents: Documents, minors: Sequence[str], target: str, named: str, configured: str
+) -> list[UpgradeStart]:
+    """Return where the upgrade of each unit starts; the arguments are those of :func:`start_of_upgrade`."""
+    return [
+        start_of_upgrade(minors, target, named=named, configured=configured, nodes=nodes)
+        for nodes in nodes_of_units(documents)
+    ]
+
+
+def version_to_render(starts: Sequence[UpgradeStart]) -> str:
+    """Return the version that charts are rendered for before an upgrade; "", the default, if the units differ."""
+    minors = {start.version.minor for start in starts}
+    return minors.pop() if len(minors) == 1 else ""
 
 
 def nodes_of_units(documents: Documents) -> list[list[Any]]:

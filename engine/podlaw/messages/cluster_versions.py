@@ -11,11 +11,12 @@ from podlaw.engine import Policy, Request
 from podlaw.engine.questions import VERSION
 from podlaw.engine.values.minors import number
 from podlaw.manifests.json_path import text_at
-from podlaw.messages.nearest_version import kubelet_version, nearest_version
+from podlaw.messages.nearest_version import kubelet_version, nearest_version, stand_in_notice
 from podlaw.v1 import policy_pb2 as pb
 
 _OLDEST_ASSUMED: Final = "1.34"
 """Earlier API servers drop fields of a Pod, so their rules apply only if somebody names the version."""
+_ASK_START: Final = "name the version that you upgrade from with --from"
 _ADMITTED_OBJECTS: Final = ("pod", "persistentVolumeClaim", "limitRanges", "resourceQuotas")
 
 
@@ -37,6 +38,8 @@ class Version(NamedTuple):
     notice: str = ""
     """Set if the rules lack the real version, so that this is only the nearest."""
     node: str = ""
+    doubt: str = ""
+    """What speaks against this version. It is for readers, and fails no run."""
 
     @property
     def origin_text(self) -> str:
@@ -78,32 +81,86 @@ class ClusterVersions(NamedTuple):
 DEFAULT_VERSIONS: Final = ClusterVersions()
 
 
+class UpgradeStart(NamedTuple):
+    """The version of the control plane before an upgrade."""
+
+    version: Version
+    objection: str = ""
+    """Set if the version is a guess that is not older than the target. Such a comparison must not get a tick."""
+
+
 def choose_versions(
-    minors: Sequence[str] = (), *, named: str = "", server: str = "", nodes: Iterable[Any] = ()
+    minors: Sequence[str] = (), *, named: str = "", server: str = "", nodes: Iterable[Any] = (), configured: str = ""
 ) -> ClusterVersions:
-    """Return the versions of a cluster, from whatever is known.
+    """Return the versions of a cluster, from the first that is known: ``named``, ``server``, ``configured``, ``nodes``.
 
     :param minors: the versions that the rules cover. Without them, each call has to find the nearest.
     :param named: what the user asks for. It stands for both versions.
     :param server: what the API server reports.
     :param nodes: Node objects. The result has the kubelet of the first.
+    :param configured: what the settings name. It stands for both versions.
     """
     if named:
         version = Version(named, Origin.NAMED)
         return ClusterVersions(version, version)
 
+    nodes = list(nodes)
     kubelets = [_kubelet_of(node, minors) for node in nodes]
     if server:
         minor, notice = nearest_version(server, minors)
         control_plane = Version(without_patch(minor), Origin.SERVER, notice)
+    elif configured:
+        version = Version(configured, Origin.NAMED, doubt=_doubt_about_setting(configured, _newest(kubelets)))
+        return ClusterVersions(version, version)
     else:
         control_plane = _control_plane_above(kubelets, minors)
-    return ClusterVersions(control_plane, kubelets[0] if kubelets and kubelets[0].minor else control_plane)
+
+    if not kubelets or not kubelets[0].minor:
+        return ClusterVersions(control_plane, control_plane)
+    kubelet = kubelets[0]
+    if kubelet.notice and kubelet.minor != control_plane.minor:
+        kubelet = kubelet._replace(notice=stand_in_notice(kubelet_version(nodes[0]), kubelet.minor))
+    return ClusterVersions(control_plane, kubelet)
 
 
-def nodes_to_upgrade(nodes: Sequence[Any], target: str) -> Sequence[Any]:
-    """Return the Nodes that show where an upgrade starts: those that do not have its version yet."""
-    return [node for node in nodes if kubelet_version(node) not in ("", without_patch(target))]
+def start_of_upgrade(  # noqa: PLR0913
+    minors: Sequence[str],
+    target: str,
+    *,
+    named: str = "",
+    server: str = "",
+    nodes: Sequence[Any] = (),
+    configured: str = "",
+) -> UpgradeStart:
+    """Return where an upgrade to ``target`` starts. The first of ``minors`` is the default of the rules.
+
+    The other arguments rank as in :func:`choose_versions`. But settings and Nodes that have the target already do not
+    show the start, and old Nodes are taken at their word: a newer control plane would hide the first step.
+    """
+    if named or server:
+        return UpgradeStart(choose_versions(minors, named=named, server=server).control_plane)
+
+    target = without_patch(target)
+    remaining = [node for node in nodes if kubelet_version(node) not in ("", target)]
+    if configured and without_patch(configured) != target:
+        start = choose_versions(minors, configured=configured, nodes=remaining).control_plane
+    else:
+        start = _newest(_kubelet_of(node, minors) for node in remaining)
+
+    default = minors[0] if minors else ""
+    upgraded = _newest(_kubelet_of(node, minors) for node in nodes)
+    if not start.minor and (configured or upgraded.minor):
+        if _is_older(default, target):
+            doubt = f"your input has {target} already, so the comparison starts at the default, {default}: {_ASK_START}"
+            start = Version(doubt=doubt)
+        else:
+            start = upgraded
+
+    minor = without_patch(start.minor) or default
+    if _is_older(minor, target):
+        return UpgradeStart(start)
+    origin = start.origin_text or "from the settings"
+    return UpgradeStart(start, f"the comparison starts at {minor} ({origin}), not before {target}: {_ASK_START}")
 
 
 def versions_of_request(
@@ -141,13 +198,31 @@ def _kubelet_of(node: Any, minors: Sequence[str]) -> Version:
     return Version(minor, Origin.NODE, notice, text_at(node, "metadata", "name"))
 
 
+def _newest(kubelets: Iterable[Version]) -> Version:
+    """Return the newest kubelet, whatever the order; the default if none reports a version."""
+    by_name = sorted((kubelet for kubelet in kubelets if kubelet.minor), key=lambda kubelet: kubelet.node)
+    return max(by_name, key=lambda kubelet: number(kubelet.minor), default=Version())
+
+
+def _is_older(first: str, second: str) -> bool:
+    """Whether both texts are versions, and the first has the lower minor version."""
+    first_match, second_match = VERSION.fullmatch(first.strip()), VERSION.fullmatch(second.strip())
+    return bool(first_match and second_match and number(first_match[1]) < number(second_match[1]))
+
+
+def _doubt_about_setting(configured: str, newest: Version) -> str:
+    if not _is_older(configured, newest.minor):
+        return ""
+    return (
+        f"the settings name Kubernetes {without_patch(configured)}, but {newest.node_title} has {newest.minor}"
+        f"{' or later' if newest.notice else ''}, and no API server is older than its Nodes: correct `kubernetes` there"
+    )
+
+
 def _control_plane_above(kubelets: Iterable[Version], minors: Sequence[str]) -> Version:
     """A control plane is at least as new as its newest kubelet."""
-    by_name = sorted((kubelet for kubelet in kubelets if kubelet.minor), key=lambda kubelet: kubelet.node)
-    if not by_name:
-        return Version()
-    newest = max(by_name, key=lambda kubelet: number(kubelet.minor))
-    if number(newest.minor) < number(_OLDEST_ASSUMED) and (not minors or _OLDEST_ASSUMED in minors):
+    newest = _newest(kubelets)
+    if _is_older(newest.minor, _OLDEST_ASSUMED) and (not minors or _OLDEST_ASSUMED in minors):
         return Version(_OLDEST_ASSUMED, Origin.ASSUMED, node=newest.node)
     return newest
 

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 from podlaw.cli.output.text import write_errors
 from podlaw.cli.rules_folder import rules_folder
 from podlaw.engine import Policy
-from podlaw.messages.cluster_versions import choose_versions
+from podlaw.messages.cluster_versions import Version, choose_versions
 from podlaw.messages.nearest_version import emulation_notice
 
 if TYPE_CHECKING:
@@ -15,8 +15,9 @@ if TYPE_CHECKING:
 
 
 def common_minors(folders: Iterable[Path | None]) -> list[str]:
-    """Return the versions that the rules of all folders cover."""
-    return sorted(set.intersection(*(set(Policy.load(rules_folder(folder)).minors) for folder in folders)))
+    """Return the versions that the rules of all folders cover, in the order of the first, which its default leads."""
+    first, *others = (Policy.load(rules_folder(folder)).minors for folder in folders)
+    return [minor for minor in first if all(minor in minors for minors in others)]
 
 
 def server_version(cluster: "Connection", minors: Sequence[str]) -> str:
@@ -25,6 +26,13 @@ def server_version(cluster: "Connection", minors: Sequence[str]) -> str:
     version = choose_versions(minors, server=emulated).control_plane
     write_notice(version.notice or emulation_notice(emulated, real), cluster.name)
     return version.minor
+
+
+def write_remarks(versions: Sequence[Version]) -> None:
+    """Print once what is to be said about versions that came from Nodes or from the settings."""
+    for notice in sorted({version.notice for version in versions}):
+        write_notice(notice, "kubelet")
+    write_errors(sorted({version.doubt for version in versions} - {""}))
 
 
 def write_notice(notice: str, source: str) -> None:

@@ -56,6 +56,8 @@ class Question:
     """The Namespaces of the settings; those of a cluster replace them."""
     configured_version: str = ""
     """The version that the settings name for plain files. It stands for their kubelets too."""
+    server_versions: Mapping[str, str] = field(default_factory=dict)
+    """What the API server of each live cluster reports."""
 
     def states(self) -> Mapping[str, ClusterState]:
         """Return the state of each cluster; for any other name, it has only the user and the Namespaces."""

@@ -71,7 +71,8 @@ def summary(tally: Tally, style: Style, units: Units, sides: int) -> Iterator[st
     """Yield the lines about a tally of one side, or of two that are compared."""
     for kind, title, group in groups(tally, sides):
         if group:
-            yield style.heading(_SIGNS_OF_GROUPS[kind], title)
+            is_undeserved_tick = _SIGNS_OF_GROUPS[kind] == _TICK and not is_complete(tally)
+            yield style.heading(_QUESTION_MARK if is_undeserved_tick else _SIGNS_OF_GROUPS[kind], title)
             yield from _group_lines(group, style, _MAX_REJECTIONS if kind == _REJECTED else _MAX_LISTED)
         elif kind == _REJECTED and not number(tally, _NAMESPACE_WARNING):
             yield _no_rejection_heading(tally, title, style)

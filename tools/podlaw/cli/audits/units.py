@@ -11,6 +11,8 @@ from itertools import chain
 from pathlib import Path
 from typing import Any, Final
 
+from podlaw.answers.unit_versions import starts_of_units, version_to_render
+from podlaw.cli.cluster_version import common_minors
 from podlaw.cli.project import settings_for
 from podlaw.fleet.files import COMPRESSED
 from podlaw.manifests.contents import OTHER_FILE, Documents
@@ -70,11 +72,15 @@ def _looks_like_repository(files: Sequence[Path], settings: Settings) -> bool:
 
 def _read_units(names: Sequence[str], settings: Settings, options: argparse.Namespace) -> Documents:
     """Render the units for the old Kubernetes version. Both sides of a comparison get these same objects."""
-    documents = read(names, "", replace(settings, kubernetes=options.before or settings.kubernetes))
-    if documents.depends_on_version and options.after:
-        upgraded = read(names, "", replace(settings, kubernetes=options.after))
-        documents.unchecked.extend(_compare_renderings(documents, upgraded))
-    return documents
+    named = options.before or options.kubernetes
+    new = read(names, "", replace(settings, kubernetes=options.after or named or settings.kubernetes))
+    if not (new.depends_on_version and options.after):
+        return new
+
+    starts = starts_of_units(new, common_minors(options.rules or [None]), options.after, named, settings.kubernetes)
+    old = read(names, "", replace(settings, kubernetes=version_to_render(starts)))
+    old.unchecked.extend(_compare_renderings(old, new))
+    return old
 
 
 def _compare_renderings(old: Documents, new: Documents) -> Iterator[Notice]:

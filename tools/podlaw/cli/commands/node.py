@@ -10,7 +10,7 @@ from google.protobuf.json_format import MessageToDict
 
 from podlaw.answers.answer import Answer
 from podlaw.answers.input_names import InputNames
-from podlaw.cli.cluster_version import write_notice
+from podlaw.cli.cluster_version import write_remarks
 from podlaw.cli.nodes.assessment import Assessment, assess
 from podlaw.cli.nodes.conclusions import SyncCycle
 from podlaw.cli.nodes.details import Details
@@ -29,7 +29,7 @@ from podlaw.diagnosis.usage import workload_of
 from podlaw.engine import Policy, RequestError
 from podlaw.engine.questions import minor_of
 from podlaw.manifests.decoder import encode
-from podlaw.messages.cluster_versions import ClusterVersions, choose_versions
+from podlaw.messages.cluster_versions import ClusterVersions, Origin, choose_versions
 from podlaw.messages.findings import labelled
 from podlaw.messages.nearest_version import with_kubelet_version
 from podlaw.v1 import policy_pb2 as pb
@@ -67,13 +67,16 @@ def _find_versions(inputs: NodeInputs, options: argparse.Namespace, policy: Poli
 
         server = live_version(options, policy.minors)
 
-    named = options.kubernetes or ("" if server else inputs.workloads.kubernetes)
     node = inputs.state.get("node")
     versions = choose_versions(
-        policy.minors, named=named and minor_of(policy.outline, named), server=server, nodes=[node]
+        policy.minors, named=options.kubernetes, server=server, configured=inputs.workloads.kubernetes, nodes=[node]
     )
+    if versions.kubelet.origin is Origin.NAMED:
+        known = versions.kubelet._replace(minor=minor_of(policy.outline, versions.kubelet.minor))
+        versions = ClusterVersions(known, known)
+
+    write_remarks([versions.kubelet])
     if versions.kubelet.notice:
-        write_notice(versions.kubelet.notice, "kubelet")
         inputs.state["node"] = with_kubelet_version(node, versions.kubelet.minor)  # or each call would repeat it
     return versions
 

@@ -13,7 +13,7 @@ from podlaw.answers.outcomes import input_warnings
 from podlaw.answers.quota_needs import NamespaceNeeds, caveats, quota_needs, without_idle_copies
 from podlaw.answers.scopes import scopes
 from podlaw.answers.unit_versions import describe_versions, nodes_of_units
-from podlaw.cli.evaluation import client_for, readable
+from podlaw.cli.evaluation import client_for, doubts_about_setting, readable
 from podlaw.cli.output.data import yaml_text
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import printable, printable_json, write_errors
@@ -59,6 +59,7 @@ def run(options: argparse.Namespace) -> int:
         write_errors(_format_notices(notices) or ["nothing in the input needs quota"])
         return 2
 
+    write_errors(doubts_about_setting(documents, options))
     _print_needs(namespaces, notices, options.output)
     if options.output == "text":
         sys.stdout.writelines(f"{line}\n" for line in Style.of(sys.stdout).paragraph(describe_versions(answers), 0))
