@@ -194,3 +194,8 @@ def test_every_facet_and_input_is_described():
 
 def test_the_reference_is_up_to_date():
     assert (ROOT / "docs/case-format.md").read_text("utf-8") == page(), "run `python -m scripts.case_docs`"
+
+
+def test_the_reference_and_the_api_agree_about_requests_during_a_resize():
+    for name in ("case-format.md", "api.md"):
+        assert "adds up the spec, so during a resize it has the desired amounts" in (ROOT / "docs" / name).read_text()

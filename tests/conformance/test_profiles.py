@@ -103,13 +103,25 @@ def test_every_listed_version_must_run(replay):
 
 
 @pytest.mark.parametrize(
-    "options", ["--shard 1/2", "--facets ranking", "--exclude-tags sidecars", "--prefix profile/eviction/order"]
+    "options",
+    ["--shard 1/2", "--facets ranking", "--exclude-tags sidecars", "--prefix profile/eviction/order", "--by-value"],
 )
 def test_any_other_part_is_incomplete(replay, options):
     ran = replay("--profile", "eviction", "--kubernetes", "1.35", *options.split())
     assert ran.status == 0
     assert heading(ran)["selection"] == f"--kubernetes 1.35 {options}"
     assert heading(ran)["result"].startswith("incomplete: ")
+
+
+@pytest.mark.parametrize(
+    ("facets", "result"),
+    [
+        ("localStorageEviction.evict", "incomplete: only parts of localStorageEviction were compared"),
+        ("localStorageEviction.evict,localStorageEviction", "conforms to local-storage for Kubernetes 1.35"),
+    ],
+)
+def test_a_part_of_a_facet_is_incomplete(replay, facets, result):
+    assert heading(replay("--profile", "local-storage", "--kubernetes", "1.35", "--facets", facets))["result"] == result
 
 
 def test_a_program_that_does_not_start_shows_nothing(replay, tmp_path):

@@ -11,6 +11,8 @@ from decimal import Decimal
 from itertools import groupby, zip_longest
 from typing import Any, Final
 
+from podlaw.conformance.amounts import spelled_as_recorded
+
 _RELATIVE_TOLERANCE: Final = 1e-6
 _MAX_STABLY_SORTED: Final = 12
 """Kubernetes' sort keeps the order of equal pods up to this number of pods; beyond it, their order is undefined."""
@@ -29,11 +31,16 @@ class Difference:
     answered: str
 
 
-def differences(facet: str, recorded: Any, answered: Any, expect: Mapping[str, Any]) -> list[Difference]:
+def differences(
+    facet: str, recorded: Any, answered: Any, expect: Mapping[str, Any], *, by_value: bool = False
+) -> list[Difference]:
     """Return where the answer to a facet differs from the recorded one; ``expect`` contains all recorded facets.
 
     In ``admission``, ``steps``, ``onNode`` and ``evictionOrder``, only the recorded parts are compared.
+    With ``by_value``, the spelling of amounts does not matter.
     """
+    if by_value:
+        answered = spelled_as_recorded((facet,), recorded, answered)
     try:
         normalize = _NORMALIZERS.get(facet, _keep_unchanged)
         return list(differing_paths(facet, *normalize(recorded, answered, expect)))
@@ -85,6 +92,11 @@ def _sort_as_json(items: Iterable[Any]) -> list[Any]:
     return sorted(items, key=lambda item: json.dumps(item, sort_keys=True, default=str))
 
 
+def _in_recorded_order(recorded: str, answered: str) -> str:
+    """Return the recorded annotation if the answered one differs only in its order, and else the answered one."""
+    return recorded if _clauses(recorded) == _clauses(answered) else answered
+
+
 def _clauses(text: str) -> Any:
     """Return the clauses of an annotation, sorted, each with its sorted resources."""
     if not text.startswith(_ANNOTATION_PREFIX):
@@ -122,14 +134,15 @@ def _admission_parts(value: Any, recorded: Any) -> dict[str, Any]:
     if "errors" in parts:
         parts["errors"] = _sort_as_json(parts["errors"])
     if "annotation" in parts:
-        parts["annotation"] = _clauses(parts["annotation"])
+        parts["annotation"] = _in_recorded_order(recorded["annotation"], parts["annotation"])
     return parts
 
 
 def _normalize_injection(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
+    annotation = _in_recorded_order(recorded["annotation"], answered.get("annotation", ""))
     return (
-        {"resources": recorded["resources"], "annotation": _clauses(recorded["annotation"])},
-        {"resources": answered.get("resources"), "annotation": _clauses(answered.get("annotation", ""))},
+        {"resources": recorded["resources"], "annotation": recorded["annotation"]},
+        {"resources": answered.get("resources"), "annotation": annotation},
     )
 
 

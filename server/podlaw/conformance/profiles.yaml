@@ -2,6 +2,7 @@
 #
 # prefix    the ids of its cases begin with this
 # facets    what is compared
+# byValue   whether amounts are compared by value, as with --by-value
 # rules     the files under rules/ that specify it, each with its rules and definitions that do, or `all`
 # includes  other profiles, whose cases, facets and rules it has
 

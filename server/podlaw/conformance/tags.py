@@ -44,6 +44,12 @@ _ADMISSION_TAGS: Final = frozenset({"limit-ranges", "quotas", "volume-claims", "
 _POD_FIELDS: Final = {"pod-level-resources": "resources", "overhead": "overhead"}
 """A case gets each of these tags if the spec of one of its Pods has the field."""
 
+FEATURES: Final = frozenset(
+    {*_INPUTS, *_POD_FIELDS, "updates", "resize", "sidecars", "init-containers", "critical-pods"}
+    | {"huge-pages", "extended-resources", "unusual-quantities"}
+)
+"""The tags that say what the input of a case uses."""
+
 _AMOUNT_LISTS: Final = frozenset(
     {"requests", "limits", "overhead", "podFixed", "capacity", "allocatable", "hard", "used"}
     | {"min", "max", "default", "defaultRequest", "maxLimitRequestRatio"}

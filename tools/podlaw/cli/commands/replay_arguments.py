@@ -41,7 +41,7 @@ def _add_selection_options(parser: argparse.ArgumentParser) -> None:
         ("operation", "OPERATION", "only cases of this operation"),
         ("prefix", "TEXT", "only cases whose id starts with TEXT"),
         ("id", "ID", "only this case; a failure shows its input"),
-        ("facets", "NAMES", "only these facets, separated by commas"),
+        ("facets", "NAMES", "only these facets, or parts such as admission.allowed, separated by commas"),
     ):
         parser.add_argument(f"--{name}", metavar=metavar, action=options.StoreGiven, default="", help=text)
     for name, text in (
@@ -49,6 +49,9 @@ def _add_selection_options(parser: argparse.ArgumentParser) -> None:
         ("exclude-tags", "no cases with one of these tags"),
     ):
         parser.add_argument(f"--{name}", metavar="TAGS", type=_parse_list, action="extend", default=[], help=text)
+    parser.add_argument(
+        "--by-value", action="store_true", help="compare amounts by value, so that 1024Mi and 1073741824 match 1Gi"
+    )
     options.shard(parser, "only part I of N, by the ids alone")
 
 

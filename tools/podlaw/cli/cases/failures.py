@@ -1,0 +1,77 @@
+"""Describes the failed cases of a replay: what differs, and how to replay each one alone."""
+
+import argparse
+from collections import defaultdict
+from collections.abc import Iterator
+from pathlib import Path
+from typing import Final
+
+from podlaw.cli.cases.selection import is_by_value
+from podlaw.cli.connecting import impersonation_flags
+from podlaw.cli.output.text import printable_json, quoted
+from podlaw.conformance.format import Case
+from podlaw.conformance.replaying import CaseResult
+from podlaw.engine.values.minors import in_order
+from podlaw.manifests.decoder import encode
+from podlaw.manifests.names import counted
+
+_REPEATED_OPTIONS: Final = ("server", "rules", "facets", "program", "context", "kubeconfig")
+"""The options that are repeated in the command that replays a single case."""
+_MAX_TEXT_LENGTH: Final = 400
+_MAX_ANNOTATION_LENGTH: Final = 4000
+"""An annotation has two clauses for each container, and can differ in the last."""
+
+
+def failure_lines(failed: list[CaseResult], options: argparse.Namespace) -> Iterator[str]:
+    """Yield the first failures, each input once: most inputs are recorded for several versions."""
+    by_input = defaultdict(list)
+    for outcome in failed:
+        # An expected failure that passes needs another remedy than a wrong answer.
+        by_input[encode(outcome.case.input), outcome.expected].append(outcome)
+
+    shown = list(by_input.values())[: options.show]
+    for first, *repeats in shown:
+        yield from _describe_failure(first, repeats, options)
+    if hidden := len(failed) - sum(map(len, shown)):
+        yield f"and {counted(hidden, 'more case')} (--show N shows more)"
+    if shown and not options.id:
+        yield "To see the input of a case, run its command."
+
+
+def failure_details(outcome: CaseResult) -> Iterator[str]:
+    """Yield a line for each facet without an answer, and for each difference."""
+    for facet, why in outcome.unanswered.items():
+        yield f"{facet}: {why}"
+    for differences in outcome.differing.values():
+        for difference in differences:
+            length = _MAX_ANNOTATION_LENGTH if difference.place.endswith(".annotation") else _MAX_TEXT_LENGTH
+            recorded, answered = difference.recorded[:length], difference.answered[:length]
+            yield f"{difference.place}: recorded {recorded}, answered {answered}"
+
+
+def _describe_failure(outcome: CaseResult, repeats: list[CaseResult], options: argparse.Namespace) -> Iterator[str]:
+    """Yield what differs. An input can fill the screen, so only a case that was asked for by its id shows it."""
+    yield f"{outcome.case.id}  [{outcome.case.place}]: {outcome.failure[:_MAX_TEXT_LENGTH]}"
+    yield from (f"  {line}" for line in failure_details(outcome))
+    if repeats:
+        minors = ", ".join(in_order({repeat.case.kubernetes for repeat in repeats}))
+        yield f"  this input fails in {counted(len(repeats), 'more case')}, for {minors}"
+    if options.id:
+        yield f"  input: {printable_json(encode(outcome.case.input).decode())}"
+    yield f"  again: {_replay_command(outcome.case, options)}"
+
+
+def _replay_command(case: Case, options: argparse.Namespace) -> str:
+    """Return the command that replays one case."""
+    file = case.file
+    if file.startswith("-"):  # it would be taken for an option
+        file = str(Path.cwd() / file)
+
+    words = ["podlaw", "cases", "replay", file]
+    values = {"id": case.id} | {name: getattr(options, name) for name in _REPEATED_OPTIONS}
+    words += [f"--{name}={value}" for name, value in values.items() if value]
+    if is_by_value(options):
+        words.append("--by-value")
+    if options.context:
+        words += ["--create-namespaces", *impersonation_flags(options)]
+    return " ".join(map(quoted, words))
