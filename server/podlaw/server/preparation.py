@@ -22,6 +22,7 @@ from podlaw.messages.description import policy_message
 from podlaw.messages.response_cache import AdaptiveResponseCache
 from podlaw.server.answering import answer
 from podlaw.server.jobs import Job
+from podlaw.server.webhook_lookups import prepare_lookups
 from podlaw.v1 import policy_pb2 as pb
 
 _POD: Final = '{"kind": "Pod", "metadata": {"name": "a"}, "spec": {"containers": [{"name": "c%d", "image": "a"}]}}'
@@ -56,15 +57,19 @@ def prepare_for_cluster(policy: Policy, server_version: str) -> None:
     if minor not in policy.minors:
         return  # the version cannot be read, which each call reports
     precompile_modules(policy, set(modules_without_node(policy, minor)))
+    prepare_lookups(policy, minor)
     _make_first_calls(policy, minor)
 
 
-def prepare_rest(policies: Iterable[Policy]) -> Iterator[str]:
+def prepare_rest(policies: Iterable[Policy], *, is_webhook: bool = False) -> Iterator[str]:
     """Describe and compile everything; yield after each step, so that the process can fork workers in between."""
     for policy in policies:
         policy_message(policy)
         yield "description"
         yield from precompile(policy)
+        for minor in policy.minors if is_webhook else ():
+            prepare_lookups(policy, minor)
+            yield "lookups"
 
 
 def _make_first_calls(policy: Policy, minor: str = "") -> None:

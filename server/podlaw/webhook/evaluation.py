@@ -1,6 +1,7 @@
 """Has the worker processes evaluate the objects of one review."""
 
 import asyncio
+import pickle
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import chain
@@ -10,6 +11,7 @@ from google.rpc import error_details_pb2, status_pb2
 
 from podlaw.answers.namespace_request import AMOUNTS
 from podlaw.cluster.errors import ClusterError
+from podlaw.engine.syntax.outline import Hazard
 from podlaw.manifests.reasons import TOO_LARGE
 from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import POD, Subject
@@ -17,6 +19,7 @@ from podlaw.messages.request_builder import request_with
 from podlaw.messages.status import reason_of
 from podlaw.server.access import Caller
 from podlaw.server.calls import Calls
+from podlaw.server.webhook_lookups import HAZARDS
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.messages import Review
 from podlaw.webhook.mutators import mutator_of
@@ -165,21 +168,41 @@ class Evaluation:
             return pb.BatchEvaluateRequest(requests=requests).SerializeToString()
 
         data = await asyncio.to_thread(serialize) if count > _MAX_AT_ONCE else serialize()
-        seconds = min(SECONDS, self.end - asyncio.get_running_loop().time())
-
-        async def receive() -> bytes:
-            return data
-
-        caller = Caller("webhook", (self.review.namespace,))  # namespaces share the workers fairly
-        answer = await self.calls.answer("BatchEvaluate", caller, self.review.uid, seconds, receive)
-        if answer.status:
-            raise NoAnswerError.of(status_pb2.Status.FromString(answer.status))
-
-        results = pb.BatchEvaluateResponse.FromString(answer.data).results
+        results = pb.BatchEvaluateResponse.FromString(await self._call("BatchEvaluate", data)).results
         responses = [result.response if result.HasField("response") else None for result in results]
         if not any(responses) or not all(responses[:required]):
             raise NoAnswerError.of(results[responses.index(None)].error)
         return responses
+
+    async def traced(self, requests: Sequence[pb.EvaluateRequest]) -> list[pb.Verdict]:
+        """Repeat some requests, and return their verdicts with a trace of the rules that took effect."""
+        copies = [pb.EvaluateRequest(trace=pb.TRACE_LEVEL_FIRINGS) for _ in requests]
+        for copy, request in zip(copies, requests, strict=True):
+            copy.MergeFrom(request)
+            copy.orders = False
+        responses = await self.responses(copies, count=len(copies), required=len(copies))
+        return [response.verdict for response in responses if response]
+
+    async def hazards(self, findings: Sequence[str]) -> Mapping[str, Sequence[Hazard]]:
+        """Return the changes that can make some findings of house rules worse, by the name of the finding."""
+        hazards: Mapping[str, Sequence[Hazard]] = await self._look_up(HAZARDS, self.kubernetes, findings)
+        return hazards
+
+    async def _look_up(self, method: str, *arguments: Any) -> Any:
+        return pickle.loads(await self._call(method, pickle.dumps(arguments)))  # noqa: S301 - from our own worker
+
+    async def _call(self, method: str, data: bytes) -> bytes:
+        """Return the answer of a worker; raise :class:`NoAnswerError` if there is none."""
+
+        async def receive() -> bytes:
+            return data
+
+        seconds = min(SECONDS, self.end - asyncio.get_running_loop().time())
+        caller = Caller("webhook", (self.review.namespace,))  # namespaces share the workers fairly
+        answer = await self.calls.answer(method, caller, self.review.uid, seconds, receive)
+        if answer.status:
+            raise NoAnswerError.of(status_pb2.Status.FromString(answer.status))
+        return answer.data
 
     def record(self, request: pb.EvaluateRequest, response: pb.EvaluateResponse) -> None:
         """Keep a copy of an evaluation that the answer rests on."""
