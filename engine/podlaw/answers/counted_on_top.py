@@ -1,0 +1,120 @@
+"""Says where a manifest was counted on top of the usage that a quota reports.
+
+Only an object with a ``uid`` is known to be part of that usage. Any other counts as new, which is twice if it is
+deployed already. Advice to raise the quota or to run fewer replicas would then do harm.
+"""
+
+import json
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Final
+
+from podlaw.answers.answer import Answer
+from podlaw.answers.namespace_request import AMOUNTS
+from podlaw.engine.values.quantity import QuantityError, parse
+from podlaw.manifests.contents import Documents
+from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.subjects import LIMITING, QUOTA, Subject
+from podlaw.messages.fix_notes import ALTERNATIVE_QUOTA_NEEDED, BESIDE_TABLE, QUOTA_NEEDED
+from podlaw.v1 import policy_pb2 as pb
+
+WAYS_OUT: Final = (
+    "Manifests that are deployed already count twice under a quota with a status. For those, change neither quota "
+    "nor replicas yet: ask `kubectl podlaw why -f FILE`, or pass the quota without its status, and all manifests of "
+    "the namespace."
+)
+_ASSUMPTION: Final = "counted as new, on top of what the quota reports as used: "
+_QUOTA_STAGE: Final = "resourceQuota"
+_FIX_NOTES: Final = tuple(key + part for key in (QUOTA_NEEDED, ALTERNATIVE_QUOTA_NEEDED) for part in ("", BESIDE_TABLE))
+
+
+def with_assumption_stated(answers: Iterable[Answer], documents: Documents) -> Iterator[Answer]:
+    """Yield the answers. Findings about such a lack of room begin with the assumption, and the run gets a note."""
+    in_doubt = {unit.name: namespaces_in_doubt(unit) for unit in documents.units}
+    for answer in answers:
+        subject = answer.subject
+        is_affected = may_be_deployed(subject) or subject.namespace in in_doubt.get(answer.unit, ())
+        if is_affected and _state_in_answer(answer) and WAYS_OUT not in documents.remarks:
+            documents.remarks.append(WAYS_OUT)
+        yield answer
+
+
+def namespaces_in_doubt(unit: Documents) -> set[str]:
+    """Return the namespaces with a quota that reports usage, and a Pod or claim that may be a part of it."""
+    namespaces = {subject.namespace for subject in unit.subjects if may_be_deployed(subject)}
+    return {name for name in namespaces if _keys_in_use(unit.state.constraints_in(name, QUOTA))}
+
+
+def may_be_deployed(subject: Subject) -> bool:
+    """Whether an object counts as new, although the cluster may have one of its name."""
+    manifest = subject.owner.manifest if subject.owner else subject.value
+    is_known_to_exist = subject.may_exist or text_at(manifest, "metadata", "uid")
+    has_name = subject.owner.has_name if subject.owner else subject.has_name
+    return subject.kind not in LIMITING and has_name and not is_known_to_exist
+
+
+def state_assumption(findings: Iterable[pb.Finding], quotas: Sequence[Subject]) -> bool:
+    """Put the assumption before each finding that asks for more of a key in use; return whether there is one."""
+    in_use = _keys_in_use(quotas)
+    affected = [finding for finding in findings if not in_use.isdisjoint(_keys_to_raise(finding))]
+    for finding in affected:
+        _prefix(finding)
+    return bool(affected)
+
+
+def _state_in_answer(answer: Answer) -> bool:
+    in_use = _keys_in_use(answer.quotas)
+    if not in_use or answer.verdict is None:
+        return False
+
+    is_stated = state_assumption(answer.findings, answer.quotas)
+    lacks_room_alone = may_be_deployed(answer.subject) and not in_use.isdisjoint(_exceeded_keys(answer.verdict))
+    for finding in answer.findings:
+        if lacks_room_alone and finding.stage == _QUOTA_STAGE and finding.explanation.bound:
+            _prefix(finding)
+            is_stated = True
+        notes = finding.explanation.more
+        for key in _FIX_NOTES:
+            if notes.get(key):
+                notes[key] = _ASSUMPTION + notes[key]
+                is_stated = True
+    return is_stated
+
+
+def _prefix(finding: pb.Finding) -> None:
+    if finding.message == finding.summary:  # otherwise it is that of Kubernetes
+        finding.message = _ASSUMPTION + finding.message
+    finding.summary = _ASSUMPTION + finding.summary
+    if short := finding.explanation.more.get("besideTable"):
+        finding.explanation.more["besideTable"] = _ASSUMPTION + short
+
+
+def _keys_in_use(quotas: Iterable[Subject]) -> set[str]:
+    """Return the keys, as in ``budget/requests.cpu``, under which quotas report more than nothing."""
+    keys = set()
+    for quota in quotas:
+        used = at(quota.value, ("status", "used"))
+        if isinstance(used, dict):
+            keys |= {f"{quota.name}/{resource}" for resource, amount in used.items() if _is_positive(amount)}
+    return keys
+
+
+def _is_positive(amount: object) -> bool:
+    try:
+        return parse(str(amount)).exact > 0
+    except QuantityError:
+        return False  # the answer about the quota reports it
+
+
+def _keys_to_raise(finding: pb.Finding) -> list[str]:
+    about = finding.explanation
+    if not about.at_least:
+        return []
+    return [f"{about.subject}/{about.resource}", *about.more.get("keys", "").split()]
+
+
+def _exceeded_keys(verdict: pb.Verdict) -> Iterator[str]:
+    """Yield the keys of which a single Pod or claim needs more than is left."""
+    conclusions = verdict.conclusions.more
+    for amount in json.loads(conclusions[AMOUNTS].json) if AMOUNTS in conclusions else ():
+        if amount.get("left") and parse(amount["requested"]).exact > parse(amount["left"]).exact:
+            yield f"{amount['quota']}/{amount['resource']}"
