@@ -88,6 +88,10 @@ rules:
 - apiGroups: [admissionregistration.k8s.io]
   resources: [mutatingadmissionpolicies]
   verbs: [list]
+# To tell whether new labels bring a namespace into the scope of this webhook.
+- apiGroups: [admissionregistration.k8s.io]
+  resources: [validatingwebhookconfigurations]
+  verbs: [list]
 # To read a scaled workload, the owner of a Pod, and a claim that a StatefulSet may reuse.
 - apiGroups: [apps]
   resources: [replicasets]
@@ -98,12 +102,15 @@ rules:
 - apiGroups: [""]
   resources: [replicationcontrollers, persistentvolumeclaims]
   verbs: [get]
-# For the same, and to name the workloads that a new LimitRange or ResourceQuota concerns.
+# For the same, and to name the workloads that a new LimitRange, ResourceQuota or label of their namespace concerns.
 - apiGroups: [apps]
-  resources: [deployments, statefulsets, daemonsets]
+  resources: [deployments, statefulsets, daemonsets, replicasets]
   verbs: [list]
 - apiGroups: [batch]
-  resources: [cronjobs]
+  resources: [cronjobs, jobs]
+  verbs: [list]
+- apiGroups: [""]
+  resources: [replicationcontrollers]
   verbs: [list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1
@@ -257,3 +264,23 @@ webhooks:
       !has(object.metadata.ownerReferences) || !object.metadata.ownerReferences.exists(owner, has(owner.controller) &&
       owner.controller && owner.apiVersion in ["apps/v1", "batch/v1", "v1"] && owner.kind in ["Deployment",
       "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "CronJob", "ReplicationController"])
+# Warns if new labels of a namespace get the Pods of its workloads rejected. It never denies, and is skipped in an outage.
+- name: namespaces.podlaw.dev
+  admissionReviewVersions: [v1]
+  clientConfig:
+    service: {name: podlaw-webhook, namespace: podlaw, path: /review}
+  failurePolicy: Ignore
+  timeoutSeconds: 2 # podlaw answers within a second; the rest is for the transfer of a large object
+  sideEffects: None
+  namespaceSelector:
+    matchExpressions:
+    - {key: kubernetes.io/metadata.name, operator: NotIn, values: ["podlaw","kube-system"]}
+  rules:
+  - apiGroups: [""]
+    apiVersions: [v1]
+    resources: [namespaces]
+    operations: [UPDATE]
+    scope: Cluster
+  matchConditions:
+  - name: labels-change
+    expression: object.metadata.?labels != oldObject.metadata.?labels

@@ -35,7 +35,11 @@ def test_the_kustomizations_are_those_of_the_chart():
 @pytest.mark.parametrize("release", ["3e3239d", "fccbed1", "686086d", "b11175a", "9dc072c", "f83348a"])
 def test_the_values_of_a_release_are_still_the_defaults(release):
     released = yaml.safe_load((ROOT / "tests/released" / release / "chart-values.yaml").read_bytes())
-    assert pod_specs(rendered(**released)) == pod_specs(rendered())
+    objects = rendered(**released)
+    assert pod_specs(objects) == pod_specs(rendered())
+    assert failure_policies(of_kind(objects, "ValidatingWebhookConfiguration")[0]["webhooks"], "namespaces") == [
+        "Ignore"
+    ]
 
 
 def test_the_chart_passes_helm_lint_and_podlaw(podlaw, monkeypatch):
@@ -107,6 +111,10 @@ def test_wrong_values_are_rejected(values, error):
     assert error in ran.stderr
 
 
+def failure_policies(entries, resource):
+    return [one["failurePolicy"] for one in entries if any(resource in rule["resources"] for rule in one["rules"])]
+
+
 def selects(selector, labels):
     return all(
         (labels.get(term["key"]) in term["values"]) == (term["operator"] == "In")
@@ -129,7 +137,10 @@ def test_each_namespace_is_called_once_and_only_deny_can_fail(default, ignores, 
         for name, policies in (("shop", expected), ("policy", []), ("kube-system", [])):
             labels = {"kubernetes.io/metadata.name": name, "podlaw.dev/mode": label}
             called = [one for one in configuration["webhooks"] if selects(one["namespaceSelector"], labels)]
-            assert [one["failurePolicy"] for one in called] == policies, (label, name)
+            assert failure_policies(called, "pods") == policies, (label, name)
+
+            gets_labels = name == "shop" and configuration["kind"] == "ValidatingWebhookConfiguration"
+            assert failure_policies(called, "namespaces") == (["Ignore"] if gets_labels else []), (label, name)
 
 
 def test_cert_manager_issues_the_secret_that_the_pods_mount():

@@ -20,5 +20,6 @@ def configuration(url: str, authority: trustme.CA) -> Any:
     """The configuration of the API server, for a webhook on this machine."""
     found = next(one for one in objects() if one["kind"] == "ValidatingWebhookConfiguration")
     bundle = base64.b64encode(authority.cert_pem.bytes()).decode()
-    found["webhooks"][0]["clientConfig"] = {"url": url, "caBundle": bundle}
+    for entry in found["webhooks"]:
+        entry["clientConfig"] = {"url": url, "caBundle": bundle}
     return found

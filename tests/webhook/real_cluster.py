@@ -47,7 +47,8 @@ class Cluster:
         """Tell the API server where the webhook is, and which authorities can have signed its certificate."""
         webhook = configuration(f"https://{self.address}/review", self.authority)
         bundle = b"".join(one.cert_pem.bytes() for one in authorities)
-        webhook["webhooks"][0]["clientConfig"]["caBundle"] = base64.b64encode(bundle).decode()
+        for entry in webhook["webhooks"]:
+            entry["clientConfig"]["caBundle"] = base64.b64encode(bundle).decode()
         self.server.apply(webhook)
 
     @contextmanager

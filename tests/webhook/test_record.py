@@ -1,9 +1,14 @@
 """Each review leaves a line in the log, and its verdicts in the decision log."""
 
 import json
+from dataclasses import replace
+from functools import partial
 
 import pytest
 
+from podlaw.web.metrics import Metrics
+from podlaw.webhook.messages import AdmissionResponse, Review
+from podlaw.webhook.record import DeniedPods
 from tests.builders import container, deployment, limit_range, namespace, pod
 from tests.cluster.fake_cluster import fake_cluster
 from tests.places import ROOT
@@ -44,3 +49,21 @@ def test_the_decision_log_has_what_decided_and_replays(tmp_path, podlaw):
     cases = [json.loads(line) for line in file.read_text().splitlines()]
     assert [case["expect"]["admission"]["allowed"] for case in cases] == [False, False, True]
     assert podlaw("cases", "replay", file, "--rules", HOUSE).status == 0
+
+
+def test_only_denied_new_pods_of_controllers_are_counted():
+    metrics = Metrics()
+    denied_pods = DeniedPods(metrics)
+    owned = {"metadata": {"ownerReferences": [{"kind": "Cluster", "controller": True}]}}
+    review, denial = Review("1", "Pod", "shop", owned), AdmissionResponse(denied="no")
+
+    denied_pods.add(review, denial)
+    denied_pods.add(review, AdmissionResponse())
+    for change in ({"value": pod()}, {"old": owned}, {"is_dry_run": True}, {"kind": "ReplicaSet"}):
+        denied_pods.add(replace(review, **change), denial)
+    for number in range(501):
+        denied_pods.add(replace(review, namespace=f"n{number}"), denial)
+
+    count = partial(metrics.registry.get_sample_value, "podlaw_controller_pods_denied_total")
+    assert count({"pod_namespace": "shop"}) == 1
+    assert count({"pod_namespace": "(other)"}) == 2

@@ -85,7 +85,7 @@ clientConfig:
   caBundle: {{ . }}
   {{- end }}
 failurePolicy: {{ $entry.failurePolicy }}
-timeoutSeconds: 3 # podlaw answers within a second; the rest is for the transfer of a large object
+timeoutSeconds: {{ $entry.timeoutSeconds | default 3 }} # podlaw answers within a second; the rest is for the transfer of a large object
 sideEffects: None
 namespaceSelector:
   matchExpressions:

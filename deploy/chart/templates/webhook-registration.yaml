@@ -75,6 +75,20 @@ webhooks:
       owner.controller && owner.apiVersion in ["apps/v1", "batch/v1", "v1"] && owner.kind in ["Deployment",
       "ReplicaSet", "StatefulSet", "DaemonSet", "Job", "CronJob", "ReplicationController"])
 {{- end }}
+# Warns if new labels of a namespace get the Pods of its workloads rejected. It never denies, and is skipped in an outage.
+- name: namespaces.podlaw.dev
+  {{- /* All modes count: a namespace that leaves warn or deny loses its house defaults. */}}
+  {{- $entry := dict "failurePolicy" "Ignore" "timeoutSeconds" 2 "modes" (list "off" "warn" "deny") }}
+  {{- include "podlaw.webhook" (list $ $entry "/review" $bundle) | nindent 2 }}
+  rules:
+  - apiGroups: [""]
+    apiVersions: [v1]
+    resources: [namespaces]
+    operations: [UPDATE]
+    scope: Cluster
+  matchConditions:
+  - name: labels-change
+    expression: object.metadata.?labels != oldObject.metadata.?labels
 {{- if .Values.webhook.houseDefaults }}
 ---
 apiVersion: admissionregistration.k8s.io/v1

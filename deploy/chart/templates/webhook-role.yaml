@@ -33,6 +33,10 @@ rules:
 - apiGroups: [admissionregistration.k8s.io]
   resources: [mutatingadmissionpolicies]
   verbs: [list]
+# To tell whether new labels bring a namespace into the scope of this webhook.
+- apiGroups: [admissionregistration.k8s.io]
+  resources: [validatingwebhookconfigurations]
+  verbs: [list]
 # To read a scaled workload, the owner of a Pod, and a claim that a StatefulSet may reuse.
 - apiGroups: [apps]
   resources: [replicasets]
@@ -43,12 +47,15 @@ rules:
 - apiGroups: [""]
   resources: [replicationcontrollers, persistentvolumeclaims]
   verbs: [get]
-# For the same, and to name the workloads that a new LimitRange or ResourceQuota concerns.
+# For the same, and to name the workloads that a new LimitRange, ResourceQuota or label of their namespace concerns.
 - apiGroups: [apps]
-  resources: [deployments, statefulsets, daemonsets]
+  resources: [deployments, statefulsets, daemonsets, replicasets]
   verbs: [list]
 - apiGroups: [batch]
-  resources: [cronjobs]
+  resources: [cronjobs, jobs]
+  verbs: [list]
+- apiGroups: [""]
+  resources: [replicationcontrollers]
   verbs: [list]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -24,7 +24,7 @@ from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.messages import Review
 from podlaw.webhook.mutators import mutator_of
 from podlaw.webhook.owners import controller_user
-from podlaw.webhook.view import MUTATORS, NAMESPACE, Limits
+from podlaw.webhook.view import MUTATORS, Limits
 
 SECONDS: Final = 0.6
 """How long the evaluation of a review can take."""
@@ -114,17 +114,17 @@ class Evaluation:
             facets=["values", *facets],
             user=controller_user(subject),
             orders=orders,
-            without_house_values=self.has_house_rules and not self._may_get_house_values(subject),
+            without_house_values=self.has_house_rules and not self._may_get_house_values(subject, inputs),
         )
         return request_with(inputs, options)
 
-    def _may_get_house_values(self, subject: Subject) -> bool:
+    def _may_get_house_values(self, subject: Subject, inputs: Mapping[str, Any]) -> bool:
         """Whether podlaw's mutating webhook selects a Pod or claim, or that is unknown."""
         limits = self.limits()
         if MUTATORS not in limits:
             return True
         mutators = chain.from_iterable(limits[MUTATORS].values())
-        return bool(mutator_of(subject, limits[NAMESPACE].get(subject.namespace), mutators, own=True))
+        return bool(mutator_of(subject, inputs.get("namespace"), mutators, own=True))
 
     async def verdicts(
         self, checks: Sequence[Check], facets: Sequence[str] = (AMOUNTS,), *, required: int = 0, recorded: int = 0

@@ -36,11 +36,14 @@ def mutators_in(value: Any, ignored: Collection[str] = ()) -> list[dict[str, Any
         mutators = [{key: hook.get(key) for key in keys} for hook in value.get("webhooks") or ()]
 
     if at(value, _CHANGES_RESOURCES) == "false":
-        return list(filter(_is_own, mutators))
-    return [mutator for mutator in mutators if _is_own(mutator) or mutator["name"] not in (*_OF_PROVIDERS, *ignored)]
+        return list(filter(is_own_mutator, mutators))
+    return [
+        mutator for mutator in mutators if is_own_mutator(mutator) or mutator["name"] not in (*_OF_PROVIDERS, *ignored)
+    ]
 
 
-def _is_own(mutator: Mapping[str, Any]) -> bool:
+def is_own_mutator(mutator: Mapping[str, Any]) -> bool:
+    """Whether a mutator is podlaw's own webhook."""
     return str(mutator["name"]).endswith(_OWN)
 
 
@@ -50,14 +53,18 @@ def mutator_of(subject: Subject, namespace: Any, mutators: Iterable[Mapping[str,
     With ``own``, only podlaw's webhook is considered; otherwise, only the others. Match conditions count as true.
     """
     for mutator in mutators:
-        if (
-            _is_own(mutator) == own
-            and any(_covers_creation(rule, f"{subject.kind.lower()}s") for rule in mutator["rules"] or ())
-            and _selects(mutator.get("namespaceSelector"), namespace)
-            and _selects(mutator.get("objectSelector"), subject.value)
-        ):
+        if is_own_mutator(mutator) == own and selects_creation(mutator, subject, namespace):
             return str(mutator["name"])
     return ""
+
+
+def selects_creation(webhook: Mapping[str, Any], subject: Subject, namespace: Any) -> bool:
+    """Whether the rules and selectors of a webhook or admission policy match a new object in a Namespace."""
+    return (
+        any(_covers_creation(rule, f"{subject.kind.lower()}s") for rule in webhook.get("rules") or ())
+        and _selects(webhook.get("namespaceSelector"), namespace)
+        and _selects(webhook.get("objectSelector"), subject.value)
+    )
 
 
 def _covers_creation(rule: Mapping[str, Any], plural: str) -> bool:

@@ -72,11 +72,12 @@ class _Evaluated(NamedTuple):
 
 def _group_by_workload(checks: Sequence[Check], verdicts: Sequence[pb.Verdict | None]) -> list[list[_Evaluated]]:
     """Group the Pod and the claims of each workload. One that is checked in two states forms two groups."""
-    groups: dict[tuple[str, int], list[_Evaluated]] = defaultdict(list)
+    groups: dict[tuple[str, str, int], list[_Evaluated]] = defaultdict(list)
     for position, (check, verdict) in enumerate(zip(checks, verdicts, strict=True)):
         subject, state = check
         if verdict is not None:
-            groups[str(subject.owner), id(state)].append(_Evaluated(position, subject, state, verdict))
+            template = subject.owner.group if subject.owner else ""
+            groups[str(subject.owner), template, id(state)].append(_Evaluated(position, subject, state, verdict))
     return list(groups.values())
 
 

@@ -1,0 +1,263 @@
+"""New labels of a Namespace get warnings about workloads that lose their Pods. ``test_switch.py`` has a cluster."""
+
+import copy
+
+import pytest
+
+from podlaw.cluster.errors import ClusterError
+from podlaw.engine import Policy
+from podlaw.manifests.subjects import Subject
+from podlaw.messages.status import BusyError
+from podlaw.server.jobs import failure
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.webhook.messages import response_message
+from podlaw.webhook.modes import Modes
+from tests.builders import claim, limit_range, namespace, quota
+from tests.rule_folders import write
+from tests.webhook.in_process import Calls, View, answered
+from tests.webhook.label_rules import FILES, KINDS, named_in, workload
+from tests.webhook.manifests import objects
+
+MODE = "podlaw.dev/mode"
+WARN, DENY, OFF = ({MODE: mode} for mode in ("warn", "deny", "off"))
+AUDIT = "To list all violations, run: podlaw audit --rules DIR --context NAME -n shop"
+PODS = [{"operations": ["CREATE"], "apiGroups": [""], "resources": ["pods"]}]
+SIZES = [workload("Deployment", name, size) for name, size in (("s", "256Mi"), ("m", "1Gi"), ("l", "1025Mi"))]
+LARGE = workload("Deployment", "web", "2Gi")
+
+
+@pytest.fixture(scope="module")
+def house(tmp_path_factory):
+    return Policy.load(write(tmp_path_factory.mktemp("house"), FILES))
+
+
+class Running(View):
+    """A namespace with workloads, in a cluster with the shipped registration."""
+
+    def __init__(self, *workloads, limits=(), mutators=(), unread=(), modes=None, **options):
+        super().__init__(*limits, **options)
+        self.limits("shop")["mutators"]["all"] = list(mutators)
+        self.modes = modes or Modes()
+        self.entry = next(one for one in objects() if "webhooks" in one)["webhooks"][0]
+        self.entry["namespaceSelector"]["matchExpressions"].pop(0)  # it is for the default modes
+        self._workloads = [stored(value) for value in workloads]
+        self._unread = unread
+
+    async def controllers(self, _):
+        return [Subject(value["kind"], value, "", "shop") for value in self._workloads], list(self._unread)
+
+    async def own_webhooks(self):
+        return [self.entry]
+
+
+def stored(value, **metadata):
+    return value | {"metadata": value["metadata"] | {"uid": value["metadata"]["name"], **metadata}}
+
+
+def child_of(parent, value, **added_labels):
+    owner = {key: parent[key] for key in ("apiVersion", "kind")} | {"controller": True}
+    owner |= dict.fromkeys(("name", "uid"), parent["metadata"]["name"])
+    value = copy.deepcopy(value)
+    value["spec"]["template"]["metadata"]["labels"] = {"app": parent["metadata"]["name"], **added_labels}
+    return stored(value, ownerReferences=[owner])
+
+
+def relabel(policy, view, old, new, **options):
+    request = {"uid": "1", "kind": {"kind": "Namespace"}, "namespace": "shop", "operation": "UPDATE"}
+    request |= {"object": namespace(**new), "oldObject": namespace(**old)}
+    answer = answered(policy, {"request": request}, view, **options)
+    assert not answer.denied
+    assert not answer.error
+    return answer
+
+
+def test_the_wording(house):
+    view = Running(*SIZES, workload("StatefulSet", "db", "2Gi"))
+    assert relabel(house, view, WARN, DENY).warnings == (
+        "Namespace shop will reject new Pods of Deployment l, StatefulSet db",
+        "Deployment l: container app may use more than 1Gi",
+        "StatefulSet db: container app may use more than 1Gi",
+        "Running Pods stay, but after a drain they are not replaced. Mend these workloads, or undo the change",
+        AUDIT,
+    )
+
+
+@pytest.mark.parametrize(
+    ("modes", "old", "new", "names"),
+    [
+        (Modes(), {}, DENY, "l"),
+        (Modes(), OFF, DENY, "l"),
+        (Modes(), WARN, DENY | {"team": "small"}, "m l"),
+        (Modes(), DENY, DENY | {"team": "small"}, "m"),
+        (Modes("deny"), WARN, {}, "l"),
+        (Modes("deny"), OFF, {MODE: "of"}, "l"),
+        (Modes("deny", ignores_looser_labels=True), OFF, OFF | {"team": "small"}, "m"),
+        (Modes("deny", ignores_looser_labels=True), WARN, DENY, ""),
+        (Modes("deny"), {}, DENY, ""),
+        (Modes(), DENY, DENY | {"team": "large"}, ""),
+        (Modes(), DENY | {"team": "small"}, DENY, ""),
+        (Modes(), WARN, WARN | {"team": "small"}, ""),
+        (Modes(), WARN, {MODE: "denny"}, ""),
+        (Modes(), DENY, OFF, ""),
+        (Modes(), DENY, DENY, ""),
+    ],
+)
+def test_only_what_the_labels_change(house, modes, old, new, names):
+    warnings = relabel(house, Running(*SIZES, modes=modes), old, new).warnings
+    assert named_in(warnings) == set(names.split())
+    assert bool(warnings) == bool(names)
+
+
+def test_a_label_that_the_registration_selects_by(house):
+    view = Running(*SIZES)
+    view.entry["namespaceSelector"]["matchExpressions"].append({"key": "exempt", "operator": "DoesNotExist"})
+    exempt = {"exempt": "yes"}
+    assert named_in(relabel(house, view, DENY | exempt, DENY).warnings) == {"l"}
+    assert not relabel(house, view, WARN | exempt, DENY | exempt).warnings
+
+
+@pytest.mark.parametrize("kind", KINDS)
+def test_each_kind(house, kind):
+    view = Running(workload(kind, "large", "2Gi"), workload(kind, "small", "1Gi"))
+    assert relabel(house, view, WARN, DENY).warnings[0] == f"Namespace shop will reject new Pods of {kind} large"
+
+
+def test_workloads_that_want_no_pods(house):
+    view = Running(
+        workload("Deployment", "zero", "2Gi", replicas=0),
+        workload("CronJob", "suspended", "2Gi", suspend=True),
+        workload("Job", "done", "2Gi") | {"status": {"conditions": [{"type": "Complete", "status": "True"}]}},
+        stored(workload("Deployment", "deleted", "2Gi"), deletionTimestamp="2026-01-01T00:00:00Z"),
+    )
+    assert not relabel(house, view, WARN, DENY).warnings
+
+
+def test_what_kubernetes_rejects_already(house):
+    assert not relabel(house, Running(LARGE, limits=[limit_range(max={"memory": "1Gi"})]), WARN, DENY).warnings
+
+
+def test_a_workload_that_has_room_for_only_some_replicas(house):
+    view = Running(workload("Deployment", "web", "2Gi", replicas=3), limits=[quota({"pods": "2"})])
+    assert named_in(relabel(house, view, WARN, DENY).warnings) == {"web"}
+
+
+@pytest.mark.parametrize(("replicas", "names"), [(1, {"web"}), (0, set())])
+def test_an_earlier_template_that_still_has_pods(house, replicas, names):
+    parent = workload("Deployment", "web", "1Gi")
+    child = child_of(parent, workload("ReplicaSet", "web-1", "2Gi", replicas=replicas))
+    warnings = relabel(house, Running(parent, child), WARN, DENY).warnings
+    assert named_in(warnings) == names
+    assert ("Deployment web, in its ReplicaSet web-1: container app may use more than 1Gi" in warnings) == bool(names)
+
+
+def test_the_running_job_of_a_suspended_cron_job(house):
+    parent = workload("CronJob", "nightly", "2Gi", suspend=True)
+    view = Running(parent, child_of(parent, workload("Job", "nightly-1", "2Gi")))
+    assert named_in(relabel(house, view, WARN, DENY).warnings) == {"nightly"}
+
+
+def test_a_replica_set_is_judged_once_and_as_its_deployment(house):
+    counts = []
+
+    class Counting(Calls):
+        async def answer(self, *words):
+            found = await super().answer(*words)
+            counts.append(len(pb.BatchEvaluateResponse.FromString(found.data).results))
+            return found
+
+    parent = workload("Deployment", "web", "1Gi")
+    current = child_of(parent, workload("ReplicaSet", "web-2", "1Gi"), **{"pod-template-hash": "2"})
+    earlier = child_of(parent, workload("ReplicaSet", "web-1", "512Mi"))
+    view = Running(parent, current, earlier, workload("ReplicaSet", "alone", "1Gi"))
+    warnings = relabel(house, view, DENY, DENY | {"no-deployments": ""}, calls=Counting).warnings
+    assert warnings[0] == "Namespace shop will reject new Pods of Deployment web"
+    assert counts == [2 * 3]
+
+
+def test_only_claims_that_are_created_with_each_pod(house):
+    template = {"metadata": {"name": "data"}, "spec": claim("11Gi")["spec"]}
+    scratch = workload("Deployment", "scratch", "1Gi")
+    volume = {"name": "data", "ephemeral": {"volumeClaimTemplate": {"spec": template["spec"]}}}
+    scratch["spec"]["template"]["spec"]["volumes"] = [volume]
+    view = Running(scratch, workload("StatefulSet", "db", "1Gi", volumeClaimTemplates=[template]))
+    assert named_in(relabel(house, view, WARN, DENY).warnings) == {"scratch"}
+
+
+def test_house_defaults_that_a_label_changes(house):
+    selector = {"matchExpressions": [{"key": MODE, "operator": "NotIn", "values": ["off"]}]}
+    own = {"name": "defaults.podlaw.dev", "rules": PODS, "namespaceSelector": selector}
+    web = workload("Deployment", "web", "1Gi", replicas=2)
+    view = Running(web, limits=[quota({"requests.cpu": "150m"})], mutators=[own])
+    assert named_in(relabel(house, view, WARN, OFF).warnings) == {"web"}  # the quota requires a request
+    assert named_in(relabel(house, view, WARN, WARN | {"fast": ""}).warnings) == {"web"}
+    assert not relabel(house, view, WARN, DENY).warnings
+    assert not relabel(house, view, OFF, WARN).warnings
+
+
+def test_another_mutator_makes_it_uncertain(house):
+    view = Running(LARGE, mutators=[{"name": "vpa.k8s.io", "rules": PODS}])
+    assert relabel(house, view, WARN, DENY).warnings[:2] == (
+        "Namespace shop may reject new Pods of Deployment web",
+        "Deployment web: container app may use more than 1Gi (vpa.k8s.io may still change them)",
+    )
+    assert not relabel(house, view, DENY, DENY | {"other": ""}).warnings
+
+
+@pytest.mark.parametrize(("count", "is_complete"), [(60, True), (90, False)])
+def test_many_workloads_fit_into_the_warnings(house, count, is_complete):
+    names = {f"service-{number}" for number in range(count)}
+    answer = relabel(house, Running(*(workload("Deployment", name, "2Gi") for name in names)), WARN, DENY)
+    warnings = response_message("1", answer)["response"]["warnings"]
+    assert warnings == list(answer.warnings)
+    assert (named_in(warnings) == names) == is_complete
+    assert is_complete or warnings[6].endswith(f" and {count - len(named_in(warnings))} more")
+    assert warnings[-1] == AUDIT
+
+
+@pytest.mark.parametrize(("updated", "is_checked"), [("db-1", True), ("db-2", False)])
+def test_a_partition_that_holds_back_an_update(house, updated, is_checked):
+    db = workload("StatefulSet", "db", "1Gi", updateStrategy={"rollingUpdate": {"partition": 1}})
+    view = Running(db | {"status": {"currentRevision": "db-1", "updateRevision": updated}})
+    answer = relabel(house, view, WARN, DENY)
+    assert answer.is_checked == is_checked
+    assert is_checked or "StatefulSet db uses an earlier template" in answer.warnings[0]
+
+
+def test_a_kind_that_cannot_be_read(house):
+    answer = relabel(house, Running(unread=["podlaw cannot list jobs"]), WARN, DENY)
+    assert answer.warnings == ("Some workloads are not checked: podlaw cannot list jobs", AUDIT)
+
+
+class Busy(Calls):
+    async def answer(self, _method, _caller, request_id, *_):
+        return failure(BusyError(), request_id)
+
+
+def failing(error):
+    class Failing(Running):
+        async def controllers(self, _):
+            raise error
+
+    return Failing()
+
+
+@pytest.mark.parametrize(
+    ("view", "calls"),
+    [
+        (lambda: failing(ClusterError("no answer")), Calls),
+        (lambda: failing(TimeoutError()), Calls),
+        (lambda: failing(KeyError("a fault")), Calls),
+        (lambda: Running(LARGE, age=1000), Calls),
+        (lambda: Running(LARGE), Busy),
+    ],
+)
+def test_a_failure_is_a_warning(house, view, calls):
+    answer = relabel(house, view(), WARN, DENY, calls=calls)
+    assert answer.warnings[0].startswith("podlaw did not check the workloads of namespace shop: ")
+    assert answer.warnings[1:] == (AUDIT,)
+
+
+def test_nothing_is_read_if_no_house_rule_can_take_effect(house, policy):
+    view = failing(ClusterError("it was read"))
+    assert not relabel(policy, view, WARN, DENY).warnings
+    assert not relabel(house, view, WARN, WARN | {"team": "small"}).warnings
