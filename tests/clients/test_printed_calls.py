@@ -74,6 +74,22 @@ def test_with_a_freshly_generated_client(server, tmp_path, language):
     assert run(f"{command} {server.address}").split() == ["INVALID_REQUEST", "kubernetes"]
 
 
+@pytest.mark.clients
+def test_the_recipe_for_maven_hides_no_library(server, tmp_path):
+    page = (ROOT / "clients" / "README.md").read_text("utf-8")
+    ((project, build),) = re.findall(r"(?s)\nFor Java, .*?```xml\n(.*?)```\n\n```sh\n(.*?)```", page)
+    (command,) = re.findall(r"`(java -cp .*)`", page)
+    ((code, output),) = examples("../clients/README.md", "java", server)
+    shutil.copytree(ROOT / "proto", tmp_path / "proto")
+    (tmp_path / "pom.xml").write_text(project)
+    (tmp_path / "Main.java").write_text(code)
+
+    options = {"cwd": tmp_path, "env": ENVIRONMENT, "text": True, "timeout": 500}
+    subprocess.check_call(["/bin/bash", "-c", build], **options)
+    assert subprocess.check_output(["/bin/bash", "-c", command], **options) == output
+    assert [folder.name for folder in (tmp_path / "target/classes").iterdir()] == ["podlaw"]
+
+
 def install_programs(language, folder):
     """Install what the page expects of a reader with this language, and return a PATH that has it."""
     if language == "python":

@@ -85,8 +85,7 @@ def test_our_declarations_of_errors_are_those_of_the_standard(module):
     standard = FileDescriptorProto.FromString(module.DESCRIPTOR.serialized_pb)
     (ours,) = (file for file in built.file if file.name == standard.name)
     assert (ours.package, ours.syntax, ours.options) == (standard.package, standard.syntax, standard.options)
-    assert ours.message_type
-    assert set(map(contract, ours.message_type)) <= set(map(contract, standard.message_type))
+    assert list(map(contract, ours.message_type)) == list(map(contract, standard.message_type))
 
 
 @pytest.mark.parametrize("folder", ["proto/podlaw/v1", "clients/go/v1"])
