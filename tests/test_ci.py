@@ -69,13 +69,17 @@ def ci(tmp_path, monkeypatch):
     return run
 
 
+def git(*words):
+    command = "git", "-c", "user.name=test", "-c", "user.email=test@example.com", *words
+    return subprocess.run(command, capture_output=True, text=True, check=True).stdout
+
+
 def commit():
     if not shutil.which("git"):
         pytest.skip("needs git")
     Path(".gitignore").write_text("build\n")
-    git = "git", "-c", "user.name=test", "-c", "user.email=test@example.com"
     for words in (["init"], ["add", "."], ["commit", "--allow-empty", "-m", "Next"]):
-        subprocess.run([*git, *words], capture_output=True, check=True)
+        git(*words)
 
 
 def seeds_of(stage):
@@ -162,6 +166,54 @@ def test_each_search_has_a_new_seed_unless_it_gets_one(ci):
     assert named == "7"
 
 
+def test_only_long_follows_the_commit_among_the_default_stages(ci):
+    with Path(".ci/stages.sh").open("a") as file:
+        file.write("DEFAULT=(good long)\n")
+    heads = []
+    for _ in range(2):
+        commit()
+        heads.append(git("rev-parse", "HEAD"))
+        assert ci() == (0, {"good": "passed", "long": "passed"})
+    ci(SEED="7")
+    assert seeds_of("long") == [*(str(int(head[:4], 16)) for head in heads), "7"]
+    assert seeds_of("good") == ["1", "1", "7"]
+
+
+@pytest.mark.usefixtures("ci")
+def test_a_change_touches_the_test_files_of_its_branch_or_else_of_its_last_commit():
+    def add(*names):
+        for name in names:
+            Path("tests", name).write_text(name)
+
+    def touched():
+        return subprocess.check_output(["/bin/bash", ROOT / "scripts/touched_tests.sh"], text=True).split()
+
+    Path("tests/cli").mkdir(parents=True)
+    add("test_old.py", "test_deleted.py")
+    assert touched() == []
+    commit()
+    git("update-ref", "refs/remotes/origin/main", "HEAD")
+    for names in (["cli/test_first.py", "helpers.py"], ["test_last.py"]):
+        add(*names)
+        commit()
+    add("test_new.py")
+    Path("tests/test_deleted.py").unlink()
+    assert touched() == ["tests/cli/test_first.py", "tests/test_last.py", "tests/test_new.py"]
+    git("update-ref", "refs/remotes/origin/main", "HEAD")
+    assert touched() == ["tests/test_last.py", "tests/test_new.py"]
+
+
+def test_a_touched_file_runs_whole_in_any_sample():
+    files = [ROOT / "tests" / name for name in ("test_architecture.py", "test_benchmarks.py")]
+
+    def collected(*options):
+        command = [sys.executable, "-m", "pytest", "--collect-only", "-m", "slowest", "--sample=1", *options, *files]
+        output = subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False).stdout
+        return set(re.findall(r"(?m)^tests/(\w+\.py)::", output))
+
+    assert collected("--also=tests/test_benchmarks.py", "--also=tests/test_ci.py") == {"test_benchmarks.py"}
+
+
 def test_a_stage_runs_beside_the_guest_and_leaves_it_a_core(ci):
     if (cores := len(os.sched_getaffinity(0))) == 1:
         pytest.skip("needs two cores")
@@ -198,7 +250,10 @@ def test_an_interrupted_run_ends_its_stages():
 def test_a_workflow_has_its_stages(name, stages):
     workflow = yaml.safe_load((ROOT / f".github/workflows/{name}.yml").read_bytes())
     listed = subprocess.check_output(["/bin/bash", "-c", f"source .ci/stages.sh; echo {stages}"], cwd=ROOT, text=True)
-    assert workflow["jobs"]["stage"]["strategy"]["matrix"]["stage"] == listed.split()
+    matrix = workflow["jobs"]["stage"]["strategy"]["matrix"]
+    thirds = [(job["stage"], job["third"]) for job in matrix.get("include", ())]
+    assert matrix["stage"] == [stage for stage in listed.split() if stage != "long"]
+    assert thirds == [("long", third) for third in "012" if "long" in listed.split()]
 
 
 def test_the_file_that_joins_each_third_exists():

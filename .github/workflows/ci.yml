@@ -7,13 +7,17 @@ permissions:
   contents: read
 jobs:
   stage:
-    name: ${{ matrix.stage }}
+    name: ${{ matrix.stage }} ${{ matrix.third }}
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     strategy:
       fail-fast: false
       matrix:
-        stage: [example, static, browser, cluster, comparison, wheel, test, long]
+        stage: [example, static, browser, cluster, comparison, wheel, test]
+        include:
+        - {stage: long, third: "0"}
+        - {stage: long, third: "1"}
+        - {stage: long, third: "2"}
     steps:
     - uses: actions/checkout@v5
       with:
@@ -28,4 +32,6 @@ jobs:
     - uses: mamba-org/setup-micromamba@v3
       with:
         init-shell: none
+    - if: matrix.stage == 'long' # three successive seeds have all three thirds
+      run: echo "SEED=$((3 * ${{ github.run_number }} + ${{ matrix.third }}))" >>"$GITHUB_ENV"
     - run: .ci/run ${{ matrix.stage }}

@@ -38,3 +38,9 @@ jobs:
       with:
         init-shell: none
     - run: .ci/run ${{ matrix.stage }}
+  vulnerabilities:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    steps:
+    - uses: actions/checkout@v5
+    - run: pipx run pip-audit --disable-pip --require-hashes -r requirements.txt -r requirements-dev.txt

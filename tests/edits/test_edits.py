@@ -15,7 +15,6 @@ from tests.rule_folders import edit
 pytestmark = pytest.mark.long
 
 
-@pytest.mark.sampled
 @pytest.mark.parametrize("name", EDITS)
 @pytest.mark.slowest
 def test_the_whole_answer_follows(podlaw, tmp_path, name):

@@ -17,7 +17,7 @@ from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import container, limit_range, node, pod
 
-pytestmark = [pytest.mark.long, pytest.mark.sampled]
+pytestmark = pytest.mark.long
 
 SUBJECTS = {
     "merging": ("default request", "default limit"),

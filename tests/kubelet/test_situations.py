@@ -229,11 +229,13 @@ class TestMoreKills:
         after_a_check(guest, {name: 8})
 
     def test_a_throttled_container(self, guest):
-        def runs_again():
+        def current_run():
             found = [status for one in named(guest, "throttled") for status in statuses(one)]
-            return any(status["restartCount"] and "running" in status["state"] for status in found)
+            return next((status["restartCount"] for status in found if "running" in status["state"]), 0)
 
-        guest.wait("a probe has restarted it", runs_again)
+        # The probe ends each run after about a minute, and `exec` needs one that lasts.
+        earlier = current_run()
+        guest.wait("a probe has just restarted it", lambda: current_run() > earlier)
         advice = advice_for(guest, THROTTLED)
         assert (advice["cause"], advice["commands"]) == ("failed-probe", [])
         assert "50m" in amounts_in(advice["steps"][0])

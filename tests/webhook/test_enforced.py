@@ -175,10 +175,11 @@ class TestAllRules:
         assert cluster.server.items(PODS) == []
 
 
-@pytest.mark.parametrize("name", NAMES if WORKLOADS else ())
+@pytest.mark.parametrize("name", NAMES)
+@pytest.mark.slowest
 def test_the_answer_at_apply_is_what_happens(cluster, tmp_path, name):
     with cluster.running("--rules", write_folder(tmp_path / "house", name), "--default-mode=deny", mutating=True):
-        compare_predictions(cluster, name, WORKLOADS // len(NAMES))
+        compare_predictions(cluster, name, WORKLOADS // len(NAMES) or 10)
 
 
 def compare_predictions(cluster, folder, count):

@@ -15,7 +15,7 @@ def add_reflection(server: grpc.aio.Server, service: str) -> None:
     """Offer the descriptions of a service; the messages of both versions have the same fields."""
     _describe_v1()
     names = (service, health.SERVICE_NAME, *_VERSIONS)
-    servicer = reflection.aio.ReflectionServicer(names)  # type: ignore[attr-defined] # the stubs are older
+    servicer = reflection.aio.ReflectionServicer(names)
     method = grpc.stream_stream_rpc_method_handler(
         servicer.ServerReflectionInfo,
         request_deserializer=ServerReflectionRequest.FromString,

@@ -1,0 +1,26 @@
+# One pull request a month for each language. The recorder is left out: its modules are those of a Kubernetes release.
+version: 2
+updates:
+- package-ecosystem: pip
+  directories: [/, /tests/fleet, /tests/fuzz, /tests/page]
+  schedule: {interval: monthly}
+  groups: {python: {patterns: ["*"]}}
+  ignore: # constraints.txt gives these two a version for each platform
+  - dependency-name: google-re2
+  - dependency-name: cryptography
+- package-ecosystem: gomod
+  directories: [/clients/go, /clients/go-webhook]
+  schedule: {interval: monthly}
+  groups: {go: {patterns: ["*"]}}
+- package-ecosystem: maven
+  directory: /clients/java
+  schedule: {interval: monthly}
+  groups: {java: {patterns: ["*"]}}
+- package-ecosystem: npm
+  directory: /clients/node
+  schedule: {interval: monthly}
+  groups: {node: {patterns: ["*"]}}
+- package-ecosystem: github-actions
+  directory: /
+  schedule: {interval: monthly}
+  groups: {actions: {patterns: ["*"]}}
