@@ -12,6 +12,8 @@ from tests.places import ROOT
 
 pytestmark = pytest.mark.wheel
 
+USERS_CACHE = os.environ.get("XDG_CACHE_HOME", "")  # before fixtures move it
+
 
 def assert_answers(program):
     files = ROOT / "examples/ratio-nine.yaml", ROOT / "examples/limit-range.yaml"
@@ -64,5 +66,10 @@ def test_a_command_that_compiles_the_engine(tmp_path, command, compiler):
         "UV_TOOL_BIN_DIR": programs,
         "UV_PYTHON": PYTHONS[0],
     }
+    if "--python 3.12" in command:  # uv would download it
+        python = run(ROOT, "scripts/conda_forge.sh", "python=3.12", XDG_CACHE_HOME=USERS_CACHE).strip()
+        variables["PATH"] += f":{python}"
     run(ROOT, "sh", "-c", command, **variables)
     assert_answers(programs / "podlaw")
+    if "[cluster,web]" in command:
+        run(tmp_path, (programs / "podlaw").resolve().with_name("python"), "-c", "import kubernetes, starlette")
