@@ -15,11 +15,11 @@ from tests.webhook.violators import (
     ALL,
     FORMS,
     MEMORY,
+    OF_OTHER_KINDS,
     SHARED,
     each,
     files_of,
     resizes,
-    rule_set,
     with_form,
 )
 
@@ -38,30 +38,6 @@ RULES = {
     "tag": each("isLatest(c.image)"),
     "debugging": {"when": "pod.ephemeralContainers is not empty"},
     "volume": {"when": "any volume in pod.volumes where (volume.sizeLimit otherwise 0) > 8Gi"},
-}
-OF_OTHER_KINDS = {
-    "claim": rule_set("claim", {"when": "isLargeClaim", "deny": "large"})
-    | {"define": {"isLargeClaim": {"is": '(persistentVolumeClaim.requests["storage"] otherwise 0) > 8Gi'}}},
-    "quota": rule_set(
-        "quota",
-        {
-            "for each": {
-                "quota": "resourceQuotas",
-                "key": '["memory", "requests.memory"] where (quota.specified[key] otherwise 0) > 8Gi',
-            },
-            "deny": "large",
-        },
-        stage="quotaValidation",
-    ),
-    "range": rule_set(
-        "range",
-        {
-            "for each": {"range": "limitRanges"},
-            "when": 'any item in range.items where (item.max["memory"] otherwise 0) > 8Gi',
-            "deny": "large",
-        },
-        stage="rangeValidation",
-    ),
 }
 
 

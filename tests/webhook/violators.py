@@ -132,6 +132,33 @@ def rule_set(name, rule, stage="houseRules", **others):
     return {"ruleset": f"form-{name}", "version": "1.0.0", "stage": stage, **others, "rules": [{"name": "a", **rule}]}
 
 
+OF_OTHER_KINDS = {
+    "claim": rule_set("claim", {"when": "isLargeClaim", "deny": "large"})
+    | {"define": {"isLargeClaim": {"is": '(persistentVolumeClaim.requests["storage"] otherwise 0) > 8Gi'}}},
+    "quota": rule_set(
+        "quota",
+        {
+            "for each": {
+                "quota": "resourceQuotas",
+                "key": '["memory", "requests.memory"] where (quota.specified[key] otherwise 0) > 8Gi',
+            },
+            "deny": "large",
+        },
+        stage="quotaValidation",
+    ),
+    "range": rule_set(
+        "range",
+        {
+            "for each": {"range": "limitRanges"},
+            "when": 'any item in range.items where (item.max["memory"] otherwise 0) > 8Gi',
+            "deny": "large",
+        },
+        stage="rangeValidation",
+    ),
+}
+"""Rule sets that cap claims, quotas and LimitRanges at 8Gi, without a comparison that their findings show."""
+
+
 def with_form(form, value):
     metadata = value["spec"].get("template", value)["metadata"]
     metadata["labels"] = metadata.get("labels", {}) | {"form": form}

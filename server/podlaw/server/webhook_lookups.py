@@ -5,13 +5,22 @@ These methods are not part of the API. Both sides are processes of one server, s
 
 import pickle
 from collections.abc import Callable, Mapping, Sequence
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
-from podlaw.engine import Policy
+from podlaw.answers.placing.shipped_questions import ask_shipped_rules
+from podlaw.engine import Policy, Request
 from podlaw.engine.syntax.outline import Hazard
 from podlaw.server.jobs import Job, JobResult
 
 HAZARDS: Final = "FindHazards"
+ROLLOUT: Final = "DescribeRollout"
+
+
+class Rollout(NamedTuple):
+    """How a workload replaces its Pods; ``rules/diagnosis/facts.yaml`` explains the fields."""
+
+    stops_pods_first: bool
+    has_old_pods: bool
 
 
 def _find_hazards(policy: Policy, minor: str, findings: Sequence[str]) -> Mapping[str, Sequence[Hazard]]:
@@ -20,7 +29,18 @@ def _find_hazards(policy: Policy, minor: str, findings: Sequence[str]) -> Mappin
     return {name: hazards[name] for name in findings if name in hazards}
 
 
-LOOKUPS: Final[Mapping[str, Callable[..., Any]]] = {HAZARDS: _find_hazards}
+def _describe_rollout(policy: Policy, workload: Mapping[str, Any], replicas: int) -> Rollout:
+    question, inputs = "updateStrategy", {"plannedUpdate": {"workload": workload, "replicas": replicas}}
+    diagnosis = policy.parts.get("diagnosis")
+    conclusions: Mapping[str, Any]
+    if diagnosis and "stopsPodsFirst" in diagnosis.outline.fact_schema.conclusions:
+        conclusions = diagnosis.evaluate(Request(inputs, question=question)).conclusions
+    else:  # an old copy of the rules; others spare the workers a second policy
+        conclusions = ask_shipped_rules(question, inputs)
+    return Rollout(conclusions.get("stopsPodsFirst", False), conclusions.get("hasOldPods", False))
+
+
+LOOKUPS: Final[Mapping[str, Callable[..., Any]]] = {HAZARDS: _find_hazards, ROLLOUT: _describe_rollout}
 
 
 def look_up(job: Job, policies: Sequence[Policy], *_: object) -> JobResult:
@@ -31,5 +51,6 @@ def look_up(job: Job, policies: Sequence[Policy], *_: object) -> JobResult:
 
 def prepare_lookups(policy: Policy, minor: str) -> None:
     """Do the slow part of the lookups, for which a review has no time."""
+    _describe_rollout(policy, {}, 0)
     if policy.outline.has_house_rules:
         policy.rules.hazards(minor)

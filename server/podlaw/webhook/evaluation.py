@@ -14,12 +14,12 @@ from podlaw.cluster.errors import ClusterError
 from podlaw.engine.syntax.outline import Hazard
 from podlaw.manifests.reasons import TOO_LARGE
 from podlaw.manifests.state import ClusterState
-from podlaw.manifests.subjects import POD, Subject
+from podlaw.manifests.subjects import POD, Owner, Subject
 from podlaw.messages.request_builder import request_with
 from podlaw.messages.status import reason_of
 from podlaw.server.access import Caller
 from podlaw.server.calls import Calls
-from podlaw.server.webhook_lookups import HAZARDS
+from podlaw.server.webhook_lookups import HAZARDS, ROLLOUT, Rollout
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.messages import Review
 from podlaw.webhook.mutators import mutator_of
@@ -187,6 +187,11 @@ class Evaluation:
         """Return the changes that can make some findings of house rules worse, by the name of the finding."""
         hazards: Mapping[str, Sequence[Hazard]] = await self._look_up(HAZARDS, self.kubernetes, findings)
         return hazards
+
+    async def rollout(self, owner: Owner) -> Rollout:
+        """Return how a workload replaces its Pods."""
+        rollout: Rollout = await self._look_up(ROLLOUT, owner.manifest, owner.wanted)
+        return rollout
 
     async def _look_up(self, method: str, *arguments: Any) -> Any:
         return pickle.loads(await self._call(method, pickle.dumps(arguments)))  # noqa: S301 - from our own worker
