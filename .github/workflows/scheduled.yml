@@ -43,4 +43,4 @@ jobs:
     timeout-minutes: 10
     steps:
     - uses: actions/checkout@v5
-    - run: pipx run pip-audit --disable-pip --require-hashes -r requirements.txt -r requirements-dev.txt
+    - run: pipx run pip-audit --strict --disable-pip --require-hashes -r requirements.txt -r requirements-dev.txt
