@@ -2602,6 +2602,7 @@ type NodeReport struct {
 	// The name of the Node; "" if unknown.
 	Name string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
 	// The pods, each once, in the order of the request. An admitted pod of the request is among them.
+	// For a sum of requests, leave out those whose status.phase is Succeeded or Failed: they take no room.
 	Pods []*PodOnNode `protobuf:"bytes,2,rep,name=pods,proto3" json:"pods,omitempty"`
 	// What is wrong with the state of the node, such as statistics that match no pod. Each names its field.
 	Findings []*Finding `protobuf:"bytes,3,rep,name=findings,proto3" json:"findings,omitempty"`
