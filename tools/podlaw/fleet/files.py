@@ -17,6 +17,7 @@ from typing import IO, Any, Final, NamedTuple
 
 from podlaw.fleet.transcoding import needs_transcoding, transcoded
 from podlaw.installation import missing_extra
+from podlaw.manifests.dumps import advise_on_size, data_without_logs, is_in_log
 
 SUFFIXES: Final = (".json", ".jsonl", ".ndjson", ".yaml", ".yml")
 COMPRESSED: Final = {".gz": b"\x1f\x8b", ".zst": b"\x28\xb5\x2f\xfd"}
@@ -114,7 +115,7 @@ def records(part: Part) -> Iterator[Record]:
     line = part.line
     with _open_as_utf8(part.file) as stream:
         for block in _read_part(stream, part, separator):
-            for piece in separator.split(block):
+            for piece in separator.split(data_without_logs(block) if part.separator == _DOCUMENTS else block):
                 starts_another_list = part.is_list and piece[-4:].rstrip().endswith(b"[")
                 if piece and not piece.isspace() and not starts_another_list:
                     yield Record(piece, line)
@@ -139,12 +140,15 @@ def _read_blocks(stream: IO[bytes], separator: re.Pattern[bytes]) -> Iterator[by
         end = None
         if len(more) == _PART:  # otherwise, the file ends here
             end = separator.search(data, max(len(data) - _TAIL, 0))
+        if end and is_in_log(data, end.start()):  # what looks like a separator is a line of a log
+            end = None
 
         if end:
             yield data[: end.start()]
             data = data[end.end() :]
         elif len(data) > MAX_RECORD + _PART:
-            raise RecordError(f"has more than {MAX_RECORD >> 20} MiB in one piece: write an object in each line")
+            advice = advise_on_size(data) or "write an object in each line"
+            raise RecordError(f"has more than {MAX_RECORD >> 20} MiB in one piece: {advice}")
     if data:
         yield data
 
@@ -158,7 +162,7 @@ def _detect_format(head: bytes) -> tuple[bytes, int]:
         return rb"\n(?=\{|\xef\xbb\xbf|" + item_indentation + rb"\{)", kubectl_list.end()
 
     text = head.lstrip(BOM_UTF8 + b" \t\r\n")
-    is_yaml = not text.startswith(b"{") or b"\n---" in text
+    is_yaml = not text.startswith(b"{") or b"\n---" in data_without_logs(text)
     if is_yaml:
         return _DOCUMENTS, 0
 

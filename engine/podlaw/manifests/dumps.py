@@ -1,0 +1,37 @@
+"""Handles the logs that ``kubectl cluster-info dump`` prints between its lists. They can contain any text."""
+
+import re
+from typing import Final
+
+_START: Final = "==== START logs for container "
+_END: Final = "==== END logs for container "
+_LOG: Final = re.compile(rf"^{_START}.*?(?P<end>{_END}[^\n]*|\Z)", re.MULTILINE | re.DOTALL)
+
+
+def without_logs(text: str) -> str:
+    """Return a text with empty lines in place of its logs. A log without its end stays."""
+    if f"\n{_START}" not in text:
+        return text
+    return _LOG.sub(lambda log: "\n" * log[0].count("\n") if log["end"] else log[0], text)
+
+
+def data_without_logs(data: bytes) -> bytes:
+    """Like :func:`without_logs`, for UTF-8 that may be damaged."""
+    return without_logs(data.decode("latin-1")).encode("latin-1") if _has_logs(data) else data
+
+
+def is_in_log(data: bytes, position: int) -> bool:
+    """Whether a position in UTF-8 is between the start of a log and its end."""
+    start = data.rfind(f"\n{_START}".encode(), 0, position)
+    return start >= 0 and data.find(_END.encode(), start, position) < 0
+
+
+def advise_on_size(data: bytes) -> str:
+    """Return how to make a dump that is too large smaller; "" for other data."""
+    if _has_logs(data) or _has_logs(data.replace(b"\0", b"")):  # PowerShell saves UTF-16
+        return "save this dump with `kubectl cluster-info dump --output-directory FOLDER`, and name that folder"
+    return ""
+
+
+def _has_logs(data: bytes) -> bool:
+    return f"\n{_START}".encode() in data
