@@ -205,7 +205,7 @@ class Namespaces:
     def _evaluate_subject(self, subject: Subject) -> pb.Verdict | None:
         """Return the verdict of admission on a Pod or claim; None if the request has errors."""
         options = pb.EvaluateRequest(kubernetes=self._kubernetes)
-        verdict = self._evaluate(request_with(self._state.inputs_for(subject), options))
+        verdict = self._evaluate(request_with(self._state.inputs_for_creation(subject), options))
         return None if isinstance(verdict, list) else verdict
 
     def _find_carrier(self, finding: pb.Finding, namespace: str, members: Sequence[Member]) -> Member | None:
@@ -320,7 +320,7 @@ class Namespaces:
             return verdict
 
         options = pb.EvaluateRequest(kubernetes=self._kubernetes, facets=["annotation"])
-        as_written = self._evaluate(request_with(ClusterState().inputs_for(subject), options))
+        as_written = self._evaluate(request_with(ClusterState().inputs_for_creation(subject), options))
         return None if isinstance(as_written, list) else as_written
 
 

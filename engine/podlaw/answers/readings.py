@@ -1,19 +1,22 @@
 """Compares the two readings of amounts without a value: `kubectl apply` drops them, and other tools store 0.
 
 The answers are those for `kubectl apply`. An object that the other reading gives another outcome is not checked.
+In a chart that Helm installs, they are 0.
 """
 
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Set as AbstractSet
 from copy import deepcopy
 from dataclasses import replace
+from enum import Enum, auto
 from itertools import chain
-from typing import Final
+from typing import Final, NamedTuple
 
 from podlaw.answers.answer import Answer, Outcome
 from podlaw.answers.places import Field, fill_places
 from podlaw.manifests.contents import Documents
-from podlaw.manifests.empty_amounts import documents_as_applied, find_empty_amounts
+from podlaw.manifests.empty_amounts import documents_as_applied, find_empty_amounts, is_sent_by_helm
 from podlaw.manifests.json_path import Steps, path_text, steps_of
 from podlaw.manifests.notices import Notice
 from podlaw.manifests.subjects import Subject
@@ -24,10 +27,39 @@ EMPTY_AMOUNT: Final = "manifest/empty-amount"
 DEPENDS_ON_TOOL: Final = "an amount has no value, so the outcome depends on the tool that applies it"
 DEPENDS_ON_TOOL_WITH_STEP: Final = f"{DEPENDS_ON_TOOL}: `podlaw evaluate` shows its line"
 """The reason in a report that has no lines, such as an audit."""
+WARNINGS_DEPEND_ON_TOOL: Final = (
+    "an amount has no value, and some tools store 0, which has a warning: `podlaw evaluate` shows its line"
+)
 _MAX_WARNINGS: Final = 10
 """How many amounts of one object get a warning."""
 
 _Key = tuple[str, ...]
+
+
+class Reading(NamedTuple):
+    """What one reading says about an object: the outcomes of its Pods and claims, and the names of their warnings."""
+
+    outcomes: AbstractSet[Outcome] = frozenset()
+    warnings: AbstractSet[str] = frozenset()
+
+
+class Difference(Enum):
+    """What depends on the reading."""
+
+    NOTHING = auto()
+    WARNINGS = auto()
+    OUTCOME = auto()
+
+
+def compare_readings(dropped: Reading, as_zero: Reading) -> Difference:
+    """Return what differs: only one reading rejects an object, or only 0 leads to a doubt or a warning."""
+    if Outcome.REJECTED in dropped.outcomes | as_zero.outcomes:
+        has_other_outcome = Outcome.REJECTED not in dropped.outcomes & as_zero.outcomes
+    else:
+        has_other_outcome = Outcome.NOT_CHECKED in as_zero.outcomes - dropped.outcomes
+    if has_other_outcome:
+        return Difference.OUTCOME
+    return Difference.WARNINGS if as_zero.warnings - dropped.warnings else Difference.NOTHING
 
 
 class Readings:
@@ -36,10 +68,13 @@ class Readings:
     def __init__(self, documents: Documents) -> None:
         self._written = documents
         self._with_empty_amounts: dict[_Key, list[Subject]] = defaultdict(list)
+        self._with_zeros: dict[_Key, list[Subject]] = defaultdict(list)
+        """The subjects of charts with empty amounts, which have only one reading."""
         for unit in documents.units:
             for subject in chain(unit.subjects, *unit.limit_ranges.values(), *unit.quotas.values()):
                 if find_empty_amounts(subject.value):
-                    self._with_empty_amounts[_key_of(subject, unit.name)].append(subject)
+                    by_key = self._with_zeros if is_sent_by_helm(subject) else self._with_empty_amounts
+                    by_key[_key_of(subject, unit.name)].append(subject)
         self.applied = documents_as_applied(documents) if self._with_empty_amounts else documents
 
     def compare(self, answers: Iterable[Answer], evaluate: Callable[[Documents], Iterable[Answer]]) -> Iterator[Answer]:
@@ -47,6 +82,9 @@ class Readings:
 
         ``evaluate`` gives the answers for the other reading. It is called only if there are empty amounts.
         """
+        if self._with_zeros:
+            answers = list(answers)
+            self._explain_zeros(answers)
         if not self._with_empty_amounts:
             yield from answers
             return
@@ -58,11 +96,12 @@ class Readings:
         undecided: set[_Key] = set()
         causes: set[_Key] = set()
         for key, group in (as_zero | dropped).items():
-            if _has_other_outcome(dropped[key], as_zero[key]):
+            difference = compare_readings(_reading_of(dropped[key]), _reading_of(as_zero[key]))
+            if difference is Difference.OUTCOME:
                 undecided.add(key)
                 if not dropped[key]:  # an object such as a Service has an answer only if it has findings
                     results += group
-            if key in undecided or _warning_names(as_zero[key]) - _warning_names(dropped[key]):
+            if difference is not Difference.NOTHING:
                 causes.update(self._find_causes(group[0]))
 
         for position, answer in enumerate(results):
@@ -70,7 +109,7 @@ class Readings:
                 results[position] = _without_fix(answer)
                 causes.add(_key_of(answer.subject, answer.unit))
 
-        self._warn_of(causes)
+        self._warn_of(subject for key in sorted(causes) for subject in self._with_empty_amounts[key])
         for answer in results:
             yield _leave_unchecked(answer) if _key_of(answer.subject, answer.unit) in undecided else answer
 
@@ -88,12 +127,18 @@ class Readings:
         namespace = answer.subject.namespace
         return {key for key, subjects in self._with_empty_amounts.items() if subjects[0].namespace == namespace}
 
-    def _warn_of(self, causes: set[_Key]) -> None:
+    def _explain_zeros(self, answers: Iterable[Answer]) -> None:
+        """Point out the empty amounts of charts that a rejection may be about: it calls them 0."""
+        for answer in answers:
+            if answer.refused:
+                inputs = (answer.subject, *answer.limit_ranges, *answer.quotas)
+                self._warn_of(chain(*(self._with_zeros.get(_key_of(subject, answer.unit), ()) for subject in inputs)))
+
+    def _warn_of(self, causes: Iterable[Subject]) -> None:
         fields: list[Field] = []
-        for key in sorted(causes):
-            for subject in self._with_empty_amounts[key]:
-                paths = [path for path in find_empty_amounts(subject.value) if path[0] == "spec"]
-                fields += ((subject, path, pb.Place()) for path in paths[:_MAX_WARNINGS])
+        for subject in causes:
+            paths = [path for path in find_empty_amounts(subject.value) if path[0] == "spec"]
+            fields += ((subject, path, pb.Place()) for path in paths[:_MAX_WARNINGS])
         fill_places(fields)
 
         known = set(self._written.warnings)
@@ -103,7 +148,10 @@ class Readings:
 
 def _make_warning(subject: Subject, path: Steps, place: pb.Place) -> Notice:
     amount = path_text(path[-2:])[:100]
-    text = f"{amount} has no value: `kubectl apply` drops it, but other tools store 0. Remove that key"
+    if is_sent_by_helm(subject):
+        text = f"{amount} has no value, so Helm sends 0. Set it, or remove that key"
+    else:
+        text = f"{amount} has no value: `kubectl apply` drops it, but other tools store 0. Remove that key"
     return Notice(subject.title, text, place.file, place.line, place.column, name=EMPTY_AMOUNT)
 
 
@@ -119,17 +167,9 @@ def _group_by_object(answers: Iterable[Answer]) -> dict[_Key, list[Answer]]:
     return groups
 
 
-def _has_other_outcome(answers: Sequence[Answer], others: Sequence[Answer]) -> bool:
-    """Whether only one reading rejects an object, or only the other one has a doubt about it."""
-    outcomes = {answer.outcome for answer in answers}
-    other_outcomes = {answer.outcome for answer in others}
-    if Outcome.REJECTED in outcomes | other_outcomes:
-        return Outcome.REJECTED not in outcomes & other_outcomes
-    return Outcome.NOT_CHECKED in other_outcomes - outcomes
-
-
-def _warning_names(answers: Iterable[Answer]) -> set[str]:
-    return {warning.name for answer in answers for warning in answer.warnings}
+def _reading_of(answers: Sequence[Answer]) -> Reading:
+    warnings = {warning.name for answer in answers for warning in answer.warnings}
+    return Reading({answer.outcome for answer in answers}, warnings)
 
 
 def _without_fix(answer: Answer) -> Answer:

@@ -8,6 +8,7 @@ from podlaw.answers.local_client import LocalClient
 from podlaw.answers.outcomes import input_warnings, overall_outcome
 from podlaw.answers.pipeline import answers
 from podlaw.answers.places import Field, fill_places, finding_fields, origin_fields
+from podlaw.answers.run_remarks import version_warning
 from podlaw.answers.unit_versions import describe_versions
 from podlaw.answers.versions import OtherVersion
 from podlaw.engine import FieldViolation, Policy, RequestError, UnsupportedRequest
@@ -22,7 +23,6 @@ from podlaw.manifests.notices import Notice
 from podlaw.manifests.reasons import TOO_MANY
 from podlaw.manifests.subjects import Source
 from podlaw.messages.cluster_versions import Origin, versions_of_request
-from podlaw.messages.nearest_version import NEAREST_VERSION
 from podlaw.messages.object_lists import expand_pods
 from podlaw.messages.request import OBJECTS
 from podlaw.messages.request_builder import user_input
@@ -45,7 +45,7 @@ def evaluate_manifests(
     documents = _read_files(request, policy)
     expand_pods(request.node)
     if notice:
-        documents.warnings.append(Notice("kubernetes", notice, name=NEAREST_VERSION))
+        documents.warnings.append(version_warning(notice))
 
     options = pb.EvaluateRequest(
         kubernetes=kubernetes, trace=request.trace, advice=request.advice, orders=request.orders

@@ -1,31 +1,152 @@
-"""Quotes the rejection in the status of a saved workload. It may be out of date, so it is only a warning."""
+"""Quotes the failure in the status of a saved object. It may be out of date, so it is only a warning.
 
+:func:`find_saved_failure` and :class:`RejectionEvents` decide for `evaluate` and `audit`. Evictions and kills are in
+``diagnosis/saved.py``.
+"""
+
+import re
+from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from typing import Final
+from functools import lru_cache
+from typing import Any, Final
 
 from podlaw.answers.answer import Answer, Outcome
+from podlaw.answers.placing.node_filling import leave_fit_open
+from podlaw.answers.placing.running_replicas import find_workloads
+from podlaw.answers.placing.shipped_questions import ask_shipped_rules
+from podlaw.answers.placing.template_changes import is_made_from
+from podlaw.answers.placing.update_warnings import find_room_warnings
 from podlaw.manifests.contents import Documents
+from podlaw.manifests.json_path import items_at, text_at
+from podlaw.manifests.pod_groups import has_ended, replica_failure
+from podlaw.manifests.state import ClusterState
+from podlaw.manifests.stored_pods import is_stored
+from podlaw.manifests.subjects import POD, Owner, Subject
+from podlaw.messages.outcome import has_room
 from podlaw.v1 import policy_pb2 as pb
 
 SAVED_FAILURE: Final = "status/rejected"
-_NEXT_STEP: Final = "If its Pods are still missing, ask the cluster with `kubectl podlaw why`"
+SAVED_SHORTAGE: Final = "status/unschedulable"
+DIED: Final = "status/died"
+_INCOMPLETE: Final = "is incomplete or out of date: the scheduler has found no room"
+_DETAILS: Final = re.compile(" (?:no new claims to deallocate|preemption:)")
+"""Begins the part of the scheduler's message that says what else it has tried."""
+
+
+def find_saved_failure(value: Any, kind: str) -> pb.Finding | None:
+    """Return the warning about a workload whose Pod was rejected, or about a Pod for which no node had room."""
+    if kind != POD:
+        return _quote_rejection("its status", replica_failure(value))
+    message = _find_shortage(value)
+    return _quote(SAVED_SHORTAGE, "its status says that no node had room", message, "it is still pending")
+
+
+def is_rejection_event(value: Any, kind: str) -> bool:
+    """Whether an object is the event of a controller that could not create a Pod."""
+    return kind == "Event" and _find_topic(text_at(value, "reason"), "") == "creation"
+
+
+class RejectionEvents:
+    """The events about Pods that were not created. For a StatefulSet, DaemonSet or Job, nothing else says why."""
+
+    def __init__(self, objects: Iterable[Subject]) -> None:
+        events = [item.value for item in objects if is_rejection_event(item.value, item.kind)]
+        events.sort(key=lambda event: text_at(event, "lastTimestamp"))
+        self._latest = {text_at(event, "involvedObject", "uid"): text_at(event, "message") for event in events}
+
+    def find_failure(self, owner: Owner) -> pb.Finding | None:
+        """Return the warning about a stored workload that still lacks Pods, unless its status has the cause."""
+        if owner.failure or not owner.missing or not is_stored(owner.value):
+            return None
+        return _quote_rejection("an event", self._latest.get(text_at(owner.value, "metadata", "uid"), ""))
+
+
+def _find_shortage(pod: Any) -> str:
+    """Return the words of the scheduler, if a Pod waits for room."""
+    if text_at(pod, "spec", "nodeName") or has_ended(pod) or text_at(pod, "metadata", "deletionTimestamp"):
+        return ""
+    for condition in items_at(pod, "status", "conditions"):
+        if text_at(condition, "type") == "PodScheduled":
+            message = _DETAILS.split(text_at(condition, "message"))[0]
+            return message if _find_topic(text_at(condition, "reason"), message) == "scheduling" else ""
+    return ""
+
+
+@lru_cache(maxsize=1024)
+def _find_topic(reason: str, message: str) -> str:
+    report = {"reason": reason, "message": " ".join(message.split())}
+    return str(ask_shipped_rules("reportMeaning", {"clusterReport": report}).get("reportTopic", ""))
+
+
+def _quote_rejection(witness: str, message: str) -> pb.Finding | None:
+    cause = f"{witness} says that the cluster rejected a Pod"
+    return _quote(SAVED_FAILURE, cause, message, "its Pods are still missing")
+
+
+def _quote(name: str, cause: str, message: str, doubt: str) -> pb.Finding | None:
+    """Return a warning with the words of a cluster; None if there are none."""
+    if not message:
+        return None
+    quotation = f"{cause}: {message.removesuffix('.')}."
+    step = f"If {doubt}, ask the cluster with `kubectl podlaw why`"
+    warning = pb.Finding(name=name, severity=pb.SEVERITY_WARNING, summary=f"{quotation} {step}", message=message)
+    warning.explanation.more.update({"beforeStep": quotation, "nextStep": f"{step}."})
+    return warning
 
 
 def with_saved_failures(answers: Iterable[Answer], documents: Documents) -> Iterator[Answer]:
-    """Yield the answers with that warning. A rejected object does not get it, because its findings say more."""
-    is_ignored = SAVED_FAILURE in documents.ignored
+    """Yield the answers with those warnings. A rejected object gets none, because its findings say more."""
+    results = list(answers)
+    states = {unit.name: unit.state for unit in documents.units}
+    events = RejectionEvents(item for state in states.values() for item in state.objects)
+
+    pending = []
+    for position, answer in enumerate(results):
+        warning = _find_failure_of(answer, states[answer.unit], events)
+        if warning is None or answer.verdict is None or warning.name in documents.ignored:
+            continue
+        if warning.name == SAVED_SHORTAGE:
+            if find_room_warnings(answer.verdict.on_node):  # podlaw has found that itself, with the amounts
+                continue
+            pending.append(answer.subject)
+        results[position] = answer.with_findings([warning])
+
+    if pending:
+        _withdraw_fits(pending, results)
+    yield from results
+
+
+def _find_failure_of(answer: Answer, state: ClusterState, events: RejectionEvents) -> pb.Finding | None:
+    """Return the failure of an object in a file. What a cluster reports at the moment is left to `why`."""
+    subject = answer.subject
+    if subject.kind != POD or subject.dry_run is not None or answer.outcome is Outcome.REJECTED:
+        return None
+    if owner := subject.owner:
+        if owner.is_observed:
+            return None
+        return find_saved_failure(owner.value, owner.kind) or events.find_failure(owner)
+
+    is_in_cluster = subject.source is None or subject.object_key in state.previous
+    return None if is_in_cluster else find_saved_failure(subject.value, POD)
+
+
+def _withdraw_fits(pending: Iterable[Subject], answers: Iterable[Answer]) -> None:
+    """Do not say that a pending Pod fits, nor that the stored template does from which it was made.
+
+    The scheduler has found no room, so the files lack some Pods of the Nodes. This edits the verdicts.
+    """
+    pods_by_object = defaultdict(list)
+    for pod in pending:
+        for key in (pod.object_key, *find_workloads(pod.value)):
+            pods_by_object[key].append(pod.value)
+
     for answer in answers:
-        message = answer.subject.cluster_message
-        if message and not is_ignored and answer.outcome is not Outcome.REJECTED:
-            yield answer.with_findings([_quote_failure(message)])
-        else:
-            yield answer
-
-
-def _quote_failure(message: str) -> pb.Finding:
-    cause = f"its status says that the cluster rejected a Pod: {message.removesuffix('.')}."
-    warning = pb.Finding(
-        name=SAVED_FAILURE, severity=pb.SEVERITY_WARNING, summary=f"{cause} {_NEXT_STEP}", message=message
-    )
-    warning.explanation.more.update({"beforeStep": cause, "nextStep": f"{_NEXT_STEP}."})
-    return warning
+        pods = pods_by_object.get(answer.subject.object_key)
+        if not pods or answer.verdict is None or not has_room(answer.verdict.on_node):
+            continue
+        owner = answer.subject.owner
+        is_waiting = owner is None or (
+            is_stored(owner.value) and any(is_made_from(pod, owner.template) for pod in pods)
+        )
+        if is_waiting and not find_room_warnings(answer.verdict.on_node):
+            leave_fit_open(answer.verdict.on_node, pb.Unknown(part="fit", input="node.pods", reason=_INCOMPLETE))

@@ -1,6 +1,6 @@
 """Finds and drops amounts without a value, such as ``cpu: null``.
 
-`kubectl apply` drops them. Other tools send them, and then the API server and the rules read them as 0.
+`kubectl apply` drops them. Other tools, such as Helm, send them, and then the API server and the rules read them as 0.
 """
 
 from collections import defaultdict
@@ -35,7 +35,7 @@ def documents_as_applied(documents: Documents) -> Documents:
     """Return documents without their empty amounts. The copy shares the remarks, warnings and counts."""
     if not documents.summed_units:
         state = state_as_applied(documents.state)
-        subjects = list(map(_subject_as_applied, documents.subjects))
+        subjects = list(map(as_applied, documents.subjects))
         return replace(documents, subjects=subjects, limit_ranges=state.limit_ranges, quotas=state.quotas, _state=state)
 
     units = {id(unit): documents_as_applied(unit) for unit in documents.units}
@@ -50,17 +50,38 @@ def state_as_applied(state: ClusterState) -> ClusterState:
     """Return a state without the empty amounts of its objects."""
     return replace(
         state,
-        objects=list(map(_subject_as_applied, state.objects)),
+        objects=list(map(as_applied, state.objects)),
         limit_ranges=_constraints_as_applied(state.limit_ranges),
         quotas=_constraints_as_applied(state.quotas),
     )
 
 
 def _constraints_as_applied(by_namespace: Mapping[str, list[Subject]]) -> dict[str, list[Subject]]:
-    applied = {name: list(map(_subject_as_applied, constraints)) for name, constraints in by_namespace.items()}
+    applied = {name: list(map(as_applied, constraints)) for name, constraints in by_namespace.items()}
     return defaultdict(list, applied)
 
 
-def _subject_as_applied(subject: Subject) -> Subject:
-    value = drop_empty_amounts(subject.value) if subject.kind in KINDS else subject.value
+def as_applied(subject: Subject) -> Subject:
+    """Return a subject as `kubectl apply` sends it; the same subject if nothing changes, or Helm sends it."""
+    if subject.kind not in KINDS or is_sent_by_helm(subject):
+        return subject
+    value = drop_empty_amounts(subject.value)
     return subject if value is subject.value else replace(subject, value=value)
+
+
+def is_sent_by_helm(subject: Subject) -> bool:
+    """Whether Helm installs an object, so that its empty amounts are 0."""
+    source = subject.source
+    return source is not None and source.is_installed_by_helm is not None and source.is_installed_by_helm()
+
+
+def with_zeros(value: Any) -> Any:
+    """Return an object of any kind with 0 in place of the empty amounts in it, and in its templates."""
+    if isinstance(value, list):
+        return list(map(with_zeros, value))
+    if not isinstance(value, dict):
+        return value
+    if "spec" in value:
+        for path in find_empty_amounts(value):
+            value = changed(value, path, "0")
+    return {key: with_zeros(inner) for key, inner in value.items()}

@@ -141,7 +141,17 @@ def pod_groups(kind: ObjectKind, workload: dict[str, Any]) -> list[PodGroup]:
 def is_stopped(entry: Mapping[str, Any], value: Any) -> bool:
     """Whether a workload, or a group of its Pods, is suspended or has ended."""
     is_suspended = at(value, _split_path(entry.get("suspend", ""))) is True
-    return is_suspended or any(true_condition(value, name) for name in entry.get("endConditions", ()))
+    return is_suspended or has_end_condition(entry, value)
+
+
+def has_end_condition(entry: Mapping[str, Any], value: Any) -> bool:
+    """Whether a workload, or a group of its Pods, has completed or failed for good."""
+    return any(true_condition(value, name) for name in entry.get("endConditions", ()))
+
+
+def replica_failure(workload: Any) -> str:
+    """Return why the controller of a workload cannot create a Pod, according to its status."""
+    return text_at(true_condition(workload, "ReplicaFailure"), "message")
 
 
 def has_ended(pod: Any) -> bool:

@@ -58,6 +58,12 @@ class ClusterVersions(NamedTuple):
     control_plane: Version = Version()
     kubelet: Version = Version()
 
+    @property
+    def notices(self) -> list[str]:
+        """What to say, once each, about the versions that the rules lack."""
+        of_kubelet = self.kubelet.notice if self.kubelet.origin is Origin.NODE else ""
+        return list(filter(None, dict.fromkeys((self.control_plane.notice, of_kubelet))))
+
     def as_request(self) -> pb.EvaluateRequest:
         """Return the settings with which a request about any Node of the cluster gets the right versions."""
         minor, origin = self.control_plane.minor, self.control_plane.origin

@@ -9,10 +9,8 @@ from podlaw.api.inputs import invalid
 from podlaw.engine import Policy, RequestError, UnsupportedRequest
 from podlaw.engine.questions import minor_of
 from podlaw.manifests.kinds import kinds_of
-from podlaw.manifests.notices import Notice
 from podlaw.manifests.subjects import Source
 from podlaw.messages.cluster_versions import versions_of_request
-from podlaw.messages.nearest_version import NEAREST_VERSION
 from podlaw.messages.request_builder import user_input
 from podlaw.v1 import policy_pb2 as pb
 
@@ -43,6 +41,7 @@ def evaluate_manifests(  # noqa: PLR0913 - one argument and its options
     from podlaw.answers.local_client import LocalClient
     from podlaw.answers.pipeline import answers
     from podlaw.answers.response import manifests_message
+    from podlaw.answers.run_remarks import version_warning
     from podlaw.repositories.settings import Settings
 
     policy = rules if isinstance(rules, Policy) else load_rules(rules)
@@ -54,7 +53,7 @@ def evaluate_manifests(  # noqa: PLR0913 - one argument and its options
     settings = Settings(kubernetes=kubernetes, kinds=kinds_of(policy), user=user_input(user))
     documents = _read_manifests(manifests, namespace, settings)
     if notice:
-        documents.warnings.append(Notice("kubernetes", notice, name=NEAREST_VERSION))
+        documents.warnings.append(version_warning(notice))
 
     client = LocalClient(policy, errors=(RequestError, UnsupportedRequest))
     request_template = pb.EvaluateRequest(kubernetes=kubernetes, advice=advice)

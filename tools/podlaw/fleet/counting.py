@@ -9,13 +9,17 @@ from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
 
 from podlaw.analysis.comparison import exclusive
+from podlaw.answers.saved_failures import find_saved_failure, is_rejection_event
 from podlaw.fleet.answers import Answers, SideResult
 from podlaw.fleet.files import Part, Record, records
-from podlaw.fleet.objects import Found, Left, decoded, found, items
+from podlaw.fleet.namespace_files import namespace_of
+from podlaw.fleet.objects import Found, Left, decoded, found, items, title_in_audit
 from podlaw.manifests.decoder import DuplicateKey, ManifestError
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.misspellings import DUPLICATE_KEY
-from podlaw.manifests.subjects import KINDS
+from podlaw.manifests.names import workload_name
+from podlaw.manifests.stored_pods import reports_trouble
+from podlaw.manifests.subjects import KINDS, POD
 
 Fact = tuple[str, ...]
 Tally = Counter[Fact]
@@ -38,10 +42,20 @@ Tally = Counter[Fact]
 - ``failed PLACE TITLE REASON``: an object has no answer
 - ``unchecked WORKLOAD REASON``: no rule rejects an object, but something that it depends on is not known
 - ``warning PLACE TEXT``: something in a manifest is misspelt or repeated, or a rule warns about a workload
+- ``note TEXT``: something that holds for the whole audit, such as what its input lacks
 - ``left REASON``: an object is skipped
 - ``over NODE POD PART USED LIMIT``: a Pod uses more local storage than it may; ``near``: almost as much
 - ``first NODE POD SIGNALS``: the kubelet evicts this Pod first if what the signals measure runs short
+
+Four more kinds last only until all parts are counted:
+
+- ``saved WORKLOAD TEXT``: a status reports a rejected or pending Pod
+- ``rejection event CLUSTER NAMESPACE``: an event says that a Pod was not created
+- ``troubled CLUSTER NAMESPACE NAME``: a Pod of this workload may have been evicted or killed
+- ``in namespace CLUSTER NAMESPACE SOURCE``: an object was checked against the constraints of this namespace
 """
+
+SAVED, REJECTION_EVENT, TROUBLED, IN_NAMESPACE = "saved", "rejection event", "troubled", "in namespace"
 
 RUNNING, PLANNED = "running", "planned"
 
@@ -52,6 +66,10 @@ class LimitTitle(str):
 
 class ObjectTitle(str):
     """The ``WORKLOAD`` of a fact about a workload itself, not about its Pods."""
+
+
+class ReportedText(str):
+    """The ``TEXT`` of a warning that quotes the status of an object."""
 
 
 class _Group(NamedTuple):
@@ -99,11 +117,28 @@ class _Counting:
 
     def _add_document(self, document: Any, place: str) -> None:
         for value, kind in items(document):
+            if isinstance(value, dict) and not self._answers.is_comparison:
+                self._add_status(value, kind)
             for created in self._find_created(value, kind):
                 if isinstance(created, Found):
                     self._add_object(created, place)
                 else:
                     self._add_unanswered(created, place)
+
+    def _add_status(self, value: dict[str, Any], kind: str) -> None:
+        """Note the failure that an object reports, even if it is skipped. Replicas and their owners count once."""
+        if is_rejection_event(value, kind):
+            self.tally[REJECTION_EVENT, self._part.cluster, namespace_of(value)] = 1
+        if kind != POD:
+            entry = self._answers.kinds.find(kind, value)
+            if entry is None or not entry.is_workload:
+                return
+
+        if kind == POD and reports_trouble(value):
+            self.tally[TROUBLED, self._part.cluster, namespace_of(value), workload_name(value, kind).name] += 1
+        warning = find_saved_failure(value, kind)
+        if warning is not None and warning.name not in self._answers.ignored:
+            self.tally[SAVED, title_in_audit(value, kind) + self._in_cluster, warning.summary] += 1
 
     def _add_unanswered(self, left: Left, place: str) -> None:
         if left.warning:
@@ -137,6 +172,10 @@ class _Counting:
         source = PLANNED if created.is_planned else RUNNING
         workload = created.workload + self._in_cluster
         namespace = created.namespace + self._in_cluster
+        is_checked = answers[-1].refusal or not answers[-1].why_not_checked
+        if is_checked and not created.is_logged:
+            pod_source = RUNNING if created.is_replacement else PLANNED
+            self.tally[IN_NAMESPACE, self._part.cluster, created.namespace, pod_source] = 1
         self._groups[_Group(created.kind, source, namespace, workload, id(answers))] += created.replicas
 
     def total(self) -> Tally:

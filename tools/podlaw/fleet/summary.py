@@ -25,6 +25,7 @@ FIELDS: Final = {
     "failed": ("place", "object", "reason"),
     "unchecked": ("workload", "reason"),
     "warning": ("place", "reason"),
+    "note": ("text",),
     "left": ("reason",),
     **dict.fromkeys(("over", "near"), ("node", "pod", "part", "used", "limit")),
     "first": ("node", "pod", "signals"),

@@ -57,6 +57,8 @@ class UnitReader:
         """What each successful job has produced."""
         self.failed: set[Path] = set()
         """The folders that do not render."""
+        self.deployed_by_argo: set[Path] = set()
+        """The folders that an Application names. Argo CD only renders a chart with Helm, and applies it itself."""
         self.unrendered_constraints = Documents()
         """The constraints in the files of those folders. Other units may be missing them."""
 
@@ -95,6 +97,7 @@ class UnitReader:
                 yield self._read_results(unit, [next(results) for _ in unit.jobs])
 
     def _read_results(self, unit: Unit, results: Sequence[list[Source] | RenderError]) -> Documents:
+        results = [self._note_installer(job, result) for job, result in zip(unit.jobs, results, strict=True)]
         sources = list(unit.plain)
         for result in results:
             if not isinstance(result, RenderError):
@@ -107,6 +110,16 @@ class UnitReader:
             else:
                 self._note_success(job, set(result), documents)
         return documents
+
+    def _note_installer(self, job: RenderJob, result: list[Source] | RenderError) -> list[Source] | RenderError:
+        """Let the objects of a chart tell whether Helm installs them."""
+        if job.kustomizations or isinstance(result, RenderError):
+            return result
+
+        def is_installed_by_helm() -> bool:
+            return job.folder not in self.deployed_by_argo
+
+        return [source._replace(is_installed_by_helm=is_installed_by_helm) for source in result]
 
     def _note_success(self, job: RenderJob, rendered: set[Source], documents: Documents) -> None:
         subjects = [subject for subject in documents.subjects if subject.source in rendered]

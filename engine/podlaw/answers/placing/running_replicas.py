@@ -55,7 +55,7 @@ class RunningReplicas:
         for node in nodes.by_name.values():
             for pod in node.pods:
                 if _runs_on(pod, node):
-                    for workload in _find_workloads(pod):
+                    for workload in find_workloads(pod):
                         self._by_workload[workload].setdefault(pod_key(pod), Replica(pod, node))
 
         # The files may also have Pods of Nodes that they lack.
@@ -63,7 +63,7 @@ class RunningReplicas:
         pods += [pod for node in nodes.by_name.values() for pod in node.pods]
         self._bound_but_unready: dict[_WorkloadKey, set[PodKey]] = defaultdict(set)
         for pod in filter(_is_bound_but_unready, pods):
-            for workload in _find_workloads(pod):
+            for workload in find_workloads(pod):
                 self._bound_but_unready[workload].add(pod_key(pod))
 
     def count_waiting(self, template: Subject) -> int:
@@ -143,7 +143,7 @@ def _is_bound_but_unready(pod: Any) -> bool:
     return conditions.get("Ready") == "False" or text_at(pod, "status", "phase") == "Pending"
 
 
-def _find_workloads(pod: Any) -> Iterator[_WorkloadKey]:
+def find_workloads(pod: Any) -> Iterator[_WorkloadKey]:
     """Yield the workload of a Pod, such as a Deployment, and its direct owners, such as a ReplicaSet."""
     namespace, _ = pod_key(pod)
     workload = workload_name(pod, POD)

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from podlaw.cli.audits.text import Units, classes, groups, requests
+from podlaw.cli.audits.text import notes as notes_of
 from podlaw.cli.output.text import printable
 from podlaw.fleet.counting import Tally
 from podlaw.fleet.summary import FIELDS, facts, number
@@ -24,7 +25,7 @@ _TITLES: Final = {
 
 def html(tally: Tally, units: Units, sides: int, notes: Sequence[str] = ()) -> str:
     """Return the page about a tally, the counted facts of an audit. ``sides`` is 2 for a comparison, else 1."""
-    totals = [*requests(tally, units, sides), *classes(tally), *notes]
+    totals = [*requests(tally, units, sides), *classes(tally), *notes_of(tally), *notes]
     return page("podlaw audit", map(printable, totals), _tables(tally, sides))
 
 

@@ -10,7 +10,7 @@ from typing import Final, NamedTuple
 
 from podlaw.cli.nodes.text import size
 from podlaw.cli.output.style import Style
-from podlaw.fleet.counting import Fact, LimitTitle, ObjectTitle, Tally
+from podlaw.fleet.counting import Fact, LimitTitle, ObjectTitle, ReportedText, Tally
 from podlaw.fleet.summary import FIELDS, Finding, facts, findings, is_complete, number, pod_count, reserved
 from podlaw.manifests.names import counted
 
@@ -61,7 +61,7 @@ _REMARK_HEADINGS: Final = {
     "unchecked": _RemarkHeading(_QUESTION_MARK, "object", " not checked"),
     _OBJECT_WARNING: _RemarkHeading(_EXCLAMATION_MARK, "warning"),
 }
-"""The kinds of facts that get only a count and one example."""
+"""The kinds of facts that get only a count and examples."""
 
 Units = Mapping[str, str]
 """The unit of each resource, such as ``bytes``."""
@@ -85,6 +85,12 @@ def summary(tally: Tally, style: Style, units: Units, sides: int) -> Iterator[st
     skipped = [f"{tally[_SKIPPED, reason]:,} {reason}" for (reason,) in facts(tally, _SKIPPED)]
     if skipped:
         yield from style.paragraph(f"Skipped: {', '.join(skipped)}", indent=0, hanging=2)
+    yield from style.paragraph(" ".join(notes(tally)), indent=0, hanging=2)
+
+
+def notes(tally: Tally) -> list[str]:
+    """Return the sentences about the audit as a whole."""
+    return [text for (text,) in facts(tally, "note")]
 
 
 def _under_heading(text: str, style: Style) -> Iterator[str]:
@@ -103,7 +109,7 @@ def _no_rejection_heading(tally: Tally, title: str, style: Style) -> str:
 
 
 def _remark_lines(tally: Tally, style: Style) -> Iterator[str]:
-    """Yield a count and an example for errors, for unchecked objects and for warnings."""
+    """Yield a count and examples for errors, for unchecked objects and for warnings."""
     already_shown = set(_house_warnings(tally))
     for kind, heading in _REMARK_HEADINGS.items():
         remarks = facts(tally, kind)
@@ -112,8 +118,16 @@ def _remark_lines(tally: Tally, style: Style) -> Iterator[str]:
         if remarks:
             count = sum(tally[kind, *fact] for fact in remarks)
             yield style.heading(heading.sign, f"{counted(count, heading.noun)}{heading.suffix}: -o jsonl lists all")
-            example = ": ".join(field for field in remarks[0] if field)
-            yield from _under_heading(example, style)
+            for example in _choose_examples(remarks) if kind == _OBJECT_WARNING else remarks[:1]:
+                yield from _under_heading(": ".join(field for field in example if field), style)
+
+
+def _choose_examples(warnings: Sequence[Fact]) -> list[Fact]:
+    """Return a few warnings with different texts, first those about what a cluster has reported."""
+    by_text: dict[str, Fact] = {}
+    for warning in sorted(warnings, key=lambda warning: not isinstance(warning[1], ReportedText)):
+        by_text.setdefault(warning[1], warning)
+    return list(by_text.values())[:_MAX_LISTED]
 
 
 def _house_warnings(tally: Tally) -> Iterator[Fact]:

@@ -18,6 +18,7 @@ from podlaw.fleet.files import COMPRESSED
 from podlaw.manifests.contents import OTHER_FILE, Documents
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.documents import FILE, Reader
+from podlaw.manifests.empty_amounts import is_sent_by_helm, with_zeros
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.misspellings import DUPLICATE_KEY, UNKNOWN_KIND
 from podlaw.manifests.notices import Notice
@@ -112,13 +113,18 @@ def _objects_to_export(unit: Documents) -> Iterator[Any]:
         yield {**value, "kind": kind}
 
     for constraint in chain(*state.limit_ranges.values(), *state.quotas.values()):
-        manifest = constraint.value
+        manifest = _value_to_export(constraint)
         if isinstance(manifest.get("metadata"), dict):  # its namespace can be a stand-in for a variable
             manifest = changed(manifest, ("metadata", "namespace"), constraint.namespace)
         yield {**manifest, "kind": constraint.kind}
 
     for subject in _audited_objects(unit):
-        yield {**subject.value, "kind": subject.kind}
+        yield {**_value_to_export(subject), "kind": subject.kind}
+
+
+def _value_to_export(subject: Subject) -> Any:
+    """Return the manifest of an object. The file does not tell that Helm sends it, so it has what Helm stores."""
+    return with_zeros(subject.value) if is_sent_by_helm(subject) else subject.value
 
 
 def _audited_objects(unit: Documents) -> Iterator[Subject]:

@@ -1,0 +1,70 @@
+"""Helm sends an amount without a value, and the API server reads 0. Argo CD may drop it, as `kubectl apply` does."""
+
+import json
+
+import pytest
+
+from tests.repositories.gitops import FILES, argo
+from tests.repositories.manifests import CHART, deployment, words
+
+pytestmark = pytest.mark.renderers
+
+UNSET = deployment("{{ .Values.limit }}\n          requests: {memory: 1Gi}", namespace="shop")
+WEB = {"chart/Chart.yaml": CHART, "chart/templates/web.yaml": UNSET, ".git/config": FILES[".git/config"]}
+BOTH = pytest.mark.parametrize("command", ["evaluate", "audit"])
+
+
+@BOTH
+def test_an_unset_limit_in_a_chart_is_zero(repository, command):
+    ran = repository(WEB, command=command)
+    assert "more than its limit of 0" in words(ran)
+    assert ran.status == 1
+
+
+def test_the_rejection_comes_with_the_line_of_the_empty_amount(repository):
+    assert "web.yaml:15 limits.memory has no value, so Helm sends 0" in words(repository(WEB))
+
+
+@BOTH
+def test_an_unset_maximum_in_a_chart_is_zero(repository, command):
+    bounds = (
+        "{apiVersion: v1, kind: LimitRange, metadata: {name: a}, spec: {limits: [{type: Pod, max: {memory: null}}]}}"
+    )
+    files = WEB | {"chart/templates/web.yaml": deployment(), "chart/templates/bounds.yaml": bounds}
+    assert repository(files, command=command).status == 1
+
+
+@BOTH
+def test_a_harmless_zero_gets_no_warning(repository, command):
+    no_request = deployment("1Gi\n          requests: {cpu: {{ .Values.cpu }} }")
+    assert repository(WEB | {"chart/templates/web.yaml": no_request}, "--strict", command=command).status == 0
+
+
+@BOTH
+@pytest.mark.parametrize(
+    "more",
+    [
+        pytest.param({"app.yaml": json.dumps(argo(path="chart"))}, id="Argo CD"),
+        pytest.param(
+            {"app.yaml": json.dumps(argo(path="chart", helm={"parameters": [{"name": "a"}]}))}, id="parameters"
+        ),
+        pytest.param(
+            {"app.yaml": json.dumps(argo(path="chart")), "podlaw.yaml": "units: [{paths: [chart]}]"}, id="unit"
+        ),
+    ],
+)
+def test_a_chart_that_argo_deploys_has_two_readings(repository, command, more):
+    ran = repository(WEB | more, command=command)
+    assert "✗" not in ran.out
+    assert ran.status == 0
+
+
+@BOTH
+def test_a_kustomization_has_two_readings(repository, command):
+    files = {
+        "app/kustomization.yaml": "resources: [web.yaml]",
+        "app/web.yaml": UNSET.replace("{{ .Values.limit }}", "null"),
+    }
+    ran = repository(files, command=command)
+    assert "depends on the tool that applies it" in words(ran)
+    assert ran.status == 0

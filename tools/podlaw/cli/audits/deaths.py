@@ -1,0 +1,64 @@
+"""Finds the evictions and killed containers of an audit, with the code that `evaluate` uses."""
+
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from pathlib import Path
+from typing import Final
+
+from podlaw.answers.answer import Answer
+from podlaw.answers.local_client import LocalClient
+from podlaw.answers.saved_failures import DIED
+from podlaw.diagnosis.inventory import created_at
+from podlaw.diagnosis.saved import with_deaths
+from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
+from podlaw.fleet.counting import Fact, ReportedText
+from podlaw.fleet.failed_pods import objects_around
+from podlaw.fleet.files import Part
+from podlaw.fleet.namespace_files import read_objects
+from podlaw.fleet.question import Question
+from podlaw.manifests.contents import Documents
+from podlaw.manifests.kinds import kinds_of
+from podlaw.manifests.names import workload_name
+from podlaw.manifests.stored_pods import reports_trouble
+from podlaw.manifests.subjects import POD, Subject
+from podlaw.v1 import policy_pb2 as pb
+
+_MAX_PODS: Final = 20
+"""How many of the newest troubled Pods of a workload are examined. A node under pressure can leave thousands."""
+
+
+def death_facts(question: Question, workloads: Iterable[Fact], parts: Sequence[Part], folder: Path) -> Iterator[Fact]:
+    """Yield a warning for each of some workloads whose Pods have died; each is a cluster, a namespace and a name."""
+    if DIED in question.ignored:
+        return
+    (side,) = question.sides
+    policy = Policy.load(side.rules)
+    ask = LocalClient(policy, errors=(EvaluationFault, RequestError, UnsupportedRequest)).ask
+
+    wanted = {(cluster, namespace, name) for cluster, namespace, name in workloads}
+    for (cluster, namespace), objects in objects_around(wanted, parts, folder):
+        documents = read_objects(objects, namespace, kinds_of(policy))
+        verdict = pb.Verdict(allowed=True, kubernetes=side.kubernetes or question.versions.get(cluster, ""))
+        answers = [Answer(pod, documents.around(pod), verdict) for pod in _find_troubled_pods(documents)]
+        causes: dict[str, str] = {}
+        for answer in with_deaths(answers, documents, ask):
+            workload = workload_name(answer.subject.value, POD)
+            for warning in answer.warnings:
+                causes.setdefault(
+                    f"{workload.kind} {namespace}/{workload.name}", warning.explanation.more["beforeStep"]
+                )
+
+        in_cluster = f" in {cluster}" if cluster else ""
+        for title, cause in causes.items():
+            text = f"{cause.rstrip('. ')}. `kubectl podlaw why` says what to change"
+            yield "warning", title + in_cluster, ReportedText(text)
+
+
+def _find_troubled_pods(documents: Documents) -> Iterator[Subject]:
+    """Yield the Pods of each workload that report trouble, the newest first."""
+    by_workload = defaultdict(list)
+    for subject in documents.subjects:
+        if subject.kind == POD and subject.owner is None and reports_trouble(subject.value):
+            by_workload[workload_name(subject.value, POD)].append(subject)
+    for pods in by_workload.values():
+        yield from sorted(pods, key=lambda pod: (created_at(pod.value), pod.name), reverse=True)[:_MAX_PODS]

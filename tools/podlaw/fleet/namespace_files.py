@@ -1,0 +1,84 @@
+"""Keeps the objects of each namespace in a temporary file, so that only one namespace is in memory at a time."""
+
+import hashlib
+import pickle
+from collections import defaultdict
+from contextlib import suppress
+from pathlib import Path
+from typing import Any, Final
+
+import re2
+
+from podlaw.fleet.question import Place
+from podlaw.manifests.contents import Documents
+from podlaw.manifests.documents import Place as Origin
+from podlaw.manifests.documents import Reader
+from podlaw.manifests.json_path import text_at
+from podlaw.manifests.kinds import Kinds
+from podlaw.manifests.subjects import Source
+
+_MAX_BUFFERED: Final = 2000
+"""How many objects are kept in memory before they are written."""
+
+_POD: Final = re2.compile(rb"kind[\"']?\s*:\s*[\"']?Pod[\"',\s]")
+_LIST: Final = re2.compile(rb"kind[\"']?\s*:\s*[\"']?\w*List\b")
+
+Objects = list[tuple[dict[str, Any], str]]
+"""Objects with their kinds."""
+
+
+def namespace_of(value: Any) -> str:
+    """Return the namespace of an object in an audit."""
+    return text_at(value, "metadata", "namespace") or "default"
+
+
+def file_of(place: Place, folder: Path) -> Path:
+    """Return the file of a namespace."""
+    return folder / hashlib.sha256(ascii(place).encode()).hexdigest()
+
+
+def looks_like_owned_pod(text: bytes) -> bool:
+    """Whether a record is one Pod of a workload, as most are."""
+    return b"ownerReferences" in text and bool(_POD.search(text)) and not _LIST.search(text)
+
+
+class ObjectWriter:
+    """Appends objects to many files in batches, with only one file open at a time."""
+
+    def __init__(self) -> None:
+        self._waiting: dict[Path, list[bytes]] = defaultdict(list)
+        self._count = 0
+
+    def append(self, file: Path, value: dict[str, Any], kind: str) -> None:
+        """Add an object to a file."""
+        waiting = self._waiting[file]
+        with suppress(RecursionError):  # `counting` reports an object that is nested too deeply
+            waiting.append(pickle.dumps((value, kind)))
+        self._count += 1
+        if self._count % _MAX_BUFFERED == 0:
+            self.flush()
+
+    def flush(self) -> None:
+        """Write all objects that are still in memory."""
+        for file, objects in self._waiting.items():
+            with file.open("ab") as stream:
+                stream.writelines(objects)
+        self._waiting.clear()
+
+
+def read_objects(objects: Objects, namespace: str, kinds: Kinds) -> Documents:
+    """Return the documents of some objects of a namespace."""
+    reader = Reader(namespace, kinds=kinds)
+    source = Source("", b"")
+    for number, (value, kind) in enumerate(objects):
+        reader.add(value, Origin(source, number, (number,)), kind)
+    return reader.documents
+
+
+def load_objects(file: Path) -> Objects:
+    """Return the objects in the file of a namespace."""
+    objects: Objects = []
+    with file.open("rb") as stream:
+        while stream.peek(1):
+            objects.append(pickle.load(stream))  # noqa: S301 - this audit wrote it, into a private folder
+    return objects
