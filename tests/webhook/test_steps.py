@@ -111,9 +111,7 @@ def test_an_old_copy_of_the_rules(tmp_path):
     with tarfile.open(ROOT / "tests/released/f83348a/rules.tar.xz") as archive:
         archive.extractall(tmp_path, filter="data")
     total = rule_set("total", FORMS["total"][0] | {"deny": "too much"}, stage="runtimeClassCheck")
-    edit(
-        tmp_path / "rules/policy.yaml", "rulesets: [runtime-class-check]", "rulesets: [runtime-class-check, form-total]"
-    )
+    edit(tmp_path / "rules/policy.yaml", "[runtime-class-check]", "[runtime-class-check, form-total]")
     copy = Policy.load(write(tmp_path / "rules", {"total.yaml": files_of({}, total=total)["total.yaml"]}))
 
     def update(name, memory):
