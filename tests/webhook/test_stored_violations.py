@@ -20,6 +20,7 @@ from tests.webhook.violators import (
     each,
     files_of,
     resizes,
+    rule_set,
     with_form,
 )
 
@@ -35,6 +36,7 @@ RULES = {
     "requests": {"when": f'any {ALL} where (c.requests["memory"] otherwise 0) > 8Gi'},
     "pod-level": {"when": 'not ((pod.totalLimits["memory"] otherwise 0) <= 8Gi)'},
     "class": {"when": 'pod.computedClass != "Guaranteed"'},
+    "ratio": {"when": f'any {ALL} where (amount(c.limits["cpu"]) / amount(c.requests["cpu"]) otherwise 0) > 4'},
     "tag": each("isLatest(c.image)"),
     "debugging": {"when": "pod.ephemeralContainers is not empty"},
     "volume": {"when": "any volume in pod.volumes where (volume.sizeLimit otherwise 0) > 8Gi"},
@@ -150,6 +152,17 @@ def test_a_strict_rule_says_no_more_where_nothing_was_wrong(house):
     assert denial(house, sized("strict", "8Gi"), sized("strict", "9Gi")) == "Pod web breaks a house rule: strict"
 
 
+def test_a_quotient_can_grow_by_getting_a_divisor(house):
+    def requesting(*requests):
+        containers = (container(f"c{n}", limits={"cpu": "8"}, requests={"cpu": cpu}) for n, cpu in enumerate(requests))
+        return with_form("ratio", pod(*containers))
+
+    assert "the cpu request of container c1 may not be added" in denial(
+        house, requesting("1", "0"), requesting("1", "1m")
+    )
+    assert denial(house, requesting("1", "1m"), requesting("1", "2m")) == ""
+
+
 def test_pod_level_amounts(house):
     def limited(limit):
         return sized("pod-level", "1Gi", resources={"limits": {"memory": limit}})
@@ -212,6 +225,20 @@ def test_a_replaced_definition_is_followed(tmp_path):
 
     assert "the memory request of container app may not rise" in denial(policy, requesting("20Gi"), requesting("30Gi"))
     assert denial(policy, requesting("30Gi"), requesting("20Gi")) == ""
+
+
+@pytest.mark.long
+def test_a_note_of_an_earlier_rule_is_followed(tmp_path):
+    facts = {
+        "facts": 1,
+        "notes": {"large": {"type": "list of Large", "about": "A large container."}},
+        "kinds": {"Large": {"about": "A container.", "fields": {"name": {"type": "text", "about": "Its name."}}}},
+    }
+    noting = rule_set("noting", each(f"{MEMORY} > 8Gi", note={"large": {"name": "c.name"}}))
+    files = files_of({"reading": {"when": "large is not empty"}}, facts=facts, noting=noting)
+    policy = Policy.load(write(tmp_path / "house", files))
+    assert "may not rise" in denial(policy, sized("reading", "10Gi"), sized("reading", "11Gi"))
+    assert denial(policy, sized("reading", "10Gi"), sized("reading", "9Gi")) == ""
 
 
 def stored(memory):

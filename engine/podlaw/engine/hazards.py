@@ -350,7 +350,9 @@ class _Walker(TermWalker[_Value]):
     def _otherwise(self, term: Term, known: _Known) -> _Value:
         value, default = (self.of(part, known) for part in term.parts)
         is_nothing = default.number == 0 or term.parts[1].operation == "nothing"
-        return _merged(value if is_nothing else _with_default(value), default)
+        falls_if_added = any(one.change.move == Move.ADDED and not one.raises for one in value.influences)
+        is_lowest = is_nothing and not value.may_be_negative and not falls_if_added  # not so for a missing divisor
+        return _merged(value if is_lowest else _with_default(value), default)
 
     def _if(self, term: Term, known: _Known) -> _Value:
         condition, *branches = (self.of(part, known) for part in term.parts)
@@ -473,8 +475,14 @@ def _merged(*values: _Value) -> _Value:
     """Return a value that is one of several."""
     if not values:
         return _Value()
-    influences, members, places, fields, constants, signs = zip(*values, strict=True)
-    return _Value(*(frozenset().union(*sets) for sets in (influences, members, places, fields, constants)), any(signs))
+    return _Value(
+        influences=frozenset().union(*(value.influences for value in values)),
+        members=frozenset().union(*(value.members for value in values)),
+        places=frozenset().union(*(value.places for value in values)),
+        fields=frozenset().union(*(value.fields for value in values)),
+        constants=frozenset().union(*(value.constants for value in values)),
+        may_be_negative=any(value.may_be_negative for value in values),
+    )
 
 
 def _element_of(collection: _Value, term: Term) -> _Value:
