@@ -81,7 +81,7 @@ def _state_in_answer(answer: Answer) -> bool:
 
 
 def _prefix(finding: pb.Finding) -> None:
-    if finding.message == finding.summary:  # otherwise it is that of Kubernetes
+    if finding.severity == pb.SEVERITY_WARNING:  # a rejection has the message of Kubernetes
         finding.message = _ASSUMPTION + finding.message
     finding.summary = _ASSUMPTION + finding.summary
     if short := finding.explanation.more.get("besideTable"):

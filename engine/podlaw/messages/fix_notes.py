@@ -8,6 +8,7 @@ risky, such as raising the maximum of a LimitRange.
 from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Final, NamedTuple
 
+from podlaw.messages.readable_amounts import readable_sizes
 from podlaw.v1 import policy_pb2 as pb
 
 if TYPE_CHECKING:
@@ -61,9 +62,9 @@ def add_notes(finding: pb.Finding, fix: "Fix") -> None:
         QUOTA_NEEDED: ", and ".join(fix.quota_needs),
         _HOW_TO_APPLY: fix.how_to_apply,
     }
-    finding.explanation.more.update({key: text for key, text in notes.items() if text})
+    finding.explanation.more.update({key: readable_sizes(text) for key, text in notes.items() if text})
     for step in fix.steps:
-        finding.alternative_steps.add(text=step.text, root=step.root, path=step.path, after=step.after)
+        finding.alternative_steps.add(text=readable_sizes(step.text), root=step.root, path=step.path, after=step.after)
 
 
 def withdraw_fix(finding: pb.Finding) -> None:

@@ -25,6 +25,14 @@ export function bytes(count) {
   return `${count}${BINARY[unit]}`;
 }
 
+/** Returns a quantity as people write it, if Kubernetes prints it in thousandths of a byte: 1.2Gi for 1288490188800m. */
+export function readable(text) {
+  if (!/^\d{10,15}m$/.test(text)) return text;
+  const spellings = ["Gi", "Mi"].map((unit) => `${Number((number(text) / number(`1${unit}`)).toFixed(4))}${unit}`);
+  const exact = spellings.filter((spelling) => Math.abs(number(spelling) - number(text)) < 0.002);
+  return exact.sort((one, other) => one.length - other.length)[0] ?? text;
+}
+
 /** Returns a number of bytes in the largest unit that fits, with at most one decimal. */
 export function roundedBytes(count) {
   const unit = Math.min(Math.floor(Math.log2(count || 1) / 10), BINARY.length - 1);

@@ -42,6 +42,14 @@ export function summary(objects, { errors = [], notChecked = [], suggestedNamesp
   return evicted ? `${admitted}, but evicts ${objects.length === 1 ? "it" : counted(evicted, "Pod")}` : admitted;
 }
 
+/** Says so if Pods or claims were evaluated without any LimitRange, since a cluster may then answer differently. */
+export function missingLimitRange({ objects, errors }) {
+  const hasLimitRange = objects.some(({ kind }) => kind === "LimitRange");
+  const isEvaluated = objects.some(({ kind, verdict }) => verdict && ["Pod", "PersistentVolumeClaim"].includes(kind));
+  if (hasLimitRange || !isEvaluated || errors.length) return [];
+  return ["No LimitRange was given: to check against those of your cluster, add them to the manifests."];
+}
+
 function named({ kind, title }) {
   return kind === "Pod" && !title.startsWith(kind) ? `the Pods of ${title}` : title;
 }

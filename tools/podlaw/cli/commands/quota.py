@@ -22,6 +22,7 @@ from podlaw.cli.output.unchecked import notice_lines
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.notices import Notice, in_unit
 from podlaw.messages.cluster_versions import choose_versions
+from podlaw.messages.readable_amounts import readable_sizes
 
 _COLUMNS: Final = {
     "atRest": "at rest",
@@ -144,7 +145,7 @@ def _build_rows(needs: Sequence[_Need]) -> list[_Row]:
         title = f"ResourceQuota {quota}" if quota else "All objects"
         rows.append(_Row(f"  {title}", list(_COLUMNS.values())))
         for need in group:
-            amounts = [need.get(column, "-") for column in _COLUMNS]
+            amounts = [readable_sizes(need.get(column, "-")) for column in _COLUMNS]
             rows.append(_Row(f"    {need['resource']}", amounts, is_short=bool(quota) and "raiseTo" in need))
     return rows
 

@@ -19,6 +19,7 @@ from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import printable
 from podlaw.engine.values.finding_names import finding_name
 from podlaw.manifests.subjects import POD
+from podlaw.messages.readable_amounts import readable_sizes
 from podlaw.messages.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
@@ -57,7 +58,7 @@ class _Amount:
         values = dict.fromkeys(_COLUMNS, "")
         if self.origin is not None:
             column = _COLUMN_BY_ORIGIN.get(self.origin.kind, "added")
-            values[column] = self.value
+            values[column] = readable_sizes(self.value)
         return [printable(self.name), *values.values()]
 
 
@@ -84,11 +85,11 @@ def amount_tables(
         yield style.painted(f"{header}checked", "dim")
         for row, amount in zip(rows, amounts, strict=True):
             sign = _choose_sign(amount, answer, style, has_other_cause=has_other_cause)
-            yield from _row_lines(row, sign, printable(_describe_checks(amount)), style)
+            yield from _row_lines(row, sign, printable(readable_sizes(_describe_checks(amount))), style)
         yield from _origin_lines(amounts, style)
 
     for value in verdict.removed:
-        removed = f"{value.resource} {value.list.removesuffix('s')} of {value.subject}, {value.value}"
+        removed = f"{value.resource} {value.list.removesuffix('s')} of {value.subject}, {readable_sizes(value.value)}"
         yield from style.paragraph(f"{_describe_origin(value.origin)}: {removed}", 2, 2)
 
 
@@ -179,7 +180,7 @@ def _format_rows(title: str, amounts: list[_Amount]) -> list[str]:
     """Return the header and a row for each amount, aligned, up to the column "checked"."""
     if title == _TOTALS:
         rows = [["", "total"]]
-        rows += ([printable(amount.name), amount.value] for amount in amounts)
+        rows += ([printable(amount.name), readable_sizes(amount.value)] for amount in amounts)
     else:
         rows = [["", *_COLUMNS]]
         rows += (amount.cells for amount in amounts)

@@ -13,6 +13,7 @@ from podlaw.answers.advice import field_key, limit_steps, size_of
 from podlaw.answers.answer import Answer
 from podlaw.answers.places import quota_of
 from podlaw.messages.outcome import NOT_CHECKED_ON_NODE
+from podlaw.messages.readable_amounts import readable_sizes
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -51,7 +52,7 @@ def amounts_of(answer: Answer) -> tuple[str, ...]:
     """Return the amounts for which an object is rejected, such as "cpu 2" and "memory not set"."""
     amounts = set()
     for finding in causes_of(answer):
-        observed = finding.explanation.observed or "not set"
+        observed = readable_sizes(finding.explanation.observed) or "not set"
         amounts.add(f"{finding.explanation.resource} {observed}".lstrip())
     return tuple(sorted(amounts))
 

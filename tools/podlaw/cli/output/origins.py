@@ -2,6 +2,7 @@
 
 from typing import Final
 
+from podlaw.messages.readable_amounts import readable_sizes
 from podlaw.v1 import policy_pb2 as pb
 
 _KIND_BY_INPUT: Final = {"limitRanges": "LimitRange"}
@@ -46,7 +47,7 @@ def default_behind(finding: pb.Finding, verdict: pb.Verdict | None) -> list[str]
         if is_default and (value.path == explanation.at or is_in_total):
             sentences.append(
                 f"container {value.subject} has no {value.resource} {value.list.removesuffix('s')} of its own: "
-                f"{_source_title(value.origin)} adds {value.value}"
+                f"{_source_title(value.origin)} adds {readable_sizes(value.value)}"
             )
     return sentences
 

@@ -12,6 +12,7 @@ from podlaw.manifests.subjects import POD, Subject, container_names
 from podlaw.messages.findings import labelled
 from podlaw.messages.node_report import fill_message
 from podlaw.messages.outcome import rejections_among, skipped_ranges
+from podlaw.messages.readable_amounts import readable_sizes
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
@@ -36,7 +37,7 @@ def total_lines(answer: Answer, verdict: pb.Verdict, style: Style) -> Iterator[s
     yield f"  {style.painted('Totals of the Pod, as the scheduler and quotas count them', 'bold')}"
     for requirement, by_resource in totals.items():
         if by_resource:
-            yield from style.paragraph(f"{requirement}: {amounts(by_resource)}", 4, 2)
+            yield from style.paragraph(f"{requirement}: {readable_sizes(amounts(by_resource))}", 4, 2)
 
 
 def storage_lines(verdict: pb.Verdict, ask: Ask, style: Style, kubelet_config: str = "") -> Iterator[str]:
@@ -104,7 +105,7 @@ def default_lines(answer: Answer, verdict: pb.Verdict, ask: Ask, style: Style) -
     title = "A container without amounts gets" if defaults else "A container without amounts gets nothing"
     yield f"  {style.painted(title, 'bold')}"
     for requirement in sorted(defaults, reverse=True):  # requests, then limits
-        yield from style.paragraph(f"{requirement}: {amounts(defaults[requirement])}", 4, 2)
+        yield from style.paragraph(f"{requirement}: {readable_sizes(amounts(defaults[requirement]))}", 4, 2)
     for finding in rejections_among(pod_verdict.findings):
         if finding.reported and not finding.rule.house:
             yield from style.paragraph(f"Its Pod is rejected: {labelled(finding)}", 4, 2)
