@@ -5,11 +5,11 @@ environment is checked in each part. The constraints stay in the unit, so that a
 """
 
 from collections import defaultdict
-from collections.abc import Container, Mapping
+from collections.abc import Container, Iterator, Mapping
 
 from podlaw.answers.placing.node_files import node_files
 from podlaw.manifests.contents import Documents
-from podlaw.manifests.state import is_surrounding
+from podlaw.manifests.state import EVERYWHERE, is_surrounding
 from podlaw.manifests.subjects import LIMITING, Subject
 from podlaw.repositories.foreign_constraints import NamespacePaths
 from podlaw.repositories.gitops import is_deployer
@@ -20,8 +20,7 @@ def split_off_parts(
     unit: Documents, namespaces: Mapping[str, NamespacePaths], picked: Container[str]
 ) -> list[Documents]:
     """Move objects out of a unit, and return their parts. The constraints in the ``picked`` files reach all parts."""
-    is_one_cluster = unit.clusters or node_files(unit).nodes
-    if is_one_cluster:
+    if _is_one_cluster(unit):
         return []
 
     parts: dict[str, Documents] = {}
@@ -36,6 +35,34 @@ def split_off_parts(
             part.foreign.update(*(others - own for others in constraints.values()))
         _move_objects(unit, {name: parts[name] for name in constraints}, namespace, paths)
     return [part for part in parts.values() if part.state.objects]
+
+
+def note_possible_environments(paths: NamespacePaths, picked: Container[str]) -> None:
+    """Record with each workload whose path names no environment the constraints of each one, if there are several."""
+    owners = {constraint.path: constraint.owner for constraint in paths.constraints}
+    by_unit: dict[str, dict[str, list[Subject]]] = {}
+    for workload in paths.workloads:
+        unit, subject = workload.unit, workload.subject
+        if unit.name not in by_unit:
+            found = {} if _is_one_cluster(unit) else _find_constraints(unit, paths, picked)
+            by_unit[unit.name] = {
+                environment: [item for path in sorted(own) for item in _constraints_at(path, owners[path], subject)]
+                for environment, own in found.items()
+            }
+        if len(by_unit[unit.name]) > 1 and paths.words_in(workload.path).isdisjoint(paths.environments):
+            unit.possible_environments[subject.namespace, subject.place] = by_unit[unit.name]
+
+
+def _constraints_at(path: str, owner: Documents, workload: Subject) -> Iterator[Subject]:
+    """Yield the constraints for the namespace of a workload that a plain file has, or a rendered unit."""
+    for subject in owner.subjects:
+        is_there = subject.kind in LIMITING and path in (subject.file, owner.name)
+        if is_there and subject.namespace in (workload.namespace, EVERYWHERE):
+            yield subject
+
+
+def _is_one_cluster(unit: Documents) -> bool:
+    return bool(unit.clusters or node_files(unit).nodes)
 
 
 def _find_constraints(unit: Documents, paths: NamespacePaths, picked: Container[str]) -> dict[str, set[str]]:

@@ -43,7 +43,7 @@ class NamespacePaths:
     """The paths of the workloads and constraints of one namespace."""
 
     def __init__(self, namespace: str, workloads: Sequence[Workload], constraints: Sequence[Constraint]) -> None:
-        self._workloads = workloads
+        self.workloads = workloads
         self.constraints = constraints
         # In the namespace `prod`, all is for production, wherever its file is.
         self.environments = frozenset() if environments_in(namespace) else ENVIRONMENTS
@@ -70,9 +70,9 @@ class NamespacePaths:
     def find_foreign(self) -> Iterator[tuple[Documents, set[str]]]:
         """Yield each unit with the paths of the constraints that are foreign to it."""
         by_unit: dict[str, list[Workload]] = defaultdict(list)
-        for workload in self._workloads:
+        for workload in self.workloads:
             by_unit[workload.unit.name].append(workload)
-        variants = _find_variants(self._workloads)
+        variants = _find_variants(self.workloads)
         for name, workloads in by_unit.items():
             yield workloads[0].unit, self._find_foreign_to(workloads, variants[name])
 
