@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/policy.schema.json
 policy: diagnosis
-version: 0.5.0
+version: 0.6.0
 about: >-
   What the statuses and events of a cluster mean. `podlaw why` uses these rules, and `evaluate` for saved Pods and for placing Pods
   on Nodes.
@@ -48,6 +48,11 @@ questions:
   about: How to make a controller try again.
   stages: [backOff]
   needs: [backingOff]
+- question: addedPart
+  internal: true
+  about: What admission has added to a Pod that the cluster rejects.
+  stages: [addedPart]
+  needs: [rejectedPod]
 - question: patchTarget
   internal: true
   about: Whether a patch of a workload lasts, and reaches its Pods.
@@ -67,6 +72,7 @@ stages:
 - {stage: updateStrategy, about: Whether an old Pod stops before a new one starts., rulesets: [update-strategy]}
 - {stage: raisedRequest, about: What an update with larger Pods needs of the nodes., rulesets: [raised-requests]}
 - {stage: backOff, about: What ends the wait of a controller after a rejection., rulesets: [back-offs]}
+- {stage: addedPart, about: What a rejection names although the manifest lacks it., rulesets: [added-parts]}
 - {stage: patchTarget, about: What else writes to a workload and when its controller replaces Pods., rulesets: [patch-targets]}
 - {stage: cause, about: What can have caused a kill., rulesets: [kill-causes]}
 - stage: words

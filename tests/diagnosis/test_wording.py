@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from tests.builders import quota
 from tests.cli.recorded_cluster import recorded_cluster
 from tests.cluster.why.objects import container, limit_range, node, pod, workload
 from tests.diagnosis.stored_pods import READY, event, stored
@@ -93,8 +94,44 @@ def test_pods_that_run_despite_a_rejection(replay, year, note):
 
 def test_a_rejection_that_the_rules_do_not_foresee(replay):
     web = stateful_set()
-    failure = event(web, "FailedCreate", "must specify limits.cpu for: proxy")
+    failure = event(web, "FailedCreate", "violates PodSecurity")
     assert f"{DISAGREE}the rules admit it" in replay([web, failure]).out
+
+
+@pytest.mark.parametrize(
+    ("message", "part", "remedy"),
+    [
+        (
+            "failed quota: compute: must specify limits.memory for: mesh-init,mesh-proxy",
+            "mesh-init or mesh-proxy: admission adds them, without the limits.memory that ResourceQuota compute",
+            "Set the amounts in that injector, or add a LimitRange with defaults.",
+        ),
+        (
+            "maximum cpu usage per Container is 4, but limit is 5",
+            "the manifest itself keeps the max.cpu of 4 per Container in LimitRange bounds",
+            "Correct the amounts in that injector, or relax the LimitRange.",
+        ),
+        (
+            "exceeded quota: compute, requested: limits.cpu=6, used: limits.cpu=0, limited: limits.cpu=5",
+            "needs 6 of limits.cpu, but the manifest only 2: admission adds the rest",
+            "Lower it in that injector, or raise ResourceQuota compute",
+        ),
+    ],
+)
+def test_the_part_of_an_injector(replay, message, part, remedy):
+    web = stateful_set()
+    budget = quota({"limits.cpu": "5"})
+    constraints = [stored(limit_range(max={"cpu": "4"})), stored(budget, budget["status"])]
+    out = replay([web, *constraints, event(web, "FailedCreate", f'pods "web-0" is forbidden: {message}')]).out
+    assert part in out
+    assert remedy in out
+    assert DISAGREE not in out
+
+
+def test_a_bound_that_the_manifest_breaks_is_not_blamed_on_an_injector(replay):
+    web = stateful_set()
+    failure = event(web, "FailedCreate", "maximum cpu usage per Container is 1, but limit is 2")
+    assert "injector" not in replay([web, BOUNDS, failure]).out
 
 
 def test_a_file_that_fixes_a_failure(replay, tmp_path):

@@ -37,6 +37,19 @@ def without_ephemeral_containers(pod: Any) -> Any:
     return pod
 
 
+def without_empty_overhead(pod: Any) -> Any:
+    """Drop ``overhead: {}``, which Kubernetes' Java client writes everywhere, from a stored Pod or a template.
+
+    The API server stores no empty map. Only in a new Pod does it see one.
+    """
+    return changed(pod, ("spec", "overhead"), None) if at(pod, ("spec", "overhead")) == {} else pod
+
+
+def as_created(pod: Any) -> Any:
+    """Return a stored Pod without what its creation cannot have had. A new Pod stays as it is."""
+    return without_empty_overhead(without_ephemeral_containers(pod)) if is_stored(pod) else pod
+
+
 def without_class_values(pod: Any, inputs: Container[str]) -> Any:
     """Return a stored Pod without what the classes among some inputs gave it. A new one gets their current values."""
     for class_input, field in _SET_BY_CLASSES.items():

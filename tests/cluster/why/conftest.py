@@ -1,4 +1,4 @@
-"""A control plane with a scheduler, default classes and two injectors, and a namespace for each test."""
+"""A control plane with a scheduler, default classes and some injectors, and a namespace for each test."""
 
 import json
 from itertools import count
@@ -15,6 +15,7 @@ FLAGS = (
     "--feature-gates=MutatingAdmissionPolicy=true",
     "--runtime-config=admissionregistration.k8s.io/v1beta1=true",
 )
+TWO_CPUS = 'Object.spec.containers.resources{limits: {"cpu": "2"}}'
 NUMBERS = count()
 
 
@@ -25,6 +26,7 @@ def cluster(tmp_path_factory):
             node("large", "1000", "1000Gi"),
             *(item | {"allowVolumeExpansion": True} if item["kind"] == "StorageClass" else item for item in CLASSES),
             *mutation("complete", 'name: "app", resources: Object.spec.containers.resources{limits: {"cpu": "1"}}'),
+            *mutation("large", 'name: "large", image: "p:1", resources: ' + TWO_CPUS),
             *mutation("inject", 'name: "proxy", image: "proxy:1"'),
         )
         probe = pod() | {"metadata": {"name": "probe", "annotations": {"inject": "yes"}}}

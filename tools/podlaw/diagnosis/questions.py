@@ -8,6 +8,7 @@ import msgspec
 
 from podlaw.cluster.errors import ClusterError
 from podlaw.diagnosis.conclusions import (
+    AddedPart,
     BackOff,
     DeathConclusions,
     FailureState,
@@ -29,6 +30,7 @@ INPUTS: Final = (
     "unfinishedUpdate",
     "plannedUpdate",
     "backingOff",
+    "rejectedPod",
     "patched",
     "death",
 )
@@ -85,6 +87,11 @@ def room_warning(workload: Any, replicas: int, capacity: int | None) -> str:
 def retries_by_restart(workload: Any) -> bool:
     """Whether a restart is the way to end the back-off of a workload's controller. Otherwise an annotation is."""
     return _ask("backOff", BackOff, backingOff=workload).retry_by == "restart"
+
+
+def added_part(evidence: Mapping[str, Any]) -> str:
+    """Return what a rejection shows of the parts that admission adds to a Pod, "" if nothing."""
+    return _ask("addedPart", AddedPart, rejectedPod=evidence).added_part
 
 
 def is_eligible(pod: Any, node: Any) -> bool:
