@@ -21,6 +21,9 @@ def statements() -> Iterator[Statement]:
     """Yield the statements."""
     for name, text, given in (*_budgets(), *_checks(), *_requests(), *_volumes_in_memory(), *_node()):
         yield name, text, given, ("admission", "onNode", "evictionOrder")
+    for name, text, given in _cleanups():
+        yield f"{name}-with-signal", text, given, ("onNode",)
+        yield name, text, {key: value for key, value in given.items() if key != "signal"}, ("onNode",)
 
 
 def _using(subject: Object, **used: dict[str, int]) -> Object:
@@ -130,3 +133,48 @@ def _node() -> Iterator[tuple[str, str, Object]]:
         given = on_node(_LONE_LIMIT) | measured(_DISK, statistics, free_disk=free)
         given["kubeletConfig"]["localStorageCapacityIsolation"] = False
         yield name, text, given
+
+
+def _cleanups() -> Iterator[tuple[str, str, Object]]:
+    """Yield nodes whose disks have to keep 10Gi free."""
+    for disks, short, full in (("one-disk", "nodefs", (5 * GI,)), ("two-disks", "imagefs", (50 * GI, 5 * GI))):
+        for name, text, later in (
+            ("cleanup-spares-all-pods", "Deleting images reaches the threshold, so no Pod goes.", 10 * GI),
+            ("cleanup-is-too-little", "Deleting images frees one byte too few.", 10 * GI - 1),
+        ):
+            yield f"{name}-on-{disks}", text, _cleaned(short, full, (*full[:-1], later))
+    yield (
+        "main-disk-gets-no-cleanup",
+        "The kubelet deletes nothing for a disk without images, so it does not measure again.",
+        _cleaned("nodefs", (5 * GI, 50 * GI), (50 * GI, 90 * GI)),
+    )
+    soft = {"evictionSoft": {_DISK: "20Gi"}, "evictionSoftGracePeriod": {_DISK: "1m"}}
+    for name, text, settings in (
+        ("minimum-reclaim", "The threshold alone is not enough.", {"evictionMinimumReclaim": {_DISK: "10Gi"}}),
+        ("soft-threshold", "It counts although its grace period is not over.", soft),
+    ):
+        yield f"cleanup-must-reach-the-{name}", text, _cleaned("nodefs", (5 * GI,), (15 * GI,), **settings)
+
+
+def _cleaned(file_system: str, before: tuple[int, ...], after: tuple[int, ...], **settings: Object) -> Object:
+    """Return a node whose disks have so many bytes free before and after the cleanup. A second disk has the images."""
+    statistics = []
+    for name, size in (("web", 6), ("small", 4)):
+        entry = usage(name, size * MI, {"app": size * GI}, {"app": size * MI})
+        for part in ("rootfs", "logs"):
+            entry["containers"][0][part]["inodesUsed"] = size
+        statistics.append(entry | {"process_stats": {"process_count": size}})
+
+    def figures(free: tuple[int, ...]) -> Object:
+        disks = [
+            {"availableBytes": left, "capacityBytes": size * GI} for left, size in zip(free, (100, 200), strict=False)
+        ]
+        return {"nodeName": "node-1", "fs": disks[0], "runtime": {"imageFs": disks[-1]}}
+
+    return on_node(pod(), pod(name="small")) | {
+        "signal": f"{file_system}.available",
+        "summary": {"node": figures(before), "pods": statistics},
+        "summaryAfterReclaim": {"node": figures(after)},
+        "kubeletConfig": {"evictionHard": {_DISK: "10Gi", "imagefs.available": "10Gi"}, **settings},
+        "diskInfo": {"hasDedicatedImageFs": len(before) > 1},
+    }

@@ -14,9 +14,11 @@ _CONDITIONS: Final = {"memory": "MemoryPressure", "disk": "DiskPressure"}
 
 
 class View(StrEnum):
-    """What a caller has besides the Node and its Pods. Only the first view names thresholds."""
+    """What a caller has besides the Node and its Pods. Only the first three views name thresholds."""
 
     EVERYTHING = "everything"
+    LATER_SUMMARY = "later summary"
+    LATER_SUMMARY_AND_SIGNAL = "later summary and signal"
     NO_CONFIGURATION = "no configuration"
     DEFAULT_CONFIGURATION = "default configuration"
     LATE_CONDITIONS = "late conditions"
@@ -39,6 +41,16 @@ class Call:
             return self.kubelet.conditions(self.machine)
         return [_CONDITIONS[self.machine.resource]] if self.machine.had_pressure else []
 
+    @property
+    def has_later_summary(self) -> bool:
+        """Whether the caller knows how much is free once the kubelet has deleted unused images."""
+        return self.view in (View.LATER_SUMMARY, View.LATER_SUMMARY_AND_SIGNAL)
+
+    @property
+    def has_thresholds(self) -> bool:
+        """Whether the caller sends the real thresholds."""
+        return self.view == View.EVERYTHING or self.has_later_summary
+
     def request(self) -> pb.EvaluateRequest:
         """Return what the caller sends."""
         machine, (subject, *others) = self.machine, self.machine.pods
@@ -46,7 +58,11 @@ class Call:
         state.node.text = json.dumps(objects.node(machine, self.conditions))
         for pod in others:
             state.pods.add(text=json.dumps(objects.manifest(pod)))
-        if self.view == View.EVERYTHING:
+        if self.has_later_summary:
+            state.summary_after_reclaim = json.dumps(objects.summary_after_reclaim(machine.measured))
+        if self.view == View.LATER_SUMMARY_AND_SIGNAL:
+            state.signal = "nodefs.available"
+        if self.has_thresholds:
             state.kubelet_config = json.dumps(objects.kubelet_config(machine.thresholds))
         elif self.view == View.DEFAULT_CONFIGURATION:
             state.kubelet_config = json.dumps({"kind": "KubeletConfiguration", "cgroupDriver": "systemd"})

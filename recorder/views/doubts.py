@@ -14,7 +14,7 @@ _LOWEST_DISK_THRESHOLD: Final = 5
 def as_assumed(call: Call) -> Machine:
     """Return the node with the default thresholds, except where the view shows that it has others."""
     machine = call.machine
-    if call.view == View.EVERYTHING:
+    if call.has_thresholds:
         return machine
     # The cgroup of all Pods may use the allocatable memory plus the threshold. Only a whole summary has that limit.
     has_limit = call.view not in (View.METRICS, View.ONE_SIGNAL)
@@ -42,12 +42,28 @@ def _denies(call: Call, threshold: int) -> bool:
     return "DiskPressure" not in call.conditions and _LOWEST_DISK_THRESHOLD <= free < threshold
 
 
-def _images_decide(call: Call, part: str) -> bool:
+def _extremes_of_cleanup(call: Call) -> tuple[Machine, Machine]:
+    """Return the nodes with the fewest and the most images to delete that the view allows."""
     machine = as_assumed(call)
-    if machine.resource != "disk":
+    if not call.has_later_summary:
+        return replace(machine, unused_images=0), replace(machine, unused_images=machine.system_disk)
+    rest = machine.system_disk - machine.unused_images
+    return replace(machine, image_of_first_victim=0), replace(machine, image_of_first_victim=rest)
+
+
+def _cleanup_decides(call: Call, part: str) -> bool:
+    if call.machine.resource != "disk":
         return False
-    kept, deleted = (outcome(call.kubelet, replace(machine, unused_images=size)) for size in (0, machine.system_disk))
+    kept, deleted = (outcome(call.kubelet, machine) for machine in _extremes_of_cleanup(call))
     return kept[part] != deleted[part]
+
+
+def _images_decide(call: Call, part: str) -> bool:
+    return not call.has_later_summary and _cleanup_decides(call, part)
+
+
+def _image_of_victim_decides(call: Call, part: str) -> bool:
+    return call.has_later_summary and _cleanup_decides(call, part)
 
 
 def _grace_period_decides(call: Call, part: str) -> bool:
@@ -62,8 +78,8 @@ def _images_and_grace_period_decide(call: Call, part: str) -> bool:
     machine = as_assumed(call)
     if machine.resource != "disk" or not machine.has_soft_threshold:
         return False
-    worst = replace(machine, unused_images=0, is_pressure_brief=False)
-    best = replace(machine, unused_images=machine.system_disk, is_pressure_brief=True)
+    kept, deleted = _extremes_of_cleanup(call)
+    worst, best = replace(kept, is_pressure_brief=False), replace(deleted, is_pressure_brief=True)
     return outcome(call.kubelet, worst)[part] != outcome(call.kubelet, best)[part]
 
 
@@ -79,7 +95,7 @@ def _volume_is_unmeasured(call: Call, _: str) -> bool:
 
 def _default_is_denied(call: Call, _: str) -> bool:
     threshold = DEFAULTS.nodefs if call.view == View.ONE_SIGNAL else DEFAULTS.imagefs
-    return call.view != View.EVERYTHING and _adds_files(call.machine) and _denies(call, threshold)
+    return not call.has_thresholds and _adds_files(call.machine) and _denies(call, threshold)
 
 
 def _condition_is_unexplained(call: Call, _: str) -> bool:
@@ -102,6 +118,9 @@ class Reason(NamedTuple):
 _WRITER: Final = Machine((Pod("writer", 100, disk=5000),), "disk", is_pod_new=True, system_disk=82_000)
 _LARGE: Final = Pod("large", 2500)
 _RECOVERING: Final = replace(_WRITER, is_pod_new=False, system_disk=78_000, had_pressure=True)
+_SECOND: Final = replace(
+    _WRITER, pods=(*_WRITER.pods, Pod("goes-first", 100, disk=100, priority=-10)), is_pod_new=False
+)
 _BEYOND_SOFT: Final = Machine((_LARGE,), thresholds=Thresholds(soft_memory=500), system_memory=1200)
 _BEYOND_BOTH: Final = Machine(
     (Pod("writer", 100, disk=88_000), Pod("goes-first", 100, disk=100, priority=-10)),
@@ -129,6 +148,9 @@ REASONS: Final = {
     ),
     "deleting unused images may be enough": Reason(
         _images_decide, View.EVERYTHING, stays=replace(_WRITER, unused_images=10_000), goes=_WRITER
+    ),
+    "deleting the image of an evicted Pod may be enough": Reason(
+        _image_of_victim_decides, View.LATER_SUMMARY, stays=replace(_SECOND, image_of_first_victim=10_000), goes=_SECOND
     ),
     "the pressure may end within a grace period": Reason(
         _grace_period_decides, View.EVERYTHING, stays=replace(_BEYOND_SOFT, is_pressure_brief=True), goes=_BEYOND_SOFT

@@ -57,8 +57,11 @@ def calls(kubelet: Kubelet, seed: int, count: int) -> Iterator[Call]:
         if kubelet.conditions(drawn):  # such a node takes no new Pod
             drawn = replace(drawn, is_pod_new=False)
         for view in View:
-            if view != View.DEFAULT_CONFIGURATION or drawn.thresholds == DEFAULTS:
-                yield Call(drawn, view, kubelet)
+            call = Call(drawn, view, kubelet)
+            if view == View.DEFAULT_CONFIGURATION and drawn.thresholds != DEFAULTS:
+                continue
+            if drawn.resource == "disk" or not call.has_later_summary:
+                yield call
 
 
 def graded(call: Call, policy: Policy, minor: str) -> Iterator[Result]:

@@ -1,7 +1,7 @@
 """Asks Kubernetes' eviction manager who goes, cycle by cycle, until the pressure on a node ends."""
 
 import json
-from dataclasses import dataclass, field, replace
+from dataclasses import dataclass, field
 from hashlib import sha256
 from typing import Final
 
@@ -43,7 +43,7 @@ class Kubelet:
         while True:
             cycle = self._cycle(machine, _steps_since(start, machine))
             if cycle["reclaimed"]:
-                machine = _delete_images(machine)
+                machine = machine.without_unused_images()
 
             evicted = cycle["evicted"]
             if not evicted:
@@ -85,10 +85,6 @@ def _keep_first_candidate(kubernetes: Kubernetes, given: Object, signal: str) ->
     return given | {"nodePods": pods, "steps": [*earlier, step | {"summary": summary | {"pods": entries}}]}
 
 
-def _delete_images(machine: Machine) -> Machine:
-    return replace(machine, system_disk=machine.system_disk - machine.unused_images, unused_images=0)
-
-
 def _steps_since(start: Machine, machine: Machine) -> list[Object]:
     """Return the current cycle, after the first one if the manager has to remember which thresholds it crossed.
 
@@ -107,5 +103,5 @@ def _first_step(machine: Machine) -> Object:
 
 
 def _step(machine: Machine, seconds: int) -> Object:
-    after_reclaim = {"node": objects.summary(_delete_images(machine))["node"]}
+    after_reclaim = objects.summary_after_reclaim(machine)
     return {"at": f"{seconds}s", "summary": objects.summary(machine), "summaryAfterReclaim": after_reclaim}

@@ -63,6 +63,8 @@ class Machine:
     system_disk: int = 20_000
     unused_images: int = 0
     """The part of ``system_disk`` that the kubelet can delete."""
+    image_of_first_victim: int = 0
+    """A further part, which it can delete once it has evicted a Pod."""
     had_pressure: bool = False
     """Whether the resource was short a moment ago."""
     is_pressure_brief: bool = False
@@ -140,7 +142,13 @@ class Machine:
 
     def without(self, names: Container[str]) -> "Machine":
         """Return the node after some Pods have gone."""
-        return replace(self, pods=tuple(pod for pod in self.pods if pod.name not in names))
+        pods = tuple(pod for pod in self.pods if pod.name not in names)
+        unused_images = self.unused_images + self.image_of_first_victim
+        return replace(self, pods=pods, unused_images=unused_images, image_of_first_victim=0)
+
+    def without_unused_images(self) -> "Machine":
+        """Return the node after the kubelet's cleanup."""
+        return replace(self, system_disk=self.system_disk - self.unused_images, unused_images=0)
 
 
 def _tiered_reserve(memory: int) -> int:

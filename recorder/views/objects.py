@@ -79,6 +79,11 @@ def summary(machine: Machine) -> Object:
     return {"node": memory["node"] | rest, "pods": pods}
 
 
+def summary_after_reclaim(machine: Machine) -> Object:
+    """Return the figures of the node once the kubelet has deleted unused images."""
+    return {"node": summary(machine.without_unused_images())["node"]}
+
+
 def memory_summary(machine: Machine) -> Object:
     """Return only the figures of ``memory.available``."""
     pods = [

@@ -56,6 +56,8 @@ class Tally:
         yield "|---|---|---|---:|" + "---:|" * len(Grade)
         for resource, view, part in product(_RESOURCES, View, ("evicted", "victims")):
             row = Row(resource, view, part)
+            if not self.grades[row]:
+                continue
             counts = [self.evictions[row], *(self.grades[row][grade] for grade in Grade)]
             cells = " | ".join(f"{count:,}" for count in counts)
             yield f"| {resource} | {view} | `{part}` | {cells} |"

@@ -130,7 +130,7 @@ questions:
   needs: [nodePods, summary]
   answers:
     [outlooks, laterCycles, victims, hasAssumedThresholds, fitDoubts, missingUsage, ranks, usageThresholds, nodeConditions,
-     shortages, obstacle]
+     shortages, obstacle, victimDoubts, reclaims, diskAssumption]
   in reports: false
 - question: newPod
   internal: true
@@ -209,7 +209,7 @@ stages:
   rulesets: [ranking-reasons]
 - stage: nodePressureEviction
   about: The eviction manager evicts a Pod.
-  rulesets: [node-pressure-eviction]
+  rulesets: [node-pressure-eviction, cleanup]
 - stage: evicted
   about: Findings about single Pods, once all evictions are known.
   of: nodePods
@@ -224,7 +224,7 @@ stages:
   about: The eviction manager goes on until the pressure ends.
   of: nodePods
   questions only: true
-  rulesets: [later-cycles]
+  rulesets: [later-cycles, provisos]
 - stage: newPod
   internal: true
   about: A node under pressure keeps new Pods away.

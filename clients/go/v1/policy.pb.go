@@ -1197,7 +1197,8 @@ type NodeState struct {
 	DiskInfo *DiskInfo `protobuf:"bytes,5,opt,name=disk_info,json=diskInfo,proto3" json:"disk_info,omitempty"`
 	// Advanced. The time since the first cycle of the eviction manager, such as "30s". Default: no cycle is evaluated.
 	At string `protobuf:"bytes,7,opt,name=at,proto3" json:"at,omitempty"`
-	// Advanced. The output of /stats/summary after the kubelet deleted unused containers and images. Default: summary.
+	// Advanced. The output of /stats/summary after the kubelet deleted unused containers and images, without the
+	// assumed usage. Send `summary` again if nothing can be deleted. Default: for one cycle, summary; otherwise unknown.
 	SummaryAfterReclaim string `protobuf:"bytes,8,opt,name=summary_after_reclaim,json=summaryAfterReclaim,proto3" json:"summary_after_reclaim,omitempty"`
 	// Advanced. Whether to add the defaults of a starting kubelet.
 	FillIn bool `protobuf:"varint,9,opt,name=fill_in,json=fillIn,proto3" json:"fill_in,omitempty"`
@@ -3286,9 +3287,9 @@ func (x *Remark) GetBytes() int64 {
 // Something that the input cannot decide.
 type Unknown struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The part: "qos", "fit", "oomScoreAdj", "cgroup", "memoryVolumes", "storage", "eviction", "nodePressure", "ranks",
-	// "requests" or "swap". "otherSignals" is pressure that NodeState.signal, or else the assumed usage, does not ask
-	// about.
+	// The part: "qos", "fit", "oomScoreAdj", "cgroup", "memoryVolumes", "storage", "eviction", "victims", "nodePressure",
+	// "ranks", "requests" or "swap". "otherSignals" is pressure that NodeState.signal, or else the assumed usage, does
+	// not ask about.
 	Part string `protobuf:"bytes,1,opt,name=part,proto3" json:"part,omitempty"`
 	// The field of the request that is missing or unusable, such as "node.summary".
 	Input string `protobuf:"bytes,2,opt,name=input,proto3" json:"input,omitempty"`
@@ -4133,7 +4134,8 @@ type Eviction struct {
 	// The signal, for node pressure.
 	Signal string `protobuf:"bytes,3,opt,name=signal,proto3" json:"signal,omitempty"`
 	// The kubelet's message if its first cycle evicts the pod; otherwise the reason in plain English.
-	// A last sentence says if its neighbours may go instead while it grows to its assumed usage.
+	// Further sentences say if it may stay when it grows slowly to its assumed usage, and which of two disks it is
+	// assumed to write to.
 	Message string `protobuf:"bytes,4,opt,name=message,proto3" json:"message,omitempty"`
 	// Whether the kubelet never evicts this pod, because it is static or critical.
 	IsProtected bool `protobuf:"varint,5,opt,name=is_protected,json=isProtected,proto3" json:"is_protected,omitempty"`
@@ -4146,7 +4148,11 @@ type Eviction struct {
 	// defaults, unless the Node and the summary imply a higher one for memory.
 	HasAssumedThresholds bool `protobuf:"varint,8,opt,name=has_assumed_thresholds,json=hasAssumedThresholds,proto3" json:"has_assumed_thresholds,omitempty"`
 	// The other pods that go because of the assumed usage of this one, in the order of eviction.
-	Victims       []*Victim `protobuf:"bytes,9,rep,name=victims,proto3" json:"victims,omitempty"`
+	Victims []*Victim `protobuf:"bytes,9,rep,name=victims,proto3" json:"victims,omitempty"`
+	// If the pod or a victim is UNKNOWN because the kubelet first deletes unused containers and images: what that has to
+	// free for them to stay, beyond what NodeState.summary_after_reclaim shows. The key "ephemeral-storage" has bytes,
+	// and "inodes" a count.
+	ToReclaim     map[string]int64 `protobuf:"bytes,10,rep,name=to_reclaim,json=toReclaim,proto3" json:"to_reclaim,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
 }
@@ -4240,6 +4246,13 @@ func (x *Eviction) GetHasAssumedThresholds() bool {
 func (x *Eviction) GetVictims() []*Victim {
 	if x != nil {
 		return x.Victims
+	}
+	return nil
+}
+
+func (x *Eviction) GetToReclaim() map[string]int64 {
+	if x != nil {
+		return x.ToReclaim
 	}
 	return nil
 }
@@ -7232,7 +7245,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x04used\x18\x04 \x01(\tR\x04used\x12\x12\n" +
 	"\x04left\x18\x05 \x01(\tR\x04left\x12\x17\n" +
 	"\ais_over\x18\x06 \x01(\bR\x06isOver\x12\x1b\n" +
-	"\tto_change\x18\a \x01(\tR\btoChange\"\xdc\x02\n" +
+	"\tto_change\x18\a \x01(\tR\btoChange\"\xdd\x03\n" +
 	"\bEviction\x12-\n" +
 	"\aevicted\x18\x01 \x01(\x0e2\x13.podlaw.v1.DecisionR\aevicted\x12\x14\n" +
 	"\x05check\x18\x02 \x01(\tR\x05check\x12\x16\n" +
@@ -7244,7 +7257,13 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\vfirst_cycle\x18\a \x01(\x0e2\x13.podlaw.v1.DecisionR\n" +
 	"firstCycle\x124\n" +
 	"\x16has_assumed_thresholds\x18\b \x01(\bR\x14hasAssumedThresholds\x12+\n" +
-	"\avictims\x18\t \x03(\v2\x11.podlaw.v1.VictimR\avictims\"I\n" +
+	"\avictims\x18\t \x03(\v2\x11.podlaw.v1.VictimR\avictims\x12A\n" +
+	"\n" +
+	"to_reclaim\x18\n" +
+	" \x03(\v2\".podlaw.v1.Eviction.ToReclaimEntryR\ttoReclaim\x1a<\n" +
+	"\x0eToReclaimEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x03R\x05value:\x028\x01\"I\n" +
 	"\x06Victim\x12\x10\n" +
 	"\x03pod\x18\x01 \x01(\tR\x03pod\x12-\n" +
 	"\aevicted\x18\x02 \x01(\x0e2\x13.podlaw.v1.DecisionR\aevicted\"\xc8\x02\n" +
@@ -7551,7 +7570,7 @@ func file_podlaw_v1_policy_proto_rawDescGZIP() []byte {
 }
 
 var file_podlaw_v1_policy_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 84)
+var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 85)
 var file_podlaw_v1_policy_proto_goTypes = []any{
 	(Operation)(0),                    // 0: podlaw.v1.Operation
 	(TraceLevel)(0),                   // 1: podlaw.v1.TraceLevel
@@ -7635,19 +7654,20 @@ var file_podlaw_v1_policy_proto_goTypes = []any{
 	nil,                               // 79: podlaw.v1.PodOnNode.MemoryVolumesEntry
 	nil,                               // 80: podlaw.v1.ContainerOnNode.RequestsEntry
 	nil,                               // 81: podlaw.v1.ContainerOnNode.LimitsEntry
-	nil,                               // 82: podlaw.v1.Explanation.MoreEntry
-	nil,                               // 83: podlaw.v1.Conclusions.PodRequestsEntry
-	nil,                               // 84: podlaw.v1.Conclusions.PodLimitsEntry
-	nil,                               // 85: podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	nil,                               // 86: podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	nil,                               // 87: podlaw.v1.Conclusions.MoreEntry
-	nil,                               // 88: podlaw.v1.OtherConclusion.EntriesEntry
-	nil,                               // 89: podlaw.v1.Firing.BindingsEntry
-	(*v1.Pod)(nil),                    // 90: podlaw.core.v1.Pod
-	(*v1.PersistentVolumeClaim)(nil),  // 91: podlaw.core.v1.PersistentVolumeClaim
-	(*v1.LimitRange)(nil),             // 92: podlaw.core.v1.LimitRange
-	(*v1.Node)(nil),                   // 93: podlaw.core.v1.Node
-	(*status.Status)(nil),             // 94: google.rpc.Status
+	nil,                               // 82: podlaw.v1.Eviction.ToReclaimEntry
+	nil,                               // 83: podlaw.v1.Explanation.MoreEntry
+	nil,                               // 84: podlaw.v1.Conclusions.PodRequestsEntry
+	nil,                               // 85: podlaw.v1.Conclusions.PodLimitsEntry
+	nil,                               // 86: podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	nil,                               // 87: podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	nil,                               // 88: podlaw.v1.Conclusions.MoreEntry
+	nil,                               // 89: podlaw.v1.OtherConclusion.EntriesEntry
+	nil,                               // 90: podlaw.v1.Firing.BindingsEntry
+	(*v1.Pod)(nil),                    // 91: podlaw.core.v1.Pod
+	(*v1.PersistentVolumeClaim)(nil),  // 92: podlaw.core.v1.PersistentVolumeClaim
+	(*v1.LimitRange)(nil),             // 93: podlaw.core.v1.LimitRange
+	(*v1.Node)(nil),                   // 94: podlaw.core.v1.Node
+	(*status.Status)(nil),             // 95: google.rpc.Status
 }
 var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	10,  // 0: podlaw.v1.EvaluateRequest.pod:type_name -> podlaw.v1.KubernetesObject
@@ -7673,10 +7693,10 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	73,  // 20: podlaw.v1.EvaluatedTemplate.quota_usage:type_name -> podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
 	51,  // 21: podlaw.v1.EvaluatedTemplate.errors:type_name -> podlaw.v1.Finding
 	57,  // 22: podlaw.v1.EvaluatedTemplate.defaults:type_name -> podlaw.v1.Value
-	90,  // 23: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
-	91,  // 24: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
-	92,  // 25: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
-	93,  // 26: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
+	91,  // 23: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
+	92,  // 24: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
+	93,  // 25: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
+	94,  // 26: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
 	10,  // 27: podlaw.v1.NodeState.node:type_name -> podlaw.v1.KubernetesObject
 	10,  // 28: podlaw.v1.NodeState.pods:type_name -> podlaw.v1.KubernetesObject
 	74,  // 29: podlaw.v1.NodeState.assumed_usage:type_name -> podlaw.v1.NodeState.AssumedUsageEntry
@@ -7693,7 +7713,7 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	10,  // 40: podlaw.v1.BatchEvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
 	16,  // 41: podlaw.v1.BatchEvaluateResponse.results:type_name -> podlaw.v1.BatchResult
 	13,  // 42: podlaw.v1.BatchResult.response:type_name -> podlaw.v1.EvaluateResponse
-	94,  // 43: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
+	95,  // 43: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
 	18,  // 44: podlaw.v1.EvaluateManifestsRequest.files:type_name -> podlaw.v1.ManifestFile
 	1,   // 45: podlaw.v1.EvaluateManifestsRequest.trace:type_name -> podlaw.v1.TraceLevel
 	11,  // 46: podlaw.v1.EvaluateManifestsRequest.node:type_name -> podlaw.v1.NodeState
@@ -7751,69 +7771,70 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	3,   // 98: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
 	3,   // 99: podlaw.v1.Eviction.first_cycle:type_name -> podlaw.v1.Decision
 	43,  // 100: podlaw.v1.Eviction.victims:type_name -> podlaw.v1.Victim
-	3,   // 101: podlaw.v1.Victim.evicted:type_name -> podlaw.v1.Decision
-	46,  // 102: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
-	51,  // 103: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
-	57,  // 104: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
-	58,  // 105: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
-	51,  // 106: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
-	57,  // 107: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
-	58,  // 108: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
-	10,  // 109: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
-	60,  // 110: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
-	10,  // 111: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
-	10,  // 112: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	61,  // 113: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
-	29,  // 114: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
-	57,  // 115: podlaw.v1.Verdict.removed:type_name -> podlaw.v1.Value
-	82,  // 116: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
-	4,   // 117: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
-	48,  // 118: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
-	50,  // 119: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
-	49,  // 120: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
-	53,  // 121: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
-	54,  // 122: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
-	55,  // 123: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
-	52,  // 124: podlaw.v1.Finding.alternative_steps:type_name -> podlaw.v1.AlternativeStep
-	55,  // 125: podlaw.v1.AlternativeStep.place:type_name -> podlaw.v1.Place
-	5,   // 126: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
-	48,  // 127: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
-	56,  // 128: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
-	55,  // 129: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
-	56,  // 130: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
-	83,  // 131: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
-	84,  // 132: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
-	85,  // 133: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	86,  // 134: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	87,  // 135: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
-	88,  // 136: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
-	48,  // 137: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
-	89,  // 138: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
-	49,  // 139: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
-	48,  // 140: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
-	50,  // 141: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
-	49,  // 142: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
-	64,  // 143: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
-	68,  // 144: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
-	69,  // 145: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
-	70,  // 146: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
-	65,  // 147: podlaw.v1.PolicyDescription.field_reads:type_name -> podlaw.v1.FieldReads
-	66,  // 148: podlaw.v1.FieldReads.fields:type_name -> podlaw.v1.FieldRead
-	67,  // 149: podlaw.v1.FieldRead.uses:type_name -> podlaw.v1.FieldUse
-	59,  // 150: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
-	6,   // 151: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
-	14,  // 152: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
-	17,  // 153: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
-	62,  // 154: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
-	13,  // 155: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
-	15,  // 156: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
-	19,  // 157: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
-	63,  // 158: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
-	155, // [155:159] is the sub-list for method output_type
-	151, // [151:155] is the sub-list for method input_type
-	151, // [151:151] is the sub-list for extension type_name
-	151, // [151:151] is the sub-list for extension extendee
-	0,   // [0:151] is the sub-list for field type_name
+	82,  // 101: podlaw.v1.Eviction.to_reclaim:type_name -> podlaw.v1.Eviction.ToReclaimEntry
+	3,   // 102: podlaw.v1.Victim.evicted:type_name -> podlaw.v1.Decision
+	46,  // 103: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
+	51,  // 104: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
+	57,  // 105: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
+	58,  // 106: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
+	51,  // 107: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
+	57,  // 108: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
+	58,  // 109: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
+	10,  // 110: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
+	60,  // 111: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
+	10,  // 112: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
+	10,  // 113: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	61,  // 114: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
+	29,  // 115: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
+	57,  // 116: podlaw.v1.Verdict.removed:type_name -> podlaw.v1.Value
+	83,  // 117: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
+	4,   // 118: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
+	48,  // 119: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
+	50,  // 120: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
+	49,  // 121: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
+	53,  // 122: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
+	54,  // 123: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
+	55,  // 124: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
+	52,  // 125: podlaw.v1.Finding.alternative_steps:type_name -> podlaw.v1.AlternativeStep
+	55,  // 126: podlaw.v1.AlternativeStep.place:type_name -> podlaw.v1.Place
+	5,   // 127: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
+	48,  // 128: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
+	56,  // 129: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
+	55,  // 130: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
+	56,  // 131: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
+	84,  // 132: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
+	85,  // 133: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
+	86,  // 134: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	87,  // 135: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	88,  // 136: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
+	89,  // 137: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
+	48,  // 138: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
+	90,  // 139: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
+	49,  // 140: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
+	48,  // 141: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
+	50,  // 142: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
+	49,  // 143: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
+	64,  // 144: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
+	68,  // 145: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
+	69,  // 146: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
+	70,  // 147: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
+	65,  // 148: podlaw.v1.PolicyDescription.field_reads:type_name -> podlaw.v1.FieldReads
+	66,  // 149: podlaw.v1.FieldReads.fields:type_name -> podlaw.v1.FieldRead
+	67,  // 150: podlaw.v1.FieldRead.uses:type_name -> podlaw.v1.FieldUse
+	59,  // 151: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
+	6,   // 152: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
+	14,  // 153: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
+	17,  // 154: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
+	62,  // 155: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
+	13,  // 156: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
+	15,  // 157: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
+	19,  // 158: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
+	63,  // 159: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
+	156, // [156:160] is the sub-list for method output_type
+	152, // [152:156] is the sub-list for method input_type
+	152, // [152:152] is the sub-list for extension type_name
+	152, // [152:152] is the sub-list for extension extendee
+	0,   // [0:152] is the sub-list for field type_name
 }
 
 func init() { file_podlaw_v1_policy_proto_init() }
@@ -7846,7 +7867,7 @@ func file_podlaw_v1_policy_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_podlaw_v1_policy_proto_rawDesc), len(file_podlaw_v1_policy_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   84,
+			NumMessages:   85,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

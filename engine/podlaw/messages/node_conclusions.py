@@ -111,6 +111,20 @@ class Victim(Concluded, frozen=True):
     is_certain: bool
 
 
+class VictimDoubts(Concluded, frozen=True):
+    """Why the victims of one shortage are not certain."""
+
+    unknown: tuple[Unknown, ...] = ()
+
+
+class Reclaim(Concluded, frozen=True):
+    """What deleting unused containers and images has to free for a Pod and its victims to stay."""
+
+    index: int
+    resource: str
+    amount: int
+
+
 class Obstacle(Concluded, frozen=True):
     """Why a node does not take a new Pod, whatever it requests."""
 
@@ -124,6 +138,9 @@ class NodeConclusions(Concluded, frozen=True):
     later_cycles: tuple[LaterCycle, ...] = ()
     certain_eviction: Eviction | None = None
     victims: tuple[Victim, ...] = ()
+    victim_doubts: tuple[VictimDoubts, ...] = ()
+    reclaims: tuple[Reclaim, ...] = ()
+    disk_assumption: str = ""
     missing_usage: tuple[MissingUsage, ...] = ()
     has_assumed_thresholds: bool = False
     obstacle: Obstacle | None = None

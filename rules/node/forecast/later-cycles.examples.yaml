@@ -344,7 +344,7 @@ examples of:
       - index: 1
         isCertain: false
         signal: nodefs.available
-        message: "the kubelet may evict the Pod before the pressure on nodefs.available ends: it depends on what is freed first"
+        message: "the kubelet may evict the Pod unless deleting unused containers and images frees 2 bytes"
   - about: it may save the first, which the first cycle says
     question: outlook
     given:
@@ -837,7 +837,86 @@ examples of:
       first: {}
       statistics: {process_stats: {process_count: 9}}
     silent: true
-
+  - about: the cleanup frees 4 of the 5 bytes that are lacking
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "10"}}
+      measured: {fs: {availableBytes: 20, capacityBytes: 100}}
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}
+      summary.pods:
+      - {podRef: {uid: a}, containers: [{rootfs: {usedBytes: 6}}]}
+      - {podRef: {uid: b}, containers: [{rootfs: {usedBytes: 4}}]}
+      assumedUsage: {ephemeral-storage: "15"}
+      summaryAfterReclaim: {node: {fs: {availableBytes: 24, capacityBytes: 100}}}
+    concludes: {victims: [{pod: default/a, signal: nodefs.available, isCertain: true}]}
+  - about: it frees all 5
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "10"}}
+      measured: {fs: {availableBytes: 20, capacityBytes: 100}}
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}
+      summary.pods:
+      - {podRef: {uid: a}, containers: [{rootfs: {usedBytes: 6}}]}
+      - {podRef: {uid: b}, containers: [{rootfs: {usedBytes: 4}}]}
+      assumedUsage: {ephemeral-storage: "15"}
+      summaryAfterReclaim: {node: {fs: {availableBytes: 25, capacityBytes: 100}}}
+    silent: true
+  - about: a later summary with less free space shows that it frees nothing
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "10"}}
+      measured: {fs: {availableBytes: 20, capacityBytes: 100}}
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}
+      summary.pods:
+      - {podRef: {uid: a}, containers: [{rootfs: {usedBytes: 6}}]}
+      - {podRef: {uid: b}, containers: [{rootfs: {usedBytes: 4}}]}
+      assumedUsage: {ephemeral-storage: "11"}
+      summaryAfterReclaim: {node: {fs: {availableBytes: 19, capacityBytes: 100}}}
+    concludes: {victims: [{pod: default/a, signal: nodefs.available, isCertain: true}]}
+  - about: nor does such a summary add to what has to be freed
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "10"}}
+      measured: {fs: {availableBytes: 20, capacityBytes: 100}}
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}
+      summary.pods:
+      - {podRef: {uid: a}, containers: [{rootfs: {usedBytes: 6}}]}
+      - {podRef: {uid: b}, containers: [{rootfs: {usedBytes: 4}}]}
+      assumedUsage: {ephemeral-storage: "16"}
+      summaryAfterReclaim: {node: {fs: {availableBytes: 19, capacityBytes: 100}}}
+    concludes: {victims: [{pod: default/a, signal: nodefs.available, isCertain: true}]}
+  - about: the cleanup would end the pressure that the node has anyway
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "10"}}
+      measured: {fs: {availableBytes: 9, capacityBytes: 100}}
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}
+      summary.pods:
+      - {podRef: {uid: a}, containers: [{rootfs: {usedBytes: 6}}]}
+      - {podRef: {uid: b}, containers: [{rootfs: {usedBytes: 4}}]}
+      assumedUsage: {ephemeral-storage: "2"}
+      summaryAfterReclaim: {node: {fs: {availableBytes: 10, capacityBytes: 100}}}
+    concludes: {victims: [{pod: default/a, signal: nodefs.available, isCertain: true}]}
   causes pressure:
   - about: two thresholds of one signal give one warning
     question: outlook
@@ -909,7 +988,63 @@ examples of:
       first: {podlaw: {presence: new}}
       assumedUsage: {pids: "1"}
     silent: true
-
+  - about: the cleanup may save the neighbour
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "10"}}
+      measured: {fs: {availableBytes: 20, capacityBytes: 100}}
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}
+      summary.pods:
+      - {podRef: {uid: a}, containers: [{rootfs: {usedBytes: 6}}]}
+      - {podRef: {uid: b}, containers: [{rootfs: {usedBytes: 4}}]}
+      assumedUsage: {ephemeral-storage: "15"}
+    warns:
+    - >-
+      with the assumed usage, the node is short of disk space; the kubelet may evict default/a unless deleting unused containers and
+      images frees 5 bytes. Use another node, or make the Pod use less
+  - about: it does
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "10"}}
+      measured: {fs: {availableBytes: 20, capacityBytes: 100}}
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}
+      summary.pods:
+      - {podRef: {uid: a}, containers: [{rootfs: {usedBytes: 6}}]}
+      - {podRef: {uid: b}, containers: [{rootfs: {usedBytes: 4}}]}
+      assumedUsage: {ephemeral-storage: "15"}
+      summaryAfterReclaim: {node: {fs: {availableBytes: 25, capacityBytes: 100}}}
+    warns:
+    - >-
+      with the assumed usage, the node is short of disk space until the kubelet has deleted unused containers and images. Use another
+      node, or make the Pod use less
+  - about: the node has two disks
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "10"}}
+      measured: {fs: {availableBytes: 20, capacityBytes: 100}}
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}
+      summary.pods:
+      - {podRef: {uid: a}, containers: [{logs: {usedBytes: 6}}]}
+      - {podRef: {uid: b}, containers: [{logs: {usedBytes: 4}}]}
+      assumedUsage: {ephemeral-storage: "15"}
+      diskInfo: {hasDedicatedImageFs: true}
+    warns:
+    - >-
+      with the assumed usage, the node is short of disk space; the kubelet evicts default/a. Use another node, or make the Pod use less.
+      This assumes that the Pod writes to its volumes or logs, on the main disk (nodefs). To say what goes to each disk, list its
+      containers and volumes in the summary instead, and subtract their usage from what each disk has available
   assumed thresholds:
   - about: process IDs have no default
     question: outlook

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: outlook
-version: 0.8.2
+version: 0.8.3
 about: For each Pod, whether the kubelet evicts it now, and its place in each eviction order with the reason.
 
 # Words from other files:
@@ -205,6 +205,8 @@ define:
     is: >-
       if pressureDoubts is not empty then "node pressure is not checked"
       else if folderEvictsDifferently then "these rules do not evict it for node pressure"
+      else if evictions is empty and (any gauge in gauges where gauge.endsByCleanup)
+      then "the node is under pressure, but deleting unused containers and images frees enough"
       else if observed is not empty then "the node is under pressure, but other Pods go first"
       else if overruledSignals is not empty then "the Node reports no pressure"
       else if kubeletConfig is absent

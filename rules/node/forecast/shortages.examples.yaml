@@ -159,8 +159,9 @@ examples of:
         outsidePods: {name: outside Pods, usage: 2050, parts: [{name: images, usage: 20, parts: []}]}
         advice:
         - >-
-          At least half is used outside Pods. Find it with `du -x -d 3 /` on the node (images, system logs, hostPath volumes), or enlarge
-          the disk. No limit covers what Pods write to a hostPath, and 4 such volumes are mounted for writing.
+          At least half is used outside Pods. Find it with `du -x -d 3 / /var /var/lib` on the node (images, system logs, hostPath volumes).
+          If all of it is needed, enlarge the disk.
+          No limit covers what Pods write to a hostPath, and 4 such volumes are mounted for writing.
   - about: inodes of a separate image file system; the kubelet deletes images first
     question: outlook
     given:
@@ -186,8 +187,8 @@ examples of:
         threshold: 5
         isAssumed: false
         summary: >-
-          imagefs.inodesFree is 4 of 6, below the hard threshold of 5. Pods are evicted unless deleting unused containers and images frees
-          1.
+          imagefs.inodesFree (the separate disk of images) is 4 of 6, below the hard threshold of 5. Pods are evicted unless deleting
+          unused containers and images frees 1 inode.
         pods: [{name: web, pod: web, usage: 3, parts: [{name: writable layer of app, usage: 3, parts: []}], isNeeded: true}]
         outsidePods: {name: 'outside Pods, or in unknown Pods', usage: 0, parts: []}
         advice: ['web fills the node. Make it keep fewer files, or keep them in a persistent volume.']
@@ -236,7 +237,7 @@ examples of:
           parts: [{name: logs of app, usage: 20, parts: []}, {name: volume data, usage: 7, parts: []}]
           isNeeded: false
         outsidePods: {name: outside Pods, usage: 23, parts: []}
-        advice: ['Of all Pods, web uses most. Make it keep fewer files, or keep them in a persistent volume.']
+        advice: ["Ask again later: by default, a condition outlasts its pressure by five minutes."]
   - about: a met threshold comes before a deeper one that waits; no Pod has a figure
     question: outlook
     given:
@@ -308,8 +309,7 @@ examples of:
         outsidePods: {name: outside Pods, usage: 3500, parts: []}
         advice:
         - >-
-          At least half is used outside Pods. Find it with `systemd-cgtop -m` on the node, and reserve it with the kubelet's
-          systemReserved.
+          At least half is used outside Pods. Find it with `systemd-cgtop -m` on the node. Reserve it with the kubelet's systemReserved.
   - about: the system takes half of the node, and a Pod slightly less
     question: outlook
     given:
@@ -334,7 +334,7 @@ examples of:
         outsidePods: {name: outside Pods, usage: 2560, parts: []}
         advice:
         - >-
-          At least half is used outside Pods. Find it with `systemd-cgtop -m` on the node, and reserve it with the kubelet's systemReserved.
+          At least half is used outside Pods. Find it with `systemd-cgtop -m` on the node. Reserve it with the kubelet's systemReserved.
   - about: Pods that all go use the most
     question: outlook
     given:
@@ -692,8 +692,9 @@ examples of:
         outsidePods: {name: outside Pods, usage: 1009, parts: []}
         advice:
         - >-
-          At least half is used outside Pods. Find it with `du -x -d 3 /` on the node (images, system logs, hostPath volumes), or enlarge
-          the disk. No limit covers what Pods write to a hostPath, such as /a of Pod web, /b of Pod web, /c of Pod web.
+          At least half is used outside Pods. Find it with `du -x -d 3 / /var /var/lib` on the node (images, system logs, hostPath volumes).
+          If all of it is needed, enlarge the disk.
+          No limit covers what Pods write to a hostPath, such as /a of Pod web, /b of Pod web, /c of Pod web.
   - about: what the disk has lost since an emptyDir was measured; other volumes say nothing about it
     question: outlook
     given:
@@ -721,7 +722,7 @@ examples of:
         isAssumed: false
         summary: >-
           nodefs.inodesFree is 90 of 1100, below the hard threshold of 100. Pods are evicted unless deleting unused containers and images
-          frees 10. Evicting all Pods would not end it.
+          frees 10 inodes. Evicting all Pods would not end it.
         pods:
         - name: web
           pod: web
@@ -815,7 +816,7 @@ examples of:
         outsidePods: {name: outside Pods, usage: 757, parts: []}
         advice:
         - >-
-          At least half is used outside Pods. Find it with `systemd-cgtop -m` on the node, and reserve it with the kubelet's systemReserved.
+          At least half is used outside Pods. Find it with `systemd-cgtop -m` on the node. Reserve it with the kubelet's systemReserved.
   - about: no Pod stands out
     question: outlook
     given:
@@ -1006,7 +1007,7 @@ examples of:
     given:
       at: 0s
       node.status: {conditions: [{type: PIDPressure, status: "True"}]}
-      measured: {rlimit: {maxpid: 100, curproc: 50}}
+      measured: {rlimit: {maxpid: 100, curproc: 52}}
       first: {}
       statistics: {process_stats: {process_count: 50}}
     concludes:
@@ -1016,21 +1017,23 @@ examples of:
         resource: pids
         title: process IDs
         state: reported
-        available: 50
+        available: 48
         capacity: 100
         isAssumed: false
         summary: >-
-          pid.available is 50 of 100, and has no threshold. The Node still reports PIDPressure: the pressure has just ended, or the kubelet
+          pid.available is 48 of 100, and has no threshold. The Node still reports PIDPressure: the pressure has just ended, or the kubelet
           has other thresholds.
         pods: [{name: web, pod: web, usage: 50, parts: [], isNeeded: false}]
-        outsidePods: {name: outside Pods, usage: 0, parts: []}
-        advice: [web fills the node. Find why it has so many processes or threads; the kubelet's podPidsLimit caps them.]
+        outsidePods: {name: outside Pods, usage: 2, parts: []}
+        advice:
+        - "Ask again later: by default, a condition outlasts its pressure by five minutes."
+        - web fills the node. Find why it has so many processes or threads; the kubelet's podPidsLimit caps them.
   - about: slightly less does not
     question: outlook
     given:
       at: 0s
       node.status: {conditions: [{type: PIDPressure, status: "True"}]}
-      measured: {rlimit: {maxpid: 101, curproc: 50}}
+      measured: {rlimit: {maxpid: 101, curproc: 52}}
       first: {}
       statistics: {process_stats: {process_count: 50}}
     concludes:
@@ -1040,15 +1043,17 @@ examples of:
         resource: pids
         title: process IDs
         state: reported
-        available: 51
+        available: 49
         capacity: 101
         isAssumed: false
         summary: >-
-          pid.available is 51 of 101, and has no threshold. The Node still reports PIDPressure: the pressure has just ended, or the kubelet
+          pid.available is 49 of 101, and has no threshold. The Node still reports PIDPressure: the pressure has just ended, or the kubelet
           has other thresholds.
         pods: [{name: web, pod: web, usage: 50, parts: [], isNeeded: false}]
-        outsidePods: {name: outside Pods, usage: 0, parts: []}
-        advice: ["Of all Pods, web uses most. Find why it has so many processes or threads; the kubelet's podPidsLimit caps them."]
+        outsidePods: {name: outside Pods, usage: 2, parts: []}
+        advice:
+        - "Ask again later: by default, a condition outlasts its pressure by five minutes."
+        - "Of all Pods, web uses most. Find why it has so many processes or threads; the kubelet's podPidsLimit caps them."
   - about: the kubelet still frees the minimum reclaim
     question: outlook
     given:
@@ -1136,7 +1141,7 @@ examples of:
         isAssumed: false
         summary: >-
           nodefs.inodesFree is 4 of 100, below the hard threshold of 5. Pods are evicted unless deleting unused containers and images frees
-          1.
+          1 inode.
         pods: []
         advice: []
   - about: without a threshold, half of the capacity fills the node
@@ -1258,7 +1263,207 @@ examples of:
         summary: nodefs.inodesFree is 5 of 100, and has no threshold.
         pods: []
         advice: []
-
+  - about: the later summary shows that the cleanup is enough
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "10"}}
+      measured: {fs: {availableBytes: 5, capacityBytes: 100}}
+      summaryAfterReclaim: {node: {fs: {availableBytes: 10, capacityBytes: 100}}}
+      nodePods: []
+    concludes:
+      shortages:
+      - signal: nodefs.available
+        signals: [nodefs.available, imagefs.available, containerfs.available]
+        resource: ephemeral-storage
+        title: disk space
+        state: reclaiming
+        available: 5
+        capacity: 100
+        threshold: 10
+        isAssumed: false
+        summary: >-
+          nodefs.available is 5 bytes of 100 bytes, below the hard threshold of 10 bytes. Deleting unused containers and images frees
+          enough.
+        pods: []
+        outsidePods: {name: outside Pods, usage: 95, parts: []}
+        advice:
+        - >-
+          At least half is used outside Pods. Find it with `du -x -d 3 / /var /var/lib` on the node (images, system logs, hostPath
+          volumes). If all of it is needed, enlarge the disk.
+  - about: it relieves the hard threshold, but not the soft one
+    question: outlook
+    given:
+      at: 0s
+      settings:
+        evictionHard: {nodefs.available: "10"}
+        evictionSoft: {nodefs.available: "17"}
+        evictionSoftGracePeriod: {nodefs.available: 1s}
+      measured: {fs: {availableBytes: 5, capacityBytes: 100}}
+      summaryAfterReclaim: {node: {fs: {availableBytes: 10, capacityBytes: 100}}}
+      first: {}
+      statistics: {containers: [{name: app, rootfs: {usedBytes: 0}}]}
+    concludes:
+      shortages:
+      - signal: nodefs.available
+        signals: [nodefs.available, imagefs.available, containerfs.available]
+        resource: ephemeral-storage
+        title: disk space
+        state: evicting
+        available: 5
+        capacity: 100
+        threshold: 10
+        isAssumed: false
+        summary: >-
+          nodefs.available is 5 bytes of 100 bytes, below the hard threshold of 10 bytes. A Pod is evicted, because deleting unused
+          containers and images does not relieve all thresholds.
+        pods: [{name: web, pod: web, usage: 0, parts: [{name: writable layer of app, usage: 0, parts: []}], isNeeded: true}]
+        outsidePods: {name: outside Pods, usage: 95, parts: []}
+        advice:
+        - >-
+          At least half is used outside Pods. Find it with `du -x -d 3 / /var /var/lib` on the node (images, system logs, hostPath
+          volumes). If all of it is needed, enlarge the disk.
+  - about: a separate disk of images
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {imagefs.available: "10"}}
+      diskInfo: {hasDedicatedImageFs: true}
+      measured: {runtime: {imageFs: {availableBytes: 5, capacityBytes: 100}}}
+      nodePods: []
+    concludes:
+      shortages:
+      - signal: imagefs.available
+        signals: [imagefs.available, containerfs.available]
+        resource: ephemeral-storage
+        title: disk space
+        state: reclaiming
+        available: 5
+        capacity: 100
+        threshold: 10
+        isAssumed: false
+        summary: >-
+          imagefs.available (the separate disk of images) is 5 bytes of 100 bytes, below the hard threshold of 10 bytes. Pods are
+          evicted unless deleting unused containers and images frees 5 bytes. Evicting all Pods would not end it.
+        pods: []
+        outsidePods: {name: outside Pods, usage: 95, parts: []}
+        advice:
+        - >-
+          At least half is used outside Pods. Find it with `du -x -d 3 /var/lib/containerd/` on the node. If the runtime keeps its
+          images elsewhere, `df -h` shows where a disk of 100 bytes is mounted. If all of it is needed, enlarge the disk.
+  - about: only the Node reports pressure, and twice the threshold is available
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "10"}}
+      node.status: {conditions: [{type: DiskPressure, status: "True"}]}
+      measured: {fs: {availableBytes: 20, capacityBytes: 100}}
+      nodePods: []
+    concludes:
+      shortages:
+      - signal: nodefs.available
+        signals: [nodefs.available, imagefs.available, containerfs.available]
+        resource: ephemeral-storage
+        title: disk space
+        state: reported
+        available: 20
+        capacity: 100
+        threshold: 10
+        isAssumed: false
+        summary: >-
+          nodefs.available is 20 bytes of 100 bytes; the threshold is 10 bytes. The Node still reports DiskPressure: the pressure has
+          just ended, or the kubelet has other thresholds.
+        pods: []
+        outsidePods: {name: outside Pods, usage: 80, parts: []}
+        advice:
+        - >-
+          Ask again later: by default, a condition outlasts its pressure by five minutes.
+  - about: with less, the advice is to look, but not to change the node
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "10"}}
+      node.status: {conditions: [{type: DiskPressure, status: "True"}]}
+      measured: {fs: {availableBytes: 19, capacityBytes: 100}}
+      nodePods: []
+    concludes:
+      shortages:
+      - signal: nodefs.available
+        signals: [nodefs.available, imagefs.available, containerfs.available]
+        resource: ephemeral-storage
+        title: disk space
+        state: reported
+        available: 19
+        capacity: 100
+        threshold: 10
+        isAssumed: false
+        summary: >-
+          nodefs.available is 19 bytes of 100 bytes; the threshold is 10 bytes. The Node still reports DiskPressure: the pressure has
+          just ended, or the kubelet has other thresholds.
+        pods: []
+        outsidePods: {name: outside Pods, usage: 81, parts: []}
+        advice:
+        - >-
+          Ask again later: by default, a condition outlasts its pressure by five minutes.
+        - >-
+          At least half is used outside Pods. Find it with `du -x -d 3 / /var /var/lib` on the node (images, system logs, hostPath
+          volumes).
+  - about: nor does a Pod that fills it need a larger one
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "10"}}
+      node.status: {conditions: [{type: DiskPressure, status: "True"}]}
+      measured: {fs: {availableBytes: 19, capacityBytes: 100}}
+      first: {}
+      statistics: {containers: [{name: app, rootfs: {usedBytes: 80}}]}
+    concludes:
+      shortages:
+      - signal: nodefs.available
+        signals: [nodefs.available, imagefs.available, containerfs.available]
+        resource: ephemeral-storage
+        title: disk space
+        state: reported
+        available: 19
+        capacity: 100
+        threshold: 10
+        isAssumed: false
+        summary: >-
+          nodefs.available is 19 bytes of 100 bytes; the threshold is 10 bytes. The Node still reports DiskPressure: the pressure has
+          just ended, or the kubelet has other thresholds.
+        pods: [{name: web, pod: web, usage: 80, parts: [{name: writable layer of app, usage: 80, parts: []}], isNeeded: false}]
+        outsidePods: {name: outside Pods, usage: 1, parts: []}
+        advice:
+        - >-
+          Ask again later: by default, a condition outlasts its pressure by five minutes.
+        - >-
+          web fills the node. It needs an ephemeral-storage limit below what it uses. A higher request would only have its neighbours
+          evicted first.
+  - about: without a threshold, half of the capacity has to be available
+    question: outlook
+    given:
+      at: 0s
+      node.status: {conditions: [{type: PIDPressure, status: "True"}]}
+      measured: {rlimit: {maxpid: 100, curproc: 50}}
+      nodePods: []
+    concludes:
+      shortages:
+      - signal: pid.available
+        signals: [pid.available]
+        resource: pids
+        title: process IDs
+        state: reported
+        available: 50
+        capacity: 100
+        isAssumed: false
+        summary: >-
+          pid.available is 50 of 100, and has no threshold. The Node still reports PIDPressure: the pressure has just ended, or the
+          kubelet has other thresholds.
+        pods: []
+        outsidePods: {name: outside Pods, usage: 50, parts: []}
+        advice:
+        - >-
+          Ask again later: by default, a condition outlasts its pressure by five minutes.
   soft threshold behind a hard one:
   - about: the soft threshold is not crossed
     question: outlook

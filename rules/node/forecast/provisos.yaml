@@ -1,0 +1,135 @@
+# yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: provisos
+version: 0.1.0
+about: >-
+  What the forecast of later-cycles.yaml depends on: why a victim is not certain, how much the cleanup has to free to save a Pod,
+  and which of two disks the Pod is assumed to write to.
+
+# A `fate` says that a Pod may have to go for a signal. A victim is a neighbour that would stay without the assumed usage, and it is
+# open if it is not certain to go. A `rescue` has the amount that saves a Pod.
+rules:
+- name: open victims
+  source: podlaw
+  for each: {forecast: forecasts where victims is not empty}
+  let:
+    open: list of place for place in forecast.neighbours where isOpenFor(forecast, place) and place.pod.isVictim
+    unmeasured: list of place for place in open where place.pod.statistics is absent
+    onTheWay: list of place for place in open where place.pod.position not in forecast.doomed and not forecast.isBlurred
+    # The first has the largest amount, so it also saves the others.
+    rescue: first one in rescues where one.isOfVictim and one.signal = forecast.gauge.seen.signal and one.isDue = forecast.gauge.isDue
+    verb: if forecast.isFirm and onTheWay is empty then " goes" else " may go"
+    ofCleanup: >-
+      if rescue is absent then []
+      else [Unknown(part: "victims", input: "summaryAfterReclaim",
+      reason: whyCleanupIsOpen + ": " + rescue.pod.victimName + verb + unlessCleanupFrees(rescue.signal, rescue.amount))]
+    named: >-
+      ofCleanup
+      + doubtAbout(open, "summary", if forecast.gauge.isDue then "" else "crosses a soft threshold, whose grace period is not over")
+      + doubtAbout(unmeasured, "summary", "lacks the statistics of a Pod")
+      + doubtAbout(onTheWay, "assumedUsage", "does not say how fast the Pod grows")
+  when: open is not empty
+  conclude:
+    victimDoubts: >-
+      UnknownOfVictims(unknown: if named is empty then doubtAbout(open, "summary", "does not decide what is freed first") else named)
+  keep: each
+  examples:
+  - about: the neighbour goes first, and the disk lacks 5Gi
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: 10Gi}}
+      measured: {fs: {availableBytes: 21474836480, capacityBytes: 107374182400}}
+      nodePods: [{metadata: {name: a, uid: a}}, {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}]
+      summary.pods: [{podRef: {uid: a}, containers: [{rootfs: {usedBytes: 6442450944}}]}]
+      assumedUsage: {ephemeral-storage: 15Gi}
+    concludes:
+      victimDoubts:
+      - unknown:
+        - part: victims
+          input: summaryAfterReclaim
+          reason: "is missing: default/a goes unless deleting unused containers and images frees 5Gi"
+
+- name: amount to reclaim
+  about: The amount saves the Pod, and the victims of a Pod with an assumed usage too.
+  source: eviction.reclaimNodeLevelResources
+  for each:
+    pod: activePods where rescues is not empty and pod.isAskedAbout
+    resource: '["ephemeral-storage", "inodes"]'
+  let:
+    goal: >-
+      max of rescue.amount for rescue in rescues where resourceOf[rescue.signal] = resource
+      and (rescue.pod.position = pod.position or (rescue.isOfVictim and pod.hasAssumedUsage))
+  when: goal is present
+  conclude: {reclaims: "Reclaim(index: pod.position, resource: resource, amount: goal)"}
+  keep: each
+  examples:
+  - about: the disk lacks 6 bytes. If the first Pod goes and frees 5 of them, one more saves the second
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "10"}}
+      measured: {fs: {availableBytes: 4, capacityBytes: 100}}
+      first: {}
+      second: {}
+      statistics: {containers: [{rootfs: {usedBytes: 5}}]}
+      secondStatistics: {containers: [{rootfs: {usedBytes: 4}}]}
+    concludes: {reclaims: [{index: 0, resource: ephemeral-storage, amount: 6}, {index: 1, resource: ephemeral-storage, amount: 1}]}
+
+- name: assumed disk
+  about: An assumed usage counts in full on both disks, so a certain eviction may be for one that the Pod does not write to.
+  source: podlaw
+  let:
+    firstCycle: >-
+      list of eviction.signal for eviction in evictions for one in activePods
+      where one.isOfRequest and eviction.pod = one.nameOnNode and not one.hasOpenFate
+    later: >-
+      list of fate.signal for fate in fates for other in activePods
+      where fate.isCertain and fate.index = other.position and (other.isOfRequest or other.isVictim)
+    # assumed-limits.yaml evicts a Pod that exceeds the capacity in the Node, which is that of the main disk.
+    capacity: plain(value(node.capacity["ephemeral-storage"]))
+    assumed: assumedAmount("ephemeral-storage")
+    isTooLarge: capacity is present and assumed is present and assumed > capacity
+    sentence: diskAssumptionFor(firstCycle + later + (if isTooLarge then ["nodefs.available"] else []))
+  when: assumedPod is present and sentence is not empty
+  conclude: {diskAssumption: sentence}
+  examples:
+  - about: only the main disk is too small
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "10", imagefs.available: "10"}}
+      measured: {fs: {availableBytes: 20, capacityBytes: 100}, runtime: {imageFs: {availableBytes: 90, capacityBytes: 200}}}
+      first: {podlaw: {presence: new}}
+      assumedUsage: {ephemeral-storage: "11"}
+    concludes:
+      diskAssumption: >-
+        This assumes that the Pod writes to its volumes or logs, on the main disk (nodefs). To say what goes to each disk, list its
+        containers and volumes in the summary instead, and subtract their usage from what each disk has available
+
+internal: true
+define:
+  doubtAbout:
+    about: Says why some victims are open. Empty without victims, or without a reason.
+    given: {places: list of Ranked, input: text, why: text}
+    let:
+      others: if size(places) > 1 then " and " + plural(size(places) - 1, "other Pod") else ""
+      foremost: item(places, 0)
+    is: >-
+      if foremost is absent or why is empty then []
+      else [Unknown(part: "victims", input: input, reason: message "{why}: {foremost.pod.victimName}{others} may go")]
+  diskAssumptionFor:
+    about: Names the disk that an answer for some signals takes the Pod to write to. Empty if that makes no difference.
+    given: {names: list of text}
+    let:
+      disks: >-
+        list of upTo(name, ".") for name in names
+        where resourceOf[name] in ["ephemeral-storage", "inodes"]
+        and assumedAmount(resourceOf[name]) is present and assumedAmount(resourceOf[name]) > 0
+      target: >-
+        if "nodefs" not in disks then "to the writable layers of its containers, on the separate disk of images (imagefs)"
+        else if (every disk in disks where disk = "nodefs") then "to its volumes or logs, on the main disk (nodefs)"
+        else "everything to the main disk (nodefs), or everything to the separate disk of images (imagefs)"
+    is: >-
+      if layout != "images" or disks is empty then ""
+      else "This assumes that the Pod writes " + target + ". To say what goes to each disk, list its containers and volumes in the "
+      + "summary instead, and subtract their usage from what each disk has available"
