@@ -118,7 +118,7 @@ def test_a_pod_that_was_evicted_earlier(node):
 
 def test_the_condition_of_the_node_counts_if_the_settings_are_unknown(node):
     text = words(node("soft", configz=None))
-    assert text.startswith("Node guest is short of memory.")
+    assert text.startswith("Node guest still reports MemoryPressure, but its figures cross no known threshold.")
     assert "the threshold is 100Mi (assumed). The Node still reports MemoryPressure" in text
     assert words(node("soft", summary=None)).startswith("Node guest reports MemoryPressure.")
 

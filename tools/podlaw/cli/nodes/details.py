@@ -9,6 +9,7 @@ import msgspec
 from podlaw.answers.input_names import InputNames
 from podlaw.answers.node_overview import name_of
 from podlaw.cli.nodes.conclusions import Overview
+from podlaw.cli.nodes.past_pressure import PressureEviction, find_pressure_evictions
 from podlaw.cli.nodes.text import eviction_text
 from podlaw.diagnosis.symptoms import oom_kills
 from podlaw.diagnosis.usage import workload_of
@@ -59,6 +60,8 @@ class Details:
     has_kubelet_config: bool = False
     version_remark: str = ""
     """What follows the version: its origin, and the version of the kubelet if that differs."""
+    pressure_evictions: Sequence[PressureEviction] = ()
+    """The evictions for a condition that the Node still reports."""
 
     @classmethod
     def of(
@@ -92,6 +95,7 @@ class Details:
             asked_signal=inputs.get("signal", ""),
             names=names,
             has_kubelet_config="kubeletConfig" in inputs,
+            pressure_evictions=list(find_pressure_evictions(inputs.get("node"), pods)),
         )
 
 

@@ -1,5 +1,6 @@
 """Formats the sync cycles of a node, tables and amounts as text."""
 
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any, Final
 
@@ -17,6 +18,9 @@ Row = Sequence[str]
 
 IN_BYTES: Final = ("memory", "ephemeral-storage")
 _COLUMN_SEPARATOR: Final = "  "
+_COMMAND: Final = re.compile("`[^`]{1,50}`")
+_GLUE: Final = "\N{OPEN BOX}"
+"""Stands for the spaces of a command while a line is wrapped, so that the command can be copied in one piece."""
 
 
 def pod_name(pod: pb.PodOnNode) -> str:
@@ -52,7 +56,8 @@ def wrap(lines: Iterable[str], style: Style) -> str:
             wrapped.append(line)
         else:
             indent = len(line) - len(line.lstrip())
-            wrapped += style.paragraph(line.lstrip(), indent, hanging=2)
+            glued = _COMMAND.sub(lambda command: command[0].replace(" ", _GLUE), line.lstrip())
+            wrapped += (part.replace(_GLUE, " ") for part in style.paragraph(glued, indent, hanging=2))
     return "".join(f"{line}\n" for line in wrapped)
 
 

@@ -1,0 +1,54 @@
+"""Finds the Pods that the kubelet has evicted since its Node began to report a pressure."""
+
+import re
+from collections.abc import Iterable, Iterator
+from datetime import datetime, timedelta
+from typing import Any, Final, NamedTuple
+
+from podlaw.answers.node_overview import name_of
+from podlaw.manifests.json_path import items_at, text_at
+
+CONDITIONS: Final = {
+    "memory": "MemoryPressure",
+    "ephemeral-storage": "DiskPressure",
+    "inodes": "DiskPressure",
+    "pids": "PIDPressure",
+}
+"""The condition that the kubelet reports when it is short of a resource."""
+
+_LOW_ON: Final = re.compile(r"The node was low on resource: ([\w-]+)")
+_STATUS_DELAY: Final = timedelta(minutes=2)
+"""The kubelet can evict a Pod this long before it updates the status of its Node."""
+
+
+class PressureEviction(NamedTuple):
+    """A Pod that was evicted for a condition of its Node."""
+
+    pod: str
+    condition: str
+
+
+def find_pressure_evictions(node: Any, pods: Iterable[Any]) -> Iterator[PressureEviction]:
+    """Yield the evictions for node pressure, except those known to be older than the present state of the condition."""
+    for pod in pods:
+        low_on = _LOW_ON.match(text_at(pod, "status", "message"))
+        if low_on is None or low_on[1] not in CONDITIONS:
+            continue
+        condition = CONDITIONS[low_on[1]]
+        if not _is_long_before(_time_of(pod, "DisruptionTarget"), _time_of(node, condition)):
+            yield PressureEviction(name_of(pod), condition)
+
+
+def _time_of(manifest: Any, condition: str) -> str:
+    """Return when a condition of a Pod or Node last changed; "" if that is unknown."""
+    for listed in items_at(manifest, "status", "conditions"):
+        if text_at(listed, "type") == condition:
+            return text_at(listed, "lastTransitionTime")
+    return ""
+
+
+def _is_long_before(eviction_time: str, condition_time: str) -> bool:
+    try:
+        return datetime.fromisoformat(condition_time) - datetime.fromisoformat(eviction_time) > _STATUS_DELAY
+    except (TypeError, ValueError):  # a time is missing, or only one has a zone
+        return False
