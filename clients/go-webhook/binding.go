@@ -7,9 +7,11 @@ import (
 	"errors"
 	"fmt"
 	"log/slog"
+	"maps"
 	"net"
 	"net/http"
 	"net/url"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -110,6 +112,30 @@ func (h webhook) nodeState(ctx context.Context, name string) (*podlaw.NodeState,
 	return state, nil
 }
 
+// causesPressure reports whether the assumed usage takes the node beyond a threshold, whoever is evicted for it.
+// Every release of podlaw that answers about a binding has this warning, and a missing input never causes it.
+func causesPressure(answer *podlaw.EvaluateResponse) bool {
+	return slices.ContainsFunc(answer.GetVerdict().GetFindings(), func(finding *podlaw.Finding) bool {
+		return finding.Name == "later-cycles/causes-pressure"
+	})
+}
+
+// fillsDisk reports whether such a threshold is one of a disk. If the Pod uses other resources too, it asks again without them.
+func (h webhook) fillsDisk(ctx context.Context, question *podlaw.EvaluateRequest, answer *podlaw.EvaluateResponse) (bool, error) {
+	onDisk := maps.Clone(question.Node.AssumedUsage)
+	maps.DeleteFunc(onDisk, func(resource, _ string) bool { return resource != "ephemeral-storage" && resource != "inodes" })
+	if len(onDisk) == 0 || !causesPressure(answer) {
+		return false, nil
+	}
+	if len(onDisk) == len(question.Node.AssumedUsage) {
+		return true, nil
+	}
+	aboutDisk := proto.CloneOf(question)
+	aboutDisk.Node.AssumedUsage = onDisk
+	answer, err := h.client.Evaluate(ctx, aboutDisk)
+	return causesPressure(answer), err
+}
+
 // bind asks what the kubelet will do with a stored Pod on the node that the scheduler has chosen.
 func (h webhook) bind(ctx context.Context, request *admissionv1.AdmissionRequest) (*admissionv1.AdmissionResponse, error) {
 	start := time.Now()
@@ -136,6 +162,12 @@ func (h webhook) bind(ctx context.Context, request *admissionv1.AdmissionRequest
 	if err != nil {
 		return nil, err
 	}
+	fillsDisk := false
+	if h.protectDisks {
+		if fillsDisk, err = h.fillsDisk(ctx, question, answer); err != nil {
+			return nil, err
+		}
+	}
 
 	const yes, no = podlaw.Decision_DECISION_YES, podlaw.Decision_DECISION_NO
 	onNode := answer.GetVerdict().GetOnNode()
@@ -152,7 +184,7 @@ func (h webhook) bind(ctx context.Context, request *admissionv1.AdmissionRequest
 	slog.Info("binding", "pod", request.Namespace+"/"+binding.Name, "node", binding.Target.Name,
 		"fits", fits.String(), "evicted", evicted.String(), "victims", victims, "findings", response.Warnings,
 		"sentBytes", proto.Size(question), "receivedBytes", proto.Size(answer), "milliseconds", time.Since(start).Milliseconds())
-	if h.denyBindings && (fits == no || evicted == yes || len(victims) > 0) {
+	if (h.denyBindings || h.protectDisks) && (fits == no || evicted == yes || len(victims) > 0 || fillsDisk) {
 		return &admissionv1.AdmissionResponse{Result: &metav1.Status{Code: http.StatusForbidden, Message: strings.Join(response.Warnings, "; ")}}, nil
 	}
 	return response, nil

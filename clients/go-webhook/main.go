@@ -1,6 +1,6 @@
 // A validating admission webhook that asks podlaw about each new Pod, and again when the Pod is bound to a node:
 //
-//	go run . [-deny-bindings] LISTEN CERT KEY PODLAW
+//	go run . [-deny-bindings] [-protect-disks] LISTEN CERT KEY PODLAW
 //
 // It needs the role in deploy/node-caller.yaml.
 package main
@@ -34,6 +34,7 @@ type webhook struct {
 	apiServer    *url.URL
 	read         fields // what podlaw's rules read about a node
 	denyBindings bool
+	protectDisks bool
 	timeout      time.Duration
 }
 
@@ -150,9 +151,11 @@ func (h webhook) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 func main() {
 	var handler webhook
 	flag.BoolVar(&handler.denyBindings, "deny-bindings", false, "deny a binding if the Pod does not fit, or if it or another Pod is evicted")
+	flag.BoolVar(&handler.protectDisks, "protect-disks", false,
+		"like -deny-bindings, and also deny a binding if the Pod takes a disk beyond its threshold, although deleting images might free enough")
 	flag.DurationVar(&handler.timeout, "timeout", 5*time.Second, "the time for a review")
 	if flag.Parse(); flag.NArg() != 4 {
-		log.Fatal("usage: webhook [-deny-bindings] [-timeout 5s] LISTEN CERT KEY PODLAW")
+		log.Fatal("usage: webhook [-deny-bindings] [-protect-disks] [-timeout 5s] LISTEN CERT KEY PODLAW")
 	}
 	if err := json.Unmarshal(fieldsFile, &handler.read); err != nil {
 		log.Fatal("fields.json: ", err)

@@ -29,11 +29,16 @@ def new_pod(name, usage="", memory="64Mi", **spec):
 
 @pytest.fixture(scope="module")
 def cluster(tmp_path_factory):
-    """On `node-1`, the Pod `batch` uses 500Mi, and 300Mi are left above the guest's threshold of 1000Mi."""
+    """On `node-1`, the Pod `batch` uses 500Mi, and 300Mi are left above the guest's threshold of 1000Mi.
+
+    Its disk has room for 81Mi and 942 files, and 290Mi of it may be unused images.
+    """
     with control_plane(tmp_path_factory.mktemp("bindings"), "--authorization-mode=RBAC", scheduler=True) as plane:
         plane.apply(new_pod("batch", nodeName="node-1"))
+        settings = capture("memory-ranking")["configz"]["kubeletconfig"]
+        thresholds = settings["evictionHard"] | {"nodefs.available": "600Mi", "nodefs.inodesFree": "64000"}
         documents = {
-            "/configz": capture("memory-ranking")["configz"],
+            "/configz": {"kubeletconfig": settings | {"evictionHard": thresholds}},
             "/stats/summary": summary_of("node-1", plane.items(PODS), 500 * MI, 1300 * MI),
         }
         with kubelet(plane.authority, documents) as port:
@@ -104,6 +109,10 @@ class TestDenying:
         assert tried(cluster, new_pod("harmless", usage)) == (201, "")
         assert logged()[-1]["findings"] is None
 
+    def test_a_pod_that_deleting_images_may_save_is_bound(self, cluster, logged):
+        assert tried(cluster, new_pod("writer", "memory=1Mi,ephemeral-storage=100Mi")) == (201, "")
+        assert logged()[-1]["evicted"] == "DECISION_UNKNOWN"
+
     @pytest.mark.parametrize("usage", ["memory=much", "450Mi", "memroy=450Mi"])
     def test_an_invalid_usage_is_an_error(self, cluster, usage):
         status, message = tried(cluster, new_pod("invalid", usage))
@@ -127,6 +136,44 @@ class TestDenying:
         assert "evictionHard" in request.node.kubelet_config
         for unread in (UNREAD, "managedFields", "pageFaults", "daemonEndpoints", "cgroupDriver"):
             assert unread.encode() not in request.SerializeToString()
+
+
+class TestProtectingDisks:
+    @pytest.fixture(scope="class")
+    def logged(self, cluster, podlaw, tmp_path_factory):
+        folder = tmp_path_factory.mktemp("protect")
+        with go_webhook(folder, cluster, podlaw[0], "pods/binding", "-protect-disks") as lines:
+            wait_for_answers(cluster, lines, "node-1")
+            yield lines
+
+    @pytest.mark.parametrize(
+        ("usage", "resource"),
+        [
+            ("ephemeral-storage=82Mi", "disk space"),
+            ("memory=1Mi,ephemeral-storage=82Mi", "disk space"),
+            ("inodes=943", "inodes"),
+        ],
+    )
+    def test_it_denies_although_deleting_images_may_be_enough(self, cluster, logged, usage, resource):
+        status, message = tried(cluster, new_pod("writer", usage))
+        assert (status, logged()[-1]["evicted"]) == (403, "DECISION_UNKNOWN")
+        assert f"short of {resource}" in message
+
+    @pytest.mark.usefixtures("logged")
+    def test_it_denies_what_the_other_option_denies(self, cluster):
+        assert tried(cluster, new_pod("first", "memory=900Mi"))[0] == 403
+
+    @pytest.mark.usefixtures("logged")
+    @pytest.mark.parametrize("usage", ["", "cpu=1", "ephemeral-storage=81Mi,inodes=942"])
+    def test_room_or_a_missing_usage_lets_the_pod_through(self, cluster, usage):
+        assert tried(cluster, new_pod("harmless", usage)) == (201, "")
+
+    def test_so_does_a_doubt_about_memory(self, cluster, logged):
+        manifest = new_pod("killed-first", "memory=400Mi,ephemeral-storage=1Mi")
+        resources = {"memory": "64Mi"}
+        manifest["spec"]["containers"][0]["resources"] = {"requests": resources, "limits": resources}
+        assert tried(cluster, manifest) == (201, "")
+        assert any("short of memory" in finding for finding in logged()[-1]["findings"])
 
 
 def test_by_default_it_warns(cluster, podlaw, tmp_path):
