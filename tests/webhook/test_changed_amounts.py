@@ -64,9 +64,9 @@ def test_only_copied_requests_are_halved(house, metadata, wanted):
 
 @pytest.mark.long
 def test_their_examples_hold(podlaw, house):
-    assert podlaw("rules", "check", house).out.startswith("2 rules in 3 rule sets: all are sound")
+    assert podlaw("rules", "check", house).out.startswith("4 rules in 3 rule sets: all are sound")
     ran = podlaw("rules", "test", house)
-    assert "no tests found, so only the 5 examples" in ran.out
+    assert "no tests found, so only the 9 examples" in ran.out
     assert ran.status == 0
 
 

@@ -1,5 +1,5 @@
 ruleset: house-max-limits
-version: 1.0.0
+version: 1.1.0
 about: Every container has limits of at most `maxLimits`.
 stage: houseRules
 "on": [CREATE, UPDATE/resize]
@@ -12,7 +12,8 @@ rules:
     resource: keys of parameters[teamOf(pod.namespace)].maxLimits
   let:
     most: parameters[teamOf(pod.namespace)].maxLimits[resource]
-    limit: container.limits[resource] otherwise pod.resources.limits[resource] otherwise 0
+    own: container.limits[resource] otherwise 0
+    limit: if own != 0 then own else pod.resources.limits[resource] otherwise 0
   explain: {subject: container.name, resource: resource, at: 'entry(container.path + ".resources.limits", resource)'}
   first:
   - when: limit = 0 and not contains(resource, "/")     # 0 means no limit; of a device, it means none
@@ -37,6 +38,9 @@ rules:
     denies: [container app needs a memory limit of at most 2Gi]
   - about: A pod-level limit bounds the container, too.
     given: {container: {}, podLevel: {limits: {memory: 2Gi}}}
+    silent: true
+  - about: So it does if the limit of the container is 0.
+    given: {container: {limits: {memory: 0}}, podLevel: {limits: {memory: 2Gi}}}
     silent: true
   - about: A pod-level request bounds nothing.
     given: {container: {}, podLevel: {requests: {memory: 1Gi}}}

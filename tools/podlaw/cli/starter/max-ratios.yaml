@@ -1,9 +1,8 @@
 ruleset: house-max-ratios
-version: 1.0.0
+version: 2.0.0
 about: A container's limit is at most `maxRatios` times its request.
 stage: houseRules
 "on": [CREATE, UPDATE/resize]
-when: not isExempt(pod.namespace, container.image)
 rules:
 - name: exceeded
   source: https://github.com/open-policy-agent/gatekeeper-library/tree/master/library/general/containerresourceratios
@@ -14,7 +13,7 @@ rules:
     ratio: parameters[teamOf(pod.namespace)].maxRatios[resource]
     limit: container.limits[resource]
     request: container.requests[resource] otherwise 0
-  when: limit is present and amount(limit) > amount(request) * amount(ratio)
+  when: limit is present and amount(limit) > amount(request) * amount(ratio) and not isExempt(pod.namespace, container.image)
   deny: 'the {resource} limit of container {container.name} is {limit}, more than {amount(ratio)} times its request of {request}'
   explain:
     subject: container.name
@@ -31,4 +30,30 @@ rules:
     silent: true
   - about: Without a limit there is no ratio; `requiredLimits` asks for one.
     given: {container: {requests: {memory: 1Gi}}}
+    silent: true
+- name: exceeded by the Pod
+  source: https://kubernetes.io/docs/tasks/configure-pod-container/assign-pod-level-resources/
+  for each: {resource: "keys of parameters[teamOf(pod.namespace)].maxRatios"}
+  let:
+    ratio: parameters[teamOf(pod.namespace)].maxRatios[resource]
+    limit: pod.podLevelLimits[resource]
+    request: pod.podLevelRequests[resource] otherwise 0
+  when: >-
+    limit is present and amount(limit) > amount(request) * amount(ratio)
+    and any container in pod.allContainers where container.limits[resource] is absent and not isExempt(pod.namespace, container.image)
+  deny: 'the pod-level {resource} limit is {limit}, more than {amount(ratio)} times the request of {request}'
+  explain:
+    resource: resource
+    at: entry("spec.resources.requests", resource)
+    atLeast: milliQuantity(int64(ceiling(float64(milliValue(limit)) * 1000 / float64(milliValue(ratio)))))
+  example tables: {parameters: {otherwise: {maxRatios: {memory: 2}}}}
+  examples:
+  - about: A container without a limit can use all of the pod-level limit.
+    given: {container: {requests: {memory: 1Gi}}, podLevel: {limits: {memory: 2049Mi}}}
+    denies: ["the pod-level memory limit is 2049Mi, more than 2 times the request of 1Gi"]
+  - about: The ratio itself is allowed.
+    given: {container: {}, podLevel: {requests: {memory: 1Gi}, limits: {memory: 2Gi}}}
+    silent: true
+  - about: No container can reach the pod-level limit.
+    given: {container: {limits: {memory: 1Gi}}, podLevel: {limits: {memory: 8Gi}}}
     silent: true

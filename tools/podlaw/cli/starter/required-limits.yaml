@@ -1,5 +1,5 @@
 ruleset: house-required-limits
-version: 1.0.0
+version: 2.0.0
 about: Every container has limits for the resources in `requiredLimits`.
 stage: houseRules
 when: not isExempt(pod.namespace, container.image)
@@ -9,7 +9,10 @@ rules:
   for each:
     container: pod.allContainers
     resource: parameters[teamOf(pod.namespace)].requiredLimits
-  when: container.limits[resource] is absent and pod.resources.limits[resource] is absent
+  when: >-
+    if resource in ["cpu", "memory"]
+    then (container.limits[resource] otherwise 0) = 0 and (pod.resources.limits[resource] otherwise 0) = 0
+    else container.limits[resource] is absent and pod.resources.limits[resource] is absent
   deny: 'container {container.name} has no {resource} limit'
   explain: {subject: container.name, resource: resource, at: container.path}
   example tables: {parameters: {otherwise: {requiredLimits: [cpu]}}}
@@ -25,4 +28,7 @@ rules:
     silent: true
   - about: A pod-level request is not a limit either.
     given: {container: {}, podLevel: {requests: {cpu: 1}}}
+    denies: [container app has no cpu limit]
+  - about: For cpu and memory, 0 means no limit.
+    given: {container: {limits: {cpu: 0}}, podLevel: {limits: {cpu: 0}}}
     denies: [container app has no cpu limit]
