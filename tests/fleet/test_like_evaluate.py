@@ -44,6 +44,8 @@ BOUNDS = limit_range(max={"memory": "1Gi"}, default={"memory": "256Mi"})
 SMALL, LARGE = container(limits={"memory": "256Mi"}), container(limits={"memory": "2Gi"})
 FAILING = {"conditions": [{"type": "ReplicaFailure", "status": "True", "message": FORBIDDEN}]}
 NOW = datetime.now(UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
+OPERATOR = {"kind": "Database", "name": "orders", "controller": True}
+OF_OPERATOR = stored(pod(SMALL), killed(NOW), generateName="pg-", ownerReferences=[OPERATOR])
 RUNNING = replica("a", {"phase": "Running"})
 
 
@@ -119,12 +121,18 @@ def test_missing_constraints_are_named_and_fail_no_run(remarks, export, objects,
         ),
         pytest.param([replica("a", unschedulable(), nodeName="node-1")], set(), id="bound since"),
         pytest.param([replica("a", killed(NOW), SMALL)], {"death"}, id="killed"),
+        pytest.param([OF_OPERATOR], {"death"}, id="killed, and not named after its owner"),
         pytest.param([replica("a", killed("2020-01-01T00:00:00Z"), SMALL)], set(), id="killed long ago"),
         pytest.param([RUNNING, stored(pod(), {"phase": "Failed", "reason": "Evicted"})], {"death"}, id="evicted"),
     ],
 )
 def test_a_failure_in_a_status_is_quoted(remarks, export, objects, expected):
     assert remarks(export([BOUNDS, *objects])) == (expected, int(bool(expected)))
+
+
+def test_a_damaged_pod_that_was_killed_is_an_error(podlaw, export):
+    file = export([RUNNING, replica("b", killed(NOW)) | {"spec": {"containers": 3}}])
+    assert podlaw("evaluate", "-f", file).status == podlaw("audit", "-f", file).status == 2
 
 
 def test_these_warnings_can_be_ignored(remarks, export, tmp_path, monkeypatch):

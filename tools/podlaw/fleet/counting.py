@@ -51,7 +51,7 @@ Four more kinds last only until all parts are counted:
 
 - ``saved WORKLOAD TEXT``: a status reports a rejected or pending Pod
 - ``rejection event CLUSTER NAMESPACE``: an event says that a Pod was not created
-- ``troubled CLUSTER NAMESPACE NAME``: a Pod of this workload may have been evicted or killed
+- ``troubled CLUSTER NAMESPACE NAME PREFIX``: a Pod of this workload, with this ``generateName``, may have died
 - ``in namespace CLUSTER NAMESPACE SOURCE``: an object was checked against the constraints of this namespace
 """
 
@@ -135,7 +135,8 @@ class _Counting:
                 return
 
         if kind == POD and reports_trouble(value):
-            self.tally[TROUBLED, self._part.cluster, namespace_of(value), workload_name(value, kind).name] += 1
+            names = workload_name(value, kind).name, text_at(value, "metadata", "generateName")
+            self.tally[TROUBLED, self._part.cluster, namespace_of(value), *names] = 1
         warning = find_saved_failure(value, kind)
         if warning is not None and warning.name not in self._answers.ignored:
             self.tally[SAVED, title_in_audit(value, kind) + self._in_cluster, warning.summary] += 1

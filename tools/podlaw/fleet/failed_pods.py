@@ -11,6 +11,7 @@ from typing import Any, Final
 
 import re2
 
+from podlaw.fleet.counting import Fact
 from podlaw.fleet.files import Part, records
 from podlaw.fleet.namespace_files import ObjectWriter, file_of, load_objects, looks_like_owned_pod, namespace_of
 from podlaw.fleet.objects import objects_in
@@ -18,20 +19,18 @@ from podlaw.fleet.question import Place
 from podlaw.manifests.names import workload_name
 from podlaw.manifests.subjects import POD
 
-Workload = tuple[str, str, str]
-"""The cluster, namespace and name of a workload."""
-
 _PREFIX: Final = re2.compile(rb"generateName[\"']?\s*:\s*[\"']?([\w.-]+)")
 
 
 def objects_around(
-    workloads: Collection[Workload], parts: Iterable[Part], folder: Path
+    troubled: Collection[Fact], parts: Iterable[Part], folder: Path
 ) -> Iterator[tuple[Place, list[tuple[dict[str, Any], str]]]]:
-    """Yield the namespace of these workloads with their Pods, and with its objects of other kinds.
+    """Yield the namespace of each ``troubled`` workload with its Pods, and with the objects of other kinds.
 
     ``folder`` has the files that :func:`~podlaw.fleet.namespaces.sort_objects` has written, which get these Pods.
     """
-    names = {name.encode(errors="replace") for _, _, name in workloads}
+    workloads = {fact[:3] for fact in troubled}
+    names = {name.encode(errors="replace") for fact in troubled for name in fact[2:]}
     writer = ObjectWriter()
     for part in parts:
         for record in records(part):

@@ -76,8 +76,10 @@ def read_objects(objects: Objects, namespace: str, kinds: Kinds) -> Documents:
 
 
 def load_objects(file: Path) -> Objects:
-    """Return the objects in the file of a namespace."""
+    """Return the objects in the file of a namespace; none if nothing was written."""
     objects: Objects = []
+    if not file.exists():
+        return objects
     with file.open("rb") as stream:
         while stream.peek(1):
             objects.append(pickle.load(stream))  # noqa: S301 - this audit wrote it, into a private folder

@@ -1,12 +1,12 @@
 """Finds the evictions and killed containers of an audit, with the code that `evaluate` uses."""
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from pathlib import Path
 from typing import Final
 
-from podlaw.answers.answer import Answer
 from podlaw.answers.local_client import LocalClient
+from podlaw.answers.pipeline import single_answers
 from podlaw.answers.saved_failures import DIED
 from podlaw.diagnosis.inventory import created_at
 from podlaw.diagnosis.saved import with_deaths
@@ -27,23 +27,26 @@ _MAX_PODS: Final = 20
 """How many of the newest troubled Pods of a workload are examined. A node under pressure can leave thousands."""
 
 
-def death_facts(question: Question, workloads: Iterable[Fact], parts: Sequence[Part], folder: Path) -> Iterator[Fact]:
-    """Yield a warning for each of some workloads whose Pods have died; each is a cluster, a namespace and a name."""
+def death_facts(question: Question, troubled: Collection[Fact], parts: Sequence[Part], folder: Path) -> Iterator[Fact]:
+    """Yield a warning for each of the ``troubled`` workloads of a tally whose Pods have died."""
     if DIED in question.ignored:
         return
     (side,) = question.sides
     policy = Policy.load(side.rules)
     ask = LocalClient(policy, errors=(EvaluationFault, RequestError, UnsupportedRequest)).ask
 
-    wanted = {(cluster, namespace, name) for cluster, namespace, name in workloads}
-    for (cluster, namespace), objects in objects_around(wanted, parts, folder):
+    for (cluster, namespace), objects in objects_around(troubled, parts, folder):
         documents = read_objects(objects, namespace, kinds_of(policy))
-        verdict = pb.Verdict(allowed=True, kubernetes=side.kubernetes or question.versions.get(cluster, ""))
-        answers = [Answer(pod, documents.around(pod), verdict) for pod in _find_troubled_pods(documents)]
+        documents.subjects = list(_find_troubled_pods(documents))
+        wanted = pb.EvaluateRequest(
+            kubernetes=side.kubernetes or question.versions.get(cluster, ""), time=question.time
+        )
+        answers = list(single_answers(documents, wanted, ask))
+
         causes: dict[str, str] = {}
         for answer in with_deaths(answers, documents, ask):
             workload = workload_name(answer.subject.value, POD)
-            for warning in answer.warnings:
+            for warning in (finding for finding in answer.findings if finding.name == DIED):
                 causes.setdefault(
                     f"{workload.kind} {namespace}/{workload.name}", warning.explanation.more["beforeStep"]
                 )
