@@ -181,11 +181,11 @@ def test_other_values_differ_by_value_too(facet, recorded, answered):
 
 
 def test_the_command_of_a_failure_compares_in_the_same_way(replay, podlaw):
-    answer = {"podRequests": {"cpu": 2, "memory": 2**30}}
+    answer = {"podRequests": {"cpu": 1.5, "memory": 2**30}}
     ran = replay(answer, "--by-value", "--facets", "podRequests.cpu,podRequests.memory")
     assert "selection: --facets podRequests.cpu,podRequests.memory --by-value\n" in ran.out
     command = ran.out.partition("again: podlaw ")[2].partition("\n")[0]
     for out in (ran.out, podlaw(*shlex.split(command)).out):
         assert [line for line in out.splitlines() if ": recorded " in line] == [
-            '  podRequests.cpu: recorded "1", answered 2'
+            '  podRequests.cpu: recorded "1", answered 1.5'
         ]

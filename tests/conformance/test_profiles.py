@@ -198,7 +198,7 @@ def test_the_page_has_the_counts_and_the_rule_files(with_realistic, name):
 
 
 def test_the_rules_of_the_profiles_exist():
-    for file, name in PROFILES["all"].rules:
+    for file, name in {rule for profile in PROFILES.values() for rule in profile.rules}:
         assert not name or re.search(rf"^(- name: {name}$|  {name}:)", (RULES / file).read_text(), re.MULTILINE), name
 
 

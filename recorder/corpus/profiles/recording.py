@@ -7,7 +7,7 @@ from typing import Final
 
 from podlaw.conformance.profiles import PROFILES
 from recorder.chain import Kubernetes
-from recorder.corpus.profiles import eviction, limit_range, local_storage, qos
+from recorder.corpus.profiles import eviction, limit_range, local_storage, qos, requests
 from recorder.corpus.profiles.pods import Named
 from recorder.corpus.profiles.realistic import combinations
 from recorder.corpus.profiles.realistic.inputs import realistic
@@ -18,12 +18,16 @@ from recorder.differential.recorders import RecorderError
 
 @dataclass(frozen=True, slots=True)
 class Inputs:
-    """The inputs of one profile. ``per_version`` counts the random ones."""
+    """The inputs of one profile. ``per_version`` counts the random ones.
+
+    ``completed`` adds to an input what Kubernetes has done to it before the case begins.
+    """
 
     written: Callable[[], Iterator[Named]]
     drawn: Callable[[Draw], Object]
     is_ordinary: Callable[[Kubernetes, Object], bool]
     per_version: int
+    completed: Callable[[Kubernetes, Object], Object] = lambda _, given: given
 
 
 _INPUTS: Final = {
@@ -31,12 +35,14 @@ _INPUTS: Final = {
     "qos": Inputs(qos.written, qos.drawn, qos.is_ordinary, 10),
     "local-storage": Inputs(local_storage.written, local_storage.drawn, lambda *_: True, 5),
     "eviction": Inputs(eviction.written, eviction.drawn, eviction.is_ordinary, 5),
+    "requests": Inputs(requests.written, requests.drawn, requests.is_ordinary, 10, requests.with_defaults),
 }
 _REALISTIC: Final = {
     "limit-range": (combinations.limit_range, 60, [*AMOUNTS]),
     "qos": (combinations.qos, 35, ["ephemeral-storage", *DEVICES]),
     "local-storage": (combinations.local_storage, 35, [*AMOUNTS, *DEVICES]),
     "eviction": (combinations.eviction, 16, [*AMOUNTS, *DEVICES]),
+    "requests": (combinations.requests, 25, [*AMOUNTS, *DEVICES]),
 }
 """By profile: its further random inputs, their number in each version, and the resources that containers can gain."""
 
@@ -91,13 +97,14 @@ def _plain(profile: str, inputs: Inputs, kubernetes: Kubernetes, minor: str) -> 
 
 
 def _written(inputs: Inputs, kubernetes: Kubernetes, minor: str) -> list[Named]:
-    written = [(name, given) for name, given in inputs.written() if minor >= _FIRST_VERSION.get(name, minor)]
+    of_version = ((name, given) for name, given in inputs.written() if minor >= _FIRST_VERSION.get(name, minor))
+    written = [(name, inputs.completed(kubernetes, given)) for name, given in of_version]
     if outside := [name for name, given in written if not inputs.is_ordinary(kubernetes, given)]:
         raise RecorderError(f"these inputs are outside their profile: {', '.join(outside)}")
     return written
 
 
 def _drawn(inputs: Inputs, kubernetes: Kubernetes, seed: str, name: str) -> list[Named]:
-    drawn = (inputs.drawn(Draw(f"{seed}/{number}")) for number in count())
+    drawn = (inputs.completed(kubernetes, inputs.drawn(Draw(f"{seed}/{number}"))) for number in count())
     ordinary = (given for given in drawn if inputs.is_ordinary(kubernetes, given))
     return [(f"{name}-{number:02}", given) for number, given in enumerate(islice(ordinary, inputs.per_version))]

@@ -69,6 +69,8 @@ def _is_equal(recorded: Any, answered: Any) -> bool:
 
 
 def _text(value: Any) -> str:
+    if isinstance(value, Decimal):  # JSON would print it as a string
+        return str(value)
     return value if value == _ABSENT else json.dumps(value, sort_keys=True, ensure_ascii=False, default=str)
 
 

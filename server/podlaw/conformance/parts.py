@@ -53,7 +53,7 @@ def with_other_parts_as_recorded(path: Keys, parts: Collection[str], recorded: A
             if key in answered:
                 fields[key] = answered[key]
         elif key in recorded:
-            nothing = {} if isinstance(recorded[key], dict) else None
+            nothing: Any = {} if isinstance(recorded[key], dict) else None
             fields[key] = with_other_parts_as_recorded(inner, parts, recorded[key], answered.get(key, nothing))
     if path == ("admission",) and answered.get("distinctErrors"):  # it says how to read the errors
         fields["distinctErrors"] = True

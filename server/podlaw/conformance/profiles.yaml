@@ -61,5 +61,16 @@ eviction:
     node/eviction/eviction.yaml: [eviction, firstEvictable]
     node/pods.yaml: [isProtected]
 
+requests:
+  prefix: profile/requests/
+  facets: [podRequests]
+  byValue: true
+  rules:
+    node/totals.yaml: [requestsOfPod]
+    pod/effective-totals.yaml: [withSidecars, effectiveRequests, podLevelRequests]
+    pod/containers.yaml: [sidecar]
+    node/pods.yaml: [gate, podLevelBlock]
+
+# It gets no further profiles, so that a program that conforms to it still does.
 all:
   includes: [limit-range, qos, local-storage, eviction]

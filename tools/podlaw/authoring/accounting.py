@@ -28,12 +28,13 @@ class Evidence:
 
     The *number* of a case is its index in both ``cases`` and ``facets``. ``judged`` has, for each rule, the numbers of
     the cases in which it had facts to check. The likeliest killers come first: those that last killed a mutant of the
-    rule, then those in which the rule took effect.
+    rule, then those in which the rule took effect. With ``by_value``, another spelling of an amount kills no mutant.
     """
 
     cases: list[Case] = field(default_factory=list)
     facets: list[list[str]] = field(default_factory=list)
     judged: dict[RuleName, list[int]] = field(default_factory=dict)
+    by_value: bool = False
 
     def told_apart(self, policy: Policy, mutant: Mutant, *, was_active: bool) -> str:
         """Return the id of the first case that a mutant answers differently than recorded, "" if there is none.
@@ -43,7 +44,8 @@ class Evidence:
         for number in self.of(mutant, was_active=was_active):
             case = self.cases[number]
             question = _make_question(case, policy)
-            if not all(_answers_as_recorded(question, case, facet) for facet in self.facets[number]):
+            facets = self.facets[number]
+            if not all(_answers_as_recorded(question, case, facet, by_value=self.by_value) for facet in facets):
                 # Try this case first on the next mutant of these rules.
                 for rule in mutant.concerns:
                     others = (other for other in self.judged.get(rule, ()) if other != number)
@@ -124,9 +126,9 @@ def _make_question(case: Case, policy: Policy) -> Question:
     return Question(case.input, case.kubernetes, timed, timed.call)
 
 
-def _answers_as_recorded(question: Question, case: Case, facet: str) -> bool:
+def _answers_as_recorded(question: Question, case: Case, facet: str, *, by_value: bool = False) -> bool:
     try:
         answered = question.answer(facet)
     except (UnsupportedRequest, CaseError, RequestError, EvaluationFault, Cancelled):
         return False
-    return not differences(facet, case.expect[facet], answered, case.expect)
+    return not differences(facet, case.expect[facet], answered, case.expect, by_value=by_value)

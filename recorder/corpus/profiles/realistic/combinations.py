@@ -7,6 +7,7 @@ from recorder.corpus.objects import MI, usage
 from recorder.corpus.profiles.limit_range import CLAIM, claim, drawn_item, under
 from recorder.corpus.profiles.pods import Ladders, drawn_resources, pod_of, resources
 from recorder.corpus.profiles.realistic.specs import AMOUNTS, containers_of, keeps_running
+from recorder.corpus.profiles.requests import POD_LADDERS, of_cluster
 from recorder.differential.draw import Draw, Object
 from recorder.differential.kubelets import SIGNALS
 
@@ -112,6 +113,13 @@ def eviction(draw: Draw) -> Object:
         pods.append(pod_of("memory=5Gi", name=f"replica-{extra}", priority=0))
         entries.append(usage(f"replica-{extra}", memory=5121 * MI + extra))
     return {"signal": signal, "nodePods": pods, "summary": {"pods": entries}}
+
+
+def requests(draw: Draw) -> Object:
+    """Return a Pod with up to seven containers, still without its defaults."""
+    ladders = {"cpu": ("0", *AMOUNTS["cpu"]), "memory": list(draw.choice((_BINARY, _DECIMAL)))}
+    spec: Object = {"resources": resources(drawn_resources(draw, POD_LADDERS, 0.6))} if draw.chance(0.3) else {}
+    return of_cluster(pod_of(*_containers(draw, ladders, 0.7), **spec))
 
 
 def _containers(draw: Draw, ladders: Ladders, share: float, most: int = 3) -> list[str]:

@@ -6,6 +6,7 @@ from typing import Final
 
 from recorder.chain import Kubernetes
 from recorder.corpus.profiles.realistic import margins, metadata, specs, statuses, summaries
+from recorder.corpus.profiles.requests import with_defaults
 from recorder.differential.draw import Draw, Object
 
 _PLAIN_NAMES: Final = ("app", "log", "cache", *(f"{role}-{n}" for role in ("init", "sidecar") for n in range(1, 5)))
@@ -30,9 +31,21 @@ def realistic(plain: Object, resources: Collection[str], draw: Draw, kubernetes:
         specs.fill(pod, unused, draw, minor)
     if "summary" in given:
         _on_node(given, pods, draw, kubernetes)
+    elif given.get("stored"):
+        _in_cluster(given, draw, kubernetes)
     else:
         _at_admission(given, draw, kubernetes)
     return given
+
+
+def _in_cluster(given: Object, draw: Draw, kubernetes: Kubernetes) -> None:
+    """Give a stored Pod a status that changes no sum: a resize would, and a finished Pod holds nothing."""
+    given.update(with_defaults(kubernetes, given))
+    pod = given["pod"]
+    specs.schedule(pod, draw)
+    metadata.store(pod["metadata"], draw)
+    pod["status"] = {"phase": draw.choice(("Running", "Running", "Running", "Pending"))}
+    statuses.fill(pod, kubernetes(given, "qosClass")["qosClass"], draw, may_resize=False)
 
 
 def _at_admission(given: Object, draw: Draw, kubernetes: Kubernetes) -> None:

@@ -18,10 +18,10 @@ _COMPLETED: Final = {"terminated": {"exitCode": 0, "reason": "Completed"}}
 _KILLED: Final = {"terminated": {"exitCode": 137, "reason": "OOMKilled"}}
 
 
-def fill(pod: Object, qos_class: str, draw: Draw, *, is_stale: bool = False) -> None:
+def fill(pod: Object, qos_class: str, draw: Draw, *, is_stale: bool = False, may_resize: bool = True) -> None:
     """Add the status. A stale one has the amounts of another spec."""
     status = pod.setdefault("status", {"phase": draw.choice(("Running", "Running", "Pending", *FINISHED))})
-    is_resizing = status["phase"] == "Running" and qos_class == "Burstable" and draw.chance(0.3)
+    is_resizing = may_resize and status["phase"] == "Running" and qos_class == "Burstable" and draw.chance(0.3)
     for field, statuses in _LISTS.items():
         for container in sorted(pod["spec"].get(field, ()), key=lambda one: one["name"]):
             phase = status["phase"] if keeps_running(container, pod["spec"]) else "Succeeded"

@@ -28,7 +28,7 @@ def _add_selection_options(parser: argparse.ArgumentParser) -> None:
         "--profile",
         metavar="NAME",
         type=options.text,
-        help="the cases and facets of a profile: limit-range, qos, local-storage, eviction or all",
+        help="a profile: requests, limit-range, qos, local-storage, eviction, or all for the last four",
     )
     parser.add_argument(
         "--kubernetes",
