@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # build_guest.sh KUBELET FOLDER: writes the kernel, the initrd and the root disk of the guest into FOLDER.
-# It needs Debian 12 on amd64 with cpio and e2fsprogs. Four Debian packages are unpacked into build/, once.
+# It needs Debian 12 on amd64 with cpio and e2fsprogs. Some Debian packages are unpacked into build/, once.
 set -euo pipefail
 
 here=$(dirname -- "$(readlink -f -- "$0")")
@@ -12,12 +12,16 @@ PATH=$PATH:/usr/sbin
 
 exec 9>"$parts/lock"
 flock 9
-if [[ ! -e $parts/.ready ]]; then
+packages="busybox-static containerd runc coreutils procps libproc2-0"
+packages+=" systemd libsystemd-shared libapparmor1 libip4tc2 libkmod2 libssl3"
+if ! grep -qsxF -- "$packages" "$parts/.ready"; then
+    rm -rf -- "$parts/boot"
     kernel=$(apt-cache depends linux-image-cloud-amd64 | awk '/Depends/ {print $2; exit}')
     [[ $kernel ]] || { echo "build_guest.sh: apt knows no linux-image-cloud-amd64: run apt-get update" >&2; exit 2; }
-    apt-get download -qq "$kernel" busybox-static containerd runc
+    read -ra names <<<"$packages"
+    apt-get download -qq "$kernel" "${names[@]}"
     for package in ./*.deb; do dpkg-deb --extract "$package" "$parts" && rm -- "$package"; done
-    touch -- "$parts/.ready"
+    echo "$packages" >"$parts/.ready"
 fi
 cp -- "$parts"/boot/vmlinuz-* vmlinuz
 cp -- "$parts/bin/busybox" busybox
@@ -46,6 +50,13 @@ cp -- "$kubelet" "$parts"/usr/bin/{containerd,containerd-shim-runc-v2,ctr} "$par
 { ldd root/bin/{kubelet,containerd,runc} || :; } | grep -o '/lib[^ ]*' | sort -u | xargs -I{} cp --parents -L {} root
 install -- "$here/guest_init.sh" root/init
 
+# The programs that podlaw advises running on a node. Those of busybox lack some of their options.
+libraries=x86_64-linux-gnu
+mkdir -p root/usr/bin
+cp -- "$parts"/bin/{df,ps} "$parts"/usr/bin/{du,systemd-cgtop} root/usr/bin
+LD_LIBRARY_PATH=$parts/lib/$libraries:$parts/usr/lib/$libraries:$parts/usr/lib/$libraries/systemd ldd root/usr/bin/* |
+    sed -n 's/.* => \(.*\) (0x.*/\1/p' | sort -u | xargs -I{} cp -L {} "root/lib/$libraries"
+
 # One image serves as the pause image and as every workload.
 with_busybox layer
 mkdir image
@@ -59,4 +70,5 @@ tar -C image -cf root/image.tar config.json manifest.json layer.tar
 
 mke2fs -q -t ext4 -d root root.img 400M >/dev/null
 mke2fs -q -t ext4 -m0 node.img 1G >/dev/null
+mke2fs -q -t ext4 -m0 images.img 300M >/dev/null
 rm -r initrd root layer image

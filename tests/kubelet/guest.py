@@ -92,6 +92,11 @@ class Guest:
             f" --housekeeping-interval {housekeeping} >/kubelet.log 2>&1 & echo $! >/kubelet.pid; renice -n 8 -p $!"
         )
 
+    def run_containerd(self, meanwhile):
+        """Stop the kubelet and containerd, run a command, and start containerd again. No Pod may be running."""
+        self.shell("for file in /kubelet.pid /containerd.pid; do while kill -9 $(cat $file); do sleep 1; done; done")
+        self.shell(f"{meanwhile}; sh /start-containerd")
+
     def get(self, path):
         status, body = self.cluster.call("GET", path)
         assert status == 200, body
@@ -215,6 +220,7 @@ def _qemu_options(folder, kubelet_port, api_port):
         *("-append", "console=ttyS0 quiet panic=-1 mitigations=off no_timer_check nowatchdog", "-nic", network),
         *("-drive", f"file={folder}/root.img,format=raw,if=virtio,cache=unsafe"),
         *("-drive", f"file={folder}/node.img,format=raw,if=virtio,cache=unsafe"),
+        *("-drive", f"file={folder}/images.img,format=raw,if=virtio,cache=unsafe"),
         *("-serial", f"file:{folder}/console.log", "-serial", f"unix:{folder}/shell.sock,server=on,wait=off"),
     ]
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Process 1 of the guest. /dev/vdb is the file system of the node.
+# Process 1 of the guest. /dev/vdb is the file system of the node, and /dev/vdc a spare disk for images.
 export PATH=/bin
 mount -t proc proc /proc
 mount -t sysfs sys /sys
@@ -34,8 +34,12 @@ stream_server_address = "127.0.0.1"
 "io.containerd.timeout.task.state" = "60s"
 "io.containerd.timeout.shim.cleanup" = "60s"
 END
+cat >/start-containerd <<'END'
 GOGC=300 containerd >/containerd.log 2>&1 &
+echo $! >/containerd.pid
 until ctr -n k8s.io images import /image.tar; do sleep 1; done
+END
+sh /start-containerd
 
 # A shell on the second serial port runs the commands of the tests.
 exec 3<>/dev/ttyS1
