@@ -138,14 +138,15 @@ class TestDenying:
             assert unread.encode() not in request.SerializeToString()
 
 
-class TestProtectingDisks:
-    @pytest.fixture(scope="class")
-    def logged(self, cluster, podlaw, tmp_path_factory):
-        folder = tmp_path_factory.mktemp("protect")
-        with go_webhook(folder, cluster, podlaw[0], "pods/binding", "-protect-disks") as lines:
-            wait_for_answers(cluster, lines, "node-1")
-            yield lines
+@pytest.fixture(scope="class")
+def protecting(cluster, podlaw, tmp_path_factory):
+    with go_webhook(tmp_path_factory.mktemp("protect"), cluster, podlaw[0], "pods/binding", "-protect-disks") as lines:
+        wait_for_answers(cluster, lines, "node-1")
+        yield lines
 
+
+@pytest.mark.usefixtures("protecting")
+class TestProtectingDisks:
     @pytest.mark.parametrize(
         ("usage", "resource"),
         [
@@ -154,26 +155,24 @@ class TestProtectingDisks:
             ("inodes=943", "inodes"),
         ],
     )
-    def test_it_denies_although_deleting_images_may_be_enough(self, cluster, logged, usage, resource):
+    def test_it_denies_although_deleting_images_may_be_enough(self, cluster, protecting, usage, resource):
         status, message = tried(cluster, new_pod("writer", usage))
-        assert (status, logged()[-1]["evicted"]) == (403, "DECISION_UNKNOWN")
+        assert (status, protecting()[-1]["evicted"]) == (403, "DECISION_UNKNOWN")
         assert f"short of {resource}" in message
 
-    @pytest.mark.usefixtures("logged")
     def test_it_denies_what_the_other_option_denies(self, cluster):
         assert tried(cluster, new_pod("first", "memory=900Mi"))[0] == 403
 
-    @pytest.mark.usefixtures("logged")
     @pytest.mark.parametrize("usage", ["", "cpu=1", "ephemeral-storage=81Mi,inodes=942"])
     def test_room_or_a_missing_usage_lets_the_pod_through(self, cluster, usage):
         assert tried(cluster, new_pod("harmless", usage)) == (201, "")
 
-    def test_so_does_a_doubt_about_memory(self, cluster, logged):
+    def test_so_does_a_doubt_about_memory(self, cluster, protecting):
         manifest = new_pod("killed-first", "memory=400Mi,ephemeral-storage=1Mi")
         resources = {"memory": "64Mi"}
         manifest["spec"]["containers"][0]["resources"] = {"requests": resources, "limits": resources}
         assert tried(cluster, manifest) == (201, "")
-        assert any("short of memory" in finding for finding in logged()[-1]["findings"])
+        assert any("short of memory" in finding for finding in protecting()[-1]["findings"])
 
 
 def test_by_default_it_warns(cluster, podlaw, tmp_path):
