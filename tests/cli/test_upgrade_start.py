@@ -50,8 +50,6 @@ def run(podlaw, tmp_path, monkeypatch):
     ("nodes", "setting", "start"),
     [
         ((), "1.38", "1.35 (the default)"),
-        (("1.38",), "", "1.35 (the default)"),
-        (("1.38",), "1.38", "1.35 (the default)"),
         (("1.37",), "1.38", "1.37 (from Node n)"),
     ],
 )
@@ -60,6 +58,16 @@ def test_what_is_upgraded_already_is_not_the_start(run, command, nodes, setting,
     assert re.search(rf"{re.escape(start)} (->|and) 1.38", text)
     assert ("--from" in text) == ("default" in start)
     assert status == 1
+
+
+@pytest.mark.parametrize(("command", "setting"), [("upgrade", ""), ("upgrade", "1.38"), ("audit", "1.38")])
+def test_a_finished_upgrade_rejects_nothing_newly(run, command, setting):
+    status, text = run(f"{command} --to 1.38 -f meshed.json", ["1.38"], setting)
+    assert "✓" not in text
+    assert "starts at 1.38 (from Node n)" in text
+    assert status == 0
+    assert run(f"{command} --strict --to 1.38 -f plain.json", ["1.38"], setting)[0] == 1
+    assert run(f"{command} --from 1.37 --to 1.38 -f meshed.json", ["1.38"], setting)[0] == 1
 
 
 @both_commands

@@ -20,12 +20,12 @@ def versions_of_units(
     ]
 
 
-def starts_of_units(
-    documents: Documents, minors: Sequence[str], target: str, named: str, configured: str
+def starts_of_units(  # noqa: PLR0913
+    documents: Documents, minors: Sequence[str], target: str, named: str, configured: str, *, is_audit: bool = False
 ) -> list[UpgradeStart]:
     """Return where the upgrade of each unit starts; the arguments are those of :func:`start_of_upgrade`."""
     return [
-        start_of_upgrade(minors, target, named=named, configured=configured, nodes=nodes)
+        start_of_upgrade(minors, target, named=named, configured=configured, nodes=nodes, is_audit=is_audit)
         for nodes in nodes_of_units(documents)
     ]
 

@@ -137,11 +137,15 @@ def start_of_upgrade(  # noqa: PLR0913
     server: str = "",
     nodes: Sequence[Any] = (),
     configured: str = "",
+    is_audit: bool = False,
 ) -> UpgradeStart:
     """Return where an upgrade to ``target`` starts. The first of ``minors`` is the default of the rules.
 
     The other arguments rank as in :func:`choose_versions`. But settings and Nodes that have the target already do not
     show the start, and old Nodes are taken at their word: a newer control plane would hide the first step.
+
+    If all Nodes have the target, the upgrade is over. Only an audit without a setting then starts at the default,
+    because it has always failed for running Pods that the target rejects.
     """
     if named or server:
         return UpgradeStart(choose_versions(minors, named=named, server=server).control_plane)
@@ -156,7 +160,8 @@ def start_of_upgrade(  # noqa: PLR0913
     default = minors[0] if minors else ""
     upgraded = _newest(_kubelet_of(node, minors) for node in nodes)
     if not start.minor and (configured or upgraded.minor):
-        if _is_older(default, target):
+        is_over = upgraded.minor and (configured or not is_audit)
+        if _is_older(default, target) and not is_over:
             doubt = f"your input has {target} already, so the comparison starts at the default, {default}: {_ASK_START}"
             start = Version(doubt=doubt)
         else:

@@ -78,7 +78,8 @@ def _read_units(names: Sequence[str], settings: Settings, options: argparse.Name
     if not (new.depends_on_version and options.after):
         return new
 
-    starts = starts_of_units(new, common_minors(options.rules or [None]), options.after, named, settings.kubernetes)
+    minors = common_minors(options.rules or [None])
+    starts = starts_of_units(new, minors, options.after, named, settings.kubernetes, is_audit=True)
     old = read(names, "", replace(settings, kubernetes=version_to_render(starts)))
     old.unchecked.extend(_compare_renderings(old, new))
     return old
