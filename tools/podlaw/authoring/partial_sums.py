@@ -102,7 +102,7 @@ class _RuleSearch:
         yield tree.place.problem(message, advice, written=tree.written)
 
     def _read_test(self, term: _Term) -> _LimitTest | None:
-        """Read ``x[r] is absent``, ``x[r] is present``, ``r in keys of x`` or ``(x[r] otherwise 0) = 0``."""
+        """Read ``x[r] is absent``, ``x[r] is present``, ``r in [keys of] x`` or ``(x[r] otherwise 0) = 0``."""
         tree = term.tree
         if tree.form == "test" and tree.word in ("absent", "present"):
             return self._test_of(term.part(0), if_missing=tree.word == "absent")
@@ -112,7 +112,7 @@ class _RuleSearch:
         left, right = self._resolve(term.part(0)), self._resolve(term.part(1))
         operator = tree.word
         if operator == "in":
-            return _LimitTest(right.part(0), term.part(0), if_missing=False) if right.tree.form == "keys" else None
+            return _LimitTest(right.part(0) if right.tree.form == "keys" else right, term.part(0), if_missing=False)
         if _is_zero(left.tree):
             left, right, operator = right, left, _MIRRORED.get(operator, "")
 
