@@ -37,9 +37,14 @@ RULES = {
     "pod-level": {"when": 'not ((pod.totalLimits["memory"] otherwise 0) <= 8Gi)'},
     "class": {"when": 'pod.computedClass != "Guaranteed"'},
     "ratio": {"when": f'any {ALL} where (amount(c.limits["cpu"]) / amount(c.requests["cpu"]) otherwise 0) > 4'},
+    "product": each('amount(c.limits["cpu"] otherwise 0) > 4 * amount(c.requests["cpu"] otherwise 0)'),
+    "total": {"let": {"total": 'pod.totalRequests["memory"]'}, "when": "total is present and total > 8Gi"},
+    "count": {"when": "size(pod.containers) > 1"},
+    "bounded": each('c.limits["memory"] is absent or c.limits["memory"] > 8Gi'),
     "tag": each("isLatest(c.image)"),
     "debugging": {"when": "pod.ephemeralContainers is not empty"},
     "volume": {"when": "any volume in pod.volumes where (volume.sizeLimit otherwise 0) > 8Gi"},
+    "each-volume": {"for each": {"volume": "pod.volumes"}, "when": "(volume.sizeLimit otherwise 0) > 8Gi"},
 }
 
 
@@ -89,7 +94,8 @@ def test_random_resizes(tmp_path):
     [
         ("any", ["10Gi"], ["64Gi"], "the memory limit of container c0 may not rise"),
         ("any", ["10Gi", "1Gi"], ["9Gi", "9Gi"], "the memory limit of container c1 may not rise"),
-        ("any", ["10Gi", ""], ["10Gi", "9Gi"], "the memory limit of container c1 may not be added"),
+        ("any", ["10Gi", ""], ["10Gi", "9Gi"], "the memory limit of container c1 may not be added with this value"),
+        ("bounded", [""], ["9Gi"], "the memory limit of container c0 may not be added with this value"),
         ("any-minimum", ["2Gi"], ["1Gi"], "the memory limit of container c0 may not fall"),
         ("direct", ["20Gi", "10Gi"], ["9Gi", "11Gi"], "the memory limit of container c1 may not rise"),
         ("sizes", ["10Gi"], ["9Gi"], "the memory limit of container c0 may not fall"),
@@ -163,6 +169,23 @@ def test_a_quotient_can_grow_by_getting_a_divisor(house):
     assert denial(house, requesting("1", "1m"), requesting("1", "2m")) == ""
 
 
+@pytest.mark.parametrize("kind", [pod, deployment])
+def test_a_ratio_is_worst_with_a_divisor_of_zero(house, kind):
+    def bursting(limit, request):
+        return with_form("product", kind(container(limits={"cpu": limit}, requests={"cpu": request})))
+
+    assert "the cpu request of container app may not fall" in denial(house, bursting("8", "1"), bursting("2", "0"))
+    assert denial(house, bursting("2", "0"), bursting("1", "0")) == ""
+    assert denial(house, bursting("8", "0"), bursting("8", "1")) == ""
+
+
+@pytest.mark.parametrize("form", ["total", "count"])
+def test_a_template_may_lose_a_container_but_not_gain_one(house, form):
+    two, three = (sized(form, *["5Gi" if form == "total" else ""] * count, kind=deployment) for count in (2, 3))
+    assert denial(house, three, two) == ""
+    assert denial(house, two, three).endswith("until that is mended, container c2 may not be added")
+
+
 def test_pod_level_amounts(house):
     def limited(limit):
         return sized("pod-level", "1Gi", resources={"limits": {"memory": limit}})
@@ -171,12 +194,18 @@ def test_pod_level_amounts(house):
     assert denial(house, limited("10Gi"), limited("9Gi")) == ""
 
 
-def test_an_amount_outside_a_resource_list(house):
+@pytest.mark.parametrize("kind", [pod, deployment])
+def test_an_amount_outside_a_resource_list(house, kind):
     def with_volume(limit):
-        return sized("volume", "1Gi", volumes=[{"name": "tmp", "emptyDir": {"sizeLimit": limit}}])
+        return sized("volume", "1Gi", kind=kind, volumes=[{"name": "tmp", "emptyDir": {"sizeLimit": limit}}])
 
     assert "spec.volumes[tmp].emptyDir.sizeLimit may not rise" in denial(house, with_volume("9Gi"), with_volume("1Ti"))
     assert denial(house, with_volume("1Ti"), with_volume("9Gi")) == ""
+
+
+def test_a_new_volume_is_no_step_towards_a_fix(house):
+    volumes = [{"name": "tmp", "emptyDir": {"sizeLimit": "9Gi"}}, {"name": "logs", "emptyDir": {}}]
+    assert denial(house, *(sized("each-volume", "1Gi", kind=deployment, volumes=volumes[:count]) for count in (1, 2)))
 
 
 @pytest.mark.parametrize(("form", "is_denied"), [("debugging", True), ("any", False)])
@@ -185,7 +214,7 @@ def test_another_ephemeral_container(house, form, is_denied):
         return sized(form, "10Gi", ephemeralContainers=[{"name": name, "image": "shell:1"} for name in names])
 
     text = denial(house, debugged("a"), debugged("a", "b"), "ephemeralcontainers")
-    assert "spec.ephemeralContainers[b] may not be added" in text if is_denied else text == ""
+    assert "container b may not be added" in text if is_denied else text == ""
 
 
 @pytest.mark.parametrize(

@@ -376,7 +376,8 @@ class _Walker(TermWalker[_Value]):
     def _test(self, term: Term, known: _Known) -> _Value:
         value = self.of(term.parts[0], known)
         influences = _for_resource(_presence_of(value), ANY_RESOURCE) | value.members
-        if term.data != "empty" and all(one.is_direct and not one.is_masked for one in influences):
+        is_amount = term.parts[0].type.numeric and not any(one.is_tested for one in influences)  # such as a total
+        if term.data != "empty" and all((is_amount or one.is_direct) and not one.is_masked for one in influences):
             influences = _as_switches(influences)
         return self._tested(term, influences if term.data == "present" else _negated(influences))
 

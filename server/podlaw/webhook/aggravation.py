@@ -14,7 +14,7 @@ from functools import cache
 from typing import Any, Final, NamedTuple
 
 from podlaw.engine.house_defaults import ASSUMED
-from podlaw.engine.syntax.outline import ANY_RESOURCE, Hazard
+from podlaw.engine.syntax.outline import ANY_RESOURCE, Hazard, Move
 from podlaw.engine.values.quantity import QuantityError, parse
 from podlaw.manifests.json_path import changed, steps_of
 from podlaw.manifests.subjects import LIMITING
@@ -100,6 +100,14 @@ async def find_aggravations(evaluation: Evaluation, kind: str, before: Judged, a
     return aggravations
 
 
+async def changes_judged_amounts(evaluation: Evaluation, kind: str, before: Judged, after: Judged) -> bool:
+    """Whether an update changes or removes an amount that a broken house rule reads, such as the size of a volume."""
+    names = sorted({finding.name for finding in house_findings(after.verdict, kind)})
+    hazards = await evaluation.hazards(names) if names else {}
+    paths = {hazard.path for of_rule in hazards.values() for hazard in of_rule if hazard.kind == kind}
+    return any(change.move != Move.ADDED for path in paths for change in find_changes(before.value, after.value, path))
+
+
 def _find_added(before: Iterable[pb.Finding], after: Iterable[pb.Finding]) -> list[pb.Finding]:
     """Return the findings that no earlier one of the same name, subject and resource excuses."""
 
@@ -146,7 +154,7 @@ def _is_further(comparison: tuple[str, ...], old: Iterable[Fraction], new: Itera
     (old_low, old_high), (low, high) = sorted(old), sorted(new)
     if high - low > old_high - old_low:
         return True
-    return comparison[1] in _ORDERS and min(low, old_low) > 0 and high / low > old_high / old_low
+    return comparison[1] in _ORDERS and min(low, old_low) >= 0 and high * old_low > old_high * low
 
 
 def _choose_cause(changes: Iterable[Change], violation: _Violation) -> Change | None:
