@@ -118,10 +118,23 @@ def test_a_part_that_the_target_cannot_show_does_not_pass():
         ("admision.allowed", "no facet is called admision;"),
     ],
 )
-def test_a_part_that_no_case_has_is_an_error(replay, parts, message):
-    ran = replay({}, "--facets", parts)
+@pytest.mark.parametrize("options", [(), ("--id", "case-0")])
+def test_a_part_that_no_case_has_is_an_error(replay, parts, message, options):
+    ran = replay({}, "--facets", parts, *options)
     assert (ran.status, ran.out) == (2, "")
     assert message in ran.err
+
+
+def test_a_failure_can_be_repeated_if_only_another_file_has_the_part(podlaw, tmp_path):
+    for name, total in {"plain": {"cpu": "1"}, "device": TOTAL}.items():
+        case = {"id": name, "kubernetes": "1.35", "input": {"pod": builders.pod()}, "expect": {"podRequests": total}}
+        (tmp_path / f"{name}.jsonl").write_text(json.dumps(case))
+    program = shlex.join([sys.executable, "-S", "-c", ANSWERING, json.dumps({"podRequests": TOTAL})])
+    ran = podlaw("cases", "replay", tmp_path, "--program", program, "--facets", "podRequests.nvidia.com/gpu")
+
+    again = podlaw(*shlex.split(ran.out.partition("again: podlaw ")[2].partition("\n")[0]))
+    assert 'podRequests.nvidia.com/gpu: recorded (absent), answered "1"' in again.out
+    assert again.out.endswith("\n0 passed, 1 failed\n")
 
 
 def admission(name="app", **lists):

@@ -6,10 +6,10 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
-from podlaw.cli.cases.selection import is_by_value
+from podlaw.cli.cases.selection import is_by_value, named_parts
 from podlaw.cli.connecting import impersonation_flags
 from podlaw.cli.output.text import printable_json, quoted
-from podlaw.conformance.format import Case
+from podlaw.conformance.format import FACETS, Case
 from podlaw.conformance.replaying import CaseResult
 from podlaw.engine.values.minors import in_order
 from podlaw.manifests.decoder import encode
@@ -63,11 +63,11 @@ def _describe_failure(outcome: CaseResult, repeats: list[CaseResult], options: a
 
 def _replay_command(case: Case, options: argparse.Namespace) -> str:
     """Return the command that replays one case."""
-    file = case.file
-    if file.startswith("-"):  # it would be taken for an option
-        file = str(Path.cwd() / file)
+    # A part must occur in some case, and the file of this one need not have it.
+    files = [case.file] if named_parts(options) <= FACETS else map(str, options.cases)
 
-    words = ["podlaw", "cases", "replay", file]
+    words = ["podlaw", "cases", "replay"]
+    words += [str(Path.cwd() / file) if file.startswith("-") else file for file in files]  # or it is read as an option
     values = {"id": case.id} | {name: getattr(options, name) for name in _REPEATED_OPTIONS}
     words += [f"--{name}={value}" for name, value in values.items() if value]
     if is_by_value(options):

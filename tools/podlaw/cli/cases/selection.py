@@ -51,8 +51,7 @@ def select_cases(offered: list[Asked], options: argparse.Namespace) -> list[Aske
     parts = named_parts(options)
     if unknown := sorted(set(map(facet_of, parts)) - FACETS):
         raise CasesError([f"no facet is called {', '.join(unknown)}; facets: {', '.join(sorted(FACETS))}"])
-    if not options.id:  # the command that repeats one case reads one file, which need not have every part
-        _check_parts([case for case, _ in offered], parts - FACETS)
+    _check_parts([case for case, _ in offered], parts - FACETS)
     _check_tags([case for case, _ in offered], options)
     if options.profile:
         _check_minors({case.kubernetes for case, _ in offered}, options)
