@@ -28,6 +28,14 @@ def test_a_default_of_another_environment_hides_no_rejection(repository):
     assert repository(corrected, "--strict").status == 0
 
 
+def test_an_audit_warns_too(repository):
+    ran = repository(DEV | PROD | EXPORTER, "--strict", command="audit")
+    assert words(ran).count(WARNING) == 1
+    assert ran.status == 1
+    assert repository({}, command="audit").status == 0
+    assert WARNING not in words(repository({}, "--to", "1.38", command="audit"))
+
+
 def test_a_constraint_of_the_same_name_hides_none_either(repository):
     files = {
         "limits/prod/range.json": json.dumps(limit_range(default={"cpu": "1"}, max={"cpu": "1"})),
@@ -47,7 +55,8 @@ def test_a_constraint_of_the_same_name_hides_none_either(repository):
     ],
     ids=["it has an environment", "a common default", "it is listed with its constraints", "it is ignored"],
 )
-def test_near_misses(repository, files):
-    ran = repository(DEV | PROD | files)
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
+def test_near_misses(repository, files, command):
+    ran = repository(DEV | PROD | files, command=command)
     assert "alone reject it" not in words(ran)
     assert ran.status == 0, ran.out + ran.err

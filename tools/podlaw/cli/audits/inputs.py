@@ -21,6 +21,7 @@ from podlaw.cli.nodes.files import NodeFiles
 from podlaw.cli.output.text import write_errors
 from podlaw.fleet.files import COMPRESSED, SUFFIXES, parts
 from podlaw.fleet.nodes import SUMMARY, Node
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.decoder import ManifestError, decode_all, decode_file
 from podlaw.manifests.documents import Reader
 from podlaw.manifests.json_path import at, text_at
@@ -54,6 +55,8 @@ class Inputs:
     kubelet_configs: dict[Node, Any] = field(default_factory=dict)
     unit_nodes: dict[str, list[Any]] = field(default_factory=dict)
     """The Nodes of each unit of a repository, including shared ones."""
+    units_of_no_environment: list[Documents] = field(default_factory=list)
+    """The units with workloads that get the constraints of several environments at once."""
 
 
 def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
@@ -64,7 +67,9 @@ def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
     """
     collected = Inputs()
     aside = Reader("")  # records the files that are left out
-    repository_paths, rendered = read_repository(options)
+    repository_paths, documents = read_repository(options)
+    collected.units_of_no_environment.extend(unit for unit in documents.units if unit.possible_environments)
+    rendered = documents if repository_paths else Documents()
     for file in _find_plain_files(options.filename or (), repository_paths, folder, aside):
         collected.files.append((file, ""))
     collected.files.extend(export_units(rendered, folder))

@@ -38,7 +38,7 @@ _MAX_PLAIN_BYTES: Final = 16 * 1024 * 1024
 
 
 def read_repository(options: argparse.Namespace) -> tuple[Sequence[str], Documents]:
-    """Return the paths of ``-f`` that form a repository, and its units; both are empty if there is no repository."""
+    """Return the paths of ``-f`` that form a repository, if any do, and what had to be read to find that out."""
     paths = [path for path in map(Path, options.filename or ()) if path.is_dir() or path.suffix in SUFFIXES]
     may_have_units = any(path.is_dir() or path.name in MARKERS for path in paths)
     if options.nodes or not may_have_units:
@@ -54,7 +54,7 @@ def read_repository(options: argparse.Namespace) -> tuple[Sequence[str], Documen
     documents = _read_units(names, settings, options)
     if documents.summed_units or settings.exclude or any(map(is_deployer, documents.state.objects)):
         return names, documents
-    return (), Documents()
+    return (), documents
 
 
 def _list_files(path: Path) -> Sequence[Path]:
