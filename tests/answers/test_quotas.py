@@ -70,7 +70,7 @@ def test_the_claims_of_a_stateful_set_need_room(evaluate):
 def test_an_exceeded_quota_shrinks_no_pod(evaluate):
     ran = evaluate(USED + DEPLOYMENT)
     assert ran.status == 1
-    assert "The pod needs 1 of requests.cpu, but ResourceQuota team has only 500m left" in ran.out
+    assert "the pod needs 1 of requests.cpu, but ResourceQuota team has only 500m left" in words(ran)
     assert "Fix:" not in ran.out
 
 
