@@ -130,3 +130,18 @@ def test_the_usage_of_each_disk_decides_if_it_is_sent_as_advised(policy, used, m
     sent_summary["pods"].append(usage("new", **used))
     call.node.summary = json.dumps(sent_summary)
     assert evaluate(call, policy).verdict.on_node.eviction.evicted == evicted
+
+
+def test_the_advice_for_two_disks_says_where_the_victims_are_then(ask, policy):
+    advice = ask(15, disks(20, 90), priority=1).on_node.eviction.message
+    assert "assume no usage at all" in advice  # any assumption replaces the statistics of the Pod
+    assert "The node's report then names the Pods that go" in advice
+
+    call = request(15, disks(5, 90), priority=1, signal="nodefs.available")
+    call.node.ClearField("assumed_usage")
+    call.facets.append("nodeReport")
+    sent_summary = json.loads(call.node.summary)
+    sent_summary["pods"].append(usage("new", volumes={"data": 15 * GI}))
+    call.node.summary = json.dumps(sent_summary)
+    report = evaluate(call, policy).node_report
+    assert {one.object.name: one.eviction.evicted for one in report.pods}["a"] == YES
