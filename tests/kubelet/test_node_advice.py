@@ -42,6 +42,13 @@ def counts(du_output):
     return {folder: int(count) for count, folder in (line.split("\t") for line in du_output.splitlines())}
 
 
+def mount_points(text, df_output):
+    """Return where the disks are mounted whose size the report names."""
+    (size,) = re.findall(r"a disk of (\d+)", text)
+    disks = [line.split() for line in df_output.splitlines()[1:]]
+    return [disk[-1] for disk in disks if abs(int(re.match(r"\d+", disk[1])[0]) - int(size)) <= 1]
+
+
 @contextmanager
 def pressure(guest, condition, cause, remedy):
     guest.shell(cause)
@@ -100,18 +107,32 @@ class TestAfterAnEviction:
         guest.run_kubelet()
 
 
+@pytest.fixture(scope="class")
+def _disk_of_images(guest):
+    guest.run_containerd(f"mount -t ext4 /dev/vdc {IMAGES}")
+    free_inodes = int(guest.shell(f"stat -f -c %d {IMAGES}"))
+    of_images = {"imagefs.available": "100Mi", "imagefs.inodesFree": str(free_inodes - 2000)}
+    guest.run_kubelet(evictionHard=THRESHOLDS | of_images)
+    yield
+    if not guest.is_spoiled:
+        guest.run_containerd(f"umount {IMAGES}")
+        guest.run_kubelet()
+
+
+@pytest.mark.usefixtures("_disk_of_images")
 class TestDiskOfImages:
-    def test_the_commands_look_at_that_disk(self, guest):
-        guest.run_containerd(f"mount -t ext4 /dev/vdc {IMAGES}")
-        guest.run_kubelet(evictionHard=THRESHOLDS | {"imagefs.available": "100Mi"})
+    def test_disk_space(self, guest):
         fill = f"mkdir {IMAGES}/left-over; fallocate -l 200M {IMAGES}/left-over/f"
         with pressure(guest, "DiskPressure", fill, f"rm -r {IMAGES}/left-over"):
             text, outputs = advice(guest, "Node guest is short of disk space")
         assert "separate disk" in text
         assert counts(outputs["du"])[f"{IMAGES}/left-over"] >= 200 << 10
+        assert mount_points(text, outputs["df"]) == [IMAGES]
 
-        (size,) = re.findall(r"a disk of (\d+)", text)
-        disks = [line.split() for line in outputs["df"].splitlines()[1:]]
-        assert [disk[-1] for disk in disks if abs(int(re.match(r"\d+", disk[1])[0]) - int(size)) <= 1] == [IMAGES]
-        guest.run_containerd(f"umount {IMAGES}")
-        guest.run_kubelet()
+    def test_inodes(self, guest):
+        fill = f"mkdir {IMAGES}/left-over; cd {IMAGES}/left-over; seq 4000 | xargs touch"
+        with pressure(guest, "DiskPressure", fill, f"rm -r {IMAGES}/left-over"):
+            text, outputs = advice(guest, "Node guest is short of inodes")
+        assert "separate disk" in text
+        assert counts(outputs["du"])[f"{IMAGES}/left-over"] >= 4000
+        assert mount_points(text, outputs["df"]) == [IMAGES]
