@@ -32,7 +32,7 @@ def prepare_expected_calls(policy, in_use):
     (folder / "in-use").write_text(" ".join(sorted(in_use)))
     next(policy.compile())
 
-def prepare_rest(policies):
+def prepare_rest(policies, **options):
     while (folder / "hold").exists():
         (folder / "held").touch()
         time.sleep(0.01)

@@ -30,11 +30,11 @@ import time
 from podlaw.server import preparation
 from podlaw.webhook import view
 
-def prepare_rest(policies, prepare=preparation.prepare_rest):
+def prepare_rest(policies, prepare=preparation.prepare_rest, **options):
     while not pathlib.Path(__file__).with_name("go on").exists():
         time.sleep(0.01)
         yield "a step"
-    yield from prepare(policies)
+    yield from prepare(policies, **options)
 
 preparation.prepare_rest = prepare_rest
 view._VERSION_SECONDS = 0.1
