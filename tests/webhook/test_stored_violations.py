@@ -24,7 +24,7 @@ from tests.webhook.violators import (
     with_form,
 )
 
-SEED = int(os.environ.get("SEED", "1"))
+SEED = 1
 RULES = {
     "any": FORMS["any"][0],
     "any-minimum": {"when": f"any {ALL} where {MEMORY} < 8Gi"},
