@@ -1,4 +1,4 @@
-# One pull request a month for each language. The recorder is left out: its modules are those of a Kubernetes release.
+# One pull request a month for each language. The recorder and examples/go-test are left out: their modules are those of a Kubernetes release.
 version: 2
 updates:
 - package-ecosystem: pip
@@ -9,7 +9,7 @@ updates:
   - dependency-name: google-re2
   - dependency-name: cryptography
 - package-ecosystem: gomod
-  directories: [/clients/go, /clients/go-webhook]
+  directories: [/clients/go, /clients/go-webhook, /tests/go_client]
   schedule: {interval: monthly}
   groups: {go: {patterns: ["*"]}}
 - package-ecosystem: maven
