@@ -259,3 +259,22 @@ def test_a_workflow_has_its_stages(name, stages):
 def test_the_file_that_joins_each_third_exists():
     [file] = re.findall(r"--also=([\w/.]+)", (ROOT / "Makefile").read_text())
     assert (ROOT / "tests" / file).is_file()
+
+
+@pytest.mark.parametrize(("target", "folder"), [("long", "cli"), ("cluster", "webhook"), ("page", "page")])
+@pytest.mark.usefixtures("ci")
+def test_a_short_stage_gets_the_touched_files(target, folder):
+    for name in ("Makefile", "scripts/touched_tests.sh", "rules/policy.yaml"):
+        Path(name).parent.mkdir(exist_ok=True)
+        shutil.copy(ROOT / name, name)
+    edited, untouched = (Path("tests", folder, name) for name in ("test_edited.py", "test_untouched.py"))
+    edited.parent.mkdir(parents=True)
+    edited.touch()
+    untouched.touch()
+    commit()
+    edited.write_text("pass\n")
+
+    command = "make", "--dry-run", "--old-file=install", f"test-{target}", "PART=short"
+    recipe = subprocess.check_output(command, env={"PATH": os.environ["PATH"]}, text=True)
+    assert str(edited) in recipe
+    assert str(untouched) not in recipe

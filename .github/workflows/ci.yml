@@ -32,6 +32,8 @@ jobs:
     - uses: mamba-org/setup-micromamba@v3
       with:
         init-shell: none
+    - if: github.event_name == 'push' && !github.event.created && !github.event.forced # the change is all that was pushed
+      run: git update-ref refs/remotes/origin/main ${{ github.event.before }}
     - if: matrix.stage == 'long' # three successive seeds have all three thirds
       run: echo "SEED=$((3 * ${{ github.run_number }} + ${{ matrix.third }}))" >>"$GITHUB_ENV"
     - run: .ci/run ${{ matrix.stage }}
