@@ -134,7 +134,7 @@ def test_the_usage_of_each_disk_decides_if_it_is_sent_as_advised(policy, used, m
 
 def test_the_advice_for_two_disks_says_where_the_victims_are_then(ask, policy):
     advice = ask(15, disks(20, 90), priority=1).on_node.eviction.message
-    assert "assume no usage at all" in advice  # any assumption replaces the statistics of the Pod
+    assert "leave out the assumed usage" in advice  # any assumption replaces the statistics of the Pod
     assert "The node's report then names the Pods that go" in advice
 
     call = request(15, disks(5, 90), priority=1, signal="nodefs.available")

@@ -1043,9 +1043,9 @@ examples of:
     warns:
     - >-
       with the assumed usage, the node is short of disk space; the kubelet evicts default/a. Use another node, or make the Pod use less.
-      This assumes that the Pod writes to its volumes or logs, on the main disk (nodefs). To say what goes to each disk, assume no usage
-      at all, list its containers and volumes in the summary instead, and subtract their usage from what each disk has available. The
-      node's report then names the Pods that go
+      This assumes that the Pod writes to its volumes or logs, on the main disk (nodefs). To say what goes to each disk, leave out the
+      assumed usage, list its containers and volumes in the summary instead, and subtract their usage from what each disk has available.
+      The node's report then names the Pods that go
   assumed thresholds:
   - about: process IDs have no default
     question: outlook

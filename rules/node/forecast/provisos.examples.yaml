@@ -212,8 +212,8 @@ examples of:
     concludes:
       diskAssumption: >-
         This assumes that the Pod writes to the writable layers of its containers, on the separate disk of images (imagefs). To say what
-        goes to each disk, assume no usage at all, list its containers and volumes in the summary instead, and subtract their usage from
-        what each disk has available. The node's report then names the Pods that go
+        goes to each disk, leave out the assumed usage, list its containers and volumes in the summary instead, and subtract their usage
+        from what each disk has available. The node's report then names the Pods that go
   - about: both are
     question: outlook
     given:
@@ -227,8 +227,8 @@ examples of:
     concludes:
       diskAssumption: >-
         This assumes that the Pod writes everything to the main disk (nodefs), or everything to the separate disk of images (imagefs).
-        To say what goes to each disk, assume no usage at all, list its containers and volumes in the summary instead, and subtract their
-        usage from what each disk has available. The node's report then names the Pods that go
+        To say what goes to each disk, leave out the assumed usage, list its containers and volumes in the summary instead, and subtract
+        their usage from what each disk has available. The node's report then names the Pods that go
   - about: a neighbour goes
     question: outlook
     given:
@@ -246,9 +246,9 @@ examples of:
       diskInfo: {hasDedicatedImageFs: true}
     concludes:
       diskAssumption: >-
-        This assumes that the Pod writes to its volumes or logs, on the main disk (nodefs). To say what goes to each disk, assume no usage
-        at all, list its containers and volumes in the summary instead, and subtract their usage from what each disk has available. The
-        node's report then names the Pods that go
+        This assumes that the Pod writes to its volumes or logs, on the main disk (nodefs). To say what goes to each disk, leave out the
+        assumed usage, list its containers and volumes in the summary instead, and subtract their usage from what each disk has available.
+        The node's report then names the Pods that go
   - about: it would go anyway
     question: outlook
     given:
@@ -277,9 +277,9 @@ examples of:
       assumedUsage: {ephemeral-storage: "11"}
     concludes:
       diskAssumption: >-
-        This assumes that the Pod writes to its volumes or logs, on the main disk (nodefs). To say what goes to each disk, assume no usage
-        at all, list its containers and volumes in the summary instead, and subtract their usage from what each disk has available. The
-        node's report then names the Pods that go
+        This assumes that the Pod writes to its volumes or logs, on the main disk (nodefs). To say what goes to each disk, leave out the
+        assumed usage, list its containers and volumes in the summary instead, and subtract their usage from what each disk has available.
+        The node's report then names the Pods that go
   - about: the Pod writes nothing
     question: outlook
     given:
@@ -312,9 +312,9 @@ examples of:
       assumedUsage: {ephemeral-storage: "11"}
     concludes:
       diskAssumption: >-
-        This assumes that the Pod writes to its volumes or logs, on the main disk (nodefs). To say what goes to each disk, assume no usage
-        at all, list its containers and volumes in the summary instead, and subtract their usage from what each disk has available. The
-        node's report then names the Pods that go
+        This assumes that the Pod writes to its volumes or logs, on the main disk (nodefs). To say what goes to each disk, leave out the
+        assumed usage, list its containers and volumes in the summary instead, and subtract their usage from what each disk has available.
+        The node's report then names the Pods that go
   - about: it is not
     question: outlook
     given:

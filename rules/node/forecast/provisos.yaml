@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: provisos
-version: 0.1.1
+version: 0.1.2
 about: >-
   What the forecast of later-cycles.yaml depends on: why a victim is not certain, how much the cleanup has to free to save a Pod,
   and which of two disks the Pod is assumed to write to.
@@ -103,9 +103,9 @@ rules:
       assumedUsage: {ephemeral-storage: "11"}
     concludes:
       diskAssumption: >-
-        This assumes that the Pod writes to its volumes or logs, on the main disk (nodefs). To say what goes to each disk, assume no usage
-        at all, list its containers and volumes in the summary instead, and subtract their usage from what each disk has available. The
-        node's report then names the Pods that go
+        This assumes that the Pod writes to its volumes or logs, on the main disk (nodefs). To say what goes to each disk, leave out the
+        assumed usage, list its containers and volumes in the summary instead, and subtract their usage from what each disk has available.
+        The node's report then names the Pods that go
 
 internal: true
 define:
@@ -132,6 +132,6 @@ define:
         else "everything to the main disk (nodefs), or everything to the separate disk of images (imagefs)"
     is: >-
       if layout != "images" or disks is empty then ""
-      else "This assumes that the Pod writes " + target + ". To say what goes to each disk, assume no usage at all, list its containers "
-      + "and volumes in the summary instead, and subtract their usage from what each disk has available. "
+      else "This assumes that the Pod writes " + target + ". To say what goes to each disk, leave out the assumed usage, "
+      + "list its containers and volumes in the summary instead, and subtract their usage from what each disk has available. "
       + "The node's report then names the Pods that go"
