@@ -2,6 +2,7 @@
 
 import json
 import re
+import time
 from collections.abc import Iterator
 from contextlib import contextmanager
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
@@ -92,15 +93,16 @@ class FakeCluster:
         items = [{key: one[key] for key in one if key != "kind"} for one in self.items(plural, namespace)]
         return {"kind": f"{kind}List", "metadata": {"resourceVersion": str(len(self._events))}, "items": items}
 
-    def watch(self, plural: str, version: int) -> Iterator[Any]:
-        """Yield what happens after a version."""
+    def watch(self, plural: str, version: int, seconds: float) -> Iterator[Any]:
+        """Yield what happens after a version, for some seconds. The `clock` of a test does not shorten them."""
         if version < self._oldest:
             yield {"type": "ERROR", "object": {"code": 410, "message": "too old resource version"}}
             return
         watches = self._watches
-        while True:
+        end = time.perf_counter() + seconds
+        while (left := end - time.perf_counter()) > 0:
             with self._changed:
-                self._changed.wait_for(lambda at=version: len(self._events) > at or self._watches > watches)
+                self._changed.wait_for(lambda at=version: len(self._events) > at or self._watches > watches, left)
                 if self._watches > watches:
                     return
                 news, version = self._events[version:], len(self._events)
@@ -141,7 +143,8 @@ class _Handler(BaseHTTPRequestHandler):
             self.send_response(200)
             self.send_header("Transfer-Encoding", "chunked")
             self.end_headers()
-            for event in self.cluster.watch(url.path.rpartition("/")[2], int(query["resourceVersion"][0])):
+            version, seconds = int(query["resourceVersion"][0]), int(query["timeoutSeconds"][0])
+            for event in self.cluster.watch(url.path.rpartition("/")[2], version, seconds):
                 self._send(json.dumps(event).encode() + b"\n")
             self._send(b"")
 
