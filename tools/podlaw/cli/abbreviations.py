@@ -97,11 +97,21 @@ _ADDED_IN_0_5: Final = {"webhook": "ignore-mutator"}
 
 _ADDED_IN_0_7: Final = {"check": "renew-lock"}
 
+_ADDED_IN_0_10: Final = {"replay": "by-value"}
+
 
 def expanded(command: str, arguments: Iterable[str]) -> Iterator[str]:
     """Yield the arguments of a command, with each prefix of exactly one released option written in full."""
     options_by_release = []
-    for table in (_RELEASED_IN_0_1, _ADDED_IN_0_2, _ADDED_IN_0_3, _ADDED_IN_0_4, _ADDED_IN_0_5, _ADDED_IN_0_7):
+    for table in (
+        _RELEASED_IN_0_1,
+        _ADDED_IN_0_2,
+        _ADDED_IN_0_3,
+        _ADDED_IN_0_4,
+        _ADDED_IN_0_5,
+        _ADDED_IN_0_7,
+        _ADDED_IN_0_10,
+    ):
         options_by_release.append([f"--{name}" for name in table.get(command, "").split()])
 
     remaining = iter(arguments)
