@@ -2,7 +2,6 @@
 
 import json
 import re
-import textwrap
 
 import pytest
 
@@ -81,8 +80,8 @@ def test_following_the_hints_rejects_the_quota_instead_of_the_pod(tmp_path):
 
 
 def test_the_example_of_the_manual(podlaw, tmp_path):
-    (text,) = re.findall(r"    ruleset: quota-size\n(?:    .*\n)+", (ROOT / "docs/house-rules.md").read_text("utf-8"))
-    folder = write(tmp_path / "house", {"policy.yaml": MANIFEST, "quota.yaml": textwrap.dedent(text)})
+    (text,) = re.findall(r"ruleset: quota-size\n[^`]+", (ROOT / "docs/write-rules.md").read_text("utf-8"))
+    folder = write(tmp_path / "house", {"policy.yaml": MANIFEST, "quota.yaml": text})
     ran = podlaw("rules", "check", folder)
     assert "hint" not in ran.out
     assert ran.status == 0, ran.out

@@ -1,0 +1,51 @@
+"""The guide to a first rule works as printed."""
+
+import re
+import shlex
+import textwrap
+
+import pytest
+import yaml
+
+from tests.places import ROOT
+from tests.rule_folders import write
+
+PAGE = (ROOT / "docs" / "write-rules.md").read_text("utf-8")
+COMMANDS = re.findall(r"^ {4}\$ podlaw (.+)\n((?: {4}.*\n)+)", PAGE, re.MULTILINE)
+PARAMETERS, RULE, TESTS, *OTHER_RULES = re.findall("```yaml\n(.*?)```", PAGE, re.DOTALL)
+
+
+def run_as_printed(podlaw, command, output):
+    ran = podlaw(*shlex.split(command))
+    for part in textwrap.dedent(output).split("...\n"):
+        assert part in ran.out
+    return ran.status
+
+
+def set_parameters(file):
+    content = yaml.safe_load(file.read_bytes())
+    content["tables"]["parameters"] |= yaml.safe_load(PARAMETERS)
+    file.write_text(yaml.safe_dump(content, sort_keys=False))
+
+
+@pytest.mark.long
+def test_the_steps_work(podlaw, tmp_path, monkeypatch):
+    (tmp_path / "examples").symlink_to(ROOT / "examples")
+    monkeypatch.chdir(tmp_path)
+    init, *steps = COMMANDS
+    assert run_as_printed(podlaw, *init) == 0
+
+    folder = write(tmp_path / "my-rules", {"storage.yaml": RULE, "tests.yaml": TESTS})
+    set_parameters(folder / "parameters.yaml")
+    assert [run_as_printed(podlaw, *step) for step in steps] == [1, 0, 1, 0]
+
+    write(folder, {f"other-{number}.yaml": text for number, text in enumerate(OTHER_RULES)})
+    ran = podlaw("rules", "check", folder)
+    assert "hint" not in ran.out
+    assert ran.status == 0, ran.out
+
+
+def test_every_starter_rule_is_listed():
+    names = {file.stem for file in (ROOT / "tools/podlaw/cli/starter").glob("*.yaml")} - {"policy", "parameters"}
+    first_cells = re.findall(r"(?m)^\|(.*?)\|", PAGE.partition("## Starter rules")[2])
+    assert set(re.findall("`(.*?)`", "".join(first_cells))) == names
