@@ -27,6 +27,7 @@ _ESCAPED_MARK: Final = re.compile(rb"\\u00(?:3a|2d|[57]b)", re.IGNORECASE)
 _FOUR_DIGITS: Final = re.compile(rb"[0-9]{4}")
 _DIGITS_TO_ZEROS: Final = bytes.maketrans(b"123456789", b"0" * 9)
 _LONG_NUMBER: Final = b"0" * (MAX_DIGITS // 4)
+_EXPONENT: Final = re.compile(rb"e(?<=\de)[-+\d]+(?:[],}]|$)")
 
 
 def decode(data: bytes, plain_size: int = decoder.REQUEST.size) -> dict[str, Any]:
@@ -97,3 +98,14 @@ def encode(value: Any) -> bytes:
         return _encode(value)
     except TypeError:  # a number that is no integer
         return decoder.encode(value)
+
+
+def encode_like_python(value: Any) -> bytes:
+    """Return compact JSON whose finite floats are spelled as the module ``json`` spells them.
+
+    msgspec writes ``0.00001`` for ``1e-05``, and ``1e16`` for ``1e+16``, so such values take the slow way.
+    """
+    data = encode(value)
+    if b"0.0000" in data or _EXPONENT.search(data):
+        return decoder.encode(value)
+    return data

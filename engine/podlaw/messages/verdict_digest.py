@@ -72,8 +72,8 @@ def shown(value: Any) -> Any:
             if type(inner) is not str:
                 texts[name] = str(inner) if type(inner) is int else shown(inner)
         return texts
-    if isinstance(value, Mapping):
-        return {name: shown(inner) for name, inner in value.items()}
-    if isinstance(value, list | tuple):
+    if isinstance(value, int):
+        return str(value).lower()
+    if isinstance(value, (list, tuple)):
         return [*map(shown, value)]
-    return str(value).lower() if isinstance(value, bool) else str(value)
+    return shown(dict(value)) if isinstance(value, Mapping) else str(value)

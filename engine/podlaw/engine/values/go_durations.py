@@ -3,6 +3,7 @@
 import re
 from datetime import datetime
 from fractions import Fraction
+from functools import lru_cache
 from typing import Final
 
 _NANOSECOND: Final = 1
@@ -33,6 +34,7 @@ class DurationError(ValueError):
     """A text is not a duration; the message is Go's."""
 
 
+@lru_cache(8)  # each question about a node reads the same few settings
 def parse_duration(text: str) -> int:
     """Return the nanoseconds of a duration such as ``1h30m``.
 
