@@ -3,6 +3,7 @@
 import copy
 import http.client
 import json
+import re
 import ssl
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -52,7 +53,8 @@ class Asked:
                 return None
             assert status == 200, body
             found = json.loads(body)["response"]
-            return None if "podlaw did not check" in str(found.get("auditAnnotations")) else found
+            is_late = re.search("podlaw did not check|had time|no time", str(found.get("auditAnnotations")))
+            return None if is_late else found
 
         return wait_until(response)
 
@@ -97,11 +99,17 @@ def issue(authority: trustme.CA, folder: Path, name: str = "tls") -> None:
 
 @contextmanager
 def asked(
-    folder: Path, kubeconfig: Path, *options: object, authority: trustme.CA | None = None, clock: Clock | None = None
+    folder: Path,
+    kubeconfig: Path,
+    *options: object,
+    authority: trustme.CA | None = None,
+    clock: Clock | None = None,
+    is_patient: bool = False,
 ) -> Iterator[Asked]:
-    """Start a webhook for a cluster; its certificate is in the folder."""
+    """Start a webhook for a cluster; its certificate is in the folder. A patient one has time for every review."""
     authority = authority or trustme.CA()
     issue(authority, folder)
     files = ("--tls-cert", folder / "tls.crt", "--tls-key", folder / "tls.key", "--kubeconfig", kubeconfig)
-    with serving(*files, *options, command="webhook", clock=clock) as running:
+    module = "tests.webhook.patient" if is_patient else "podlaw"
+    with serving(*files, *options, command="webhook", clock=clock, module=module) as running:
         yield Asked(running, authority)

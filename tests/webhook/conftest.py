@@ -42,6 +42,6 @@ def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[FakeCluster]:
 
 @pytest.fixture(scope="package")
 def webhook(cluster: FakeCluster, tmp_path_factory: pytest.TempPathFactory) -> Iterator[Asked]:
-    with asked(tmp_path_factory.mktemp("webhook"), cluster.kubeconfig) as webhook:
+    with asked(tmp_path_factory.mktemp("webhook"), cluster.kubeconfig, is_patient=True) as webhook:
         wait_until(lambda: webhook.send("GET", "/readyz")[0] == 200)
         yield webhook

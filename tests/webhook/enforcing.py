@@ -28,7 +28,7 @@ def _without(label):
 
 class Enforcing(Cluster):
     @contextmanager
-    def running(self, *options, mutating=False):
+    def running(self, *options, mutating=False, is_patient=False):
         """Run the webhook with its shipped configurations."""
         validating = configuration(f"https://{self.address}/review", self.authority)
         defaults = yaml.safe_load((ROOT / "deploy/webhook-defaults/defaults.yaml").read_text("utf-8"))
@@ -36,13 +36,11 @@ class Enforcing(Cluster):
         defaults["webhooks"][0]["clientConfig"] = validating["webhooks"][0]["clientConfig"] | {"url": url}
         configurations = [validating, defaults] if mutating else [validating]
         for value in configurations:
-            value["webhooks"][0] |= {
-                "failurePolicy": "Fail",
-                "timeoutSeconds": 30,
-                "objectSelector": _without(UNREVIEWED),
-            }
+            value["webhooks"][0] |= {"failurePolicy": "Fail", "objectSelector": _without(UNREVIEWED)}
+            for entry in value["webhooks"]:
+                entry["timeoutSeconds"] = 30
         defaults["webhooks"][0]["namespaceSelector"]["matchExpressions"] += _without(NO_DEFAULTS)["matchExpressions"]
-        with self.webhook(*options) as webhook:
+        with self.webhook(*options, is_patient=is_patient) as webhook:
             self.server.apply(*configurations)
             try:
                 yield webhook

@@ -52,10 +52,16 @@ class Cluster:
         self.server.apply(webhook)
 
     @contextmanager
-    def webhook(self, *options: object) -> Iterator[Asked]:
+    def webhook(self, *options: object, is_patient: bool = False) -> Iterator[Asked]:
         """Run the webhook; it is killed at the end."""
         with asked(
-            self.folder, self.kubeconfig, "--listen", self.address, *options, authority=self.authority
+            self.folder,
+            self.kubeconfig,
+            "--listen",
+            self.address,
+            *options,
+            authority=self.authority,
+            is_patient=is_patient,
         ) as webhook:
             wait_until(lambda: webhook.send("GET", "/readyz")[0] == 200)
             yield webhook

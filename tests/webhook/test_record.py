@@ -42,7 +42,10 @@ def test_the_decision_log_has_what_decided_and_replays(tmp_path, podlaw):
     objects = namespace(**{"podlaw.dev/mode": "off"}), limit_range(max={"cpu": "1"})
     options = ("--rules", HOUSE, "--decision-log", file, "--default-mode=deny", "--ignore-looser-labels")
     values = (pod(), deployment(), deployment(container(limits={"memory": "1Gi"})))
-    with fake_cluster(tmp_path, *objects) as cluster, asked(tmp_path, cluster.kubeconfig, *options) as webhook:
+    with (
+        fake_cluster(tmp_path, *objects) as cluster,
+        asked(tmp_path, cluster.kubeconfig, *options, is_patient=True) as webhook,
+    ):
         wait_until(lambda: webhook.send("GET", "/readyz")[0] == 200)
         assert [webhook.review(review_of(value))["allowed"] for value in values] == [False, False, True]
         wait_until(lambda: file.read_text().count("\n") >= len(values))
