@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: statistics
-version: 0.4.1
+version: 0.4.2
 about: >-
   Warnings about statistics that belong to no Pod, and about Pods that have none. `summaryEntry` in pods.yaml says how the two are
   matched.
@@ -12,24 +12,24 @@ rules:
   let:
     problem: >-
       if entry.name is empty and entry.uid is empty
-      then message "an entry are not used: pods[{entry.position}].podRef.name is missing in the summary"
-      else message "Pod {quoted(entry.name)} (namespace {quoted(entry.namespace)}, UID {quoted(entry.uid)}) are not used:
-      they match no Pod, or a later entry replaces them"
-  warn: the statistics of {problem}
+      then message "an entry of the summary, because pods[{entry.position}].podRef.name is missing"
+      else message "the statistics of Pod {quoted(entry.name)} (namespace {quoted(entry.namespace)}, UID {quoted(entry.uid)}), because
+      they match no Pod in the input, or the summary lists that Pod again"
+  warn: podlaw ignores {problem}
   explain: {at: 'message "summary.pods[{entry.position}].podRef"'}
   examples:
   - about: another UID is another Pod, whatever its name
     given: {first: {}, statistics: {podRef: {name: web, uid: old}}}
-    warns: ['the statistics of Pod "web" (namespace "", UID "old") are not used: they match no Pod, or a later entry replaces them']
+    warns: ['podlaw ignores the statistics of Pod "web" (namespace "", UID "old"), because they match no Pod in the input, or the summary lists that Pod again']
   - about: two Pods that share their statistics use no second entry
     given: {first: {}, second: {metadata: {name: api, uid: web}}, summary: {pods: [{podRef: {uid: web}}, {podRef: {uid: old}}]}}
-    warns: ['the statistics of Pod "" (namespace "", UID "old") are not used: they match no Pod, or a later entry replaces them']
+    warns: ['podlaw ignores the statistics of Pod "" (namespace "", UID "old"), because they match no Pod in the input, or the summary lists that Pod again']
   - about: an entry that names no Pod belongs to none of several
     given: {nodePods: [{metadata: {name: web}}, {metadata: {name: api}}], summary: {pods: [{podRef: {}}]}}
-    warns: ["the statistics of an entry are not used: pods[0].podRef.name is missing in the summary"]
+    warns: ["podlaw ignores an entry of the summary, because pods[0].podRef.name is missing"]
   - {about: but to a single one, given: {nodePods: [{metadata: {name: web}}], summary: {pods: [{podRef: {}}]}}, silent: true}
   - given: {nodePods: [{metadata: {name: web}}], summary: {pods: [{podRef: {name: api}}]}}
-    warns: ['the statistics of Pod "api" (namespace "", UID "") are not used: they match no Pod, or a later entry replaces them']
+    warns: ['podlaw ignores the statistics of Pod "api" (namespace "", UID ""), because they match no Pod in the input, or the summary lists that Pod again']
   - {about: matched by UID, given: {first: {}, statistics: {}}, silent: true}
   - {about: by name if the entry has no UID, given: {first: {}, statistics: {podRef: {name: web, namespace: default}}}, silent: true}
   - {about: or if the Pod has none, given: {first: {metadata: {name: web}}, statistics: {podRef: {name: web, uid: u}}}, silent: true}
