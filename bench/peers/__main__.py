@@ -1,6 +1,11 @@
 """Compares `podlaw serve` with OPA and Cerbos, if they are on the PATH, and prints a table in Markdown.
 
-It needs Go for the load generator. bench/README.md describes the method.
+It needs Go for the load generator. The peers must first agree with podlaw on 300 Pods of each fleet, and on w1 to w3,
+which have 1, 3 and 20 containers under 1, 2 and 3 LimitRanges.
+
+Then the services take turns on cores that they share with the load generator. Each caller waits for its answer, and
+batches have 50 Pods, from four callers. Rounds are measured after 1 s of warm-up. For replicas (w4), an extra round
+fills podlaw's cache; the peers have none. For unique Pods (w5), podlaw starts anew each time.
 """
 
 import argparse
