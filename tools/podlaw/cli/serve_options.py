@@ -19,7 +19,7 @@ def listen(parser: argparse.ArgumentParser, default: str) -> None:
         metavar="ADDR",
         type=options.text,
         default=default,
-        help="host:port; port 0 takes a free one, which the first line of output names (default: %(default)s)",
+        help="host:port; with port 0, the server picks a free port and prints it (default: %(default)s)",
     )
 
 
@@ -31,22 +31,21 @@ def workers(parser: options.Options) -> None:
         metavar="N",
         type=options.whole(1, _MAX_WORKERS),
         default=_usable_cores(),
-        help="how many processes evaluate (default: one for each core, here %(default)d)",
+        help="the number of worker processes (default: one for each core, here %(default)d)",
     )
     parser.add_argument(
         "--waiting",
         metavar="N",
         type=options.whole(1, _MAX_WAITING),
         default=128,
-        help="how many calls can wait for them; the rest is rejected as RESOURCE_EXHAUSTED (default: %(default)d)",
+        help="how many calls can wait for a worker; further calls fail with RESOURCE_EXHAUSTED (default: %(default)d)",
     )
     parser.add_argument(
         "--remember",
         metavar="MIB",
         type=options.whole(0, _MAX_CACHE_MIB),
         default=16,
-        help="how much each process remembers of answers and of nodes, so that it evaluates them once "
-        "(default: %(default)d; 0 for none)",
+        help="the size of each process's cache of answers and nodes (default: %(default)d; 0 turns it off)",
     )
 
 
@@ -73,15 +72,16 @@ def decision_log(parser: options.Options) -> None:
         "--decision-log",
         metavar="FILE",
         type=options.path,
-        help="write requests and answers to this file (- for standard output), for `podlaw cases replay`; "
-        "what no rule can read is masked",
+        help="write requests and answers to this file (- for standard output), for `podlaw cases replay`; values that"
+        " no rule can read are masked",
     )
     parser.add_argument(
         "--decision-log-size",
         metavar="MIB",
         type=options.whole(1),
         default=100,
-        help="how large FILE can become; it is then renamed to FILE.1, which is replaced (default: %(default)d)",
+        help="rename the decision log to FILE.1 when it reaches this size, replacing an older FILE.1 (default: "
+        "%(default)d)",
     )
     parser.add_argument(
         "--decision-log-sample",
@@ -94,9 +94,7 @@ def decision_log(parser: options.Options) -> None:
 
 def locked(parser: options.Options) -> None:
     """Add the option that rejects rules which differ from their lock file."""
-    parser.add_argument(
-        "--locked", action="store_true", help="load only rules that match their policy.lock, at the start and later"
-    )
+    parser.add_argument("--locked", action="store_true", help="load and reload only rules that match their policy.lock")
 
 
 def certificate(parser: options.Options, *, required: bool = False) -> None:
@@ -112,15 +110,15 @@ def stop(parser: options.Options) -> None:
         metavar="SECONDS",
         type=options.seconds,
         default=0.0,
-        help="how long to take new calls after SIGTERM, while health checks already fail: as long as your load "
-        "balancer needs to notice (default: %(default)g)",
+        help="how long to keep accepting calls after SIGTERM, so that load balancers can notice the failing health "
+        "checks (default: %(default)g)",
     )
     parser.add_argument(
         "--grace",
         metavar="SECONDS",
         type=options.seconds,
         default=10.0,
-        help="how long running calls may then take to finish (default: %(default)g)",
+        help="how long running calls may take to finish after --delay (default: %(default)g)",
     )
 
 

@@ -14,7 +14,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 COMMAND: Final = Command(
     "answer",
-    "answer cases from standard input, as a program for `replay`",
+    "answer cases from standard input, for `replay --program`",
     add_arguments,
     ("podlaw cases answer < requests.jsonl", "podlaw cases answer --rules my-rules/ < requests.jsonl"),
 )

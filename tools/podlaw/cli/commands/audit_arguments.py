@@ -9,13 +9,13 @@ from podlaw.cli.command import Command
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments to the parser."""
-    options.filename(parser, required=False, what="objects of clusters, also .jsonl, .gz and .zst")
+    options.filename(parser, required=False, what="the output of `kubectl get`, also as .jsonl, .gz or .zst")
     for name, metavar, what in (
         ("context", "NAME", "read this context of the kubeconfig; can be repeated"),
         (
             "limit-ranges",
             "FILE",
-            "compare with these LimitRanges; they are added, or replace those with their names",
+            "show what changes if you apply these LimitRanges; each replaces an existing one with the same name",
         ),
     ):
         parser.add_argument(
@@ -35,7 +35,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         metavar="DIR",
         action="append",
         type=options.policy,
-        help="the rules folder; a second one is compared with the first",
+        help="the rules folder; give the option twice to compare two folders",
     )
     options.minors(parser, is_required=False)
     options.kubernetes(parser, "the Kubernetes version (default: that of the cluster or its newest Node, or 1.35)")
@@ -44,7 +44,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         metavar="FILE",
         nargs="*",
         type=options.text,
-        help="also ask about nodes: what their kubelets answer at /stats/summary (default: read it from the clusters)",
+        help="also check the nodes, using these saved responses of /stats/summary (without files: read them from the "
+        "clusters)",
     )
     parser.add_argument(
         "--processes",
@@ -62,7 +63,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 COMMAND: Final = Command(
     "audit",
-    "ask about everything that runs, or what a change does",
+    "check all workloads of a cluster, or preview a change",
     add_arguments,
     (
         "podlaw audit -f cluster.json",

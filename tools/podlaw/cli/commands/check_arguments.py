@@ -11,12 +11,14 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments to the parser."""
     options.folder(parser)
     lock = parser.add_mutually_exclusive_group()
-    lock.add_argument("--lock", action="store_true", help="record the versions and their meaning in policy.lock")
+    lock.add_argument("--lock", action="store_true", help="record the current rules and their versions in policy.lock")
     lock.add_argument(
         "--locked", action="store_true", help="for CI: fail if rules or versions differ from those in policy.lock"
     )
     lock.add_argument(
-        "--renew-lock", action="store_true", help="after an upgrade of podlaw: like --lock, but no version has to rise"
+        "--renew-lock",
+        action="store_true",
+        help="rewrite policy.lock after an upgrade of podlaw, without requiring higher versions",
     )
 
 

@@ -25,7 +25,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--orders",
         action="store_true",
-        help="try every order of several LimitRanges (at most 5), and each first rejection",
+        help="show the result for every order in which Kubernetes can apply the LimitRanges (at most 5 of them)",
     )
 
 

@@ -18,13 +18,14 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "--within",
         type=options.whole(0, 36500),
         metavar="DAYS",
-        help="only those that end within DAYS or have ended; the exit status is then 1 if there is one",
+        help="list only the exceptions that have expired or will expire within DAYS days, and exit with status 1 if "
+        "there are any",
     )
 
 
 COMMAND: Final = Command(
     "exceptions",
-    "list exceptions from rules, and when they end",
+    "list the exceptions to your rules, and when they expire",
     add_arguments,
     (
         "podlaw rules exceptions --rules my-rules/ --within 30",

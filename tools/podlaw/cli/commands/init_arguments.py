@@ -25,11 +25,13 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         nargs="+",
         type=options.text,
         default=[],
-        help="only these rules, switched on (default: all that do nothing until you give them a value); "
-        "rules/README.md lists them",
+        help="add only these starter rules, and turn them on; docs/write-rules.md lists them (default: add the rules "
+        "that stay off until you give them a value)",
     )
     parser.add_argument(
-        "--with-defaults", action="store_true", help="also the rules that set values; they need a mutating webhook"
+        "--with-defaults",
+        action="store_true",
+        help="also add the rules that set defaults; they need a mutating webhook",
     )
     parser.add_argument(
         "--schemas", action="store_true", help="only write or update the schemas for editors in FOLDER/.schemas"

@@ -18,12 +18,10 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "--equivalent",
         metavar="FILE",
         type=options.path,
-        help=f"mutants that answer as the policy does, with reasons (default: {options.EQUIVALENT_FILE} of the rules)",
+        help=f"a list of mutants that change no result, with reasons (default: {options.EQUIVALENT_FILE} of the rules)",
     )
-    parser.add_argument(
-        "--only", metavar="RULESET", type=options.text, nargs="+", help="only mutants of these rule sets"
-    )
-    options.shard(parser, "only part I of N")
+    parser.add_argument("--only", metavar="RULESET", type=options.text, nargs="+", help="change only these rule sets")
+    options.shard(parser, "split the mutants into N parts, and run only part I")
     parser.add_argument(
         "--processes",
         metavar="N",
@@ -36,7 +34,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         metavar="PERCENT",
         type=options.percent,
         default=100.0,
-        help="the least score that passes (default: %(default)g)",
+        help="fail if the score is below this value (default: %(default)g)",
     )
     parser.add_argument("--all", action="store_true", help="show every mutant and the test that killed it")
     options.output(parser, "text", "json")

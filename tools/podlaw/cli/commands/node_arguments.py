@@ -7,7 +7,7 @@ from podlaw.cli import options
 from podlaw.cli.command import Command
 
 _TYPED_FILES: Final = """\
-without a cluster, type the --summary. This node is short of memory:
+without a cluster, write the --summary yourself. This node is short of memory:
   node:
     memory: {availableBytes: 92Mi, workingSetBytes: 8100Mi}
     fs: &disk
@@ -29,7 +29,7 @@ without a cluster, type the --summary. This node is short of memory:
     memory: {workingSetBytes: 900Mi}
     ephemeral-storage: {usedBytes: 1Gi}
     containers: [{name: app, rootfs: {usedBytes: 1Gi}, logs: {usedBytes: 0}}]
-for only the eviction order and storage limits, leave out the part `node`.
+if you need only the eviction order and storage limits, leave out `node`.
 
 this --node gives the OOM scores:
   kind: Node
@@ -46,14 +46,15 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         metavar="NODE",
         nargs="?",
         type=options.text,
-        help="a node of the cluster, instead of files; or `simulate`: step through the observations of --steps",
+        help="the name of a node to read from the cluster, or `simulate` to follow a node through the observations in"
+        " --steps",
     )
     options.cluster(parser)
     for name, what in (
         ("--node", "the Node, as `kubectl get node NAME -o json` prints it"),
-        ("--pods", "the Pods on it, as `kubectl get pods -o json` prints them"),
-        ("--summary", "what the kubelet answers at /stats/summary, or the usage that you type (see below)"),
-        ("--kubelet-config", "the kubelet's configuration, or what it answers at /configz"),
+        ("--pods", "the node's Pods, as `kubectl get pods -o json` prints them"),
+        ("--summary", "the kubelet's response at /stats/summary, or statistics that you write yourself (see below)"),
+        ("--kubelet-config", "the kubelet's configuration file, or its response at /configz"),
         ("--pod", "new Pods or workloads to try on the node"),
         ("--limit-ranges", "the LimitRanges of the new Pod's namespace"),
         ("--steps", "for simulate: observations, each with `at` (such as 30s) and `summary`"),
@@ -68,7 +69,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "--signal",
         metavar="SIGNAL",
         type=options.text,
-        help="explain every place in the eviction order for this signal",
+        help="explain the whole eviction order for this signal",
     )
     parser.add_argument(
         "-v", "--verbose", action="store_true", help="also show the tables of all Pods, containers and signals"
@@ -76,8 +77,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--layout",
         choices=tuple(options.LAYOUTS),
-        help="file systems: one for all, one of images and containers, one split off for images "
-        "(default: as the summary shows)",
+        help="the node's disks: `one` has a single disk, `images` has a separate disk for images and "
+        "containers, and `split` has a separate disk for images only (default: inferred from the summary)",
     )
     options.kubernetes(parser, "the Kubernetes version (default: that of the cluster and the Node, or 1.35)")
     options.output(parser, "text", "json", "html")

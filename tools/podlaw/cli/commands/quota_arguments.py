@@ -10,7 +10,7 @@ from podlaw.cli.command import Command
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments to the parser."""
     options.manifests(parser)
-    options.strict(parser, "fail if the amounts leave something out, or do not suffice")
+    options.strict(parser, "fail if some usage is unknown, or if a problem remains under the suggested quotas")
     options.output(parser, "text", "json", "yaml")
     parser.add_argument(
         "--nodes", metavar="N", type=options.whole(1, 1_000_000), help="how many nodes run a Pod of each DaemonSet"

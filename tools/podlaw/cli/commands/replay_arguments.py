@@ -46,13 +46,13 @@ def _add_selection_options(parser: argparse.ArgumentParser) -> None:
         parser.add_argument(f"--{name}", metavar=metavar, action=options.StoreGiven, default="", help=text)
     for name, text in (
         ("tags", "only cases with one of these tags, separated by commas"),
-        ("exclude-tags", "no cases with one of these tags"),
+        ("exclude-tags", "skip cases with one of these tags"),
     ):
         parser.add_argument(f"--{name}", metavar="TAGS", type=_parse_list, action="extend", default=[], help=text)
     parser.add_argument(
-        "--by-value", action="store_true", help="compare amounts by value, so that 1024Mi and 1073741824 match 1Gi"
+        "--by-value", action="store_true", help="compare quantities by value, so that 1024Mi and 1073741824 match 1Gi"
     )
-    options.shard(parser, "only part I of N, by the ids alone")
+    options.shard(parser, "split the cases into N parts by their ids, and run only part I")
 
 
 def _add_report_options(parser: argparse.ArgumentParser) -> None:
@@ -63,7 +63,8 @@ def _add_report_options(parser: argparse.ArgumentParser) -> None:
         "--expected-failures",
         metavar="FILE",
         type=options.path,
-        help="ids of cases that fail, one per line: they count as passed, and one that passes fails the run",
+        help="a file with the ids of cases that are known to fail, one per line; the run ignores these failures, but "
+        "fails if such a case passes",
     )
     options.junit(parser)
 
@@ -71,14 +72,17 @@ def _add_report_options(parser: argparse.ArgumentParser) -> None:
 def _add_target_options(parser: argparse.ArgumentParser) -> None:
     program = parser.add_argument_group("another implementation")
     program.add_argument(
-        "--program", metavar="COMMAND", type=_check_command, help="ask a program like `podlaw cases answer`"
+        "--program",
+        metavar="COMMAND",
+        type=_check_command,
+        help="test this program, which must read and answer cases as `podlaw cases answer` does",
     )
     program.add_argument(
         "--timeout",
         metavar="SECONDS",
         type=options.number(0.01, 3600),
         default=30,
-        help="its time for each case (default: %(default)d)",
+        help="how long the program may take for each case (default: %(default)d)",
     )
 
     cluster = parser.add_argument_group("a cluster, through dry runs")

@@ -14,7 +14,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.epilog = f"{parser.epilog}\n\n{_EXIT}"
     for name in ("old", "new"):
         parser.add_argument(
-            name, metavar=name.upper(), type=options.policy, help="a rules folder, or `shipped` for podlaw's own rules"
+            name, metavar=name.upper(), type=options.policy, help="a rules folder, or `shipped` for the built-in rules"
         )
     supplied = parser.add_mutually_exclusive_group()
     options.filename(supplied, required=False)
@@ -23,7 +23,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     )
     options.context(supplied, "no cluster")
     options.kubeconfig(parser)
-    options.namespace(parser, "default; of a cluster, all of them")
+    options.namespace(parser, '"default"; when reading a cluster, all namespaces')
     options.kubernetes(parser, "the Kubernetes version (default: 1.35)")
     options.config(parser)
     options.user(parser)
@@ -33,7 +33,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 COMMAND: Final = Command(
     "diff",
-    "show which rules differ, and for which objects the answer does",
+    "compare two rules folders, and show the affected objects",
     add_arguments,
     ("podlaw rules diff shipped my-rules/", "podlaw rules diff old/ new/ -f manifests/"),
 )

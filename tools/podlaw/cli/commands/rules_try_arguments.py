@@ -39,7 +39,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 COMMAND: Final = Command(
     "try",
-    "show what an expression gives for your manifests",
+    "evaluate an expression on your manifests",
     add_arguments,
     (
         "podlaw rules try pod.effectiveRequests -f pod.yaml limits.yaml",

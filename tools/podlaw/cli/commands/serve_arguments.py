@@ -30,7 +30,7 @@ def _add_rule_options(parser: argparse.ArgumentParser) -> None:
         type=options.path,
         action="append",
         default=[],
-        help="another version of the policy, for callers that ask for it; can be repeated",
+        help="also serve this rules folder, to callers that ask for its policy version; can be repeated",
     )
     serve_options.locked(parser)
 
@@ -52,7 +52,7 @@ def _add_deadline_options(parser: options.Options) -> None:
         metavar="SECONDS",
         type=options.seconds,
         default=1.0,
-        help="how long an answer may take if the client sets no deadline (default: %(default)g)",
+        help="the time limit of a call without a deadline (default: %(default)g)",
     )
     parser.add_argument(
         "--max-seconds",
@@ -60,7 +60,7 @@ def _add_deadline_options(parser: options.Options) -> None:
         metavar="SECONDS",
         type=options.seconds,
         default=30.0,
-        help="how long an answer may take if the client allows more (default: %(default)g)",
+        help="the time limit of any call, even one with a longer deadline (default: %(default)g)",
     )
 
 
@@ -70,7 +70,7 @@ def _add_access_options(parser: options.Options) -> None:
         "--client-ca",
         metavar="FILE",
         type=options.path,
-        help="clients must have a certificate that one of these authorities signed",
+        help="require a client certificate signed by one of the certificate authorities in this file",
     )
     parser.add_argument(
         "--client",
@@ -84,12 +84,13 @@ def _add_access_options(parser: options.Options) -> None:
         "--token-file",
         metavar="FILE",
         type=options.path,
-        help="clients must send a token of this file, which has a name and a token on each line",
+        help="require one of the tokens in this file, which has a name and a token on each line",
     )
     parser.add_argument(
         "--insecure",
         action="store_true",
-        help="listen on an address that other machines reach, although anyone there can call, or read tokens",
+        help="allow listening on the network without authentication or TLS; anyone there can then call the server, or"
+        " read tokens in transit",
     )
 
 

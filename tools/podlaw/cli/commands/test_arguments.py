@@ -21,15 +21,15 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--coverage",
         action="store_true",
-        help="show the rules, cases and sides of comparisons that no example, test or case tried",
+        help="show the rules, branches and sides of comparisons that no example, test or recorded case covers",
     )
-    options.cases(parser, "recorded cases that count for the coverage, too")
+    options.cases(parser, "also include these recorded cases in the coverage")
     parser.add_argument(
         "--least",
         metavar="PERCENT",
         type=options.percent,
         default=0.0,
-        help="with --coverage: exit 1 below it (default: %(default)g)",
+        help="with --coverage, fail if the coverage is below this value (default: %(default)g)",
     )
 
 

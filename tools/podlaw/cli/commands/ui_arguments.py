@@ -14,11 +14,11 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "--listen",
         metavar="ADDR",
         type=options.text,
-        help="host:port (default: a port of this machine that only its own programs reach)",
+        help="host:port (default: a port on 127.0.0.1)",
     )
     parser.add_argument("--no-browser", action="store_true", help="only print the address")
     parser.add_argument(
-        "--insecure", action="store_true", help="listen on an address that other machines reach, without a password"
+        "--insecure", action="store_true", help="allow other machines to open the page, without a password"
     )
 
 

@@ -22,7 +22,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 COMMAND: Final = Command(
     "upgrade",
-    "show what an upgrade of Kubernetes changes for them",
+    "show how a Kubernetes upgrade affects your manifests",
     add_arguments,
     ("podlaw upgrade --from 1.35 --to 1.37 -f manifests/", "podlaw upgrade --to 1.36 -f pod.yaml -o json"),
 )

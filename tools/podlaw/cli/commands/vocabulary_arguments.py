@@ -9,7 +9,7 @@ from podlaw.cli.command import Command
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments to the parser."""
-    what = "list only the words that have this in their name, place or meaning"
+    what = "list only the words with this text in their name, location or description"
     parser.add_argument("word", metavar="WORD", nargs="?", type=options.text, help=what)
     options.rules(parser)
 

@@ -20,15 +20,15 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument(
         "--ignore-looser-labels",
         action="store_true",
-        help="let that label choose a stricter mode than the default, but no looser one",
+        help="ignore a podlaw.dev/mode label that is less strict than the default mode",
     )
     parser.add_argument(
         "--ignore-mutator",
         action="append",
         default=[],
         metavar="NAME",
-        help="a mutating webhook or admission policy that changes no amount or image, and so excuses no workload "
-        "under deny; can be repeated",
+        help="a mutating webhook or admission policy that changes no request, limit or image; unless you list it, "
+        "deny mode only warns about workloads whose Pods it might fix; can be repeated",
     )
     serve_options.listen(parser, "127.0.0.1:8443")
     serve_options.certificate(parser, required=True)

@@ -13,7 +13,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "names",
         metavar="KIND/NAME",
         nargs="*",
-        help="workloads, Pods, claims, custom resources or one node, as kubectl names them (default: all workloads)",
+        help="workloads, Pods, PVCs, custom resources or one node, as kubectl names them (default: all workloads)",
     )
     options.filename(parser, required=False)
     options.cluster(parser)
@@ -21,7 +21,9 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     options.namespace(where, "that of the context")
     where.add_argument("-A", "--all-namespaces", action="store_true", help="read all namespaces")
     parser.add_argument(
-        "--dry-run", action="store_true", help="also send each Pod and claim with dryRun=All, which stores nothing"
+        "--dry-run",
+        action="store_true",
+        help="also send each Pod and PVC to the API server with dryRun=All, which stores nothing",
     )
     options.where(parser)
     options.kubernetes(parser, "the Kubernetes version (default: that of the cluster)")
