@@ -25,7 +25,7 @@ HEAD = f"""# API reference
 Generated from the comments in `proto/` by `make proto`. Do not edit.
 The typed objects of `podlaw.core.v1` have the fields of Kubernetes, and [core.proto]({CORE}) describes them.
 """
-_MEANINGS = re.compile(r"these meanings:\n\n(?:\|.*\n)+")  # the manual has this table on a page of its own
+_MEANINGS = re.compile(r"(?s)these meanings:\n.*?(?=\nFor a Deployment)")  # the manual has them on a page of their own
 _INTERNAL = " Internal."
 _MESSAGE, _FIELD, _ENUM, _VALUE, _SERVICE, _METHOD = 4, 2, 5, 2, 6, 2  # numbers of fields in descriptor.proto
 

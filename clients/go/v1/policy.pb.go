@@ -1,6 +1,7 @@
-// The API of podlaw. You send a pod or a claim; podlaw returns what Kubernetes would do with its resources, and why.
+// The API of podlaw. You send a Pod or a PersistentVolumeClaim (PVC), and podlaw returns what Kubernetes would do with
+// its resources, and why.
 //
-// The main call is Evaluate(Pod, LimitRanges, NodeState). As JSON, with the texts of files shortened:
+// The main call is Evaluate(Pod, LimitRanges, NodeState). This is a request as JSON, with the objects shortened:
 //
 //     {
 //       "pod": {"text": "kind: Pod ..."},
@@ -15,7 +16,8 @@
 //       "facets": ["onNode"]
 //     }
 //
-// Read `outcome` first, then `verdict.findings` and `verdict.on_node`. A part of the answer:
+// Read `outcome` first, then `verdict.findings` and `verdict.on_node`. JSON can spell a field as `onNode` or `on_node`,
+// depending on your client, but the facet is always "onNode". This is a part of the response:
 //
 //     {
 //       "outcome": "ADMISSION_ADMITTED",
@@ -30,52 +32,76 @@
 //       }
 //     }
 //
-// Three fields answer with a yes or a no. Each holds for the input as it was sent, and later releases keep these meanings:
+// The fields `outcome`, `fits` and `evicted` apply to the input as you sent it, and later releases keep these meanings:
 //
-// | field | yes | no | neither |
-// |---|---|---|---|
-// | `outcome` | `ADMITTED`: the rules accept the object, under the LimitRanges and ResourceQuotas that you sent. The state of the node plays no part. | `REJECTED`: a rule rejects it. | `NOT_CHECKED`: an input that you did not send, or that cannot be read, could get it rejected. |
-// | `fits` | `YES`: the Node has enough resources for the Pod's requests, and nothing in the input reports an obstacle. A missing condition is not an obstacle. Selectors, affinity and ports do not count. | `NO`: a resource is insufficient, or node pressure keeps the Pod away. The scheduler may still make room by preempting other Pods. | `UNKNOWN`: the Node is cordoned, is not Ready or has a taint that the Pod does not tolerate, or an input is missing. |
-// | `evicted` | `YES`: the input shows that the kubelet evicts the Pod, for its storage limits or for any signal. An OOM kill is not an eviction. | `NO`: the Pod is within its storage limits, and node pressure spares it. With a `signal`, only the figures of that signal are needed. If the Node reports `DiskPressure` as False, podlaw needs no disk figures of the node, unless you assume a storage usage. The same goes for the other conditions. | `UNKNOWN`: a needed figure is missing, or the input shows pressure that may or may not reach the Pod. |
+// | `outcome` | meaning |
+// |---|---|
+// | `ADMITTED` | The rules accept the object, under the LimitRanges and ResourceQuotas that you sent. The state of the node plays no part. |
+// | `REJECTED` | A rule rejects the object. |
+// | `NOT_CHECKED` | An input is missing or unreadable, and that input could get the object rejected. |
+//
+// | `fit.fits` | meaning |
+// |---|---|
+// | `YES` | The Node has enough free resources for the Pod's requests, and nothing in the input reports an obstacle. |
+// | `NO` | A resource is insufficient, or node pressure keeps the Pod off the Node. The scheduler may still preempt other Pods to place it. |
+// | `UNKNOWN` | The Node is cordoned, is not Ready, or has a taint that the Pod does not tolerate; or an input is missing. |
+//
+// `fits` does not cover node selectors, affinity or host ports. A condition that is absent from the Node's status is not
+// treated as an obstacle.
+//
+// | `eviction.evicted` | meaning |
+// |---|---|
+// | `YES` | The kubelet evicts the Pod, either for exceeding a storage limit or because of node pressure on any signal. An OOM kill is not an eviction. |
+// | `NO` | The Pod is within its storage limits, and is not evicted because of node pressure. |
+// | `UNKNOWN` | A necessary statistic is missing, or the node is under pressure that may or may not reach this Pod. |
+//
+// To rule out an eviction, podlaw normally needs statistics for every eviction signal. There are two exceptions:
+//
+// - If you set `signal`, such as `memory.available`, podlaw needs only the statistics for that signal.
+// - If the Node reports `DiskPressure` as False, podlaw does not need the node's disk statistics, unless your
+//   `assumed_usage` includes storage. `MemoryPressure` and `PIDPressure` work in the same way.
 //
 // For a Deployment or another workload, or for whole files, call EvaluateManifests.
 //
 // To generate a client, put the folders proto and proto/include on the import path.
 //
-// A comment that starts with "Advanced" marks what few callers need. Deprecated fields keep working. So do the internal
-// ones for podlaw's own commands, which only the .proto file shows.
+// Few callers need the fields that are marked "Advanced". The .proto file also has fields that are marked "Internal",
+// which podlaw's own commands use. Both internal and deprecated fields keep working in later releases.
 //
-// Conventions: an absent text is "", an absent number 0, an absent list empty. Quantities are texts in Kubernetes'
+// An absent string is "", an absent number is 0, and an absent list is empty. Quantities are strings in Kubernetes'
 // notation ("100m", "512Mi"). Field paths are those of the Kubernetes API, such as
 // spec.containers[0].resources.limits[cpu].
 //
-// A rejected pod is an answer: status OK with a verdict. Errors contain google.rpc.ErrorInfo (domain "podlaw") with a
-// reason:
+// A rejected Pod is not an error: the call returns OK with a verdict. If a call fails, its status contains a
+// google.rpc.ErrorInfo with the domain "podlaw" and one of these reasons:
 //
-// - INVALID_ARGUMENT, reason INVALID_REQUEST: the request has errors; google.rpc.BadRequest lists each field with a reason.
+// - INVALID_ARGUMENT, reason INVALID_REQUEST: the request has errors, which google.rpc.BadRequest lists by field.
 // - INVALID_ARGUMENT, reason DAMAGED_MESSAGE: the bytes are not a valid message.
 // - RESOURCE_EXHAUSTED, reason BUSY: the server is overloaded; google.rpc.RetryInfo says when to retry.
-// - RESOURCE_EXHAUSTED, reason ANSWER_TOO_LARGE: see max_answer_bytes. Without a reason: the request is too large.
-// - DEADLINE_EXCEEDED, reason TOO_SLOW: the deadline of the client or of the server passed before the answer.
-// - UNIMPLEMENTED, reason NOT_SUPPORTED: the policy does not cover the request.
-// - UNAVAILABLE, reason NOT_LOADED: the server has no policy at the moment. STOPPING: it ends. WORKER_LOST: the process
-//   that evaluated the request ended.
-// - UNAUTHENTICATED, reason UNAUTHENTICATED; PERMISSION_DENIED, reason NOT_ALLOWED: see docs/service.md.
-// - INTERNAL, reason FAULT: a bug in podlaw. Never treat it as "allowed".
+// - RESOURCE_EXHAUSTED, reason ANSWER_TOO_LARGE: the response exceeds max_answer_bytes, which is 4 MiB by default.
+// - RESOURCE_EXHAUSTED without a reason: the request exceeds 4 MiB.
+// - DEADLINE_EXCEEDED, reason TOO_SLOW: the call took longer than the client or the server allows.
+// - UNIMPLEMENTED, reason NOT_SUPPORTED: the rules do not cover the request.
+// - UNAVAILABLE, reason NOT_LOADED: the server has not loaded its rules.
+// - UNAVAILABLE, reason STOPPING: the server is shutting down.
+// - UNAVAILABLE, reason WORKER_LOST: a worker process ended during the call.
+// - UNAUTHENTICATED, reason UNAUTHENTICATED: the server requires valid credentials.
+// - PERMISSION_DENIED, reason NOT_ALLOWED: the server does not accept calls with your certificate.
+// - INTERNAL, reason FAULT: podlaw has a bug. Never treat the object as admitted.
 //
-// The reasons in google.rpc.BadRequest are INVALID, REQUIRED, MALFORMED, or the name of a limit:
+// Each field in google.rpc.BadRequest has a reason too: INVALID, REQUIRED, MALFORMED, or one of these exceeded limits:
 //
-// - TOO_LARGE: a manifest has more than 3 MiB or 200000 values, or the request needs more than 250000 combinations of
-//   facts, such as containers with items of LimitRanges.
-// - TOO_MANY: more than 256 LimitRanges, 100 facets, or 10000 entries in a list or map. Lists and maps that no rule
-//   reads do not count, nor do those of the Pods on a node.
+// - TOO_LARGE: a manifest has more than 3 MiB or 200000 values, or the rules would have to check more than 250000
+//   combinations, such as each container with each item of a LimitRange.
+// - TOO_MANY: the request has more than 256 LimitRanges, 100 facets, or 10000 entries in a list or map. The last limit
+//   applies only to lists and maps that rules read, and not within the other Pods on a node.
 // - TOO_LONG: a name has more than 253 characters.
-// - TOO_DEEP: a manifest in YAML has more than 100 levels. In JSON, deeper values are passed on unread.
+// - TOO_DEEP: a YAML manifest is nested more than 100 levels deep. In JSON, podlaw keeps deeper values without reading them.
 //
-// A request can have 4 MiB, and so can a response unless the request allows more. A response takes at most one second,
-// or as long as the client's deadline allows, up to 30 seconds.
+// If you set no deadline, the server gives up after one second. With a deadline, a call can take up to 30 seconds.
 //
-// The server logs the metadata x-request-id of each call, and returns it as trailing metadata. Without one, it creates one.
+// To find a call in the server's log, send an ID in the metadata x-request-id. If you send none, the server creates one.
+// In both cases, it returns the ID as trailing metadata.
 
 // Code generated by protoc-gen-go. DO NOT EDIT.
 // versions:
@@ -112,8 +138,8 @@ const (
 	Operation_OPERATION_CREATE Operation = 1
 	// The object is updated.
 	Operation_OPERATION_UPDATE Operation = 2
-	// The pod is stored, and is being placed on the node of the request. It gets no defaults and no admission, so the
-	// outcome is ADMITTED: read Verdict.on_node.
+	// The Pod already exists, and is being bound to the node in the request. podlaw adds no defaults and skips admission,
+	// so the outcome is ADMITTED. The result is in Verdict.on_node.
 	Operation_OPERATION_BIND Operation = 3
 )
 
@@ -166,9 +192,9 @@ type TraceLevel int32
 const (
 	// Default: findings and values.
 	TraceLevel_TRACE_LEVEL_UNSPECIFIED TraceLevel = 0
-	// Also every check of amounts that passed, with its numbers.
+	// Also every check that passed, with the quantities that it compared.
 	TraceLevel_TRACE_LEVEL_CHECKS TraceLevel = 1
-	// Also every case that took effect, in the order of the policy.
+	// Also every branch of a rule that took effect, in the order of the policy.
 	TraceLevel_TRACE_LEVEL_FIRINGS TraceLevel = 2
 )
 
@@ -213,17 +239,17 @@ func (TraceLevel) EnumDescriptor() ([]byte, []int) {
 	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{1}
 }
 
-// What podlaw says about an object.
+// The outcome of admission for an object.
 type Admission int32
 
 const (
 	// The request is not about admission.
 	Admission_ADMISSION_UNSPECIFIED Admission = 0
-	// Kubernetes admits it.
+	// No rule rejects the object.
 	Admission_ADMISSION_ADMITTED Admission = 1
-	// Kubernetes rejects it.
+	// Kubernetes or one of your own rules rejects the object.
 	Admission_ADMISSION_REJECTED Admission = 2
-	// podlaw cannot tell, even if a verdict allows the object.
+	// An input is missing that could get the object rejected. Do not treat the object as admitted.
 	Admission_ADMISSION_NOT_CHECKED Admission = 3
 )
 
@@ -280,7 +306,7 @@ const (
 	Decision_DECISION_YES Decision = 1
 	// No.
 	Decision_DECISION_NO Decision = 2
-	// The input cannot decide it.
+	// The input is not enough to tell.
 	Decision_DECISION_UNKNOWN Decision = 3
 )
 
@@ -333,9 +359,9 @@ type Severity int32
 const (
 	// Not used.
 	Severity_SEVERITY_UNSPECIFIED Severity = 0
-	// Kubernetes rejects the object.
+	// Kubernetes or one of your own rules rejects the object.
 	Severity_SEVERITY_REFUSED Severity = 1
-	// Kubernetes accepts the object, but it will cause trouble.
+	// The finding does not reject the object, but points to possible trouble.
 	Severity_SEVERITY_WARNING Severity = 2
 )
 
@@ -441,56 +467,57 @@ func (OriginKind) EnumDescriptor() ([]byte, []int) {
 	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{5}
 }
 
-// The object to evaluate, and its surroundings. Most calls set only the first four fields.
+// The object to evaluate, and the other objects that affect it. Most calls set only the first four fields.
 type EvaluateRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The Pod, as a client would send it to the API server.
 	Pod *KubernetesObject `protobuf:"bytes,1,opt,name=pod,proto3" json:"pod,omitempty"`
-	// The LimitRanges of the object's namespace, in the order in which they apply. An entry can be a whole List.
-	// Without a pod and a claim, each LimitRange is validated. With one of them, a LimitRange that is invalid or of
-	// another namespace causes a warning and still applies. The facet "decision" omits the warning about an invalid one.
+	// The LimitRanges of the object's namespace. An entry can be a whole List. podlaw applies them in this order, whereas
+	// Kubernetes picks a random order, so you get a warning if the order matters. A LimitRange that is invalid or belongs
+	// to another namespace still applies, with a warning. If you send no Pod or PVC, podlaw validates the LimitRanges
+	// themselves.
 	LimitRanges []*KubernetesObject `protobuf:"bytes,2,rep,name=limit_ranges,json=limitRanges,proto3" json:"limit_ranges,omitempty"`
-	// The node that the Pod is to run on: see Verdict.on_node. With a pod and a node, always include the facet "onNode".
-	// Otherwise the answer covers every pod of the node, and is much larger and slower.
+	// The node on which the Pod is to run. The result is in Verdict.on_node. If you send a Pod and a node, always include
+	// the facet "onNode". Otherwise the response covers every Pod on the node, and is much larger and slower.
 	Node *NodeState `protobuf:"bytes,15,opt,name=node,proto3" json:"node,omitempty"`
-	// The parts of the answer to return besides the decision. Default: all. They do not change the digest.
-	// With a pod and a node, always include "onNode": without it, the answer covers every pod of the node, whichever
-	// other facets you name.
-	// "onNode" is the short answer about a pod: the outcome, the findings and Verdict.on_node, which has the resources with
-	// all defaults. It works without a node, too. "qosClass" gives the findings and Conclusions.qos_class.
-	// Add "values" for the origin of each value, "object" for the whole pod, or "jsonPatch" for its changes.
-	// "nodeReport" is EvaluateResponse.node_report, about every pod on the node.
-	// "decision" is the decision alone, the fastest request: the outcome and the rejections that Kubernetes reports. It has
-	// no digest and no warnings of rules, and goes only with "jsonPatch" and "object".
+	// The parts of the response that you want besides the outcome.
+	// "decision" is the fastest. It returns the rejections that Kubernetes reports, but no digest and few warnings: it
+	// does warn if a LimitRange is invalid, or if their order matters. You can combine it only with "jsonPatch" and
+	// "object".
+	// "qosClass" returns all findings and Conclusions.qos_class.
+	// "onNode" returns all findings and Verdict.on_node, even without a node.
+	// "nodeReport" returns EvaluateResponse.node_report, which covers every Pod on the node.
+	// "values" adds the origin of each request and limit, "object" adds the whole Pod, and "jsonPatch" adds its changes.
+	// Default: the whole verdict, but Verdict.on_node only if you send a node.
 	Facets []string `protobuf:"bytes,10,rep,name=facets,proto3" json:"facets,omitempty"`
-	// The Kubernetes version of both the control plane and the kubelet, such as "1.35", "v1.35" or "1.35.4"; only the
-	// minor version counts. Default: that of the Node's kubelet, but at least 1.34 for the control plane; without a
-	// Node, that of the policy. Verdict.kubernetes names the version of admission. An unknown version is an error that
-	// lists the known ones.
+	// The Kubernetes version of both the control plane and the kubelet, such as "1.35", "v1.35" or "1.35.4". Only the
+	// minor version matters, and an unknown one is an error. If you set no version, podlaw uses that of the Node, but at
+	// least 1.34 for the control plane. Without a Node, it uses the default version of the policy.
 	Kubernetes string `protobuf:"bytes,3,opt,name=kubernetes,proto3" json:"kubernetes,omitempty"`
-	// The version of the API server and the scheduler alone, such as the gitVersion of /version. The kubelet's rules
-	// follow the Node. Use it for a real cluster, instead of kubernetes: setting both is an error.
-	// Servers before 0.9.0 do not know it.
+	// The version of the API server and the scheduler, such as the gitVersion from /version. The kubelet's version then
+	// comes from the Node. For a real cluster, set this field instead of `kubernetes`; setting both is an error. Servers
+	// before 0.9.0 do not support it.
 	ControlPlane string `protobuf:"bytes,41,opt,name=control_plane,json=controlPlane,proto3" json:"control_plane,omitempty"`
-	// Whether the nearest version that the policy covers may answer for an unknown one. The verdict then names the
-	// version that answered, and has the warning "kubernetes/nearest-version".
+	// If the rules do not cover your Kubernetes version, use the nearest one instead of returning an error. The verdict
+	// then names the version that was used, and has the warning "kubernetes/nearest-version".
 	AllowNearestKubernetes bool `protobuf:"varint,26,opt,name=allow_nearest_kubernetes,json=allowNearestKubernetes,proto3" json:"allow_nearest_kubernetes,omitempty"`
-	// Whether to look for a small change that makes a rejected object admitted (Finding.changes), and to warn if the
-	// order of the LimitRanges decides. This can take some hundred evaluations.
+	// Whether to search for a small change that gets a rejected object admitted (Finding.changes), and to evaluate other
+	// orders of the LimitRanges. This can take several hundred evaluations.
 	Advice bool `protobuf:"varint,14,opt,name=advice,proto3" json:"advice,omitempty"`
 	// How much detail the verdict contains. Default: findings and values.
 	Trace TraceLevel `protobuf:"varint,6,opt,name=trace,proto3,enum=podlaw.v1.TraceLevel" json:"trace,omitempty"`
-	// The required policy: a version, a range such as "^1.2.0" or ">=1.2.0 <3.0.0", or a digest. The highest version
-	// that matches answers. If none does, the error names those that are served. Default: the server's default policy.
+	// Which of the server's policies to use: a policy version, a range such as "^1.2.0" or ">=1.2.0 <3.0.0", or a digest.
+	// The server uses the highest matching version. If there is none, the error lists the available versions. Default:
+	// the server's default policy.
 	Policy string `protobuf:"bytes,9,opt,name=policy,proto3" json:"policy,omitempty"`
-	// The PersistentVolumeClaim, instead of a pod.
+	// The PersistentVolumeClaim, instead of a Pod.
 	PersistentVolumeClaim *KubernetesObject `protobuf:"bytes,7,opt,name=persistent_volume_claim,json=persistentVolumeClaim,proto3" json:"persistent_volume_claim,omitempty"`
 	// The operation. Default: the object is created.
 	Operation Operation `protobuf:"varint,4,opt,name=operation,proto3,enum=podlaw.v1.Operation" json:"operation,omitempty"`
 	// The subresource, such as "resize" or "status". It needs OPERATION_UPDATE. Default: the object itself.
 	Subresource string `protobuf:"bytes,5,opt,name=subresource,proto3" json:"subresource,omitempty"`
-	// The stored object, for an update: of the same kind and in the same form as the new one. Set `operation` to
-	// OPERATION_UPDATE, too. It is an error on creation, and for LimitRanges alone.
+	// For an update, the existing object. It must have the same kind and form as the new one, and `operation` must be
+	// OPERATION_UPDATE. Only a request about a Pod or PVC can set this field.
 	OldObject *KubernetesObject `protobuf:"bytes,8,opt,name=old_object,json=oldObject,proto3" json:"old_object,omitempty"`
 	// The Namespace.
 	Namespace *KubernetesObject `protobuf:"bytes,16,opt,name=namespace,proto3" json:"namespace,omitempty"`
@@ -498,22 +525,23 @@ type EvaluateRequest struct {
 	Time string `protobuf:"bytes,17,opt,name=time,proto3" json:"time,omitempty"`
 	// Who makes the request.
 	User *User `protobuf:"bytes,18,opt,name=user,proto3" json:"user,omitempty"`
-	// The workload that creates the pod, such as a Deployment. Default: the kind and the name of the owner in the
-	// metadata of the pod.
+	// The workload that creates the Pod, such as a Deployment. Default: the kind and the name of the owner in the
+	// metadata of the Pod.
 	Owner *KubernetesObject `protobuf:"bytes,19,opt,name=owner,proto3" json:"owner,omitempty"`
-	// The PriorityClass of the pod. An empty one says that the cluster lacks the class that the pod names.
+	// The PriorityClass that the Pod names. If it does not exist in the cluster, send an empty object.
 	PriorityClass *KubernetesObject `protobuf:"bytes,20,opt,name=priority_class,json=priorityClass,proto3" json:"priority_class,omitempty"`
-	// The RuntimeClass of the pod. Its overhead counts as requests of the pod. An empty one means the same as above.
+	// The RuntimeClass that the Pod names, whose overhead is added to the Pod's requests. If it does not exist in the
+	// cluster, send an empty object.
 	RuntimeClass *KubernetesObject `protobuf:"bytes,21,opt,name=runtime_class,json=runtimeClass,proto3" json:"runtime_class,omitempty"`
-	// The ResourceQuotas of the namespace, in the order in which they apply. What counts is their status, as in
-	// Kubernetes: hard and used. Each is validated as LimitRanges are. An entry can be a whole List.
+	// The ResourceQuotas of the namespace, in the order in which they apply. Include status.hard and status.used, because
+	// Kubernetes enforces those. An entry can be a whole List. podlaw validates quotas in the same way as LimitRanges.
 	ResourceQuotas []*KubernetesObject `protobuf:"bytes,22,rep,name=resource_quotas,json=resourceQuotas,proto3" json:"resource_quotas,omitempty"`
-	// Advanced. A question that DescribePolicy lists, such as "injection" or "check". It evaluates only that part of the
-	// policy. Questions about the kubelet get the pod as admission leaves it. It is an error if an input that the
-	// question needs is missing. Default: the complete admission.
+	// Advanced. Evaluates only one step of the calculation, such as "oomScore". DescribePolicy lists the questions and
+	// the inputs that each needs; a missing input is an error. Questions about the kubelet use the Pod as it is after
+	// admission. Default: the complete admission.
 	Question string `protobuf:"bytes,11,opt,name=question,proto3" json:"question,omitempty"`
-	// Advanced. Whether to try all orders of the LimitRanges. The API server uses a random order, and a new one for the
-	// defaults and for the checks. The verdict always uses the order of the request.
+	// Advanced. Whether to return the result for every order of the LimitRanges. The API server picks one random order to
+	// set defaults, and another to check the bounds. The verdict always uses the order of the request.
 	Orders bool `protobuf:"varint,12,opt,name=orders,proto3" json:"orders,omitempty"`
 	// Advanced. The largest response that the client accepts, in bytes, up to 64 MiB. Default: 4 MiB, the default limit
 	// of gRPC clients (grpc.max_receive_message_length, MaxCallRecvMsgSize). A larger response is an error:
@@ -760,16 +788,16 @@ func (x *EvaluateRequest) GetWithoutHouseValues() bool {
 	return false
 }
 
-// Internal. An object of any kind, with the Pods and claims that it creates.
+// Internal. An object of any kind, with the Pods and PVCs that it creates.
 type NamespaceObject struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The object. If it has a uid, it is stored: the usage of the ResourceQuotas includes what its status reports.
 	Object *KubernetesObject `protobuf:"bytes,1,opt,name=object,proto3" json:"object,omitempty"`
-	// Its Pods and claims. For a Pod or claim, also the object itself.
+	// Its Pods and PVCs. For a Pod or PVC, also the object itself.
 	Templates []*EvaluatedTemplate `protobuf:"bytes,2,rep,name=templates,proto3" json:"templates,omitempty"`
 	// For an update or a change of scale: the stored object, with its status and its own templates.
 	Stored *NamespaceObject `protobuf:"bytes,3,opt,name=stored,proto3" json:"stored,omitempty"`
-	// Whether it may create Pods or claims that its templates do not show in full.
+	// Whether it may create Pods or PVCs that its templates do not show in full.
 	UnknownUsage  bool `protobuf:"varint,4,opt,name=unknown_usage,json=unknownUsage,proto3" json:"unknown_usage,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -833,10 +861,10 @@ func (x *NamespaceObject) GetUnknownUsage() bool {
 	return false
 }
 
-// Internal. A Pod or claim, with parts of the verdict on it alone.
+// Internal. A Pod or PVC, with parts of the verdict on it alone.
 type EvaluatedTemplate struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The Pod or claim after its defaults.
+	// The Pod or PVC after its defaults.
 	Object *KubernetesObject `protobuf:"bytes,1,opt,name=object,proto3" json:"object,omitempty"`
 	// How many of it the workload asks for.
 	Copies uint32 `protobuf:"varint,2,opt,name=copies,proto3" json:"copies,omitempty"`
@@ -1009,9 +1037,9 @@ func (x *User) GetGroups() []string {
 
 // A Kubernetes object. The verdict returns it in the same form.
 //
-// A typed message cannot express everything: an absent and an empty map are the same, and so are a null quantity, an
-// empty one and "0". Maps have no order, which matters only if several quantities are invalid: for a manifest, the
-// first one is reported.
+// Prefer `text`, because a typed message loses some detail. It cannot distinguish an absent map from an empty one, or a
+// null or empty quantity from "0". Its maps also have no order, so if several quantities are invalid, podlaw may not
+// report the first one.
 type KubernetesObject struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The form of the object.
@@ -1125,13 +1153,13 @@ type isKubernetesObject_Form interface {
 }
 
 type KubernetesObject_Manifest struct {
-	// One JSON or YAML document in UTF-8. It is read as kubectl reads it: YAML is converted to JSON, and numbers
-	// keep their literals. A duplicate key is an error.
+	// One JSON or YAML document in UTF-8. podlaw reads it as kubectl does: it converts YAML to JSON, and keeps numbers
+	// as they are written. A duplicate key is an error.
 	Manifest []byte `protobuf:"bytes,1,opt,name=manifest,proto3,oneof"`
 }
 
 type KubernetesObject_Text struct {
-	// The same as text. In JSON, this is more convenient than `manifest`, whose bytes are base64 there.
+	// The same document as a string. In a JSON request, this is more convenient than `manifest`, which needs base64.
 	Text string `protobuf:"bytes,6,opt,name=text,proto3,oneof"`
 }
 
@@ -1141,7 +1169,7 @@ type KubernetesObject_Pod struct {
 }
 
 type KubernetesObject_PersistentVolumeClaim struct {
-	// A claim, in the wire format of Kubernetes.
+	// A PVC, in the wire format of Kubernetes.
 	PersistentVolumeClaim *v1.PersistentVolumeClaim `protobuf:"bytes,3,opt,name=persistent_volume_claim,json=persistentVolumeClaim,proto3,oneof"`
 }
 
@@ -1167,51 +1195,55 @@ func (*KubernetesObject_LimitRange) isKubernetesObject_Form() {}
 
 func (*KubernetesObject_Node) isKubernetesObject_Form() {}
 
-// The state of a node, in the formats of a cluster. All fields are optional; PodOnNode.unknown names those that are lacking.
+// The state of a node, in the formats that a cluster provides. All fields are optional. If podlaw needs one that you
+// left out, PodOnNode.unknown names it.
 type NodeState struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The Node.
 	Node *KubernetesObject `protobuf:"bytes,1,opt,name=node,proto3" json:"node,omitempty"`
-	// The pods on the node, in the kubelet's order. An entry can be a PodList or a List. These are stored pods: they get
-	// no defaults of LimitRanges and no overhead of a RuntimeClass. To get one from a template, evaluate it first as a pod
-	// with a name of its own, and send Verdict.pod. Pods of other nodes, and unbound ones whose condition PodScheduled is
-	// False, do not count. An unbound pod that is nominated for this node takes room, except from a pod that is bound or
-	// has a higher priority.
+	// The existing Pods on the node, in the kubelet's order. An entry can be a PodList or a List.
+	// podlaw adds no LimitRange defaults or RuntimeClass overhead to these Pods. If you have only a template, give it a
+	// name, evaluate it first, and send the resulting Verdict.pod.
+	// Pods of other nodes are ignored, and so are unbound Pods whose condition PodScheduled is False. A Pod that is
+	// nominated for this node does reserve its requests, unless your Pod is already bound or has a higher priority.
 	Pods []*KubernetesObject `protobuf:"bytes,2,rep,name=pods,proto3" json:"pods,omitempty"`
 	// The output of the kubelet's /stats/summary: JSON. A number of bytes can also be a quantity, such as "300Mi".
 	Summary string `protobuf:"bytes,3,opt,name=summary,proto3" json:"summary,omitempty"`
-	// Instead of a summary: texts of the metrics API, each a PodMetrics, a NodeMetrics or a list of them. They give the
-	// order and the pressure for memory. Entries about other nodes and their pods are ignored. They need no kind.
+	// Responses of the metrics API, if you have no summary. Each is a PodMetrics, a NodeMetrics or a list of them, with
+	// or without `kind`. From these, podlaw can calculate the pressure and the eviction order only for memory. It ignores
+	// entries about other nodes and their Pods.
 	Metrics []string `protobuf:"bytes,15,rep,name=metrics,proto3" json:"metrics,omitempty"`
-	// What the pod of the request will use, such as {"memory": "450Mi"}: "memory", "ephemeral-storage", "inodes" and
-	// "pids". "cpu" is accepted, but never causes an eviction. It replaces the pod's statistics in the summary, and the
-	// node has that much less available. Answers that depend on it have is_assumed. Without it, see
-	// PodOnNode.usage_thresholds.
+	// What you expect your Pod to use, such as {"memory": "450Mi"}. The keys are "memory", "ephemeral-storage", "inodes"
+	// and "pids"; "cpu" is accepted, but never causes an eviction. podlaw uses these values instead of the Pod's
+	// statistics, and subtracts them from what the node has available. Results that depend on them have is_assumed set.
+	// If you cannot estimate the usage, read PodOnNode.usage_thresholds.
 	AssumedUsage map[string]string `protobuf:"bytes,13,rep,name=assumed_usage,json=assumedUsage,proto3" json:"assumed_usage,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	// The eviction signal to ask about, such as "memory.available". Default without a question: every signal.
+	// The eviction signal to ask about, such as "memory.available". Default: every signal, unless you set `question`.
 	Signal string `protobuf:"bytes,6,opt,name=signal,proto3" json:"signal,omitempty"`
-	// The kubelet's configuration: a KubeletConfiguration as JSON or YAML, or the output of /configz.
-	// Fields that no rule reads are ignored; thresholds in a different form, such as the kubelet's flags, get a warning.
+	// The kubelet's configuration: a KubeletConfiguration as JSON or YAML, or the output of /configz. Fields that no rule
+	// reads are ignored. If you write thresholds in another form, such as the kubelet's flags, you get a warning.
 	KubeletConfig string `protobuf:"bytes,4,opt,name=kubelet_config,json=kubeletConfig,proto3" json:"kubelet_config,omitempty"`
 	// Advanced. Which file systems are separate. Default: those with different capacities in the summary.
 	DiskInfo *DiskInfo `protobuf:"bytes,5,opt,name=disk_info,json=diskInfo,proto3" json:"disk_info,omitempty"`
 	// Advanced. The time since the first cycle of the eviction manager, such as "30s". Default: no cycle is evaluated.
 	At string `protobuf:"bytes,7,opt,name=at,proto3" json:"at,omitempty"`
-	// Advanced. The output of /stats/summary after the kubelet deleted unused containers and images, without the
-	// assumed usage. Send `summary` again if nothing can be deleted. Default: for one cycle, summary; otherwise unknown.
+	// Advanced. The output of /stats/summary after the kubelet has deleted unused containers and images. Do not include
+	// the assumed usage. If nothing can be deleted, send a copy of `summary`. By default, podlaw treats the freed space
+	// as unknown, or as zero when it evaluates a single cycle.
 	SummaryAfterReclaim string `protobuf:"bytes,8,opt,name=summary_after_reclaim,json=summaryAfterReclaim,proto3" json:"summary_after_reclaim,omitempty"`
-	// Advanced. Whether to add the defaults of a starting kubelet.
+	// Advanced. Whether to add the kubelet's default eviction settings to kubelet_config.
 	FillIn bool `protobuf:"varint,9,opt,name=fill_in,json=fillIn,proto3" json:"fill_in,omitempty"`
 	// Advanced. The state of the previous cycle: the JSON of its conclusions "history", "conditionsSeen" and
 	// "observationsSeen", by name. The server stores nothing between cycles.
 	Memories map[string]string `protobuf:"bytes,10,rep,name=memories,proto3" json:"memories,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	// Deprecated: use the facet "onNode". Whether to answer about the pod of the request only.
+	// Deprecated: use the facet "onNode". Whether to answer about the Pod of the request only.
 	//
 	// Deprecated: Marked as deprecated in podlaw/v1/policy.proto.
 	OnlyPod bool `protobuf:"varint,11,opt,name=only_pod,json=onlyPod,proto3" json:"only_pod,omitempty"`
-	// Internal. Whether the rules about nodes take all pods exactly as they are sent, without admission and defaults.
+	// Internal. Whether the rules about nodes take all Pods exactly as they are sent, without admission and defaults.
 	Stored bool `protobuf:"varint,12,opt,name=stored,proto3" json:"stored,omitempty"`
-	// Internal. How many of the last pods come from manifests and name no node. They take room only if they have statistics.
+	// Internal. How many of the last Pods come from manifests and name no node. They use capacity only if they have
+	// statistics.
 	UnboundPods   uint32 `protobuf:"varint,14,opt,name=unbound_pods,json=unboundPods,proto3" json:"unbound_pods,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1411,24 +1443,26 @@ func (x *DiskInfo) GetHasDedicatedContainerFs() bool {
 // The answer.
 type EvaluateResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Whether the object is admitted, rejected or not checked. Unspecified for a question, and without a verdict.
+	// Whether the object is admitted, rejected or not checked. Unspecified if the request asks a question, or sends only
+	// a node.
 	Outcome Admission `protobuf:"varint,5,opt,name=outcome,proto3,enum=podlaw.v1.Admission" json:"outcome,omitempty"`
 	// Why the object is not checked.
 	Reason string `protobuf:"bytes,6,opt,name=reason,proto3" json:"reason,omitempty"`
-	// The time that the rules saw, if the request has none and they read it. Send it to get the same answer again.
+	// The server's time, if a rule read the time and the request did not set it. Send this value to reproduce the answer.
 	Time string `protobuf:"bytes,9,opt,name=time,proto3" json:"time,omitempty"`
 	// The verdict on the object.
 	Verdict *Verdict `protobuf:"bytes,1,opt,name=verdict,proto3" json:"verdict,omitempty"`
 	// Advanced. The answers for other orders of the LimitRanges. Only if the request asks for them.
 	Orders *Orders `protobuf:"bytes,2,opt,name=orders,proto3" json:"orders,omitempty"`
-	// Advanced. The answers to all questions about the node that the request allows. Only if it has a node, and neither
-	// a question nor a facet about the node. The verdict is then about the admission of the pod, and absent without a pod.
+	// Advanced. The answers to every question about the node for which the request has the inputs. Set only if you send a
+	// node without a question, and without the facets "onNode", "nodeReport" and "wholeVerdict". `verdict` is then absent
+	// unless you also send a Pod.
 	Answers []*Answer `protobuf:"bytes,3,rep,name=answers,proto3" json:"answers,omitempty"`
-	// The node and its pods. Only with the facet "nodeReport", or together with `answers`.
+	// The node and its Pods. Only with the facet "nodeReport", or together with `answers`.
 	NodeReport *NodeReport `protobuf:"bytes,4,opt,name=node_report,json=nodeReport,proto3" json:"node_report,omitempty"`
-	// The Kubernetes version of node_report, if there is neither a verdict nor an answer to name it.
+	// The Kubernetes version that was used for node_report. Set only if the response has no `verdict` and no `answers`.
 	Kubernetes *string `protobuf:"bytes,20,opt,name=kubernetes,proto3,oneof" json:"kubernetes,omitempty"`
-	// The digest of the policy, in the same case.
+	// The digest of the policy. Set only if the response has no `verdict` and no `answers`.
 	PolicyDigest *string `protobuf:"bytes,21,opt,name=policy_digest,json=policyDigest,proto3,oneof" json:"policy_digest,omitempty"`
 	// Internal. The verdict after the changes of the findings. Only with advice_verdicts.
 	AfterChanges *Verdict `protobuf:"bytes,7,opt,name=after_changes,json=afterChanges,proto3" json:"after_changes,omitempty"`
@@ -1760,17 +1794,17 @@ type EvaluateManifestsRequest struct {
 	Orders bool `protobuf:"varint,6,opt,name=orders,proto3" json:"orders,omitempty"`
 	// The largest response that the client accepts, as in EvaluateRequest.
 	MaxAnswerBytes uint32 `protobuf:"varint,7,opt,name=max_answer_bytes,json=maxAnswerBytes,proto3" json:"max_answer_bytes,omitempty"`
-	// Questions about each Pod after its admission, such as "cgroup" or "oomScore": see DescribePolicy. With advice, a
-	// rejected Pod is asked about as its fix makes it.
+	// Questions to answer for each admitted Pod, such as "cgroup" or "oomScore"; DescribePolicy lists them. If you set
+	// `advice`, they are also answered for each rejected Pod, as if its fix had been applied.
 	Questions []string `protobuf:"bytes,8,rep,name=questions,proto3" json:"questions,omitempty"`
-	// The state of a node, for Verdict.on_node and the questions. A Node in the files takes the place of its Node.
-	// For the questions, its pods are replaced by the Pod.
+	// The state of a node, for Verdict.on_node and for `questions`. If the files contain a Node, it replaces the Node in
+	// this field. Questions treat each Pod as the only one on the node.
 	Node *NodeState `protobuf:"bytes,9,opt,name=node,proto3" json:"node,omitempty"`
-	// Another Kubernetes version: each object then says what differs there, as `podlaw upgrade` does.
+	// Another Kubernetes version to compare with, as `podlaw upgrade` does. The result is in ObjectAnswer.comparison.
 	CompareWith string `protobuf:"bytes,10,opt,name=compare_with,json=compareWith,proto3" json:"compare_with,omitempty"`
-	// The required policy, as in EvaluateRequest.
+	// Which policy to use, as in EvaluateRequest.
 	Policy string `protobuf:"bytes,11,opt,name=policy,proto3" json:"policy,omitempty"`
-	// Whether the nearest version may answer for an unknown `kubernetes`, as in EvaluateRequest. The warning is in
+	// Whether to use the nearest known Kubernetes version, as in EvaluateRequest. The warning is in
 	// EvaluateManifestsResponse.warnings.
 	AllowNearestKubernetes bool `protobuf:"varint,12,opt,name=allow_nearest_kubernetes,json=allowNearestKubernetes,proto3" json:"allow_nearest_kubernetes,omitempty"`
 	// Who creates the objects, as in EvaluateRequest.
@@ -1903,10 +1937,10 @@ func (x *EvaluateManifestsRequest) GetUser() *User {
 // A file with manifests.
 type ManifestFile struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Its name, for the places in the response.
+	// The name of the file, which the response uses in locations.
 	Name string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	// Its content: YAML or JSON, with any number of objects. Pods, workloads, claims and LimitRanges are evaluated. The
-	// ResourceQuotas, Namespaces and PriorityClasses of these objects count; other kinds are skipped.
+	// The content of the file: YAML or JSON, with any number of objects. podlaw evaluates Pods, workloads, PVCs and
+	// LimitRanges, and takes their ResourceQuotas, Namespaces and PriorityClasses into account. It skips unrelated kinds.
 	Text          string `protobuf:"bytes,2,opt,name=text,proto3" json:"text,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -1959,24 +1993,26 @@ func (x *ManifestFile) GetText() string {
 // The answers about manifests.
 type EvaluateManifestsResponse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// One for each object, in the order of the files. A workload has one for its Pod and one for each of its claims.
+	// One for each object, in the order of the files. A workload has one for its Pod and one for each of its PVCs.
 	Objects []*ObjectAnswer `protobuf:"bytes,1,rep,name=objects,proto3" json:"objects,omitempty"`
-	// What could not be read, each with its place.
+	// Errors in reading the files, each with its location.
 	Errors []string `protobuf:"bytes,2,rep,name=errors,proto3" json:"errors,omitempty"`
 	// The kinds that were skipped, with the number of objects.
 	Skipped map[string]int32 `protobuf:"bytes,3,rep,name=skipped,proto3" json:"skipped,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"`
 	// Remarks, such as about LimitRanges that apply to no object.
 	Notes []string `protobuf:"bytes,4,rep,name=notes,proto3" json:"notes,omitempty"`
-	// The node with the Pods of the files that run on it. Only if the request has a node with a summary.
+	// A report on the node, including the Pods from the files that run on it. Set only if the request has a node with a
+	// summary.
 	NodeReport *NodeReport `protobuf:"bytes,5,opt,name=node_report,json=nodeReport,proto3" json:"node_report,omitempty"`
-	// Rejected if an object is. Admitted only if there are objects, and all input was read and checked.
+	// REJECTED if any object is rejected. ADMITTED only if there is at least one object, and all input was read and
+	// checked.
 	Outcome Admission `protobuf:"varint,6,opt,name=outcome,proto3,enum=podlaw.v1.Admission" json:"outcome,omitempty"`
-	// What may create Pods, but is not among the objects.
+	// Input that may create Pods that podlaw cannot see, such as a HelmRelease.
 	NotChecked []*Notice `protobuf:"bytes,7,rep,name=not_checked,json=notChecked,proto3" json:"not_checked,omitempty"`
 	// Warnings about the files themselves.
 	Warnings []*Notice `protobuf:"bytes,8,rep,name=warnings,proto3" json:"warnings,omitempty"`
-	// If objects name no namespace and so get no LimitRanges or quotas: the namespaces that have those of the files.
-	// To apply them, send one of these as the namespace of the request.
+	// Set if your objects have no namespace, so that the LimitRanges and quotas in the files did not apply to them. It
+	// lists the namespaces of those LimitRanges and quotas. Repeat the call with one of them as `namespace`.
 	SuggestedNamespaces []string `protobuf:"bytes,9,rep,name=suggested_namespaces,json=suggestedNamespaces,proto3" json:"suggested_namespaces,omitempty"`
 	unknownFields       protoimpl.UnknownFields
 	sizeCache           protoimpl.SizeCache
@@ -2151,7 +2187,7 @@ func (x *Notice) GetName() string {
 // The answer about one object of a manifest.
 type ObjectAnswer struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The name that people use: for the Pod of a Deployment, that of the Deployment.
+	// A name to display, such as "Deployment shop/web" for the Pod of that Deployment.
 	Title string `protobuf:"bytes,1,opt,name=title,proto3" json:"title,omitempty"`
 	// What was evaluated: "Pod", "PersistentVolumeClaim" or "LimitRange".
 	Kind string `protobuf:"bytes,2,opt,name=kind,proto3" json:"kind,omitempty"`
@@ -2163,8 +2199,8 @@ type ObjectAnswer struct {
 	Errors []string `protobuf:"bytes,5,rep,name=errors,proto3" json:"errors,omitempty"`
 	// The answers for other orders of the LimitRanges, if the request asks for them.
 	Orders *Orders `protobuf:"bytes,6,opt,name=orders,proto3" json:"orders,omitempty"`
-	// What makes the changes of the findings in the files. Empty if there are none, or if they cannot be made there
-	// without changing anything else. Check for a risk first: see Finding.changes.
+	// The text edits that apply the suggested fix to your files. Empty if there is no fix, or if an edit would also
+	// change something else. Before you apply them, check for a risk as described at Finding.changes.
 	Edits []*TextEdit `protobuf:"bytes,7,rep,name=edits,proto3" json:"edits,omitempty"`
 	// The answers to the questions of the request.
 	Answers []*Answer `protobuf:"bytes,8,rep,name=answers,proto3" json:"answers,omitempty"`
@@ -2176,8 +2212,8 @@ type ObjectAnswer struct {
 	Outcome Admission `protobuf:"varint,11,opt,name=outcome,proto3,enum=podlaw.v1.Admission" json:"outcome,omitempty"`
 	// Why the object is not checked.
 	Reason string `protobuf:"bytes,12,opt,name=reason,proto3" json:"reason,omitempty"`
-	// Internal. The positions in Verdict.findings of those about the object itself: not about its LimitRanges and quotas,
-	// nor about room on a Node without a name.
+	// Internal. The positions in Verdict.findings of the findings about the object itself. This excludes findings about
+	// its LimitRanges and quotas, and about the free capacity of an unnamed Node.
 	OwnFindings   []int32 `protobuf:"varint,13,rep,packed,name=own_findings,json=ownFindings,proto3" json:"own_findings,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2528,8 +2564,8 @@ type Answer struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The question, as in DescribePolicy.
 	Question string `protobuf:"bytes,1,opt,name=question,proto3" json:"question,omitempty"`
-	// The subject, if there are several: a place in the request, such as "pod" or "nodePods[3]", or a signal.
-	// Otherwise "".
+	// What this answer is about, if the question has several answers: an input such as "pod" or "nodePods[3]", or a
+	// signal. Otherwise "".
 	About string `protobuf:"bytes,2,opt,name=about,proto3" json:"about,omitempty"`
 	// The verdict with its conclusions, without objects and values. Absent if the question could not be answered.
 	Verdict *Verdict `protobuf:"bytes,3,opt,name=verdict,proto3" json:"verdict,omitempty"`
@@ -2597,19 +2633,19 @@ func (x *Answer) GetRefused() string {
 	return ""
 }
 
-// A node and its pods.
+// A node and its Pods.
 type NodeReport struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The name of the Node; "" if unknown.
 	Name string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	// The pods, each once, in the order of the request. An admitted pod of the request is among them.
-	// For a sum of requests, leave out those whose status.phase is Succeeded or Failed: they take no room.
+	// The Pods on the node, in the order of the request, including your Pod if it is admitted. If you add up their
+	// requests, leave out Pods whose status.phase is Succeeded or Failed, because they use no capacity.
 	Pods []*PodOnNode `protobuf:"bytes,2,rep,name=pods,proto3" json:"pods,omitempty"`
-	// What is wrong with the state of the node, such as statistics that match no pod. Each names its field.
+	// What is wrong with the state of the node, such as statistics that match no Pod. Each names its field.
 	Findings []*Finding `protobuf:"bytes,3,rep,name=findings,proto3" json:"findings,omitempty"`
 	// The conditions that the node reports, such as "MemoryPressure".
 	Conditions []string `protobuf:"bytes,4,rep,name=conditions,proto3" json:"conditions,omitempty"`
-	// How close the node is to its thresholds: one entry for signals that share an eviction order.
+	// How close the node is to its eviction thresholds. Signals that have the same eviction order share one entry.
 	Pressures     []*Pressure `protobuf:"bytes,5,rep,name=pressures,proto3" json:"pressures,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2680,18 +2716,23 @@ func (x *NodeReport) GetPressures() []*Pressure {
 	return nil
 }
 
-// What is left of a resource on a node, and who uses it. Amounts are bytes, inodes or processes.
+// How much of a resource is left on a node, and what uses it. The numbers are bytes, inodes or processes.
 type Pressure struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The signal whose threshold is crossed, or else closest, such as "nodefs.available".
+	// The signal whose threshold is crossed, such as "nodefs.available". If none is crossed, the signal closest to its
+	// threshold.
 	Signal string `protobuf:"bytes,1,opt,name=signal,proto3" json:"signal,omitempty"`
 	// All signals with the same eviction order.
 	Signals []string `protobuf:"bytes,2,rep,name=signals,proto3" json:"signals,omitempty"`
 	// The resource: "memory", "ephemeral-storage", "inodes" or "pids".
 	Resource string `protobuf:"bytes,3,opt,name=resource,proto3" json:"resource,omitempty"`
-	// "evicting"; "reclaiming" if the kubelet first deletes containers and images, or frees the minimum reclaim of a
-	// condition that the Node reports; "waiting" during a grace period; "reported" if only the conditions of the Node
-	// show the pressure; "unguarded" if less than a twentieth is left, and there is no threshold; or "none".
+	// What the kubelet does about the resource.
+	// "evicting": it evicts Pods.
+	// "reclaiming": it first deletes unused containers and images, or is still freeing its evictionMinimumReclaim.
+	// "waiting": a grace period is running.
+	// "reported": the Node's conditions show pressure, but the statistics do not.
+	// "unguarded": less than 5% is left, but there is no threshold.
+	// "none": there is no pressure.
 	State string `protobuf:"bytes,4,opt,name=state,proto3" json:"state,omitempty"`
 	// The available amount.
 	Available int64 `protobuf:"varint,5,opt,name=available,proto3" json:"available,omitempty"`
@@ -2701,13 +2742,13 @@ type Pressure struct {
 	Threshold *int64 `protobuf:"varint,7,opt,name=threshold,proto3,oneof" json:"threshold,omitempty"`
 	// Whether the threshold is a default, because the request does not contain this setting of the kubelet.
 	IsAssumed bool `protobuf:"varint,8,opt,name=is_assumed,json=isAssumed,proto3" json:"is_assumed,omitempty"`
-	// What is short, in plain English, such as "disk space".
+	// The name of the resource in plain English, such as "disk space".
 	Title string `protobuf:"bytes,9,opt,name=title,proto3" json:"title,omitempty"`
-	// The amounts and what the kubelet does, in plain English.
+	// How much is left and what the kubelet does, in plain English.
 	Summary string `protobuf:"bytes,10,opt,name=summary,proto3" json:"summary,omitempty"`
-	// The pods with a measured usage, in the order of eviction. Only under pressure, or for the signal of the request.
+	// The Pods with a measured usage, in the order of eviction. Only under pressure, or for the signal of the request.
 	Pods []*Consumer `protobuf:"bytes,11,rep,name=pods,proto3" json:"pods,omitempty"`
-	// What is used outside pods. Only together with `pods`.
+	// What is used outside Pods. Only together with `pods`.
 	OutsidePods *Consumer `protobuf:"bytes,12,opt,name=outside_pods,json=outsidePods,proto3" json:"outside_pods,omitempty"`
 	// What to do, in plain English. Only under pressure.
 	Advice        []string `protobuf:"bytes,13,rep,name=advice,proto3" json:"advice,omitempty"`
@@ -2841,13 +2882,13 @@ type Consumer struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Its name, such as "web" or "volume scratch".
 	Name string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
-	// The amount.
+	// The usage, in bytes, inodes or processes.
 	Usage int64 `protobuf:"varint,2,opt,name=usage,proto3" json:"usage,omitempty"`
 	// Its parts, as far as they are measured.
 	Parts []*Consumer `protobuf:"bytes,3,rep,name=parts,proto3" json:"parts,omitempty"`
-	// For a pod: its name with the namespace, as "namespace/name".
+	// For a Pod: its name with the namespace, as "namespace/name".
 	Pod string `protobuf:"bytes,4,opt,name=pod,proto3" json:"pod,omitempty"`
-	// For a pod: whether the kubelet has to evict it to end the pressure, if usage stays as it is.
+	// For a Pod: whether the kubelet has to evict it to end the pressure, if usage stays as it is.
 	IsNeeded      bool `protobuf:"varint,5,opt,name=is_needed,json=isNeeded,proto3" json:"is_needed,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2918,12 +2959,13 @@ func (x *Consumer) GetIsNeeded() bool {
 	return false
 }
 
-// What happens to a pod on a node. A part that the input cannot decide is absent or UNKNOWN, and `unknown` lists it.
+// What happens to a Pod on a node. If podlaw lacks the input for a part, that part is absent or UNKNOWN, and `unknown`
+// says what is missing.
 type PodOnNode struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The pod.
+	// The Pod.
 	Object *ObjectReference `protobuf:"bytes,1,opt,name=object,proto3" json:"object,omitempty"`
-	// Its place in the request: "pod", or such as "nodePods[3]".
+	// Where the Pod is in the request: "pod", or an entry of NodeState.pods such as "nodePods[3]".
 	About string `protobuf:"bytes,2,opt,name=about,proto3" json:"about,omitempty"`
 	// The name of the Node; "" if unknown.
 	NodeName string `protobuf:"bytes,3,opt,name=node_name,json=nodeName,proto3" json:"node_name,omitempty"`
@@ -2933,9 +2975,9 @@ type PodOnNode struct {
 	Requests map[string]string `protobuf:"bytes,5,rep,name=requests,proto3" json:"requests,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	// Its effective limits, by resource.
 	Limits map[string]string `protobuf:"bytes,6,rep,name=limits,proto3" json:"limits,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	// Whether it fits together with the other pods. Only for the pod of the request.
+	// Whether it fits together with the other Pods. Only for the Pod of the request.
 	Fit *Fit `protobuf:"bytes,7,opt,name=fit,proto3" json:"fit,omitempty"`
-	// The cgroup of the whole pod.
+	// The cgroup of the whole Pod.
 	Cgroup *Cgroup `protobuf:"bytes,8,opt,name=cgroup,proto3" json:"cgroup,omitempty"`
 	// The regular containers, then the init containers.
 	Containers []*ContainerOnNode `protobuf:"bytes,9,rep,name=containers,proto3" json:"containers,omitempty"`
@@ -2947,17 +2989,18 @@ type PodOnNode struct {
 	Eviction *Eviction `protobuf:"bytes,12,opt,name=eviction,proto3" json:"eviction,omitempty"`
 	// Its place in the eviction order, for each signal.
 	Ranks []*EvictionRank `protobuf:"bytes,13,rep,name=ranks,proto3" json:"ranks,omitempty"`
-	// Warnings, such as "node-fit/does-not-fit", "evicted/local-storage" and "evicted/node-pressure". In a verdict,
-	// also those of NodeReport.
+	// Warnings, such as "node-fit/does-not-fit", "evicted/local-storage" and "evicted/node-pressure". In Verdict.on_node,
+	// this includes the warnings about the node itself.
 	Findings []*Finding `protobuf:"bytes,14,rep,name=findings,proto3" json:"findings,omitempty"`
-	// What the input cannot decide.
+	// The parts that podlaw could not calculate, each with the input that it lacks.
 	Unknown []*Unknown `protobuf:"bytes,15,rep,name=unknown,proto3" json:"unknown,omitempty"`
-	// The same for a rejected pod after the changes of its findings. Only in answers about manifests.
+	// For a rejected Pod, what would happen on the node after the suggested fix. Set only by EvaluateManifests.
 	AfterFix *PodOnNode `protobuf:"bytes,16,opt,name=after_fix,json=afterFix,proto3" json:"after_fix,omitempty"`
-	// Where the node differs from the spec of the pod, or from the values above.
+	// Reasons why the real values on the node can differ from the Pod's spec or from this message, such as a pending
+	// resize.
 	Remarks []*Remark `protobuf:"bytes,17,rep,name=remarks,proto3" json:"remarks,omitempty"`
-	// The usage at which its place in the eviction order changes, for each signal whose resource has no assumed usage.
-	// Only for the pod of the request, and with a summary.
+	// For each signal, the usage at which the Pod would move up in the eviction order. Set only for your Pod, if you send
+	// a summary, and only for resources that are not in NodeState.assumed_usage.
 	UsageThresholds []*UsageThreshold `protobuf:"bytes,18,rep,name=usage_thresholds,json=usageThresholds,proto3" json:"usage_thresholds,omitempty"`
 	unknownFields   protoimpl.UnknownFields
 	sizeCache       protoimpl.SizeCache
@@ -3119,7 +3162,7 @@ func (x *PodOnNode) GetUsageThresholds() []*UsageThreshold {
 	return nil
 }
 
-// How much a pod can use before it is the first to be evicted, if the other pods keep their usage.
+// How much a Pod can use before it is the first to be evicted, if the other Pods keep their usage.
 type UsageThreshold struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The signal, such as "memory.available".
@@ -3128,11 +3171,12 @@ type UsageThreshold struct {
 	Resource string `protobuf:"bytes,2,opt,name=resource,proto3" json:"resource,omitempty"`
 	// The largest usage in bytes that is within its request. Absent for inodes and processes.
 	WithinRequestUpTo *int64 `protobuf:"varint,3,opt,name=within_request_up_to,json=withinRequestUpTo,proto3,oneof" json:"within_request_up_to,omitempty"`
-	// Whether some usage makes it the first to go. The pod's own limit may be lower: see `reason`.
+	// Whether any usage would make this Pod the first to be evicted. `reason` says if the Pod's own limit is below that
+	// usage.
 	CanBeFirst Decision `protobuf:"varint,4,opt,name=can_be_first,json=canBeFirst,proto3,enum=podlaw.v1.Decision" json:"can_be_first,omitempty"`
 	// The smallest such usage, in bytes, inodes or processes. Absent unless can_be_first is YES.
 	FirstFrom *int64 `protobuf:"varint,5,opt,name=first_from,json=firstFrom,proto3,oneof" json:"first_from,omitempty"`
-	// The same in plain English.
+	// An explanation of these values in plain English.
 	Reason        string `protobuf:"bytes,6,opt,name=reason,proto3" json:"reason,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3210,13 +3254,15 @@ func (x *UsageThreshold) GetReason() string {
 	return ""
 }
 
-// A difference between a node and what the spec of a pod suggests.
+// A difference between a node and what the spec of a Pod suggests.
 type Remark struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// "pendingResize": the values are those before a resize. "keptAfterResize": if the pod was resized, the node still
-	// has an older value. "pageRounding": the kernel rounds the value to pages.
+	// The kind of difference.
+	// "pendingResize": a resize is pending, so the reported values are those from before it.
+	// "keptAfterResize": if the Pod was resized, the node still has an older value.
+	// "pageRounding": the kernel rounds the value to whole pages.
 	Kind string `protobuf:"bytes,1,opt,name=kind,proto3" json:"kind,omitempty"`
-	// What it is about: "the Pod", or such as "container app" and "volume cache".
+	// What the remark is about, such as "the Pod", "container app" or "volume cache".
 	Part string `protobuf:"bytes,2,opt,name=part,proto3" json:"part,omitempty"`
 	// The remark in plain English.
 	Text string `protobuf:"bytes,3,opt,name=text,proto3" json:"text,omitempty"`
@@ -3284,12 +3330,12 @@ func (x *Remark) GetBytes() int64 {
 	return 0
 }
 
-// Something that the input cannot decide.
+// A part of the answer that podlaw could not calculate from the input.
 type Unknown struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The part: "qos", "fit", "oomScoreAdj", "cgroup", "memoryVolumes", "storage", "eviction", "victims", "nodePressure",
-	// "ranks", "requests" or "swap". "otherSignals" is pressure that NodeState.signal, or else the assumed usage, does
-	// not ask about.
+	// "ranks", "requests" or "swap". "otherSignals" stands for pressure on signals that you did not select with
+	// NodeState.signal or, if that is unset, with NodeState.assumed_usage.
 	Part string `protobuf:"bytes,1,opt,name=part,proto3" json:"part,omitempty"`
 	// The field of the request that is missing or unusable, such as "node.summary".
 	Input string `protobuf:"bytes,2,opt,name=input,proto3" json:"input,omitempty"`
@@ -3353,11 +3399,11 @@ func (x *Unknown) GetReason() string {
 // A QoS class with its reason.
 type QualityOfService struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The class: "BestEffort", "Burstable" or "Guaranteed".
+	// The QoS class: "BestEffort", "Burstable" or "Guaranteed".
 	QosClass string `protobuf:"bytes,1,opt,name=qos_class,json=qosClass,proto3" json:"qos_class,omitempty"`
 	// Why, in plain English.
 	Reason string `protobuf:"bytes,2,opt,name=reason,proto3" json:"reason,omitempty"`
-	// The parent of the pod's cgroup: "kubepods", "kubepods/burstable" or "kubepods/besteffort".
+	// The parent of the Pod's cgroup: "kubepods", "kubepods/burstable" or "kubepods/besteffort".
 	CgroupTier    string `protobuf:"bytes,3,opt,name=cgroup_tier,json=cgroupTier,proto3" json:"cgroup_tier,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3414,16 +3460,17 @@ func (x *QualityOfService) GetCgroupTier() string {
 	return ""
 }
 
-// Whether a node can take a pod. The table at the top says what each answer covers.
+// Whether a Pod fits on a node. The introduction says what each answer covers.
 type Fit struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Whether the pod fits.
+	// Whether the Pod fits.
 	Fits Decision `protobuf:"varint,1,opt,name=fits,proto3,enum=podlaw.v1.Decision" json:"fits,omitempty"`
 	// Why not, in the scheduler's words.
 	Reasons []string `protobuf:"bytes,2,rep,name=reasons,proto3" json:"reasons,omitempty"`
-	// The number of pods, and each resource that the pod requests.
+	// The calculation for each resource that the Pod requests, and for the number of Pods.
 	Resources []*ResourceFit `protobuf:"bytes,3,rep,name=resources,proto3" json:"resources,omitempty"`
-	// Whether the node was taken as empty, because NodeState.pods has no other pod that runs there. A real node has some.
+	// Whether podlaw treated the node as empty, because you sent no other Pods that run on it. A real node almost always
+	// has some.
 	IsNodeEmpty   bool `protobuf:"varint,4,opt,name=is_node_empty,json=isNodeEmpty,proto3" json:"is_node_empty,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3492,13 +3539,13 @@ type ResourceFit struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The resource.
 	Resource string `protobuf:"bytes,1,opt,name=resource,proto3" json:"resource,omitempty"`
-	// What the pod requests.
+	// What the Pod requests.
 	Requested string `protobuf:"bytes,2,opt,name=requested,proto3" json:"requested,omitempty"`
-	// What the other pods request.
+	// What the other Pods request.
 	Used string `protobuf:"bytes,3,opt,name=used,proto3" json:"used,omitempty"`
 	// What the node offers.
 	Allocatable string `protobuf:"bytes,4,opt,name=allocatable,proto3" json:"allocatable,omitempty"`
-	// What is left for the pod.
+	// What is left for the Pod.
 	Free          string `protobuf:"bytes,5,opt,name=free,proto3" json:"free,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3778,18 +3825,18 @@ func (x *Cgroup) GetCpuShares() int32 {
 	return 0
 }
 
-// The local storage of a pod.
+// The local storage of a Pod.
 type LocalStorage struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The limit of the whole pod; "" if it has none.
+	// The limit of the whole Pod; "" if it has none.
 	Budget string `protobuf:"bytes,1,opt,name=budget,proto3" json:"budget,omitempty"`
-	// The terms of that limit.
+	// What each container contributes to that limit.
 	BudgetTerms []*StorageTerm `protobuf:"bytes,2,rep,name=budget_terms,json=budgetTerms,proto3" json:"budget_terms,omitempty"`
 	// The containers and volumes that can use local storage.
 	Uses []*StorageUse `protobuf:"bytes,3,rep,name=uses,proto3" json:"uses,omitempty"`
-	// The usage of the whole pod; "" if unknown.
+	// The usage of the whole Pod; "" if unknown.
 	Used string `protobuf:"bytes,4,opt,name=used,proto3" json:"used,omitempty"`
-	// The terms of that usage.
+	// What each container and volume contributes to that usage.
 	UsageTerms []*StorageTerm `protobuf:"bytes,5,rep,name=usage_terms,json=usageTerms,proto3" json:"usage_terms,omitempty"`
 	// The checks of the kubelet, in its order. Empty if the usage is unknown.
 	Checks        []*StorageCheck `protobuf:"bytes,6,rep,name=checks,proto3" json:"checks,omitempty"`
@@ -3869,16 +3916,16 @@ func (x *LocalStorage) GetChecks() []*StorageCheck {
 	return nil
 }
 
-// One term of a sum of local storage.
+// One part of a Pod's total storage limit or usage.
 type StorageTerm struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The container or volume, such as "container app".
 	Part string `protobuf:"bytes,1,opt,name=part,proto3" json:"part,omitempty"`
-	// The amount.
+	// Its limit or usage, as a quantity.
 	Amount string `protobuf:"bytes,2,opt,name=amount,proto3" json:"amount,omitempty"`
-	// Whether it counts.
+	// Whether it is included in the total.
 	IsCounted bool `protobuf:"varint,3,opt,name=is_counted,json=isCounted,proto3" json:"is_counted,omitempty"`
-	// Why it counts or not.
+	// Why it is included or left out.
 	Reason        string `protobuf:"bytes,4,opt,name=reason,proto3" json:"reason,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -3947,7 +3994,7 @@ type StorageUse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The container or volume, such as "volume cache".
 	Part string `protobuf:"bytes,1,opt,name=part,proto3" json:"part,omitempty"`
-	// Whether its usage counts against the limit of the pod.
+	// Whether its usage counts against the limit of the Pod.
 	IsCounted bool `protobuf:"varint,2,opt,name=is_counted,json=isCounted,proto3" json:"is_counted,omitempty"`
 	// What is counted, or why nothing is.
 	Reason string `protobuf:"bytes,3,opt,name=reason,proto3" json:"reason,omitempty"`
@@ -4124,34 +4171,34 @@ func (x *StorageCheck) GetToChange() string {
 	return ""
 }
 
-// What the kubelet does with a pod by the time any pressure ends, if usage stays as it is.
+// Whether the kubelet evicts a Pod, now or before the node pressure ends. podlaw assumes that usage stays constant.
 type Eviction struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Whether it evicts the pod, if usage stays as it is. The table at the top says what each answer covers.
+	// Whether the Pod is evicted. The introduction says what each answer covers.
 	Evicted Decision `protobuf:"varint,1,opt,name=evicted,proto3,enum=podlaw.v1.Decision" json:"evicted,omitempty"`
 	// The check that evicts it: "emptyDir", "pod" or "container" for local storage, or "nodePressure".
 	Check string `protobuf:"bytes,2,opt,name=check,proto3" json:"check,omitempty"`
 	// The signal, for node pressure.
 	Signal string `protobuf:"bytes,3,opt,name=signal,proto3" json:"signal,omitempty"`
-	// The kubelet's message if its first cycle evicts the pod; otherwise the reason in plain English.
-	// Further sentences say if it may stay when it grows slowly to its assumed usage, and which of two disks it is
-	// assumed to write to.
+	// The kubelet's message if it evicts the Pod in its first cycle; otherwise the reason in plain English. With an
+	// assumed usage, the text also says whether the Pod might survive by growing slowly, and which disk it is assumed to
+	// write to.
 	Message string `protobuf:"bytes,4,opt,name=message,proto3" json:"message,omitempty"`
-	// Whether the kubelet never evicts this pod, because it is static or critical.
+	// Whether the kubelet never evicts this Pod, because it is static or critical.
 	IsProtected bool `protobuf:"varint,5,opt,name=is_protected,json=isProtected,proto3" json:"is_protected,omitempty"`
 	// Whether the answer is for NodeState.assumed_usage, not for measurements alone.
 	IsAssumed bool `protobuf:"varint,6,opt,name=is_assumed,json=isAssumed,proto3" json:"is_assumed,omitempty"`
-	// Advanced. Whether one cycle of the kubelet evicts the pod if it has exactly these statistics: it skips a check
-	// without figures.
+	// Advanced. Whether a single cycle of the eviction manager evicts the Pod. Unlike `evicted`, this skips any check for
+	// which statistics are missing, as the kubelet does.
 	FirstCycle Decision `protobuf:"varint,7,opt,name=first_cycle,json=firstCycle,proto3,enum=podlaw.v1.Decision" json:"first_cycle,omitempty"`
-	// Whether the thresholds are assumed, because NodeState.kubelet_config sets none. They are then the kubelet's
-	// defaults, unless the Node and the summary imply a higher one for memory.
+	// Whether podlaw assumed the eviction thresholds, because NodeState.kubelet_config sets none. It uses the kubelet's
+	// defaults, unless the Node and the summary imply a higher threshold for memory.
 	HasAssumedThresholds bool `protobuf:"varint,8,opt,name=has_assumed_thresholds,json=hasAssumedThresholds,proto3" json:"has_assumed_thresholds,omitempty"`
-	// The other pods that go because of the assumed usage of this one, in the order of eviction.
+	// The other Pods that are evicted because of this Pod's assumed usage, in the order of eviction.
 	Victims []*Victim `protobuf:"bytes,9,rep,name=victims,proto3" json:"victims,omitempty"`
-	// If the pod or a victim is UNKNOWN because the kubelet first deletes unused containers and images: what that has to
-	// free for them to stay, beyond what NodeState.summary_after_reclaim shows. The key "ephemeral-storage" has bytes,
-	// and "inodes" a count.
+	// How much the kubelet must free by deleting unused containers and images to avoid the evictions. Set only if that is
+	// why this Pod or a victim is UNKNOWN. The key "ephemeral-storage" has bytes, and "inodes" has a count. Both are in
+	// addition to what NodeState.summary_after_reclaim shows as freed.
 	ToReclaim     map[string]int64 `protobuf:"bytes,10,rep,name=to_reclaim,json=toReclaim,proto3" json:"to_reclaim,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"varint,2,opt,name=value"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -4257,12 +4304,13 @@ func (x *Eviction) GetToReclaim() map[string]int64 {
 	return nil
 }
 
-// A pod that is evicted because of another one.
+// A Pod that is evicted because of another one.
 type Victim struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Its name with the namespace, as "namespace/name".
 	Pod string `protobuf:"bytes,1,opt,name=pod,proto3" json:"pod,omitempty"`
-	// YES, or UNKNOWN if something else may end the pressure first, or if it depends on how fast the other pod grows.
+	// YES or UNKNOWN. It is UNKNOWN if something else may end the pressure first, or if the eviction depends on how fast
+	// your Pod grows.
 	Evicted       Decision `protobuf:"varint,2,opt,name=evicted,proto3,enum=podlaw.v1.Decision" json:"evicted,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -4312,19 +4360,19 @@ func (x *Victim) GetEvicted() Decision {
 	return Decision_DECISION_UNSPECIFIED
 }
 
-// The place of a pod in the order in which the kubelet evicts pods when a resource runs short.
+// The place of a Pod in the order in which the kubelet evicts Pods when a resource runs short.
 type EvictionRank struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The signal, such as "memory.available".
 	Signal string `protobuf:"bytes,1,opt,name=signal,proto3" json:"signal,omitempty"`
-	// The place, counted from 1: that pod goes first, unless it is protected.
+	// The position in the order. The Pod with rank 1 is evicted first, unless it is static or critical.
 	Rank int32 `protobuf:"varint,2,opt,name=rank,proto3" json:"rank,omitempty"`
-	// The number of ranked pods.
+	// The number of ranked Pods.
 	PodCount int32 `protobuf:"varint,3,opt,name=pod_count,json=podCount,proto3" json:"pod_count,omitempty"`
 	// Why it has this place, in plain English.
 	Reason string `protobuf:"bytes,4,opt,name=reason,proto3" json:"reason,omitempty"`
-	// What puts it before the next pod, or the last pod after the previous one: "unmeasured", "aboveRequest",
-	// "priority", "excess", "usage" or "none".
+	// The criterion that ranks this Pod before the next one: "unmeasured", "aboveRequest", "priority", "excess", "usage"
+	// or "none". For the last Pod, it is the criterion that ranks it after the previous one.
 	Criterion string `protobuf:"bytes,5,opt,name=criterion,proto3" json:"criterion,omitempty"`
 	// The resource: "memory", "ephemeral-storage", "inodes" or "pids".
 	Resource string `protobuf:"bytes,6,opt,name=resource,proto3" json:"resource,omitempty"`
@@ -4332,9 +4380,9 @@ type EvictionRank struct {
 	Request int64 `protobuf:"varint,7,opt,name=request,proto3" json:"request,omitempty"`
 	// The usage, in bytes, inodes or processes. Absent without statistics.
 	Usage *int64 `protobuf:"varint,8,opt,name=usage,proto3,oneof" json:"usage,omitempty"`
-	// The limit of the whole pod, in bytes. Absent if it has none.
+	// The limit of the whole Pod, in bytes. Absent if it has none.
 	Limit *int64 `protobuf:"varint,9,opt,name=limit,proto3,oneof" json:"limit,omitempty"`
-	// The priority of the pod.
+	// The priority of the Pod.
 	Priority int64 `protobuf:"varint,10,opt,name=priority,proto3" json:"priority,omitempty"`
 	// Whether the order is for NodeState.assumed_usage, not for measurements alone.
 	IsAssumed     bool `protobuf:"varint,11,opt,name=is_assumed,json=isAssumed,proto3" json:"is_assumed,omitempty"`
@@ -4539,7 +4587,8 @@ type Outcome struct {
 	Values []*Value `protobuf:"bytes,6,rep,name=values,proto3" json:"values,omitempty"`
 	// The conclusions about the object. Absent if there are none.
 	Conclusions *Conclusions `protobuf:"bytes,7,opt,name=conclusions,proto3" json:"conclusions,omitempty"`
-	// Whether the checks started with a LimitRange other than the first of that order.
+	// Whether this answer needs the API server to check the bounds in another order than the one in which it set the
+	// defaults.
 	OtherFirst bool `protobuf:"varint,8,opt,name=other_first,json=otherFirst,proto3" json:"other_first,omitempty"`
 	// The number of orders that can lead to this answer.
 	Orders        int32 `protobuf:"varint,9,opt,name=orders,proto3" json:"orders,omitempty"`
@@ -4652,8 +4701,8 @@ type Verdict struct {
 	Stage string `protobuf:"bytes,2,opt,name=stage,proto3" json:"stage,omitempty"`
 	// The HTTP status of the rejection, such as 403 or 422; 0 if the object is admitted.
 	Code int32 `protobuf:"varint,3,opt,name=code,proto3" json:"code,omitempty"`
-	// What is wrong: first the rejections that Kubernetes reports, in its order, then those that it would report next,
-	// then warnings.
+	// What is wrong. The rejections that Kubernetes reports come first, in Kubernetes' order. They are followed by the
+	// rejections that it would report once those are fixed, and then by warnings.
 	Findings []*Finding `protobuf:"bytes,4,rep,name=findings,proto3" json:"findings,omitempty"`
 	// The number of omitted findings, if there are more than 1000.
 	FindingsLeftOut int32 `protobuf:"varint,5,opt,name=findings_left_out,json=findingsLeftOut,proto3" json:"findings_left_out,omitempty"`
@@ -4668,39 +4717,42 @@ type Verdict struct {
 	PolicyVersion string `protobuf:"bytes,9,opt,name=policy_version,json=policyVersion,proto3" json:"policy_version,omitempty"`
 	// The digest of all files of the policy.
 	PolicyDigest string `protobuf:"bytes,10,opt,name=policy_digest,json=policyDigest,proto3" json:"policy_digest,omitempty"`
-	// The pod after admission, in the form of the request (a manifest as JSON, a typed message with its unknown
-	// fields). If it was rejected, the pod at that point.
+	// The Pod after admission, or as it was when it was rejected. If you sent text or a manifest, this is JSON. If you
+	// sent a typed message, its unknown fields are preserved.
 	Pod *KubernetesObject `protobuf:"bytes,13,opt,name=pod,proto3" json:"pod,omitempty"`
-	// Every case that took effect, in the order of the policy. Only with TRACE_LEVEL_FIRINGS.
+	// Every branch of a rule that took effect, in the order of the policy. Only with TRACE_LEVEL_FIRINGS.
 	Trace []*Firing `protobuf:"bytes,16,rep,name=trace,proto3" json:"trace,omitempty"`
-	// The claim after admission, if the request contains one.
+	// The PVC after admission, if the request contains one.
 	PersistentVolumeClaim *KubernetesObject `protobuf:"bytes,14,opt,name=persistent_volume_claim,json=persistentVolumeClaim,proto3" json:"persistent_volume_claim,omitempty"`
-	// The LimitRanges as stored, if the request contains nothing else.
+	// The LimitRanges with their defaults, as the API server would store them. Set only if the request contains nothing
+	// else.
 	LimitRanges []*KubernetesObject `protobuf:"bytes,15,rep,name=limit_ranges,json=limitRanges,proto3" json:"limit_ranges,omitempty"`
-	// Every check of amounts that passed, with its numbers. Only if the request asks for a trace.
+	// Every check that passed, with the quantities that it compared. Only if the request asks for a trace.
 	Checks []*Check `protobuf:"bytes,17,rep,name=checks,proto3" json:"checks,omitempty"`
-	// The changes that admission makes to the pod or claim, as a JSON Patch (RFC 6902) for its JSON: the answer of a
-	// mutating webhook. "[]" if there are none; "" if the request is about neither. A quantity that is only written
-	// differently is not a change, and unknown fields of a typed message are not included.
+	// The changes that admission makes to the Pod or PVC, as a JSON Patch (RFC 6902) that a mutating webhook can return.
+	// The patch applies to the object's JSON, whichever form you sent. It is "[]" if nothing changes, and "" if the
+	// request has no Pod or PVC. It does not rewrite the notation of a quantity, or touch the unknown fields of a typed
+	// message.
 	JsonPatch string `protobuf:"bytes,12,opt,name=json_patch,json=jsonPatch,proto3" json:"json_patch,omitempty"`
-	// SHA-256 in hexadecimal, to compare answers. Empty for the facet "decision"; else it does not depend on
-	// facets, trace and advice. It covers a JSON object,
-	// in UTF-8, with sorted keys and without blanks, with these keys: allowed, stage, code, findings (for each of them the
-	// list [name, "refused" or "warning", field, message]; without order/random, kubernetes/*, inputs/unknown-overhead and
-	// misspellings in LimitRanges and quotas), values (the values by path), conclusions (by name; numbers and booleans
-	// as text), kubernetes, policyDigest.
+	// A SHA-256 hash in hexadecimal, with which you can compare two answers. It does not depend on `facets`, `trace` or
+	// `advice`, except that it is empty with the facet "decision".
+	// The hashed text is a JSON object in UTF-8, with sorted keys and no whitespace. Its keys are allowed, stage, code,
+	// findings, values (by path), conclusions (by name, with numbers and booleans as strings), kubernetes and
+	// policyDigest. Each finding is the list [name, "refused" or "warning", field, message]. The findings order/random,
+	// kubernetes/* and inputs/unknown-overhead are left out, as are misspellings in LimitRanges and quotas.
 	Digest string `protobuf:"bytes,11,opt,name=digest,proto3" json:"digest,omitempty"`
 	// The names of the LimitRanges in the order of the request, which the verdict uses.
 	Order []string `protobuf:"bytes,18,rep,name=order,proto3" json:"order,omitempty"`
-	// What happens to the pod on the node. Only if the request has a node or the facet "onNode", and no question. The
-	// digest covers neither this nor the copies of its findings in `findings`.
-	// With "onNode", its findings are only in `findings`, and it omits the terms of sums: those of `storage`, and
-	// `fit.resources` if the pod fits.
+	// What happens to the Pod on the node. Set if the request has a node or the facet "onNode", unless it asks a
+	// question.
+	// With the facet "onNode", this message is shortened: its findings appear only in Verdict.findings, `storage` does
+	// not show how its totals add up, and `fit.resources` is empty if the Pod fits.
+	// `digest` covers neither this message nor its findings.
 	OnNode *PodOnNode `protobuf:"bytes,19,opt,name=on_node,json=onNode,proto3" json:"on_node,omitempty"`
-	// Whether the policy has house rules about whole namespaces. This verdict does not apply them: the question
-	// "workloads" and EvaluateManifests do.
+	// Whether you have rules of your own about whole namespaces. A verdict on a single object does not apply those rules,
+	// so call EvaluateManifests to check them.
 	HasNamespaceRules bool `protobuf:"varint,30,opt,name=has_namespace_rules,json=hasNamespaceRules,proto3" json:"has_namespace_rules,omitempty"`
-	// The resource values that house rules have removed, each with its last amount. Part of the facet "values".
+	// The requests and limits that your own rules have removed, each with its last value. Part of the facet "values".
 	Removed       []*Value `protobuf:"bytes,31,rep,name=removed,proto3" json:"removed,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -4884,7 +4936,10 @@ func (x *Verdict) GetRemoved() []*Value {
 	return nil
 }
 
-// A rule and its place.
+// A rule and its location.
+//
+// The fields `version`, `case`, `file`, `line`, `since` and `until` follow the text of the rule, so they can change in
+// a release that gives the same answers. To recognize a finding in a program, use Finding.name.
 type RuleReference struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The name of the rule set.
@@ -4893,18 +4948,18 @@ type RuleReference struct {
 	Version string `protobuf:"bytes,2,opt,name=version,proto3" json:"version,omitempty"`
 	// The name of the rule.
 	Rule string `protobuf:"bytes,3,opt,name=rule,proto3" json:"rule,omitempty"`
-	// The number of the case within the rule, counted from 1.
+	// The number of the branch in the rule's `cases`, counted from 1.
 	Case int32 `protobuf:"varint,4,opt,name=case,proto3" json:"case,omitempty"`
 	// The rule file, starting with the name of the rules folder, such as rules/limit-range/limit-range.yaml.
 	File string `protobuf:"bytes,5,opt,name=file,proto3" json:"file,omitempty"`
 	// The line in the file, counted from 1.
 	Line int32 `protobuf:"varint,6,opt,name=line,proto3" json:"line,omitempty"`
-	// The first Kubernetes minor version of the rule or case; "" if not limited.
+	// The first Kubernetes minor version to which the rule or branch applies; "" if not limited.
 	Since string `protobuf:"bytes,7,opt,name=since,proto3" json:"since,omitempty"`
 	// The first Kubernetes minor version to which it no longer applies; "" if not limited.
 	Until string `protobuf:"bytes,8,opt,name=until,proto3" json:"until,omitempty"`
-	// Whether it is a house rule: one that is not among the shipped rules. Kubernetes does not apply it, and
-	// its message is not one of Kubernetes.
+	// Whether this is a house rule: one of your own, rather than a built-in rule. Kubernetes itself does not apply it or
+	// print its message.
 	House         bool `protobuf:"varint,9,opt,name=house,proto3" json:"house,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -5003,7 +5058,10 @@ func (x *RuleReference) GetHouse() bool {
 	return false
 }
 
-// A comparison in a condition.
+// A comparison in the condition of a rule.
+//
+// The fields `left` and `right` follow the text of the rule, so they can change in a release that gives the same
+// answers. To read the quantities of a finding in a program, use Finding.explanation.
 type Comparison struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The left side, as written in the rule.
@@ -5092,7 +5150,7 @@ type Explanation struct {
 	LimitRange string `protobuf:"bytes,1,opt,name=limit_range,json=limitRange,proto3" json:"limit_range,omitempty"`
 	// The item of the LimitRange: its position or its type.
 	Item string `protobuf:"bytes,2,opt,name=item,proto3" json:"item,omitempty"`
-	// The container or pod.
+	// The container or Pod.
 	Subject string `protobuf:"bytes,3,opt,name=subject,proto3" json:"subject,omitempty"`
 	// The resource, such as "cpu".
 	Resource string `protobuf:"bytes,4,opt,name=resource,proto3" json:"resource,omitempty"`
@@ -5100,10 +5158,10 @@ type Explanation struct {
 	Observed string `protobuf:"bytes,5,opt,name=observed,proto3" json:"observed,omitempty"`
 	// The limit that it was compared with.
 	Bound string `protobuf:"bytes,6,opt,name=bound,proto3" json:"bound,omitempty"`
-	// Further details that your own policy declares, by name.
+	// Further details by name, such as the "risk" of a fix, or details that your own rules declare.
 	More map[string]string `protobuf:"bytes,7,rep,name=more,proto3" json:"more,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	// The field to change so that the check passes, such as spec.containers[0].resources.limits[cpu]. If the limit
-	// applies to the whole pod, a text that names the total, such as "the sum of limits[cpu]".
+	// applies to the whole Pod, a text that names the total, such as "the sum of limits[cpu]".
 	At string `protobuf:"bytes,8,opt,name=at,proto3" json:"at,omitempty"`
 	// The smallest value of that field that passes; "" if there is none.
 	AtLeast string `protobuf:"bytes,9,opt,name=at_least,json=atLeast,proto3" json:"at_least,omitempty"`
@@ -5231,7 +5289,8 @@ type Finding struct {
 	Severity Severity `protobuf:"varint,2,opt,name=severity,proto3,enum=podlaw.v1.Severity" json:"severity,omitempty"`
 	// What is wrong, in plain English.
 	Summary string `protobuf:"bytes,3,opt,name=summary,proto3" json:"summary,omitempty"`
-	// Kubernetes' own message; for a field error, its detail. For a warning of a rule, the text of the rule.
+	// The message that Kubernetes prints. For a field error, this is the part after the field and its value. For a
+	// warning, it is the text from podlaw's rule.
 	Message string `protobuf:"bytes,4,opt,name=message,proto3" json:"message,omitempty"`
 	// The path of the field in Kubernetes' message; "" if it names none.
 	Field string `protobuf:"bytes,5,opt,name=field,proto3" json:"field,omitempty"`
@@ -5245,21 +5304,24 @@ type Finding struct {
 	Explanation *Explanation `protobuf:"bytes,9,opt,name=explanation,proto3" json:"explanation,omitempty"`
 	// The comparisons that caused it, with their values.
 	Comparisons []*Comparison `protobuf:"bytes,10,rep,name=comparisons,proto3" json:"comparisons,omitempty"`
-	// Whether Kubernetes reports it. It stops at the first stage that rejects the object.
+	// Whether Kubernetes' error would mention this finding. Kubernetes stops at the first stage that rejects the object,
+	// so it does not report the findings of later stages.
 	Reported bool `protobuf:"varint,11,opt,name=reported,proto3" json:"reported,omitempty"`
 	// The input that it is about, such as "pod" or "limitRanges[0]"; "" if none.
 	Root string `protobuf:"bytes,12,opt,name=root,proto3" json:"root,omitempty"`
-	// The object that it is about. For a pod, this is its workload, such as its Deployment.
+	// The object that it is about. For a Pod, this is its workload, such as its Deployment.
 	Object *ObjectReference `protobuf:"bytes,13,opt,name=object,proto3" json:"object,omitempty"`
-	// The changes that make the object admitted, if the request asks for advice. Together with those of the other
-	// findings, they are the least harmful such change, given enough quota, whatever the order of the LimitRanges.
-	// If any finding has the note "risk" in explanation.more, they can harm the workload: apply them only if a person agrees.
+	// This finding's part of the suggested fix, if you set `advice`. Apply the changes of all findings together. They are
+	// the least harmful fix that podlaw found, and work in every order of the LimitRanges, but they may need more quota.
+	// If any finding has a "risk" in explanation.more, the fix can harm the workload, so ask a person before you apply
+	// it.
 	Changes []*Change `protobuf:"bytes,14,rep,name=changes,proto3" json:"changes,omitempty"`
 	// If the request asks for a fix and podlaw finds none: the requirements that it could not meet.
 	NoFix string `protobuf:"bytes,15,opt,name=no_fix,json=noFix,proto3" json:"no_fix,omitempty"`
-	// The place of the field in its file. Only in answers about manifests.
+	// The location of the field in its file. Set only by EvaluateManifests.
 	Place *Place `protobuf:"bytes,16,opt,name=place,proto3" json:"place,omitempty"`
-	// The changes that together make the risky ones unnecessary: the note "alternative" in explanation.more, as data.
+	// What you can do instead of a risky fix, such as raising the maximum of a LimitRange. Apply all steps together. The
+	// note "alternative" in explanation.more has the same advice as text.
 	AlternativeSteps []*AlternativeStep `protobuf:"bytes,17,rep,name=alternative_steps,json=alternativeSteps,proto3" json:"alternative_steps,omitempty"`
 	unknownFields    protoimpl.UnknownFields
 	sizeCache        protoimpl.SizeCache
@@ -5414,7 +5476,7 @@ func (x *Finding) GetAlternativeSteps() []*AlternativeStep {
 	return nil
 }
 
-// One change of a LimitRange, or of the object itself, that helps to avoid a cut.
+// One change to a LimitRange, or to the object itself, that helps to avoid lowering a request or limit.
 type AlternativeStep struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// What to do, in plain English.
@@ -5425,7 +5487,7 @@ type AlternativeStep struct {
 	Path string `protobuf:"bytes,3,opt,name=path,proto3" json:"path,omitempty"`
 	// The new value; "" to remove it.
 	After string `protobuf:"bytes,4,opt,name=after,proto3" json:"after,omitempty"`
-	// The place of the field in its file. Only in answers about manifests.
+	// The location of the field in its file. Set only by EvaluateManifests.
 	Place         *Place `protobuf:"bytes,5,opt,name=place,proto3" json:"place,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -5624,7 +5686,7 @@ func (x *Change) GetAfter() string {
 	return ""
 }
 
-// A place in a file.
+// A location in a file.
 type Place struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The file.
@@ -5693,8 +5755,8 @@ type Origin struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// How the value was set.
 	Kind OriginKind `protobuf:"varint,1,opt,name=kind,proto3,enum=podlaw.v1.OriginKind" json:"kind,omitempty"`
-	// The path of the source, such as limitRanges[0].spec.limits[0].default[cpu]. In a stored object, it starts with
-	// oldPod or oldPersistentVolumeClaim.
+	// The path from which the value was taken, such as limitRanges[0].spec.limits[0].default[cpu]. If the value comes
+	// from EvaluateRequest.old_object, the path starts with oldPod or oldPersistentVolumeClaim.
 	Source string `protobuf:"bytes,2,opt,name=source,proto3" json:"source,omitempty"`
 	// The name of the object that contains the source.
 	SourceName string `protobuf:"bytes,3,opt,name=source_name,json=sourceName,proto3" json:"source_name,omitempty"`
@@ -5702,7 +5764,7 @@ type Origin struct {
 	Rule *RuleReference `protobuf:"bytes,4,opt,name=rule,proto3" json:"rule,omitempty"`
 	// The origin of the source, if a rule set it too.
 	Earlier *Origin `protobuf:"bytes,5,opt,name=earlier,proto3" json:"earlier,omitempty"`
-	// The place of the value in a file, or that of its source. Only in answers about manifests.
+	// The location of the value in a file, or that of its source. Set only by EvaluateManifests.
 	Place         *Place `protobuf:"bytes,6,opt,name=place,proto3" json:"place,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -5785,7 +5847,7 @@ type Value struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The path of the value.
 	Path string `protobuf:"bytes,1,opt,name=path,proto3" json:"path,omitempty"`
-	// The container; "" for the pod itself.
+	// The container; "" for the Pod itself.
 	Subject string `protobuf:"bytes,2,opt,name=subject,proto3" json:"subject,omitempty"`
 	// The list: "requests" or "limits".
 	List string `protobuf:"bytes,3,opt,name=list,proto3" json:"list,omitempty"`
@@ -5871,23 +5933,24 @@ func (x *Value) GetOrigin() *Origin {
 	return nil
 }
 
-// The conclusions about an object. Quantities are as Kubernetes prints them, by resource.
+// What podlaw has calculated about an object. The maps have one quantity for each resource, in Kubernetes' notation.
 type Conclusions struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The QoS class: "BestEffort", "Burstable" or "Guaranteed".
+	// The QoS class: "BestEffort", "Burstable" or "Guaranteed". If you ask only for the facet "onNode", read
+	// PodOnNode.qos instead.
 	QosClass string `protobuf:"bytes,1,opt,name=qos_class,json=qosClass,proto3" json:"qos_class,omitempty"`
 	// The annotation kubernetes.io/limit-ranger; "" if LimitRanger set no value.
 	Annotation string `protobuf:"bytes,2,opt,name=annotation,proto3" json:"annotation,omitempty"`
-	// The requests of the whole pod, with init containers and overhead. The facet "podRequests" adds up the spec, so
-	// during a resize it has the desired amounts. The question "totals" has those that the kubelet has allocated.
-	// Until the resize ends, the scheduler can count either. If the overhead is unknown, both add the warning
+	// The requests of the whole Pod, with init containers and overhead. If the overhead is unknown, you get the warning
 	// "inputs/unknown-overhead".
+	// The facet "podRequests" adds up the spec, so during a resize it has the desired amounts. The question "totals"
+	// returns the requests that the kubelet has allocated. Until the resize ends, the scheduler may use either.
 	PodRequests map[string]string `protobuf:"bytes,3,rep,name=pod_requests,json=podRequests,proto3" json:"pod_requests,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	// The pod's effective limits, as the scheduler computes them.
+	// The Pod's effective limits, as the scheduler computes them.
 	PodLimits map[string]string `protobuf:"bytes,4,rep,name=pod_limits,json=podLimits,proto3" json:"pod_limits,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	// The pod's requests as LimitRanger computes them, without overhead.
+	// The Pod's requests as LimitRanger computes them, without overhead.
 	LimitRangerPodRequests map[string]string `protobuf:"bytes,5,rep,name=limit_ranger_pod_requests,json=limitRangerPodRequests,proto3" json:"limit_ranger_pod_requests,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	// The pod's limits as LimitRanger computes them, without overhead.
+	// The Pod's limits as LimitRanger computes them, without overhead.
 	LimitRangerPodLimits map[string]string `protobuf:"bytes,6,rep,name=limit_ranger_pod_limits,json=limitRangerPodLimits,proto3" json:"limit_ranger_pod_limits,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	// Other conclusions, by name.
 	More          map[string]*OtherConclusion `protobuf:"bytes,99,rep,name=more,proto3" json:"more,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
@@ -6047,16 +6110,16 @@ func (x *OtherConclusion) GetJson() string {
 	return ""
 }
 
-// Advanced. A case that took effect.
+// Advanced. A branch of a rule that took effect.
 type Firing struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The stage of the policy.
 	Stage string `protobuf:"bytes,1,opt,name=stage,proto3" json:"stage,omitempty"`
-	// The rule and case.
+	// The rule and its branch.
 	Rule *RuleReference `protobuf:"bytes,2,opt,name=rule,proto3" json:"rule,omitempty"`
 	// The facts that the rule applied to, by name.
 	Bindings map[string]string `protobuf:"bytes,3,rep,name=bindings,proto3" json:"bindings,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	// What the case did, in words.
+	// What the branch did, in words.
 	Effect string `protobuf:"bytes,4,opt,name=effect,proto3" json:"effect,omitempty"`
 	// The comparisons of its condition, with their values.
 	Comparisons []*Comparison `protobuf:"bytes,5,rep,name=comparisons,proto3" json:"comparisons,omitempty"`
@@ -6152,7 +6215,7 @@ type Check struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The stage of the policy.
 	Stage string `protobuf:"bytes,1,opt,name=stage,proto3" json:"stage,omitempty"`
-	// The rule and case.
+	// The rule and its branch.
 	Rule *RuleReference `protobuf:"bytes,2,opt,name=rule,proto3" json:"rule,omitempty"`
 	// The details.
 	Explanation *Explanation `protobuf:"bytes,3,opt,name=explanation,proto3" json:"explanation,omitempty"`
@@ -6225,7 +6288,7 @@ type DescribePolicyRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The policy to describe, as in EvaluateRequest.
 	Policy string `protobuf:"bytes,1,opt,name=policy,proto3" json:"policy,omitempty"`
-	// Advanced. A Kubernetes minor version, such as "1.35", for which the description gets `field_reads`.
+	// Advanced. To get PolicyDescription.field_reads, set this to a Kubernetes minor version, such as "1.35".
 	FieldReadsFor string `protobuf:"bytes,2,opt,name=field_reads_for,json=fieldReadsFor,proto3" json:"field_reads_for,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -6349,9 +6412,10 @@ type PolicyDescription struct {
 	Facets []string `protobuf:"bytes,7,rep,name=facets,proto3" json:"facets,omitempty"`
 	// Its rule sets, sorted by name.
 	RuleSets []*RuleSetDescription `protobuf:"bytes,8,rep,name=rule_sets,json=ruleSets,proto3" json:"rule_sets,omitempty"`
-	// Those of `facets` that are internal: podlaw's own commands use them, or they reach you in typed fields.
+	// The entries of `facets` that callers do not need, because they serve podlaw's own commands or duplicate a typed
+	// field.
 	InternalFacets []string `protobuf:"bytes,9,rep,name=internal_facets,json=internalFacets,proto3" json:"internal_facets,omitempty"`
-	// The inputs that house rules of admission read, sorted, such as "namespace", "pod" and "user".
+	// The inputs that your own admission rules read, such as "namespace", "pod" and "user", in alphabetical order.
 	HouseInputs []string `protobuf:"bytes,10,rep,name=house_inputs,json=houseInputs,proto3" json:"house_inputs,omitempty"`
 	// Advanced. Set only if the request has `field_reads_for`, and never by servers before 0.8.0.
 	FieldReads    *FieldReads `protobuf:"bytes,11,opt,name=field_reads,json=fieldReads,proto3" json:"field_reads,omitempty"`
@@ -6466,7 +6530,8 @@ func (x *PolicyDescription) GetFieldReads() *FieldReads {
 	return nil
 }
 
-// What a policy reads beyond the shipped rules. `podlaw cases replay` compares it with what a log has masked.
+// The fields that a policy reads in addition to those that the built-in rules read. `podlaw cases replay` uses this
+// list to notice if the rules need a value that a decision log has masked.
 type FieldReads struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The fields; one can occur several times. Empty for a Kubernetes version that the policy does not cover.
@@ -6517,13 +6582,13 @@ type FieldRead struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The input that has it, such as "pod".
 	Input string `protobuf:"bytes,1,opt,name=input,proto3" json:"input,omitempty"`
-	// The keys that lead to it, without steps for the elements of lists.
+	// The keys that lead to the field, without list indexes.
 	Path []string `protobuf:"bytes,2,rep,name=path,proto3" json:"path,omitempty"`
 	// Whether it is read only for questions about a node.
 	AboutNode bool `protobuf:"varint,3,opt,name=about_node,json=aboutNode,proto3" json:"about_node,omitempty"`
 	// Whether it is a text, or a list or map of texts.
 	HoldsTexts bool `protobuf:"varint,4,opt,name=holds_texts,json=holdsTexts,proto3" json:"holds_texts,omitempty"`
-	// What rules take from it.
+	// How the rules use the field.
 	Uses          []*FieldUse `protobuf:"bytes,5,rep,name=uses,proto3" json:"uses,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -6594,7 +6659,7 @@ func (x *FieldRead) GetUses() []*FieldUse {
 	return nil
 }
 
-// What some rules take from a field. Without `whole_value` and `entries`, that is only its presence, size or keys.
+// How some rules use a field. If neither `whole_value` nor `entries` is set, they read only its presence, size or keys.
 type FieldUse struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The operations on which these rules run; empty for all.
@@ -6730,9 +6795,9 @@ type QuestionDescription struct {
 	Name string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
 	// Its meaning.
 	About string `protobuf:"bytes,2,opt,name=about,proto3" json:"about,omitempty"`
-	// The inputs that it needs: "pod", and fields of NodeState, with "nodePods" for its pods.
+	// The inputs that the question needs: "pod", or fields of NodeState. "nodePods" stands for NodeState.pods.
 	Needs []string `protobuf:"bytes,3,rep,name=needs,proto3" json:"needs,omitempty"`
-	// Whether it is internal: podlaw's own commands ask it, or its answer reaches you in typed fields.
+	// Whether the question only serves podlaw's own commands, or duplicates a typed field of the response.
 	Internal      bool `protobuf:"varint,4,opt,name=internal,proto3" json:"internal,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache

@@ -1,6 +1,7 @@
-// The API of podlaw. You send a pod or a claim; podlaw returns what Kubernetes would do with its resources, and why.
+// The API of podlaw. You send a Pod or a PersistentVolumeClaim (PVC), and podlaw returns what Kubernetes would do with
+// its resources, and why.
 //
-// The main call is Evaluate(Pod, LimitRanges, NodeState). As JSON, with the texts of files shortened:
+// The main call is Evaluate(Pod, LimitRanges, NodeState). This is a request as JSON, with the objects shortened:
 //
 //     {
 //       "pod": {"text": "kind: Pod ..."},
@@ -15,7 +16,8 @@
 //       "facets": ["onNode"]
 //     }
 //
-// Read `outcome` first, then `verdict.findings` and `verdict.on_node`. A part of the answer:
+// Read `outcome` first, then `verdict.findings` and `verdict.on_node`. JSON can spell a field as `onNode` or `on_node`,
+// depending on your client, but the facet is always "onNode". This is a part of the response:
 //
 //     {
 //       "outcome": "ADMISSION_ADMITTED",
@@ -30,52 +32,76 @@
 //       }
 //     }
 //
-// Three fields answer with a yes or a no. Each holds for the input as it was sent, and later releases keep these meanings:
+// The fields `outcome`, `fits` and `evicted` apply to the input as you sent it, and later releases keep these meanings:
 //
-// | field | yes | no | neither |
-// |---|---|---|---|
-// | `outcome` | `ADMITTED`: the rules accept the object, under the LimitRanges and ResourceQuotas that you sent. The state of the node plays no part. | `REJECTED`: a rule rejects it. | `NOT_CHECKED`: an input that you did not send, or that cannot be read, could get it rejected. |
-// | `fits` | `YES`: the Node has enough resources for the Pod's requests, and nothing in the input reports an obstacle. A missing condition is not an obstacle. Selectors, affinity and ports do not count. | `NO`: a resource is insufficient, or node pressure keeps the Pod away. The scheduler may still make room by preempting other Pods. | `UNKNOWN`: the Node is cordoned, is not Ready or has a taint that the Pod does not tolerate, or an input is missing. |
-// | `evicted` | `YES`: the input shows that the kubelet evicts the Pod, for its storage limits or for any signal. An OOM kill is not an eviction. | `NO`: the Pod is within its storage limits, and node pressure spares it. With a `signal`, only the figures of that signal are needed. If the Node reports `DiskPressure` as False, podlaw needs no disk figures of the node, unless you assume a storage usage. The same goes for the other conditions. | `UNKNOWN`: a needed figure is missing, or the input shows pressure that may or may not reach the Pod. |
+// | `outcome` | meaning |
+// |---|---|
+// | `ADMITTED` | The rules accept the object, under the LimitRanges and ResourceQuotas that you sent. The state of the node plays no part. |
+// | `REJECTED` | A rule rejects the object. |
+// | `NOT_CHECKED` | An input is missing or unreadable, and that input could get the object rejected. |
+//
+// | `fit.fits` | meaning |
+// |---|---|
+// | `YES` | The Node has enough free resources for the Pod's requests, and nothing in the input reports an obstacle. |
+// | `NO` | A resource is insufficient, or node pressure keeps the Pod off the Node. The scheduler may still preempt other Pods to place it. |
+// | `UNKNOWN` | The Node is cordoned, is not Ready, or has a taint that the Pod does not tolerate; or an input is missing. |
+//
+// `fits` does not cover node selectors, affinity or host ports. A condition that is absent from the Node's status is not
+// treated as an obstacle.
+//
+// | `eviction.evicted` | meaning |
+// |---|---|
+// | `YES` | The kubelet evicts the Pod, either for exceeding a storage limit or because of node pressure on any signal. An OOM kill is not an eviction. |
+// | `NO` | The Pod is within its storage limits, and is not evicted because of node pressure. |
+// | `UNKNOWN` | A necessary statistic is missing, or the node is under pressure that may or may not reach this Pod. |
+//
+// To rule out an eviction, podlaw normally needs statistics for every eviction signal. There are two exceptions:
+//
+// - If you set `signal`, such as `memory.available`, podlaw needs only the statistics for that signal.
+// - If the Node reports `DiskPressure` as False, podlaw does not need the node's disk statistics, unless your
+//   `assumed_usage` includes storage. `MemoryPressure` and `PIDPressure` work in the same way.
 //
 // For a Deployment or another workload, or for whole files, call EvaluateManifests.
 //
 // To generate a client, put the folders proto and proto/include on the import path.
 //
-// A comment that starts with "Advanced" marks what few callers need. Deprecated fields keep working. So do the internal
-// ones for podlaw's own commands, which only the .proto file shows.
+// Few callers need the fields that are marked "Advanced". The .proto file also has fields that are marked "Internal",
+// which podlaw's own commands use. Both internal and deprecated fields keep working in later releases.
 //
-// Conventions: an absent text is "", an absent number 0, an absent list empty. Quantities are texts in Kubernetes'
+// An absent string is "", an absent number is 0, and an absent list is empty. Quantities are strings in Kubernetes'
 // notation ("100m", "512Mi"). Field paths are those of the Kubernetes API, such as
 // spec.containers[0].resources.limits[cpu].
 //
-// A rejected pod is an answer: status OK with a verdict. Errors contain google.rpc.ErrorInfo (domain "podlaw") with a
-// reason:
+// A rejected Pod is not an error: the call returns OK with a verdict. If a call fails, its status contains a
+// google.rpc.ErrorInfo with the domain "podlaw" and one of these reasons:
 //
-// - INVALID_ARGUMENT, reason INVALID_REQUEST: the request has errors; google.rpc.BadRequest lists each field with a reason.
+// - INVALID_ARGUMENT, reason INVALID_REQUEST: the request has errors, which google.rpc.BadRequest lists by field.
 // - INVALID_ARGUMENT, reason DAMAGED_MESSAGE: the bytes are not a valid message.
 // - RESOURCE_EXHAUSTED, reason BUSY: the server is overloaded; google.rpc.RetryInfo says when to retry.
-// - RESOURCE_EXHAUSTED, reason ANSWER_TOO_LARGE: see max_answer_bytes. Without a reason: the request is too large.
-// - DEADLINE_EXCEEDED, reason TOO_SLOW: the deadline of the client or of the server passed before the answer.
-// - UNIMPLEMENTED, reason NOT_SUPPORTED: the policy does not cover the request.
-// - UNAVAILABLE, reason NOT_LOADED: the server has no policy at the moment. STOPPING: it ends. WORKER_LOST: the process
-//   that evaluated the request ended.
-// - UNAUTHENTICATED, reason UNAUTHENTICATED; PERMISSION_DENIED, reason NOT_ALLOWED: see docs/service.md.
-// - INTERNAL, reason FAULT: a bug in podlaw. Never treat it as "allowed".
+// - RESOURCE_EXHAUSTED, reason ANSWER_TOO_LARGE: the response exceeds max_answer_bytes, which is 4 MiB by default.
+// - RESOURCE_EXHAUSTED without a reason: the request exceeds 4 MiB.
+// - DEADLINE_EXCEEDED, reason TOO_SLOW: the call took longer than the client or the server allows.
+// - UNIMPLEMENTED, reason NOT_SUPPORTED: the rules do not cover the request.
+// - UNAVAILABLE, reason NOT_LOADED: the server has not loaded its rules.
+// - UNAVAILABLE, reason STOPPING: the server is shutting down.
+// - UNAVAILABLE, reason WORKER_LOST: a worker process ended during the call.
+// - UNAUTHENTICATED, reason UNAUTHENTICATED: the server requires valid credentials.
+// - PERMISSION_DENIED, reason NOT_ALLOWED: the server does not accept calls with your certificate.
+// - INTERNAL, reason FAULT: podlaw has a bug. Never treat the object as admitted.
 //
-// The reasons in google.rpc.BadRequest are INVALID, REQUIRED, MALFORMED, or the name of a limit:
+// Each field in google.rpc.BadRequest has a reason too: INVALID, REQUIRED, MALFORMED, or one of these exceeded limits:
 //
-// - TOO_LARGE: a manifest has more than 3 MiB or 200000 values, or the request needs more than 250000 combinations of
-//   facts, such as containers with items of LimitRanges.
-// - TOO_MANY: more than 256 LimitRanges, 100 facets, or 10000 entries in a list or map. Lists and maps that no rule
-//   reads do not count, nor do those of the Pods on a node.
+// - TOO_LARGE: a manifest has more than 3 MiB or 200000 values, or the rules would have to check more than 250000
+//   combinations, such as each container with each item of a LimitRange.
+// - TOO_MANY: the request has more than 256 LimitRanges, 100 facets, or 10000 entries in a list or map. The last limit
+//   applies only to lists and maps that rules read, and not within the other Pods on a node.
 // - TOO_LONG: a name has more than 253 characters.
-// - TOO_DEEP: a manifest in YAML has more than 100 levels. In JSON, deeper values are passed on unread.
+// - TOO_DEEP: a YAML manifest is nested more than 100 levels deep. In JSON, podlaw keeps deeper values without reading them.
 //
-// A request can have 4 MiB, and so can a response unless the request allows more. A response takes at most one second,
-// or as long as the client's deadline allows, up to 30 seconds.
+// If you set no deadline, the server gives up after one second. With a deadline, a call can take up to 30 seconds.
 //
-// The server logs the metadata x-request-id of each call, and returns it as trailing metadata. Without one, it creates one.
+// To find a call in the server's log, send an ID in the metadata x-request-id. If you send none, the server creates one.
+// In both cases, it returns the ID as trailing metadata.
 
 // Code generated by protoc-gen-go-grpc. DO NOT EDIT.
 // versions:
@@ -110,7 +136,8 @@ const (
 //
 // Tells what Kubernetes does with the resources of an object, and why.
 type PolicyServiceClient interface {
-	// Evaluates a pod under its LimitRanges and on a node; also a claim, LimitRanges or the state of a node alone.
+	// Evaluates a Pod under its LimitRanges, and optionally on a node. It can also evaluate a PVC, or only LimitRanges,
+	// or only the state of a node.
 	Evaluate(ctx context.Context, in *EvaluateRequest, opts ...grpc.CallOption) (*EvaluateResponse, error)
 	// Evaluates many requests in one call.
 	BatchEvaluate(ctx context.Context, in *BatchEvaluateRequest, opts ...grpc.CallOption) (*BatchEvaluateResponse, error)
@@ -174,7 +201,8 @@ func (c *policyServiceClient) DescribePolicy(ctx context.Context, in *DescribePo
 //
 // Tells what Kubernetes does with the resources of an object, and why.
 type PolicyServiceServer interface {
-	// Evaluates a pod under its LimitRanges and on a node; also a claim, LimitRanges or the state of a node alone.
+	// Evaluates a Pod under its LimitRanges, and optionally on a node. It can also evaluate a PVC, or only LimitRanges,
+	// or only the state of a node.
 	Evaluate(context.Context, *EvaluateRequest) (*EvaluateResponse, error)
 	// Evaluates many requests in one call.
 	BatchEvaluate(context.Context, *BatchEvaluateRequest) (*BatchEvaluateResponse, error)

@@ -67,7 +67,8 @@ class PolicyServiceServicer(object):
     """
 
     def Evaluate(self, request, context):
-        """Evaluates a pod under its LimitRanges and on a node; also a claim, LimitRanges or the state of a node alone.
+        """Evaluates a Pod under its LimitRanges, and optionally on a node. It can also evaluate a PVC, or only LimitRanges,
+        or only the state of a node.
         """
         context.set_code(grpc.StatusCode.UNIMPLEMENTED)
         context.set_details('Method not implemented!')
