@@ -31,7 +31,7 @@ def examples(page, language, server):
     return found
 
 
-@pytest.mark.parametrize("page", [*PAGES, "tutorial.md", "../README.md"])
+@pytest.mark.parametrize("page", [*PAGES, "questions.md", "tutorial.md", "../README.md"])
 def test_in_python(server, capsys, monkeypatch, page):
     monkeypatch.chdir(ROOT)
     variables = {}  # an example can continue the one before it
