@@ -4,6 +4,7 @@ updates:
 - package-ecosystem: pip
   directories: [/, /tests/fleet, /tests/fuzz, /tests/page]
   schedule: {interval: monthly}
+  versioning-strategy: increase-if-necessary # users of the library rely on the lower bounds in pyproject.toml
   groups: {python: {patterns: ["*"]}}
   ignore: # constraints.txt gives these two a version for each platform
   - dependency-name: google-re2
