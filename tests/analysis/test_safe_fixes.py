@@ -56,6 +56,9 @@ def changes(fix):
         pytest.param("memory", [("2Gi", "1Gi")], {}, "limits 2Gi", id="request above the limit"),
         pytest.param("memory", [("2Gi", "")], {"default": "1Gi"}, "limits 2Gi", id="request above the default"),
         pytest.param("memory", [("", "32Mi")], {"min": "67108864"}, "limits 64Mi", id="min in bytes"),
+        pytest.param("memory", [("1Gi", "1288490188800m")], {RATIO: "1"}, "requests 1.2Gi", id="exported limit"),
+        pytest.param("memory", [("0", "")], {"min": "64Mi"}, "requests 64Mi", id="request of 0"),
+        pytest.param("memory", [("33554432", "")], {"min": "64Mi"}, "requests 67108864", id="request in bytes"),
         pytest.param(
             "memory",
             [("1Mi", "1Gi"), ("1Mi", "8Gi")],
@@ -172,3 +175,22 @@ def test_the_preferences_are_rules(tmp_path):
     harm = folder / "fixes" / "fix-harm.yaml"
     harm.write_text(harm.read_text().replace("{harm: 0}", "{harm: 9}"))
     assert changes(fix_for(Policy.load(folder), "memory", [("1Gi", "8Gi")], {RATIO: "2"})) == "limits 2Gi"
+
+
+@pytest.mark.parametrize("zero", ["0", "0.0", "0m"])
+def test_a_request_of_zero_does_not_choose_the_unit_of_a_limit(policy, zero):
+    fix = fix_for(policy, "memory", [(zero, ""), (zero, "")], {"type": "Pod", "max": "2Gi"}, {"default": "2Gi"})
+    assert changes(fix) == "limits 1Gi, limits 1Gi"
+
+
+@pytest.mark.parametrize(
+    ("resource", "limit", "maximum", "expected"),
+    [
+        ("memory", "1288490188800m", "1Gi", "limits 1Gi"),
+        ("memory", "1288490188800m", "1G", "limits 1G"),
+        ("ephemeral-storage", "1288490188800m", "512Mi", "limits 512Mi"),
+        ("cpu", "2500m", "2", "limits 2000m"),
+    ],
+)
+def test_only_cpu_is_written_in_thousandths(policy, resource, limit, maximum, expected):
+    assert changes(fix_for(policy, resource, [("", limit)], {"max": maximum})) == expected

@@ -7,11 +7,11 @@ import re
 from decimal import Decimal
 from typing import Final
 
+from podlaw.analysis.exact_sizes import exact_size
+
 _THOUSANDTHS: Final = re.compile(r"(?<![\w./-])([0-9]{10,18})m(?![\w/-])")
-_UNITS: Final = {"Ti": 1000 * 2**40, "Gi": 1000 * 2**30, "Mi": 1000 * 2**20}
-"""The size of each unit in thousandths of a byte."""
-_STEPS: Final = 10_000
-"""Into how many steps four decimals divide a unit."""
+_MEBIBYTE: Final = 1000 * 2**20
+"""In thousandths of a byte."""
 
 
 def readable_sizes(text: str) -> str:
@@ -21,18 +21,14 @@ def readable_sizes(text: str) -> str:
 
 def _respell(match: re.Match[str]) -> str:
     size = int(match[1])
-    if size < _UNITS["Mi"]:
+    if size < _MEBIBYTE:
         return match[0]
 
-    spellings = []
-    for name, unit in _UNITS.items():
-        steps = size * _STEPS // unit
-        if _divide_up(steps * unit, _STEPS) == size:  # Kubernetes rounds up to thousandths
-            spellings.append(f"{Decimal(steps) / _STEPS:f}{name}")
-    if spellings:
-        return min(spellings, key=len)
+    exact = exact_size(match[0])
+    if exact != match[0]:
+        return exact
 
-    tenths = _divide_up(size * 10, _UNITS["Mi"])  # such as the sum of 1.2Gi and 100M
+    tenths = _divide_up(size * 10, _MEBIBYTE)  # such as the sum of 1.2Gi and 100M
     return f"about {Decimal(tenths) / 10:f}Mi"
 
 

@@ -9,8 +9,9 @@ from collections.abc import Iterator, Mapping
 from math import ceil, floor
 from typing import Final
 
+from podlaw.analysis.exact_sizes import exact_size
 from podlaw.analysis.fixes.levelling import level
-from podlaw.analysis.fixes.notation import Rounding, in_units_of
+from podlaw.analysis.fixes.notation import Rounding, in_units_of, shows_unit
 from podlaw.analysis.fixes.trials import (
     Amount,
     Amounts,
@@ -227,9 +228,9 @@ class _Proposer:
         existing = (*written, *self._known, *current)
         equal_text = next((other for other in existing if quantity_of(other) == quantity), "")
         if equal_text in written:
-            return equal_text
+            return exact_size(equal_text)
 
-        samples = written or [*current, *self._known]
+        samples = list(filter(shows_unit, written)) or [*current, *self._known]
         if equal_text:
             return in_units_of(equal_text, samples)
         return in_units_of(text, samples, rounding)

@@ -9,6 +9,7 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import Final
 
+from podlaw.analysis.exact_sizes import exact_size
 from podlaw.engine.values.functions import quantity_of
 from podlaw.engine.values.quantity import parse
 
@@ -18,6 +19,14 @@ _BINARY: Final = ("Ei", "Pi", "Ti", "Gi", "Mi", "Ki", "")
 _DECIMAL: Final = ("E", "P", "T", "G", "M", "k", "", "m")
 _UNITS: Final = {suffix: parse(f"1{suffix}").exact for suffix in (*_BINARY, *_DECIMAL)}
 _THREE_DIGITS: Final = 100
+_SMALLEST_SIZE: Final = 100_000
+"""An amount of at least this is a number of bytes, which nobody means to write in thousandths."""
+
+
+def shows_unit(sample: str) -> bool:
+    """Whether an amount shows which unit its author uses. A 0 is the same in all units."""
+    quantity = quantity_of(sample)
+    return quantity is not None and quantity.sign != 0
 
 
 def in_units_of(text: str, samples: Iterable[str], rounding: Rounding | None = None) -> str:
@@ -25,11 +34,14 @@ def in_units_of(text: str, samples: Iterable[str], rounding: Rounding | None = N
 
     ``rounding`` may change it by less than 1 %. Without it, the amount stays as it is if it would get hard to read.
     """
+    text = exact_size(text)
     quantity = quantity_of(text)
-    by_suffix = {sample.lstrip("+-.0123456789"): sample for sample in samples if sample}
+    by_suffix = {sample.lstrip("+-.0123456789"): sample for sample in samples if shows_unit(sample)}
     largest = max(by_suffix.keys() & _UNITS, key=_UNITS.__getitem__, default=None)
     if quantity is None or quantity.sign <= 0 or largest is None:
         return text
+    if largest == "m" and quantity.exact >= _SMALLEST_SIZE:  # the API server stores 1.2Gi as 1288490188800m
+        largest = _BINARY[0]
 
     suffixes = _BINARY if largest.endswith("i") else _DECIMAL
     for suffix in suffixes[suffixes.index(largest) :]:
