@@ -23,3 +23,22 @@ def test_evaluate_points_to_why(podlaw, typed, advice):
 
 def test_another_mistake_does_not(podlaw):
     assert "why" not in podlaw("evaluate", "-f", "web.yaml", "--nonsense").err.splitlines()[-1]
+
+
+@pytest.mark.parametrize(
+    ("typed", "advice"),
+    [
+        ("explain --context prod", "why --context prod -f FILE"),
+        ("quota --context prod web.yaml", "why --context prod -f web.yaml"),
+        ("upgrade --to 1.37 --context prod", "audit --context prod --to 1.37"),
+        ("upgrade --to 1.37 -f web.yaml --kubeconfig k", "audit --context NAME --kubeconfig k --to 1.37"),
+    ],
+)
+def test_other_commands_for_files_point_to_one_for_clusters(podlaw, typed, advice):
+    assert podlaw(*typed.split()).err.endswith(f"try: podlaw {advice}\n")
+    assert parse(advice.split()).context
+
+
+@pytest.mark.parametrize("typed", ["quota --cluster prod", "evaluate -l app=web", "cases record --context prod"])
+def test_the_value_of_an_unknown_option_is_not_taken_for_a_file(podlaw, typed):
+    assert "try:" not in podlaw(*typed.split()).err
