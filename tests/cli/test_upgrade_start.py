@@ -63,11 +63,17 @@ def test_what_is_upgraded_already_is_not_the_start(run, command, nodes, setting,
 @pytest.mark.parametrize(("command", "setting"), [("upgrade", ""), ("upgrade", "1.38"), ("audit", "1.38")])
 def test_a_finished_upgrade_rejects_nothing_newly(run, command, setting):
     status, text = run(f"{command} --to 1.38 -f meshed.json", ["1.38"], setting)
-    assert "✓" not in text
-    assert "starts at 1.38 (from Node n)" in text
+    assert "all Nodes have 1.38 already" in text
     assert status == 0
-    assert run(f"{command} --strict --to 1.38 -f plain.json", ["1.38"], setting)[0] == 1
+    assert run(f"{command} --strict --to 1.38 -f plain.json", ["1.38"], setting)[0] == 0
     assert run(f"{command} --from 1.37 --to 1.38 -f meshed.json", ["1.38"], setting)[0] == 1
+
+
+@both_commands
+@pytest.mark.parametrize(("target", "setting"), [("1.34", ""), ("1.35", ""), ("1.36", ""), ("1.36", "1.36")])
+def test_a_finished_upgrade_passes_a_strict_check(run, command, target, setting):
+    status, text = run(f"{command} --strict --to {target} -f plain.json", [target], setting)
+    assert status == 0, text
 
 
 @both_commands
@@ -86,7 +92,7 @@ def test_old_nodes_start_at_the_oldest_version(run, command, kubelet):
         ("1.35", (), ""),
         ("1.34", (), ""),
         ("v1.35.2", (), "1.35"),
-        ("1.34", ("1.34",), ""),
+        ("1.36", ("1.36", "1.37"), ""),
         ("1.36", ("1.37",), ""),
         ("1.38", ("1.39",), ""),
         ("1.36", (), "1.37"),

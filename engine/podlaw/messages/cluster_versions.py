@@ -170,6 +170,9 @@ def start_of_upgrade(  # noqa: PLR0913
     minor = without_patch(start.minor) or default
     if _is_older(minor, target):
         return UpgradeStart(start)
+    if upgraded.minor == minor == target and not remaining:
+        doubt = f"all Nodes have {target} already, so nothing changes. To compare with an earlier version, add --from"
+        return UpgradeStart(start._replace(doubt=doubt))
     origin = start.origin_text or "from the settings"
     return UpgradeStart(start, f"the comparison starts at {minor} ({origin}), not before {target}: {_ASK_START}")
 
