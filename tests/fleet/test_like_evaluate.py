@@ -6,6 +6,7 @@ from datetime import UTC, datetime
 
 import pytest
 
+from podlaw.manifests.json_path import changed
 from tests.answers.empty_values import SCENES
 from tests.answers.stored import (
     FORBIDDEN,
@@ -128,6 +129,18 @@ def test_missing_constraints_are_named_and_fail_no_run(remarks, export, objects,
 )
 def test_a_failure_in_a_status_is_quoted(remarks, export, objects, expected):
     assert remarks(export([BOUNDS, *objects])) == (expected, int(bool(expected)))
+
+
+@pytest.mark.parametrize(("allowed", "expected"), [("1", ({"rejection"}, 1)), ("2", (set(), 0))])
+def test_new_pods_with_an_owner_count_against_a_quota(remarks, export, allowed, expected):
+    owner = {"apiVersion": "v1", "kind": "ConfigMap", "name": "run", "uid": "u"}
+    pods = [changed(pod(name=name), ("metadata", "ownerReferences"), [owner]) for name in "ab"]
+    assert remarks(export([quota({"pods": allowed}), *pods])) == expected
+
+
+def test_running_pods_without_uids_are_not_new_in_an_audit(podlaw, export):
+    pods = [changed(replica(name, {"phase": "Running"}), ("metadata", "uid"), None) for name in "ab"]
+    assert podlaw("audit", "-f", export([quota({"pods": "1"}), *pods])).status == 0
 
 
 def test_a_damaged_pod_that_was_killed_is_an_error(podlaw, export):

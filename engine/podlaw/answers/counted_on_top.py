@@ -12,7 +12,8 @@ from podlaw.answers.answer import Answer
 from podlaw.answers.namespace_request import AMOUNTS
 from podlaw.engine.values.quantity import QuantityError, parse
 from podlaw.manifests.contents import Documents
-from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.json_path import at
+from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import LIMITING, QUOTA, Subject
 from podlaw.messages.fix_notes import ALTERNATIVE_QUOTA_NEEDED, BESIDE_TABLE, QUOTA_NEEDED
 from podlaw.v1 import policy_pb2 as pb
@@ -47,7 +48,7 @@ def namespaces_in_doubt(unit: Documents) -> set[str]:
 def may_be_deployed(subject: Subject) -> bool:
     """Whether an object counts as new, although the cluster may have one of its name."""
     manifest = subject.owner.manifest if subject.owner else subject.value
-    is_known_to_exist = subject.may_exist or text_at(manifest, "metadata", "uid")
+    is_known_to_exist = subject.may_exist or is_stored(manifest)
     has_name = subject.owner.has_name if subject.owner else subject.has_name
     return subject.kind not in LIMITING and has_name and not is_known_to_exist
 

@@ -17,6 +17,7 @@ from podlaw.answers.resizes import Resize, resizes_in
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.state import EVERYWHERE, ClusterState, is_surrounding
+from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, LIMITING, QUOTA, Subject
 from podlaw.manifests.undecodable import undecodable
 from podlaw.messages.outcome import is_rejected
@@ -267,8 +268,7 @@ class Namespaces:
         for number, position in enumerate(self._template_positions(member)):
             if position in resized:
                 # The usage of the quotas includes the former Pods of a stored object, so this is an update.
-                is_stored = text_at(member.subject.value, "metadata", "uid")
-                if is_stored and not sent.HasField("stored"):
+                if is_stored(member.subject.value) and not sent.HasField("stored"):
                     sent.stored.CopyFrom(self._build_object(member))
                 subject, verdict = resized[position]
                 sent.templates[number].CopyFrom(evaluated_template(subject, verdict or pb.Verdict()))

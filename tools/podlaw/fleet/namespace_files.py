@@ -2,6 +2,7 @@
 
 import hashlib
 import pickle
+import re
 from collections import defaultdict
 from contextlib import suppress
 from pathlib import Path
@@ -21,6 +22,7 @@ _MAX_BUFFERED: Final = 2000
 """How many objects are kept in memory before they are written."""
 
 _POD: Final = re2.compile(rb"kind[\"']?\s*:\s*[\"']?Pod[\"',\s]")
+_PHASE: Final = re.compile(rb"phase[\"']?\s*:\s*[\"']?(?:Pending|Running|Succeeded|Failed)")
 _LIST: Final = re2.compile(rb"kind[\"']?\s*:\s*[\"']?\w*List\b")
 
 Objects = list[tuple[dict[str, Any], str]]
@@ -38,8 +40,13 @@ def file_of(place: Place, folder: Path) -> Path:
 
 
 def looks_like_owned_pod(text: bytes) -> bool:
-    """Whether a record is one Pod of a workload, as most are."""
-    return b"ownerReferences" in text and bool(_POD.search(text)) and not _LIST.search(text)
+    """Whether a record is one existing Pod of a workload, as most are."""
+    return b"ownerReferences" in text and bool(_POD.search(text) and _has_phase(text)) and not _LIST.search(text)
+
+
+def _has_phase(text: bytes) -> bool:
+    position = text.rfind(b"phase")  # the status comes last, and this is far quicker than a search
+    return position >= 0 and bool(_PHASE.match(text, position))
 
 
 class ObjectWriter:

@@ -14,6 +14,7 @@ from podlaw.answers.placing.stored_templates import StoredTemplates
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.decoder import decode, encode
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
+from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import POD, Subject
 from podlaw.messages.facets import NODE_REPORT
 from podlaw.messages.objects import read
@@ -211,7 +212,7 @@ def _has_statistics(pod: pb.PodOnNode) -> bool:
 
 
 def _is_stored(subject: Subject) -> bool:
-    return subject.owner is None and bool(text_at(subject.value, "metadata", "uid"))
+    return subject.owner is None and is_stored(subject.value)
 
 
 def _to_message(pod: Any) -> pb.KubernetesObject:

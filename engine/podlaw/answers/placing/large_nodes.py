@@ -11,6 +11,7 @@ from typing import Any, Final
 
 from podlaw.engine.values.quantity import parse
 from podlaw.manifests.json_path import at
+from podlaw.manifests.stored_pods import is_stored
 from podlaw.messages.outcome import NOT_CHECKED_ON_NODE
 from podlaw.messages.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
@@ -71,8 +72,7 @@ def _fit_group(pod: pb.PodOnNode, value: Any) -> Hashable:
     """Return what Pods must share to have the same fit, apart from its amounts."""
     resources = frozenset(name for name, amount in pod.requests.items() if parse(amount).sign)
     fields = tuple(str(at(value, path)) for path in _FIELDS_OF_FIT)
-    is_stored = bool(at(value, ("metadata", "uid")))
-    return resources, fields, is_stored, pod.qos.qos_class, frozenset(unknown.part for unknown in pod.unknown)
+    return resources, fields, is_stored(value), pod.qos.qos_class, frozenset(unknown.part for unknown in pod.unknown)
 
 
 def _copy_fit(source: pb.PodOnNode, pod: pb.PodOnNode) -> None:

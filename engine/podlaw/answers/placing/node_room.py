@@ -7,7 +7,7 @@ from fractions import Fraction
 from typing import Final
 
 from podlaw.engine.values.quantity import parse
-from podlaw.manifests.json_path import text_at
+from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import Subject
 from podlaw.messages.outcome import has_room
 from podlaw.v1 import policy_pb2 as pb
@@ -25,7 +25,7 @@ def new_pod_count(subject: Subject) -> int:
     """Return how many Pods a subject adds: for a workload from a cluster, only those that do not exist yet."""
     if subject.owner is None:
         return 1
-    return subject.owner.missing if text_at(subject.owner.value, "metadata", "uid") else subject.owner.wanted
+    return subject.owner.missing if is_stored(subject.owner.value) else subject.owner.wanted
 
 
 def replicas_in(free: str, requested: str, taken: Fraction | int = 0) -> int:

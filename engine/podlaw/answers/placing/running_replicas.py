@@ -17,6 +17,7 @@ from podlaw.answers.placing.template_changes import differs_beyond_admission, is
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.names import workload_name
 from podlaw.manifests.pod_groups import has_ended
+from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import POD, Owner, Subject
 
 _FINISHED: Final = ("Succeeded", "Failed")
@@ -69,7 +70,7 @@ class RunningReplicas:
     def count_waiting(self, template: Subject) -> int:
         """Return how many Pods of a stored workload may be pending: they are neither ready nor known to be bound."""
         owner = template.owner
-        if owner is None or not text_at(owner.value, "metadata", "uid"):
+        if owner is None or not is_stored(owner.value):
             return 0
         return max(owner.unready - len(self._bound_but_unready[template.object_key]), 0)
 
