@@ -26,6 +26,35 @@ def test_the_rejection_comes_with_the_line_of_the_empty_amount(repository):
 
 
 @BOTH
+def test_the_rejection_assumes_helm_and_advises_no_limit(repository, command):
+    text = words(repository(WEB, command=command))
+    assert "assumes that Helm installs the chart" in text
+    assert "itself rejects" not in text
+    assert "Fix:" not in text
+    without_key = UNSET.replace("memory: {{ .Values.limit }}", "")
+    assert repository({"chart/templates/web.yaml": without_key}, "--strict", command=command).status == 0
+
+
+def test_a_rejection_with_another_cause_keeps_its_fix(repository):
+    too_small = deployment("1Gi\n          requests: {memory: 2Gi, cpu: {{ .Values.cpu }} }")
+    text = words(repository(WEB | {"chart/templates/web.yaml": too_small}))
+    assert "limits.memory: 2Gi" in text
+    assert "assumes" not in text
+
+
+@BOTH
+def test_a_pod_that_only_helm_gets_admitted_is_not_checked(repository, command):
+    quota = "{apiVersion: v1, kind: ResourceQuota, metadata: {name: a}, spec: {hard: {limits.memory: 8Gi}}}"
+    files = WEB | {"chart/templates/web.yaml": deployment("{{ .Values.limit }}"), "chart/templates/quota.yaml": quota}
+    ran = repository(files, command=command)
+    assert "depends on the tool that applies it" in words(ran)
+    assert ran.status == 0
+    assert repository({}, "--strict", command=command).status == 1
+    assert "Write 0" in words(repository({}))
+    assert repository({"chart/values.yaml": "limit: 0"}, "--strict", command=command).status == 0
+
+
+@BOTH
 def test_an_unset_maximum_in_a_chart_is_zero(repository, command):
     bounds = (
         "{apiVersion: v1, kind: LimitRange, metadata: {name: a}, spec: {limits: [{type: Pod, max: {memory: null}}]}}"

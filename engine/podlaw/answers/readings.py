@@ -1,11 +1,11 @@
 """Compares the two readings of amounts without a value: `kubectl apply` drops them, and other tools store 0.
 
 The answers are those for `kubectl apply`. An object that the other reading gives another outcome is not checked.
-In a chart that Helm installs, they are 0.
+In a chart, the answers are those for Helm, which sends 0. A rejection then stays, and says that it assumes Helm.
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from collections.abc import Set as AbstractSet
 from copy import deepcopy
 from dataclasses import replace
@@ -16,7 +16,7 @@ from typing import Final, NamedTuple
 from podlaw.answers.answer import Answer, Outcome
 from podlaw.answers.places import Field, fill_places
 from podlaw.manifests.contents import Documents
-from podlaw.manifests.empty_amounts import documents_as_applied, find_empty_amounts, is_sent_by_helm
+from podlaw.manifests.empty_amounts import as_sent_by_kubectl, documents_as_applied, find_empty_amounts, is_sent_by_helm
 from podlaw.manifests.json_path import Steps, path_text, steps_of
 from podlaw.manifests.notices import Notice
 from podlaw.manifests.subjects import Subject
@@ -30,10 +30,19 @@ DEPENDS_ON_TOOL_WITH_STEP: Final = f"{DEPENDS_ON_TOOL}: `podlaw evaluate` shows 
 WARNINGS_DEPEND_ON_TOOL: Final = (
     "an amount has no value, and some tools store 0, which has a warning: `podlaw evaluate` shows its line"
 )
+ASSUMES_HELM: Final = "assumes that Helm installs the chart: it sends an empty value as 0, but `kubectl apply` drops it"
+_REMOVE_KEY: Final = "{amount} has no value: `kubectl apply` drops it, but other tools store 0. Remove that key"
+_REMOVE_FROM_CHART: Final = "{amount} has no value, so Helm sends 0. Remove that key"
+_WRITE_ZERO: Final = (
+    "{amount} has no value: `kubectl apply` drops it, but Helm sends 0. Write 0 to get Helm's result with every tool"
+)
+_INVALID_TEMPLATE: Final = "apply/invalid-template"
 _MAX_WARNINGS: Final = 10
 """How many amounts of one object get a warning."""
 
 _Key = tuple[str, ...]
+_Subjects = Mapping[_Key, list[Subject]]
+_Evaluate = Callable[[Documents], Iterable[Answer]]
 
 
 class Reading(NamedTuple):
@@ -69,7 +78,7 @@ class Readings:
         self._written = documents
         self._with_empty_amounts: dict[_Key, list[Subject]] = defaultdict(list)
         self._with_zeros: dict[_Key, list[Subject]] = defaultdict(list)
-        """The subjects of charts with empty amounts, which have only one reading."""
+        """The subjects of charts with empty amounts."""
         for unit in documents.units:
             for subject in chain(unit.subjects, *unit.limit_ranges.values(), *unit.quotas.values()):
                 if find_empty_amounts(subject.value):
@@ -77,14 +86,13 @@ class Readings:
                     by_key[_key_of(subject, unit.name)].append(subject)
         self.applied = documents_as_applied(documents) if self._with_empty_amounts else documents
 
-    def compare(self, answers: Iterable[Answer], evaluate: Callable[[Documents], Iterable[Answer]]) -> Iterator[Answer]:
+    def compare(self, answers: Iterable[Answer], evaluate: _Evaluate) -> Iterator[Answer]:
         """Yield the answers, and add a warning to the documents for each empty amount that makes a difference.
 
         ``evaluate`` gives the answers for the other reading. It is called only if there are empty amounts.
         """
         if self._with_zeros:
-            answers = list(answers)
-            self._explain_zeros(answers)
+            answers = list(self._compare_charts(list(answers), evaluate))
         if not self._with_empty_amounts:
             yield from answers
             return
@@ -102,57 +110,100 @@ class Readings:
                 if not dropped[key]:  # an object such as a Service has an answer only if it has findings
                     results += group
             if difference is not Difference.NOTHING:
-                causes.update(self._find_causes(group[0]))
+                causes.update(_find_causes(group[0], self._with_empty_amounts))
 
         for position, answer in enumerate(results):
-            if self._fills_empty_limit(answer):
+            if _fills_empty_limit(answer, self._with_empty_amounts):
                 results[position] = _without_fix(answer)
                 causes.add(_key_of(answer.subject, answer.unit))
 
-        self._warn_of(subject for key in sorted(causes) for subject in self._with_empty_amounts[key])
+        self._warn_of(causes, self._with_empty_amounts, _REMOVE_KEY)
         for answer in results:
             yield _leave_unchecked(answer) if _key_of(answer.subject, answer.unit) in undecided else answer
 
-    def _fills_empty_limit(self, answer: Answer) -> bool:
-        """Whether the fix of an object sets a limit where its author has asked for none."""
-        written = self._with_empty_amounts.get(_key_of(answer.subject, answer.unit), ())
-        empty_limits = {path for subject in written for path in find_empty_amounts(subject.value) if "limits" in path}
-        return any(steps_of(change.path) in empty_limits for finding in answer.findings for change in finding.changes)
+    def find_dependent_on_helm(self, evaluate: _Evaluate) -> list[Answer]:
+        """Return the answers that `kubectl apply` of the rendered charts would turn into or out of a rejection."""
+        if not self._with_zeros:
+            return []
+        dropped = self._evaluate_without_helm(evaluate)
+        dependent = []
+        for key, group in _group_by_object(evaluate(self.applied)).items():
+            if _is_rejected(group) != _is_rejected(dropped[key]):
+                dependent.append(max(group, key=lambda answer: answer.refused))
+        return dependent
 
-    def _find_causes(self, answer: Answer) -> set[_Key]:
-        """Return where the empty amounts are: in an object and its constraints, or else in its rivals for a quota."""
-        inputs = {_key_of(subject, answer.unit) for subject in (answer.subject, *answer.limit_ranges, *answer.quotas)}
-        if causes := inputs & self._with_empty_amounts.keys():
-            return causes
-        namespace = answer.subject.namespace
-        return {key for key, subjects in self._with_empty_amounts.items() if subjects[0].namespace == namespace}
+    def _evaluate_without_helm(self, evaluate: _Evaluate) -> dict[_Key, list[Answer]]:
+        documents = documents_as_applied(self._written, as_sent_by_kubectl)
+        return _group_by_object(evaluate(replace(documents, skipped=Counter())))  # count nothing twice
 
-    def _explain_zeros(self, answers: Iterable[Answer]) -> None:
-        """Point out the empty amounts of charts that a rejection may be about: it calls them 0."""
+    def _compare_charts(self, answers: Sequence[Answer], evaluate: _Evaluate) -> Iterator[Answer]:
+        """Yield Helm's answers. An object that only Helm gets admitted is not checked."""
+        by_helm = _group_by_object(answers)
+        dropped = self._evaluate_without_helm(evaluate)
         for answer in answers:
-            if answer.refused:
-                inputs = (answer.subject, *answer.limit_ranges, *answer.quotas)
-                self._warn_of(chain(*(self._with_zeros.get(_key_of(subject, answer.unit), ()) for subject in inputs)))
+            key = _key_of(answer.subject, answer.unit)
+            if _is_rejected(dropped[key]) and not _is_rejected(by_helm[key]):
+                self._warn_of(_find_causes(answer, self._with_zeros), self._with_zeros, _WRITE_ZERO)
+                result = _leave_unchecked(answer)
+            elif answer.refused:  # the rejection may call an empty amount 0
+                self._warn_of(_inputs_of(answer) & self._with_zeros.keys(), self._with_zeros, _REMOVE_FROM_CHART)
+                result = _assume_helm(answer, dropped[key])
+            else:
+                result = answer
+            yield _without_fix(result) if _fills_empty_limit(result, self._with_zeros) else result
 
-    def _warn_of(self, causes: Iterable[Subject]) -> None:
+    def _warn_of(self, causes: Iterable[_Key], subjects: _Subjects, text: str) -> None:
         fields: list[Field] = []
-        for subject in causes:
+        for subject in chain.from_iterable(subjects[key] for key in sorted(causes)):
             paths = [path for path in find_empty_amounts(subject.value) if path[0] == "spec"]
             fields += ((subject, path, pb.Place()) for path in paths[:_MAX_WARNINGS])
         fill_places(fields)
 
         known = set(self._written.warnings)
-        warnings = dict.fromkeys(_make_warning(*field) for field in fields)
+        warnings = dict.fromkeys(_make_warning(*field, text) for field in fields)
         self._written.warnings += (warning for warning in warnings if warning not in known)
 
 
-def _make_warning(subject: Subject, path: Steps, place: pb.Place) -> Notice:
+def _fills_empty_limit(answer: Answer, with_empty_amounts: _Subjects) -> bool:
+    """Whether the fix of an object sets a limit where its author has asked for none."""
+    written = with_empty_amounts.get(_key_of(answer.subject, answer.unit), ())
+    empty_limits = {path for subject in written for path in find_empty_amounts(subject.value) if "limits" in path}
+    return any(steps_of(change.path) in empty_limits for finding in answer.findings for change in finding.changes)
+
+
+def _inputs_of(answer: Answer) -> set[_Key]:
+    return {_key_of(subject, answer.unit) for subject in (answer.subject, *answer.limit_ranges, *answer.quotas)}
+
+
+def _find_causes(answer: Answer, with_empty_amounts: _Subjects) -> set[_Key]:
+    """Return where the empty amounts are: in an object and its constraints, or else in its rivals for a quota."""
+    if causes := _inputs_of(answer) & with_empty_amounts.keys():
+        return causes
+    namespace = answer.subject.namespace
+    return {key for key, subjects in with_empty_amounts.items() if subjects[0].namespace == namespace}
+
+
+def _is_rejected(answers: Iterable[Answer]) -> bool:
+    return any(answer.refused for answer in answers)
+
+
+def _assume_helm(answer: Answer, dropped: Iterable[Answer]) -> Answer:
+    """Return a rejected answer that names Helm, if it has rejections that `kubectl apply` would not get."""
+    answer = replace(answer, verdict=deepcopy(answer.verdict))
+    with_any_tool = {finding.name for other in dropped for finding in other.refusals}
+    only_with_helm = [finding for finding in answer.refusals if finding.name not in with_any_tool]
+    for finding in only_with_helm:
+        if finding.name == _INVALID_TEMPLATE:  # its summary names `kubectl apply`
+            cause = "its template is invalid" if len(only_with_helm) > 1 else finding.message
+            finding.summary = f"Helm cannot install it: {cause}"
+    if only_with_helm:
+        only_with_helm[-1].summary += f". This {ASSUMES_HELM}"
+    return answer
+
+
+def _make_warning(subject: Subject, path: Steps, place: pb.Place, text: str) -> Notice:
     amount = path_text(path[-2:])[:100]
-    if is_sent_by_helm(subject):
-        text = f"{amount} has no value, so Helm sends 0. Set it, or remove that key"
-    else:
-        text = f"{amount} has no value: `kubectl apply` drops it, but other tools store 0. Remove that key"
-    return Notice(subject.title, text, place.file, place.line, place.column, name=EMPTY_AMOUNT)
+    return Notice(subject.title, text.format(amount=amount), place.file, place.line, place.column, name=EMPTY_AMOUNT)
 
 
 def _key_of(subject: Subject, unit: str) -> _Key:

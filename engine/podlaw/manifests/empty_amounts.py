@@ -4,7 +4,7 @@
 """
 
 from collections import defaultdict
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import Any
 
@@ -14,6 +14,9 @@ from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import KINDS, Subject
 from podlaw.manifests.variables import walk_fields
+
+_Tool = Callable[[Subject], Subject]
+"""Returns a subject as some tool sends it to the API server."""
 
 
 def find_empty_amounts(value: Any) -> list[Steps]:
@@ -31,14 +34,27 @@ def drop_empty_amounts(value: Any) -> Any:
     return value
 
 
-def documents_as_applied(documents: Documents) -> Documents:
+def as_applied(subject: Subject) -> Subject:
+    """Return a subject as `kubectl apply` sends it; the same subject if nothing changes, or Helm sends it."""
+    return subject if is_sent_by_helm(subject) else as_sent_by_kubectl(subject)
+
+
+def as_sent_by_kubectl(subject: Subject) -> Subject:
+    """Return a subject without its empty amounts, even if it comes from a chart."""
+    if subject.kind not in KINDS:
+        return subject
+    value = drop_empty_amounts(subject.value)
+    return subject if value is subject.value else replace(subject, value=value)
+
+
+def documents_as_applied(documents: Documents, send: _Tool = as_applied) -> Documents:
     """Return documents without their empty amounts. The copy shares the remarks, warnings and counts."""
     if not documents.summed_units:
-        state = state_as_applied(documents.state)
-        subjects = list(map(as_applied, documents.subjects))
+        state = state_as_applied(documents.state, send)
+        subjects = list(map(send, documents.subjects))
         return replace(documents, subjects=subjects, limit_ranges=state.limit_ranges, quotas=state.quotas, _state=state)
 
-    units = {id(unit): documents_as_applied(unit) for unit in documents.units}
+    units = {id(unit): documents_as_applied(unit, send) for unit in documents.units}
     shared = [
         namespace._replace(units=[units[id(unit)] for unit in namespace.units])
         for namespace in documents.shared_namespaces
@@ -46,27 +62,19 @@ def documents_as_applied(documents: Documents) -> Documents:
     return replace(documents, summed_units=list(units.values()), shared_namespaces=shared)
 
 
-def state_as_applied(state: ClusterState) -> ClusterState:
+def state_as_applied(state: ClusterState, send: _Tool = as_applied) -> ClusterState:
     """Return a state without the empty amounts of its objects."""
     return replace(
         state,
-        objects=list(map(as_applied, state.objects)),
-        limit_ranges=_constraints_as_applied(state.limit_ranges),
-        quotas=_constraints_as_applied(state.quotas),
+        objects=list(map(send, state.objects)),
+        limit_ranges=_constraints_as_applied(state.limit_ranges, send),
+        quotas=_constraints_as_applied(state.quotas, send),
     )
 
 
-def _constraints_as_applied(by_namespace: Mapping[str, list[Subject]]) -> dict[str, list[Subject]]:
-    applied = {name: list(map(as_applied, constraints)) for name, constraints in by_namespace.items()}
+def _constraints_as_applied(by_namespace: Mapping[str, list[Subject]], send: _Tool) -> dict[str, list[Subject]]:
+    applied = {name: list(map(send, constraints)) for name, constraints in by_namespace.items()}
     return defaultdict(list, applied)
-
-
-def as_applied(subject: Subject) -> Subject:
-    """Return a subject as `kubectl apply` sends it; the same subject if nothing changes, or Helm sends it."""
-    if subject.kind not in KINDS or is_sent_by_helm(subject):
-        return subject
-    value = drop_empty_amounts(subject.value)
-    return subject if value is subject.value else replace(subject, value=value)
 
 
 def is_sent_by_helm(subject: Subject) -> bool:

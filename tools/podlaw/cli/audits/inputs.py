@@ -57,6 +57,8 @@ class Inputs:
     """The Nodes of each unit of a repository, including shared ones."""
     units_of_no_environment: list[Documents] = field(default_factory=list)
     """The units with workloads that get the constraints of several environments at once."""
+    rendered_units: list[Documents] = field(default_factory=list)
+    """The units of a repository, as they were before their export."""
 
 
 def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
@@ -73,6 +75,7 @@ def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
     for file in _find_plain_files(options.filename or (), repository_paths, folder, aside):
         collected.files.append((file, ""))
     collected.files.extend(export_units(rendered, folder))
+    collected.rendered_units.extend(rendered.summed_units)
     for unit, nodes in zip(rendered.units, nodes_of_units(rendered), strict=True):
         collected.unit_nodes[unit.name] = nodes
 
