@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: failure-states
-version: 0.2.1
+version: 0.3.0
 about: >-
   Which conditions and states of workloads, Pods, claims and nodes are failures. Each failure gets a topic, which `podlaw why` uses unless
   the reason of the failure names a more exact one.
@@ -58,6 +58,24 @@ rules:
     concludes: {failureTopic: progress}
   - given: {reportedState: {type: Progressing, status: "True", reason: Error}}
     silent: true
+
+- name: success
+  about: Custom resources choose their own conditions and phases, but most follow the conventions of Kubernetes.
+  source: Kubernetes API conventions, Typical status properties
+  let:
+    isHealthy: reportedState.type in ["Ready", "Available", "Succeeded"] and reportedState.status = "True"
+    hasSucceeded: reportedState.type = "phase" and reportedState.status = "Succeeded"
+  when: isHealthy or hasSucceeded
+  conclude: {isSuccess: 'true'}
+  examples:
+  - {given: {reportedState: {type: Ready, status: "True"}}, concludes: {isSuccess: true}}
+  - {given: {reportedState: {type: Available, status: "True"}}, concludes: {isSuccess: true}}
+  - {given: {reportedState: {type: Succeeded, status: "True"}}, concludes: {isSuccess: true}}
+  - {given: {reportedState: {type: phase, status: Succeeded}}, concludes: {isSuccess: true}}
+  - {given: {reportedState: {type: Ready, status: "False"}}, silent: true}
+  - {given: {reportedState: {type: Degraded, status: "True"}}, silent: true}
+  - {given: {reportedState: {type: phase, status: Running}}, silent: true}
+  - {given: {reportedState: {type: resize, status: Succeeded}}, silent: true}
 
 internal: true
 tables:

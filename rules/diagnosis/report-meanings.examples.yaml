@@ -17,6 +17,25 @@ examples of:
   - given: {clusterReport: {reason: FailedMount, message: 'Insufficient permissions'}}
     silent: true
 
+  rejected Pod:
+  - {about: a full node, given: {clusterReport: {reason: OutOfcpu}}, concludes: {rejectedBy: kubelet}}
+  - about: a node under pressure
+    given: {clusterReport: {reason: Evicted, message: 'Pod was rejected: The node had condition: [DiskPressure].'}}
+    concludes: {rejectedBy: kubelet}
+  - about: validation
+    given: {clusterReport: {message: 'Pod "a" is invalid: spec.containers[0].resources.requests: Invalid value: "2"'}}
+    concludes: {rejectedBy: apiServer}
+  - about: a webhook
+    given: {clusterReport: {message: 'Error creating Pod: admission webhook "limits.example.com" denied the request: no limit'}}
+    concludes: {rejectedBy: apiServer}
+  - about: a webhook rejects another kind
+    given: {clusterReport: {message: 'Error creating Service: admission webhook "ports.example.com" denied the request: no port'}}
+    silent: true
+  - {about: another kind, given: {clusterReport: {message: 'services "a" is forbidden: exceeded quota: room'}}, silent: true}
+  - about: the Pod exists already
+    given: {clusterReport: {message: 'Pod "a" is invalid: spec: Forbidden: pod updates may not change fields other than'}}
+    silent: true
+
   sign of a death:
   - {about: a preemption by the kubelet, given: {clusterReport: {reason: Preempting}}, concludes: {deathSign: eviction}}
   - about: the condition is all that a Pod which exits with 0 keeps

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: report-meanings
-version: 0.3.1
+version: 0.4.0
 about: What the reason and the message of an event or a status tell `podlaw why`, such as that a Pod lacks room or was evicted.
 
 rules:
@@ -43,6 +43,28 @@ rules:
   - {about: an eviction, given: {clusterReport: {reason: Evicted}}, concludes: {deathSign: eviction}}
   - about: a shutdown has the same reason
     given: {clusterReport: {reason: TerminationByKubelet, message: Pod was terminated in response to imminent node shutdown.}}
+    silent: true
+
+- name: rejected Pod
+  about: A custom controller quotes the API server under a reason of its own, so only the message shows that its Pod was rejected.
+  source: kubelet.rejectPod, admission.NewForbidden, errors.NewInvalid, webhook/errors.ToStatusErr
+  let:
+    words: clusterReport.words
+    quotesApiServer: 'matches(words, ".*(pods|Pod)( [^ ]+)? is (forbidden|invalid): .*")'
+    # The message of a webhook does not name the kind, so the controller must say that it was creating a Pod.
+    quotesWebhook: matches(lowercased(words), ".*creat.* pod.*admission webhook [^ ]+ denied the request.*")
+    isOtherOperation: matches(words, ".*(cannot (get|list|watch|update|patch|delete[a-z]*) resource|resource .pods/|pod updates may not).*")
+  first:
+  - when: 'startsWith(clusterReport.reason, "OutOf") or startsWith(words, "Pod was rejected: ")'
+    conclude: {rejectedBy: kubelet}
+  - when: (quotesApiServer or quotesWebhook) and not isOtherOperation
+    conclude: {rejectedBy: apiServer}
+  examples:
+  - about: a quota
+    given: {clusterReport: {reason: StepFailed, message: 'step 2: pods "second" is forbidden: exceeded quota: room'}}
+    concludes: {rejectedBy: apiServer}
+  - about: the controller may not read a Pod
+    given: {clusterReport: {message: 'pods "first" is forbidden: User "operator" cannot get resource "pods" in API group ""'}}
     silent: true
 
 - name: figures of an eviction

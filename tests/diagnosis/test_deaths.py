@@ -226,3 +226,13 @@ def test_the_patch_after_a_preemption_has_no_fraction_of_a_byte(replay):
     out = replay([web, dead, node("n1", "2", "8Gi")]).out
     assert '"requests":{"memory":"1127Mi"}' in out
     assert '"limits":{"memory":"1127Mi"}' in out
+
+
+@pytest.mark.parametrize(("has_event", "status"), [(False, 0), (True, 1)])
+def test_a_pod_that_a_full_node_rejected_long_ago_is_no_failure(why, has_event, status):
+    objects = deployment({"phase": "Failed", "reason": "OutOfcpu", "startTime": "2020-01-01T00:00:00Z"})
+    objects = [item for item in objects if item["kind"] != "Event"]
+    events = [event(objects[2], "OutOfcpu", "Node didn't have enough resource: cpu")] if has_event else []
+    ran = why([*objects, *events])
+    assert "OutOfcpu" in ran.out
+    assert ran.status == status

@@ -17,6 +17,7 @@ from podlaw.answers.placing.shipped_questions import ask_shipped_rules
 from podlaw.answers.placing.template_changes import is_made_from
 from podlaw.answers.placing.update_warnings import find_room_warnings
 from podlaw.manifests.contents import Documents
+from podlaw.manifests.events import has_created_since, last_seen
 from podlaw.manifests.json_path import items_at, text_at
 from podlaw.manifests.pod_groups import has_ended, replica_failure
 from podlaw.manifests.state import ClusterState
@@ -50,15 +51,25 @@ class RejectionEvents:
     """The events about Pods that were not created. For a StatefulSet, DaemonSet or Job, nothing else says why."""
 
     def __init__(self, objects: Iterable[Subject]) -> None:
-        events = [item.value for item in objects if is_rejection_event(item.value, item.kind)]
-        events.sort(key=lambda event: text_at(event, "lastTimestamp"))
-        self._latest = {text_at(event, "involvedObject", "uid"): text_at(event, "message") for event in events}
+        events = []
+        self._pods_by_owner: dict[str, list[Any]] = defaultdict(list)
+        for item in objects:
+            if is_rejection_event(item.value, item.kind):
+                events.append(item.value)
+            elif item.kind == POD:
+                for reference in items_at(item.value, "metadata", "ownerReferences"):
+                    self._pods_by_owner[text_at(reference, "uid")].append(item.value)
+        self._latest = {text_at(event, "involvedObject", "uid"): event for event in sorted(events, key=last_seen)}
 
     def find_failure(self, owner: Owner) -> pb.Finding | None:
         """Return the warning about a stored workload that still lacks Pods, unless its status has the cause."""
         if owner.failure or not owner.missing or not is_stored(owner.value):
             return None
-        return _quote_rejection("an event", self._latest.get(text_at(owner.value, "metadata", "uid"), ""))
+        uid = text_at(owner.value, "metadata", "uid")
+        event = self._latest.get(uid)
+        if event is None or has_created_since(event, owner.value, self._pods_by_owner[uid]):
+            return None
+        return _quote_rejection("an event", text_at(event, "message"))
 
 
 def _find_shortage(pod: Any) -> str:

@@ -9,9 +9,18 @@ from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
 from podlaw.cluster.resources import PODS
-from podlaw.diagnosis.inventory import Inventory, Listing, created_at, last_seen, name_of, uid_of
+from podlaw.diagnosis.inventory import Inventory, Listing, created_at, name_of, uid_of
 from podlaw.diagnosis.questions import death_sign
-from podlaw.diagnosis.symptoms import Symptom, Topic, condition, container_statuses, container_symptom, last_run
+from podlaw.diagnosis.symptoms import (
+    Symptom,
+    Topic,
+    condition,
+    container_statuses,
+    container_symptom,
+    last_run,
+    rejection_time,
+)
+from podlaw.manifests.events import last_seen
 from podlaw.manifests.json_path import at, changed, items_at, text_at
 from podlaw.manifests.pod_groups import has_ended
 from podlaw.manifests.subjects import POD, RANDOM, generated_name
@@ -181,6 +190,7 @@ def _eviction_time(pod: Any) -> str:
         text_at(condition(pod, "DisruptionTarget"), "lastTransitionTime")
         or max(container_ends, default="")
         or text_at(condition(pod, "Ready", "False"), "lastTransitionTime")
+        or rejection_time(pod)
     )
 
 

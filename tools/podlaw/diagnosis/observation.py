@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from podlaw.cluster.resources import NODES
 from podlaw.diagnosis.death_list import DeathList
-from podlaw.diagnosis.inventory import BUILT_IN, SECONDS, Inventory, Listing, created_at, last_seen, name_of, uid_of
+from podlaw.diagnosis.inventory import BUILT_IN, Inventory, Listing, name_of, uid_of
 from podlaw.diagnosis.questions import death_sign, failure_topic
 from podlaw.diagnosis.symptoms import (
     Symptom,
@@ -23,6 +23,7 @@ from podlaw.diagnosis.symptoms import (
     pod_symptoms,
     symptom_from,
 )
+from podlaw.manifests.events import happened_before, has_created_since
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.pod_groups import is_stopped
@@ -119,7 +120,9 @@ class Observation:
     def _current_warning(self, value: Any) -> Any:
         """Return the latest warning event, unless a container has started since."""
         starts = [text_at(status, "state", "running", "startedAt") for status in container_statuses(value)]
-        for event in self._warnings_since(max(starts, default=""), value):
+        for event in self._deaths.warnings_about(value):
+            if happened_before(event, max(starts, default="")):
+                break
             if event.get("reason") != "FailedScheduling":  # while that holds, a condition reports it
                 return event
         return None
@@ -200,15 +203,11 @@ class Observation:
 
     def _find_failed_creation(self, workload: Any, children: list[Any]) -> list[Symptom]:
         """Return the latest failure to create a child, unless one was created since: events outlive their cause."""
-        last_creation = max([text_at(workload, "status", "lastScheduleTime"), *map(created_at, children)])
-        for event in self._warnings_since(last_creation, workload):
+        for event in self._deaths.warnings_about(workload):
             symptom = symptom_from(event, workload)
             if symptom.topic is Topic.CREATION:
-                return [symptom]
+                return [] if has_created_since(event, workload, children) else [symptom]
         return []
-
-    def _warnings_since(self, time: str, value: Any) -> list[Any]:
-        return [event for event in self._deaths.warnings_about(value) if last_seen(event) >= time[:SECONDS]]
 
     def _list(self, kind: str) -> Listing:
         """List the objects of a built-in kind, and note the error if that fails."""

@@ -47,6 +47,12 @@ def failure_topic(name: str, status: str, reason: str = "") -> str:
 
 
 @lru_cache(maxsize=1024)
+def reports_success(name: str, status: str) -> bool:
+    """Whether a condition or field of a status says that a custom resource works, or has done its work."""
+    return _ask("failureState", FailureState, reportedState={"type": name, "status": status}).is_success
+
+
+@lru_cache(maxsize=1024)
 def meaning_of(reason: str, message: str, exit_code: int | None = None) -> ReportMeaning:
     """Return the conclusions about the words of a status or event."""
     report = {"reason": reason, "message": " ".join(message.split()), "exitCode": exit_code}

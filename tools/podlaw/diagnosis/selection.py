@@ -4,9 +4,9 @@ from collections.abc import Iterator, Sequence
 from itertools import takewhile
 from typing import Any
 
-from podlaw.cluster.resources import NAMED, PODS, Resource
+from podlaw.cluster.resources import NAMED, PODS, Resource, wanted
 from podlaw.diagnosis.death_list import DeathList
-from podlaw.diagnosis.inventory import BUILT_IN, Inventory, controller_of, uid_of
+from podlaw.diagnosis.inventory import BUILT_IN, Inventory, controller_of, name_of, uid_of
 from podlaw.diagnosis.observation import Observation
 from podlaw.diagnosis.owners import owners_of
 from podlaw.diagnosis.symptoms import Symptom, condition
@@ -122,6 +122,16 @@ def other_resources(words: Sequence[str], known: Sequence[Resource], inventory: 
             continue
         if resource := inventory.custom_resource(kind):
             yield resource
+
+
+def named_custom_objects(words: Sequence[str], namespace: str, inventory: Inventory, kinds: Kinds) -> Iterator[Any]:
+    """Yield the objects of custom resources that a command line names, whether they are workloads or not."""
+    resources = list(custom_resources(words, inventory, kinds))
+    resources += list(other_resources(words, resources, inventory))
+    for target in wanted(words, resources):
+        if target.resource in resources:
+            objects = inventory.listing(target.resource, namespace).items
+            yield from (item for item in objects if target.name in ("", name_of(item)))
 
 
 def idle_remarks(subjects: Sequence[Subject], kinds: Kinds) -> Iterator[str]:

@@ -4,7 +4,7 @@ What to say is decided in ``answers``, for `evaluate` as well.
 """
 
 from collections import Counter
-from collections.abc import Container, Iterator
+from collections.abc import Container, Iterable, Iterator
 from pathlib import Path
 from typing import Final
 
@@ -12,12 +12,15 @@ from podlaw.answers.run_remarks import Coverage, advise_on_limit_ranges, describ
 from podlaw.answers.saved_failures import RejectionEvents
 from podlaw.engine import Policy
 from podlaw.fleet.counting import IN_NAMESPACE, REJECTION_EVENT, RUNNING, SAVED, Fact, ReportedText, Tally
-from podlaw.fleet.namespace_files import file_of, load_objects, read_objects
+from podlaw.fleet.failed_pods import objects_around
+from podlaw.fleet.files import Part
+from podlaw.fleet.namespace_files import Objects, file_of, load_objects, read_objects
 from podlaw.fleet.objects import title_in_audit
-from podlaw.fleet.question import Place, Question
+from podlaw.fleet.question import Question
+from podlaw.manifests.json_path import text_at
 from podlaw.manifests.kinds import kinds_of
-from podlaw.manifests.names import counted
-from podlaw.manifests.subjects import LIMIT_RANGE, QUOTA
+from podlaw.manifests.names import counted, workload_name
+from podlaw.manifests.subjects import LIMIT_RANGE, POD, QUOTA, Subject
 
 _WITHOUT_DEFAULTS: Final = "Stored Pods count without the defaults that they once got."
 
@@ -27,14 +30,15 @@ def take_facts(tally: Tally, kind: str) -> Counter[Fact]:
     return Counter({fact[1:]: tally.pop(fact) for fact in list(tally) if fact[0] == kind})
 
 
-def add_remarks(tally: Tally, question: Question, folder: Path, live_clusters: Container[str]) -> None:
+def add_remarks(
+    tally: Tally, question: Question, parts: Iterable[Part], folder: Path, live_clusters: Container[str]
+) -> None:
     """Replace the interim facts about statuses and namespaces by warnings and notes.
 
     ``folder`` has the files that :func:`~podlaw.fleet.namespaces.sort_objects` has written.
     """
     failures = list(take_facts(tally, SAVED))
-    for cluster, namespace in take_facts(tally, REJECTION_EVENT):
-        failures += _quote_events((cluster, namespace), question, folder)
+    failures += _quote_events(take_facts(tally, REJECTION_EVENT), question, parts, folder)
 
     rejected = {fact[2] for fact in tally if fact[0] == "refused"}
     for workload, text in failures:
@@ -46,17 +50,32 @@ def add_remarks(tally: Tally, question: Question, folder: Path, live_clusters: C
     tally.update(("note", text) for text in _describe_coverage(in_files, question) if text)
 
 
-def _quote_events(place: Place, question: Question, folder: Path) -> Iterator[Fact]:
-    """Yield each workload of a namespace whose rejected Pod only an event shows, with the warning."""
-    cluster, namespace = place
-    kinds = kinds_of(Policy.load(question.sides[-1].rules))
-    documents = read_objects(load_objects(file_of(place, folder)), namespace, kinds)
-    events = RejectionEvents(documents.state.objects)
+def _quote_events(places: Iterable[Fact], question: Question, parts: Iterable[Part], folder: Path) -> Iterator[Fact]:
+    """Yield each workload of some namespaces whose rejected Pod only an event shows, with the warning."""
+    suspects = set()
+    for cluster, namespace in places:
+        for pod, _ in _find_rejected_pods(load_objects(file_of((cluster, namespace), folder)), namespace, question):
+            prefix = text_at(pod.value, "metadata", "generateName")
+            suspects.add((cluster, namespace, workload_name(pod.value, POD).name, prefix))
+    if not suspects:
+        return
 
-    for owner in (subject.owner for subject in documents.subjects if subject.owner):
-        warning = events.find_failure(owner)
+    # Only the running Pods show whether an event is out of date, and those files lack them.
+    for (cluster, namespace), objects in objects_around(suspects, parts, folder):
+        for _, (title, text) in _find_rejected_pods(objects, namespace, question):
+            yield title + (f" in {cluster}" if cluster else ""), text
+
+
+def _find_rejected_pods(objects: Objects, namespace: str, question: Question) -> Iterator[tuple[Subject, Fact]]:
+    """Yield the Pod of each workload that has such an event, with the title of the workload and the warning."""
+    documents = read_objects(objects, namespace, kinds_of(Policy.load(question.sides[-1].rules)))
+    events = RejectionEvents(documents.state.objects)
+    for subject in documents.subjects:
+        if subject.kind != POD or subject.owner is None:
+            continue
+        warning = events.find_failure(subject.owner)
         if warning is not None and warning.name not in question.ignored:
-            yield title_in_audit(owner.value, owner.kind) + (f" in {cluster}" if cluster else ""), warning.summary
+            yield subject, (title_in_audit(subject.owner.value, subject.owner.kind), warning.summary)
 
 
 def _describe_coverage(namespaces: list[Fact], question: Question) -> Iterator[str]:

@@ -44,7 +44,7 @@ def death_facts(question: Question, troubled: Collection[Fact], parts: Sequence[
         answers = list(single_answers(documents, wanted, ask))
 
         causes: dict[str, str] = {}
-        for answer in with_deaths(answers, documents, ask):
+        for answer in with_deaths(answers, documents, ask, skips_history=True):
             workload = workload_name(answer.subject.value, POD)
             for warning in (finding for finding in answer.findings if finding.name == DIED):
                 causes.setdefault(

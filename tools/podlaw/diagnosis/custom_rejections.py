@@ -1,0 +1,128 @@
+"""Finds the Pods that the controller of a custom resource could not create.
+
+Each controller has its own reasons and its own status. But most quote the API server, whose words the rules recognize.
+"""
+
+from collections.abc import Iterator, Sequence
+from typing import Any, Final
+
+from podlaw.cluster.errors import UnreadableError
+from podlaw.cluster.resources import PODS
+from podlaw.diagnosis.inventory import Inventory, name_of, uid_of
+from podlaw.diagnosis.owners import has_custom_group, owners_of
+from podlaw.diagnosis.questions import meaning_of, reports_success
+from podlaw.diagnosis.symptoms import Symptom, Topic, has_failed
+from podlaw.manifests.events import happened_before, has_created_since, last_seen
+from podlaw.manifests.json_path import items_at, text_at
+
+_NEXT_STEP: Final = (
+    "Its controller could not create that Pod. Change the Pod's settings in this {kind}, "
+    "or the quota, LimitRange or policy that rejects it."
+)
+_MAY_BE_OVER: Final = "That may be out of date, so first check whether the Pod is still missing."
+
+
+def rejections_in(namespace: str, inventory: Inventory) -> Iterator[Symptom]:
+    """Yield the latest rejection of each custom resource that has an event about one, unless it is over."""
+    for events in _rejection_events(namespace, inventory).values():
+        event = max(events, key=last_seen)
+        if resource := _read_resource(event["involvedObject"], inventory):
+            yield from _examine(resource, event, inventory)
+
+
+def rejections_under(resource: Any, inventory: Inventory) -> list[Symptom]:
+    """Return the rejections of one custom resource, and of the custom resources that it owns."""
+    namespace = text_at(resource, "metadata", "namespace")
+    symptoms = [
+        symptom for symptom in rejections_in(namespace, inventory) if _belongs_to(symptom.value, resource, inventory)
+    ]
+    if not symptoms and uid_of(resource) not in _rejection_events(namespace, inventory):
+        symptoms += _examine(resource, None, inventory)  # its status outlives the events
+    return symptoms
+
+
+def _rejection_events(namespace: str, inventory: Inventory) -> dict[object, list[Any]]:
+    """Return the events that quote a rejection, by the uid of their custom resource."""
+    return inventory.warning_events(namespace).by(_uid_if_rejection)
+
+
+def _uid_if_rejection(event: Any) -> Iterator[str]:
+    uid = text_at(event, "involvedObject", "uid")
+    if uid and has_custom_group(event["involvedObject"]) and _is_rejection(text_at(event, "message")):
+        yield uid
+
+
+def _is_rejection(text: str) -> bool:
+    is_sentence = " " in text  # a status can have thousands of names and times, which need not go to the rules
+    return is_sentence and meaning_of("", text).rejected_by == "apiServer"
+
+
+def _read_resource(reference: Any, inventory: Inventory) -> Any:
+    """Return the object that an event is about: None if it has been deleted, and a stub if it cannot be read."""
+    metadata = {key: text_at(reference, key) for key in ("name", "namespace", "uid")}
+    version, kind = text_at(reference, "apiVersion"), text_at(reference, "kind")
+    stub = {"apiVersion": version, "kind": kind, "metadata": metadata}
+    try:
+        resource = inventory.resource_of(version, kind)
+    except UnreadableError:
+        return stub
+    if resource is None:
+        return None
+
+    listing = inventory.listing(resource, metadata["namespace"])
+    if matches := listing.where(("metadata", "uid"), metadata["uid"]):
+        return matches[0]
+    return stub if listing.error else None
+
+
+def _examine(resource: Any, event: Any, inventory: Inventory) -> Iterator[Symptom]:
+    """Yield the rejection in an event or else in the status, unless it is over.
+
+    It is a failure if the status still has a rejection, and no Pod was created since. Otherwise it is a warning.
+    """
+    if reports_success("phase", text_at(resource, "status", "phase")):
+        return
+    in_status = list(filter(_is_rejection, _texts_in(resource.get("status"))))
+    messages = [text_at(event, "message"), *in_status] if event else in_status
+    if not messages:
+        return
+
+    listing = inventory.listing(PODS, text_at(resource, "metadata", "namespace"))
+    pods = listing.by(lambda pod: map(uid_of, owners_of(pod, inventory)), "owners").get(uid_of(resource), [])
+    message = next((message for message in messages if not _names_existing_pod(message, pods)), "")
+    has_later_pod = has_created_since(event, resource, pods)
+    has_recovered = not in_status and (has_later_pod or _has_become_healthy(resource, event))
+    if not message or has_recovered:
+        return
+
+    is_failure = bool(in_status) and not has_later_pod
+    next_step = _NEXT_STEP.format(kind=resource["kind"])
+    cause = next_step if is_failure else f"{next_step} {_MAY_BE_OVER}"
+    reason = text_at(event, "reason")
+    yield Symptom(Topic.CREATION, reason, message.strip(), resource, is_failure=is_failure, causes=(cause,))
+
+
+def _texts_in(value: Any) -> Iterator[str]:
+    if isinstance(value, str):
+        yield value
+    elif isinstance(value, dict | list):
+        for child in value.values() if isinstance(value, dict) else value:
+            yield from _texts_in(child)
+
+
+def _belongs_to(value: Any, resource: Any, inventory: Inventory) -> bool:
+    return uid_of(resource) in map(uid_of, (value, *owners_of(value, inventory)))
+
+
+def _names_existing_pod(message: str, pods: Sequence[Any]) -> bool:
+    return any(f'"{name_of(pod)}"' in message and not has_failed(pod) for pod in pods)
+
+
+def _has_become_healthy(resource: Any, event: Any) -> bool:
+    """Whether a condition reports a success, and did not already when the Pod was rejected."""
+    for report in items_at(resource, "status", "conditions"):
+        since = text_at(report, "lastTransitionTime")
+        is_success = reports_success(text_at(report, "type"), text_at(report, "status"))
+        if is_success and (not since or happened_before(event, since)):
+            return True
+    return False
