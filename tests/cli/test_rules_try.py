@@ -1,5 +1,7 @@
 """``podlaw rules try`` and ``podlaw rules vocabulary WORD``."""
 
+import re
+
 import pytest
 
 FILES = "-f", "examples/limit-range.yaml", "examples/request-above-default-limit.yaml"
@@ -27,6 +29,14 @@ def test_values_of_each_type(podlaw, arguments, line):
     ran = podlaw("rules", "try", *arguments, *FILES)
     assert line in ran.out
     assert ran.status == 0
+
+
+@pytest.mark.parametrize(("function", "result"), [("max", "2Gi"), ("min", "1Gi")])
+def test_the_error_for_max_and_min_says_what_to_write(podlaw, function, result):
+    error = podlaw("rules", "try", f"{function}(1Gi, 2Gi)", *FILES).err
+    ((of_two, of_list),) = re.findall("write `(.*)` or `(.*)`", error)
+    for expression in (of_two.replace("a, b", "1Gi, 2Gi"), of_list.replace("list", "[1Gi, 2Gi]")):
+        assert f"{result}  (" in podlaw("rules", "try", expression, *FILES).out
 
 
 @pytest.mark.long
