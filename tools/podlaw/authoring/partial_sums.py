@@ -83,6 +83,8 @@ class _RuleSearch:
         if tree.form == "not":
             yield from self._search(term.part(0), rejects_if=not rejects_if)
         elif tree.form in ("and", "or", "if", "quantifier"):
+            if tree.form == "quantifier" and tree.word == "no":
+                rejects_if = not rejects_if  # `no` means `not any`
             for part in _results_of(tree):
                 yield from self._search(_Term(part, term.scope), rejects_if=rejects_if)
         elif (test := self._read_test(term)) and test.if_missing == rejects_if:
