@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: retired-admission
-version: 0.1.0
+version: 0.1.1
 about: Definitions that a release offered, and that no shipped rule needs any more.
 retired: true
 
@@ -32,3 +32,8 @@ define:
     is: >-
       if pod.podLevelBlock is present then pod.podLevelBlock.limits is empty or size(keys of positive(pod.podLevelBlock.limits)) = 2
       else every container in pod.allContainers where size(keys of positive(container.limits)) = 2
+  hasDefaultLimit:
+    about: Whether LimitRanger set the limit of a container.
+    given: {container: Container, resource: text}
+    is: >-
+      any one in injections where one.container = container and one.resource = resource and one.side = "limit"

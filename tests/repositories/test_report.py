@@ -115,14 +115,23 @@ def test_an_order_that_changes_only_the_annotation_is_no_warning(repository, mem
 def test_an_order_that_changes_an_amount_names_it(repository):
     ranges = [limit_range(f"r{size}", default={"cpu": 1}, defaultRequest={"cpu": f"{size}m"}) for size in (500, 600)]
     text = words(repository({"all.yaml": yaml.dump_all([pod(), *ranges])}))
-    assert "random order, so requests.cpu of container app is 500m or 600m. Set it in the container" in text
+    assert "request of container app, 500m and 600m; Kubernetes chooses at random. Set it in the container" in text
+
+
+@pytest.mark.parametrize(("ignored", "status"), [("order/random", 0), ("limit-range/maximum", 1)])
+def test_ignoring_the_random_order_covers_the_warning_about_defaults(repository, ignored, status):
+    ranges = [limit_range(f"r{size}", default={"cpu": 1}, defaultRequest={"cpu": f"{size}m"}) for size in (500, 600)]
+    settings = yaml.dump({"ignore": [{"finding": ignored, "reason": "either request will do"}]})
+    ran = repository({"all.yaml": yaml.dump_all([pod(), *ranges]), "podlaw.yaml": settings}, "--strict")
+    assert ran.status == status
 
 
 def test_it_names_all_amounts_that_the_order_changes(repository):
     most = {"cpu": 1, "memory": "1Gi"}
     ranges = [limit_range(f"r{n}", default=most, defaultRequest={"cpu": f"{n}m", "memory": f"{n}Mi"}) for n in (50, 60)]
     text = words(repository({"all.yaml": yaml.dump_all([pod(), *ranges])}))
-    assert "50m or 60m, and requests.memory of container app is 50Mi or 60Mi. Set them" in text
+    assert "cpu request of container app, 50m and 60m" in text
+    assert "memory request of container app, 50Mi and 60Mi" in text
 
 
 def test_the_table_of_a_quota_has_the_keys_that_only_an_update_exceeds(repository):
