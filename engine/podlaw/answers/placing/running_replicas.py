@@ -1,4 +1,7 @@
-"""Finds the running Pods of a workload, and those of them that its template would replace."""
+"""Finds the running Pods of a workload, and those of them that its template would replace.
+
+If the input has only some Pods of an existing workload, its other unready replicas are treated as pending.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence

@@ -1,4 +1,8 @@
-"""Words the warnings about updates."""
+"""Words the warnings about updates.
+
+A DaemonSet can get a needless warning if another DaemonSet frees the capacity that it needs. If the update of a
+StatefulSet waits for a replica that was added, the warning wrongly names the old Pods as the cause.
+"""
 
 from typing import Final
 
