@@ -13,7 +13,7 @@ from tests.webhook.rollouts import KEEPING, LOSING, RECREATE, RELEASES, workload
 from tests.webhook.violators import FORMS, each, files_of, rule_set, with_form
 
 CAPPED = View(namespace(), limit_range(max={"memory": "8Gi"}))
-LOSS = "it would delete running Pods and get no new ones, so mend everything in one update"
+LOSS = "it would delete running Pods and get no new ones, so fix everything in one update"
 
 
 def running(value, *, is_updated=True):

@@ -6,6 +6,18 @@ Each term gets its *influences*: the changes that raise or lower its value. A co
 holds by a wider margin. A memory limit that goes up raises the index; it raises the comparison too, but only if it ends
 above 8Gi. Whatever raises the condition of a denial is a hazard.
 
+A worked example follows one change, a memory limit that goes up, from the inside of this condition outwards:
+
+    when: ((max of (container.limits["memory"] otherwise 0) for container in pod.containers) otherwise 0) > 8Gi
+
+1. ``container.limits["memory"]`` is the amount itself, so the influence raises it and ``is_direct``.
+2. ``max of`` sets ``is_masked``: if a limit goes from 9Gi to 10Gi beside one of 12Gi, the maximum stays as it is.
+3. ``> 8Gi`` gives a direct influence that bound, so a rise from 1Gi to 2Gi is harmless. A masked influence gets no
+   ``comparison``, because the figures in the finding would not show that the step to 10Gi is worse.
+4. The value is now a condition, so ``is_tested`` replaces ``is_direct``, and no outer term can set another bound.
+
+The hazard is "a memory limit goes up, and ends above 8Gi".
+
 What this module does not understand counts in both directions, so a new operation or function is safe without a change.
 """
 

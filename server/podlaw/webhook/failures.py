@@ -12,7 +12,10 @@ from podlaw.webhook.messages import AdmissionResponse, Review, unchecked
 from podlaw.webhook.modes import DENY
 
 LARGE_BYTES: Final = 128 * 1024
-"""A larger object can take all the time or memory by itself; most have a few thousand bytes."""
+"""A larger object can take all the time or memory by itself; most have a few thousand bytes.
+
+Fields that no rule reads, such as a long script, count only towards such limits in bytes.
+"""
 
 _MAY_BE_CAUSED_BY_SIZE: Final = ("TOO_SLOW", "WORKER_LOST")
 
