@@ -473,17 +473,17 @@ type EvaluateRequest struct {
 	// The Pod, as a client would send it to the API server.
 	Pod *KubernetesObject `protobuf:"bytes,1,opt,name=pod,proto3" json:"pod,omitempty"`
 	// The LimitRanges of the object's namespace. An entry can be a whole List. podlaw applies them in this order, whereas
-	// Kubernetes picks a random order, so you get a warning if the order matters. A LimitRange that is invalid or belongs
-	// to another namespace still applies, with a warning. If you send no Pod or PVC, podlaw validates the LimitRanges
-	// themselves.
+	// Kubernetes picks a random order, so you get a warning if another order would give the Pod different defaults. A
+	// LimitRange that is invalid or belongs to another namespace still applies, with a warning. If you send no Pod or
+	// PVC, podlaw validates the LimitRanges themselves.
 	LimitRanges []*KubernetesObject `protobuf:"bytes,2,rep,name=limit_ranges,json=limitRanges,proto3" json:"limit_ranges,omitempty"`
 	// The node on which the Pod is to run. The result is in Verdict.on_node. If you send a Pod and a node, always include
 	// the facet "onNode". Otherwise the response covers every Pod on the node, and is much larger and slower.
 	Node *NodeState `protobuf:"bytes,15,opt,name=node,proto3" json:"node,omitempty"`
 	// The parts of the response that you want besides the outcome.
 	// "decision" is the fastest. It returns the rejections that Kubernetes reports, but no digest and few warnings: it
-	// does warn if a LimitRange is invalid, or if their order matters. You can combine it only with "jsonPatch" and
-	// "object".
+	// does warn if a LimitRange or ResourceQuota is invalid, or if the order of the LimitRanges matters. You can combine
+	// it only with "jsonPatch" and "object".
 	// "qosClass" returns all findings and Conclusions.qos_class.
 	// "onNode" returns all findings and Verdict.on_node, even without a node.
 	// "nodeReport" returns EvaluateResponse.node_report, which covers every Pod on the node.
