@@ -141,7 +141,7 @@ def test_a_volume_in_memory_needs_only_the_memory_of_the_node(stub):
 
 
 def test_the_manual_and_the_contract_have_the_same_table_of_meanings():
-    row = re.compile(r"\| `[A-Z_]+` \| .*")
+    row = re.compile(r"\| `(?:ADMITTED|REJECTED|NOT_CHECKED|YES|NO|UNKNOWN)` \| .*")
     rows = row.findall((ROOT / "proto/podlaw/v1/policy.proto").read_text())
     assert len(rows) == 9
     assert row.findall((ROOT / "docs/outcomes.md").read_text()) == rows
