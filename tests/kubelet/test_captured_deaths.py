@@ -49,8 +49,9 @@ def why(podlaw, tmp_path, monkeypatch):
     monkeypatch.setitem(PLURALS, "Event", "events")
     monkeypatch.setattr(clock, "now", lambda: CAPTURED - timedelta(hours=12))
 
-    def run(folder, name):
+    def run(folder, name, **spec):
         (pod,) = (pod for pod in capture(folder)["pods"]["items"] if pod["metadata"]["name"] == name)
+        pod = pod | {"spec": pod["spec"] | spec}
         if message := dict(evictions(folder)).get(name):
             pod = pod | {"status": pod["status"] | {"phase": "Failed", "reason": "Evicted", "message": message}}
         events = [{"kind": "Event", **event} for event in capture(folder)["events"]["items"]]
@@ -91,3 +92,9 @@ def test_one_screen_for_each_way_to_die(why, folder, name):
         file.write_text(text, "utf-8")
     assert text == file.read_text("utf-8")
     assert len(text.splitlines()) <= 24
+
+
+@pytest.mark.parametrize(("folder", "name"), [("storage", "potato"), ("oom-kills", "tiny")])
+def test_a_debug_container_does_not_change_the_advice(why, folder, name):
+    """The Pod is created again from its manifest, which has no such container."""
+    assert why(folder, name, ephemeralContainers=[{"name": "debugger", "image": "busybox"}]) == why(folder, name)
