@@ -82,34 +82,44 @@ func kubelet(manifest []byte) (*url.URL, error) {
 	return nil, fmt.Errorf("node %s has no InternalIP", node.Name)
 }
 
-// nodeState gathers the Node, its Pods, their usage and the eviction thresholds.
-func (h webhook) nodeState(ctx context.Context, name string) (*podlaw.NodeState, error) {
-	var node, summary, config json.RawMessage
+// nodeDocuments are a Node, its Pods, their usage and the kubelet's settings, as the cluster returns them.
+type nodeDocuments struct {
+	name                  string
+	node, summary, config json.RawMessage
+	pods                  []json.RawMessage
+}
+
+func (h webhook) readNode(ctx context.Context, name string) (nodeDocuments, error) {
+	found := nodeDocuments{name: name}
 	var pods struct{ Items []json.RawMessage }
 	onNode := h.apiServer.JoinPath("api/v1/pods")
 	onNode.RawQuery = url.Values{"fieldSelector": {"status.phase!=Succeeded,status.phase!=Failed,spec.nodeName=" + name}}.Encode()
-	if err := errors.Join(h.get(ctx, &node, h.apiServer.JoinPath("api/v1/nodes", name)), h.get(ctx, &pods, onNode)); err != nil {
-		return nil, err
+	if err := errors.Join(h.get(ctx, &found.node, h.apiServer.JoinPath("api/v1/nodes", name)), h.get(ctx, &pods, onNode)); err != nil {
+		return found, err
 	}
-	address, err := kubelet(node)
+	found.pods = pods.Items
+	address, err := kubelet(found.node)
 	if err != nil {
-		return nil, err
+		return found, err
 	}
-	if err := h.get(ctx, &summary, address.JoinPath("stats/summary")); err != nil {
-		return nil, err
+	if err := h.get(ctx, &found.summary, address.JoinPath("stats/summary")); err != nil {
+		return found, err
 	}
-	if err := h.get(ctx, &config, address.JoinPath("configz")); err != nil {
-		return nil, err
-	}
+	err = h.get(ctx, &found.config, address.JoinPath("configz"))
+	return found, err
+}
+
+// nodeState keeps what podlaw's rules read of each document.
+func (h webhook) nodeState(documents nodeDocuments) *podlaw.NodeState {
 	state := &podlaw.NodeState{
-		Node:          object(trimmed(node, h.read["node"])),
-		Summary:       string(trimmed(summary, h.read["summary"])),
-		KubeletConfig: string(trimmed(config, h.read["configz"])),
+		Node:          object(trimmed(documents.node, h.read["node"])),
+		Summary:       string(trimmed(documents.summary, h.read["summary"])),
+		KubeletConfig: string(trimmed(documents.config, h.read["configz"])),
 	}
-	for _, pod := range pods.Items {
+	for _, pod := range documents.pods {
 		state.Pods = append(state.Pods, object(trimmed(pod, h.read["pod"])))
 	}
-	return state, nil
+	return state
 }
 
 // causesPressure reports whether the assumed usage takes the node beyond a threshold, whoever is evicted for it.
@@ -123,7 +133,7 @@ func causesPressure(answer *podlaw.EvaluateResponse) bool {
 // fillsDisk reports whether such a threshold is one of a disk. If the Pod uses other resources too, it asks again without them.
 func (h webhook) fillsDisk(ctx context.Context, question *podlaw.EvaluateRequest, answer *podlaw.EvaluateResponse) (bool, error) {
 	onDisk := maps.Clone(question.Node.AssumedUsage)
-	maps.DeleteFunc(onDisk, func(resource, _ string) bool { return resource != "ephemeral-storage" && resource != "inodes" })
+	maps.DeleteFunc(onDisk, func(resource, _ string) bool { return !slices.Contains(diskResources, resource) })
 	if len(onDisk) == 0 || !causesPressure(answer) {
 		return false, nil
 	}
@@ -151,10 +161,11 @@ func (h webhook) bind(ctx context.Context, request *admissionv1.AdmissionRequest
 	if err := json.Unmarshal(pod, &metadata); err != nil {
 		return nil, err
 	}
-	state, err := h.nodeState(ctx, binding.Target.Name)
+	node, err := h.readNode(ctx, binding.Target.Name)
 	if err != nil {
 		return nil, err
 	}
+	state := h.nodeState(node)
 	state.AssumedUsage = assumedUsage(metadata)
 	question := &podlaw.EvaluateRequest{Operation: podlaw.Operation_OPERATION_BIND, Pod: object(trimmed(pod, h.read["pod"])),
 		Node: state, Facets: []string{"onNode"}}
@@ -181,10 +192,20 @@ func (h webhook) bind(ctx context.Context, request *admissionv1.AdmissionRequest
 	for _, finding := range answer.GetVerdict().GetFindings() {
 		response.Warnings = append(response.Warnings, finding.Summary)
 	}
+	isDenied := h.denyBindings && (fits == no || evicted == yes || len(victims) > 0 || fillsDisk)
+	if h.reserveDisks && !isDenied {
+		denial, err := h.reserveDisk(ctx, question, metadata, node, request.DryRun != nil && *request.DryRun)
+		if err != nil {
+			return nil, err
+		}
+		if isDenied = denial != ""; isDenied {
+			response.Warnings = slices.Insert(response.Warnings, 0, denial)
+		}
+	}
 	slog.Info("binding", "pod", request.Namespace+"/"+binding.Name, "node", binding.Target.Name,
 		"fits", fits.String(), "evicted", evicted.String(), "victims", victims, "findings", response.Warnings,
 		"sentBytes", proto.Size(question), "receivedBytes", proto.Size(answer), "milliseconds", time.Since(start).Milliseconds())
-	if (h.denyBindings || h.protectDisks) && (fits == no || evicted == yes || len(victims) > 0 || fillsDisk) {
+	if isDenied {
 		return &admissionv1.AdmissionResponse{Result: &metav1.Status{Code: http.StatusForbidden, Message: strings.Join(response.Warnings, "; ")}}, nil
 	}
 	return response, nil

@@ -1,6 +1,6 @@
 // A validating admission webhook that asks podlaw about each new Pod, and again when the Pod is bound to a node:
 //
-//	go run . [-deny-bindings] [-protect-disks] LISTEN CERT KEY PODLAW
+//	go run . [-deny-bindings] [-protect-disks] [-reserve-disks] LISTEN CERT KEY PODLAW
 //
 // It needs the role in deploy/node-caller.yaml.
 package main
@@ -23,6 +23,7 @@ import (
 	"google.golang.org/grpc/credentials/insecure"
 	admissionv1 "k8s.io/api/admission/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	podlaw "podlaw.dev/client/v1"
@@ -35,6 +36,8 @@ type webhook struct {
 	read         fields // what podlaw's rules read about a node
 	denyBindings bool
 	protectDisks bool
+	reserveDisks bool
+	recent       *recentBindings
 	timeout      time.Duration
 }
 
@@ -149,14 +152,18 @@ func (h webhook) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 }
 
 func main() {
-	var handler webhook
+	handler := webhook{recent: &recentBindings{byPod: map[types.UID]allowedBinding{}}}
 	flag.BoolVar(&handler.denyBindings, "deny-bindings", false, "deny a binding if the Pod does not fit, or if it or another Pod is evicted")
 	flag.BoolVar(&handler.protectDisks, "protect-disks", false,
 		"like -deny-bindings, and also deny a binding if the Pod takes a disk beyond its threshold, although deleting images might free enough")
+	flag.BoolVar(&handler.reserveDisks, "reserve-disks", false,
+		"like -protect-disks, and also count what the annotated Pods of the node have yet to write (recommended)")
 	flag.DurationVar(&handler.timeout, "timeout", 5*time.Second, "the time for a review")
 	if flag.Parse(); flag.NArg() != 4 {
-		log.Fatal("usage: webhook [-deny-bindings] [-protect-disks] [-timeout 5s] LISTEN CERT KEY PODLAW")
+		log.Fatal("usage: webhook [-deny-bindings] [-protect-disks] [-reserve-disks] [-timeout 5s] LISTEN CERT KEY PODLAW")
 	}
+	handler.protectDisks = handler.protectDisks || handler.reserveDisks
+	handler.denyBindings = handler.denyBindings || handler.protectDisks
 	if err := json.Unmarshal(fieldsFile, &handler.read); err != nil {
 		log.Fatal("fields.json: ", err)
 	}

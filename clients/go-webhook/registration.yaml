@@ -6,7 +6,7 @@ metadata:
 webhooks:
 - name: example.podlaw.dev
   admissionReviewVersions: [v1]
-  sideEffects: None
+  sideEffects: NoneOnDryRun  # -reserve-disks remembers the bindings that it allows
   failurePolicy: Fail
   clientConfig:
     service: {name: go-webhook, namespace: podlaw}

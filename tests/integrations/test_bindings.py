@@ -174,6 +174,88 @@ class TestProtectingDisks:
         assert tried(cluster, manifest) == (201, "")
         assert any("short of memory" in finding for finding in protecting()[-1]["findings"])
 
+    def test_the_annotations_of_other_pods_do_not_count(self, cluster, annotate_batch):
+        annotate_batch("ephemeral-storage=1Gi")
+        assert tried(cluster, new_pod("writer", "ephemeral-storage=81Mi")) == (201, "")
+
+
+@pytest.fixture
+def annotate_batch(cluster):
+    """States the usage of `batch`, which has written 20Mi and 16Ki so far, in 8 files."""
+
+    def annotate(usage):
+        assert cluster.kubectl("annotate", "--overwrite", "pod", "batch", f"{ASSUMED_USAGE}={usage}").returncode == 0
+
+    yield annotate
+    annotate("")
+
+
+@pytest.fixture(scope="class")
+def reserving(cluster, podlaw, tmp_path_factory):
+    with go_webhook(tmp_path_factory.mktemp("reserve"), cluster, podlaw[0], "pods/binding", "-reserve-disks") as lines:
+        wait_for_answers(cluster, lines, "node-1")
+        yield lines
+
+
+@pytest.mark.usefixtures("reserving")
+class TestReservingDisks:
+    @pytest.mark.parametrize(
+        ("of_batch", "usage", "words"),
+        [
+            ("ephemeral-storage=70Mi", "memory=1Mi,ephemeral-storage=32Mi", "yet to write 50Mi"),
+            ("ephemeral-storage=10Gi", "ephemeral-storage=1Mi", "yet to write 10220Mi"),  # more than the disk holds
+            ("inodes=908", "inodes=43", "yet to write 900 files"),
+            ("ephemeral-storage=1Mi", "ephemeral-storage=82Mi", "short of disk space"),
+            ("", "memory=900Mi", "evict"),
+        ],
+    )
+    def test_it_denies(self, cluster, annotate_batch, of_batch, usage, words):
+        annotate_batch(of_batch)
+        status, message = tried(cluster, new_pod("writer", usage))
+        assert status == 403
+        assert words in message
+
+    @pytest.mark.parametrize(
+        ("of_batch", "usage"),
+        [
+            ("ephemeral-storage=70Mi,inodes=908", "ephemeral-storage=31Mi,inodes=42"),
+            ("ephemeral-storage=20Mi", "ephemeral-storage=81Mi"),
+            ("ephemeral-storage=much", "ephemeral-storage=81Mi"),
+            ("memory=10Gi", "memory=1Mi,ephemeral-storage=81Mi"),
+            ("ephemeral-storage=10Gi", "memory=1Mi,ephemeral-storage=0"),
+            ("ephemeral-storage=10Gi", ""),
+        ],
+    )
+    def test_it_allows(self, cluster, annotate_batch, of_batch, usage):
+        annotate_batch(of_batch)
+        assert tried(cluster, new_pod("harmless", usage)) == (201, "")
+
+    @pytest.mark.parametrize(("usage", "status"), [("31Mi", 201), ("32Mi", 403)])
+    def test_the_limit_of_the_new_pod_does_not_apply_to_the_sum(self, cluster, annotate_batch, usage, status):
+        annotate_batch("ephemeral-storage=70Mi")
+        manifest = new_pod("limited", f"ephemeral-storage={usage}")
+        resources = {"requests": {"ephemeral-storage": "0"}, "limits": {"ephemeral-storage": "40Mi"}}
+        manifest["spec"]["containers"][0]["resources"] = resources
+        assert tried(cluster, manifest)[0] == status
+
+    def test_a_dry_run_reserves_nothing(self, cluster):
+        for name in ("writer", "harmless"):
+            assert tried(cluster, new_pod(name, "ephemeral-storage=81Mi")) == (201, "")
+
+
+@pytest.mark.usefixtures("reserving")
+class TestParallelBindings:
+    """The webhook remembers these bindings, so it is not shared with other tests."""
+
+    def test_only_as_many_replicas_are_bound_as_the_disk_holds(self, cluster):
+        names = [f"replica-{number}" for number in range(5)]
+        cluster.apply(*(new_pod(name, "ephemeral-storage=40Mi", schedulerName="none") for name in names))
+        with ThreadPoolExecutor(len(names)) as pool:
+            statuses = sorted(pool.map(lambda name: bind(cluster, name, "node-1")[0], names))
+        for name in names:
+            cluster.call("DELETE", f"{PODS}/{name}?gracePeriodSeconds=0")
+        assert statuses == [201, 201, 403, 403, 403]
+
 
 def test_by_default_it_warns(cluster, podlaw, tmp_path):
     with go_webhook(tmp_path, cluster, podlaw[0], "pods/binding") as logged:
