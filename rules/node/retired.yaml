@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: retired-node
-version: 0.2.0
+version: 0.3.0
 about: Definitions that a release offered, and that no shipped rule needs any more.
 retired: true
 
@@ -61,3 +61,15 @@ define:
     is: >-
       if limit = 0 then [message " has no {name} limit"]
       else if request != limit then [message " has a {name} request of {request} and a limit of {limit}"] else []
+  hasOpenFate:
+    about: The earlier name of isLeftToLaterCycles.
+    given: {pod: Pod}
+    is: pod.isLeftToLaterCycles
+  hasCertainFate:
+    about: The earlier name of isCertainlyEvictedLater.
+    given: {pod: Pod}
+    is: pod.isCertainlyEvictedLater
+  fateInWords:
+    about: The earlier name of laterEvictionInWords.
+    given: {fate: Fate}
+    is: laterEvictionInWords(fate)

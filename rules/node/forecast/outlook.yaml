@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: outlook
-version: 0.8.3
+version: 0.8.4
 about: For each Pod, whether the kubelet evicts it now, and its place in each eviction order with the reason.
 
 # Words from other files:
@@ -89,7 +89,7 @@ rules:
       else localStorageCause[pod.nameOnNode] otherwise (if pod.underPressure is present then "nodePressure" else absent)
     isMeasured: pod.isActive and pod.statistics is present
     afterGracePeriod: >-
-      if cause is absent and isMeasured then (first reprieve in reprieves where reprieve.index = pod.position).outcome
+      if cause is absent and isMeasured then (first afterGrace in reprieves where afterGrace.index = pod.position).outcome
       else absent
     isDecided: pod.evictionDoubts is empty and afterGracePeriod is absent
     # Local storage. An assumed usage is only a total, so it has no terms.

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: provisos
-version: 0.1.2
+version: 0.1.3
 about: >-
   What the forecast of later-cycles.yaml depends on: why a victim is not certain, how much the cleanup has to free to save a Pod,
   and which of two disks the Pod is assumed to write to.
 
-# A `fate` says that a Pod may have to go for a signal. A victim is a neighbour that would stay without the assumed usage, and it is
-# open if it is not certain to go. A `rescue` has the amount that saves a Pod.
+# A `candidate` is a Pod that may be evicted for a signal. A victim is a neighbour that would stay without the assumed usage, and it is
+# open if its eviction is not certain. A `need` says how much the kubelet has to reclaim so that a Pod stays.
 rules:
 - name: open victims
   source: podlaw
@@ -16,12 +16,12 @@ rules:
     unmeasured: list of place for place in open where place.pod.statistics is absent
     onTheWay: list of place for place in open where place.pod.position not in forecast.doomed and not forecast.isBlurred
     # The first has the largest amount, so it also saves the others.
-    rescue: first one in rescues where one.isOfVictim and one.signal = forecast.gauge.seen.signal and one.isDue = forecast.gauge.isDue
+    need: first one in rescues where one.isOfVictim and one.signal = forecast.gauge.seen.signal and one.isDue = forecast.gauge.isDue
     verb: if forecast.isFirm and onTheWay is empty then " goes" else " may go"
     ofCleanup: >-
-      if rescue is absent then []
+      if need is absent then []
       else [Unknown(part: "victims", input: "summaryAfterReclaim",
-      reason: whyCleanupIsOpen + ": " + rescue.pod.victimName + verb + unlessCleanupFrees(rescue.signal, rescue.amount))]
+      reason: whyCleanupIsOpen + ": " + need.pod.victimName + verb + unlessCleanupFrees(need.signal, need.amount))]
     named: >-
       ofCleanup
       + doubtAbout(open, "summary", if forecast.gauge.isDue then "" else "crosses a soft threshold, whose grace period is not over")
@@ -57,8 +57,8 @@ rules:
     resource: '["ephemeral-storage", "inodes"]'
   let:
     goal: >-
-      max of rescue.amount for rescue in rescues where resourceOf[rescue.signal] = resource
-      and (rescue.pod.position = pod.position or (rescue.isOfVictim and pod.hasAssumedUsage))
+      max of need.amount for need in rescues where resourceOf[need.signal] = resource
+      and (need.pod.position = pod.position or (need.isOfVictim and pod.hasAssumedUsage))
   when: goal is present
   conclude: {reclaims: "Reclaim(index: pod.position, resource: resource, amount: goal)"}
   keep: each
@@ -81,10 +81,10 @@ rules:
   let:
     firstCycle: >-
       list of eviction.signal for eviction in evictions for one in activePods
-      where one.isOfRequest and eviction.pod = one.nameOnNode and not one.hasOpenFate
+      where one.isOfRequest and eviction.pod = one.nameOnNode and not one.isLeftToLaterCycles
     later: >-
-      list of fate.signal for fate in fates for other in activePods
-      where fate.isCertain and fate.index = other.position and (other.isOfRequest or other.isVictim)
+      list of candidate.signal for candidate in fates for other in activePods
+      where candidate.isCertain and candidate.index = other.position and (other.isOfRequest or other.isVictim)
     # assumed-limits.yaml evicts a Pod that exceeds the capacity in the Node, which is that of the main disk.
     capacity: plain(value(node.capacity["ephemeral-storage"]))
     assumed: assumedAmount("ephemeral-storage")

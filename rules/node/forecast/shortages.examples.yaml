@@ -531,6 +531,123 @@ examples of:
         - >-
           web fills the node. Its volume data needs a sizeLimit below what it holds, or it needs a larger node. A higher request would only
           have its neighbours evicted first.
+  - about: the kubelet ignores the sizeLimit of a critical Pod
+    question: outlook
+    given:
+      at: 0s
+      measured: {fs: {availableBytes: 90, capacityBytes: 1100}}
+      settings: {evictionHard: {nodefs.available: "100"}}
+      first: {spec: {priority: 2000000000, volumes: [{name: data, emptyDir: {sizeLimit: 9}}]}}
+      statistics: {volume: [{name: data, usedBytes: 900}]}
+    concludes:
+      shortages:
+      - signal: nodefs.available
+        signals: [nodefs.available, imagefs.available, containerfs.available]
+        resource: ephemeral-storage
+        title: disk space
+        state: reclaiming
+        available: 90
+        capacity: 1100
+        threshold: 100
+        isAssumed: false
+        summary: >-
+          nodefs.available is 90 bytes of 1.1Ki, below the hard threshold of 100 bytes. Pods are evicted unless deleting unused containers
+          and images frees 10 bytes. Evicting all Pods would not end it.
+        pods: [{name: web, pod: web, usage: 900, parts: [{name: volume data, usage: 900, parts: []}], isNeeded: false}]
+        outsidePods: {name: outside Pods, usage: 110, parts: []}
+        advice:
+        - >-
+          web fills the node. The kubelet ignores its storage limits, so it needs to write less, or it needs a larger node.
+  - about: without isolation, it ignores all storage limits; the cause is clear although a volume is not measured
+    question: outlook
+    given:
+      at: 0s
+      measured: {fs: {availableBytes: 90, capacityBytes: 1100}}
+      settings: {evictionHard: {nodefs.available: "100"}, localStorageCapacityIsolation: false}
+      first: {spec: {volumes: [{name: a, emptyDir: {}}]}}
+      statistics: {containers: [{name: app, rootfs: {usedBytes: 900}}]}
+    concludes:
+      shortages:
+      - signal: nodefs.available
+        signals: [nodefs.available, imagefs.available, containerfs.available]
+        resource: ephemeral-storage
+        title: disk space
+        state: reclaiming
+        available: 90
+        capacity: 1100
+        threshold: 100
+        isAssumed: false
+        summary: >-
+          nodefs.available is 90 bytes of 1.1Ki, below the hard threshold of 100 bytes. Pods are evicted unless deleting unused containers
+          and images frees 10 bytes.
+        pods: [{name: web, pod: web, usage: 900, parts: [{name: writable layer of app, usage: 900, parts: []}], isNeeded: true}]
+        outsidePods: {name: outside Pods, usage: 110, parts: []}
+        advice:
+        - >-
+          web fills the node. The kubelet ignores its storage limits, so it needs to write less, or it needs a larger node. A higher request
+          would only have its neighbours evicted first.
+  - about: three volumes that are not measured yet are named
+    question: outlook
+    given:
+      at: 0s
+      measured: {fs: {availableBytes: 90, capacityBytes: 1100}}
+      settings: {evictionHard: {nodefs.available: "100"}}
+      first: {spec: {volumes: [{name: a, emptyDir: {}}, {name: b, emptyDir: {}}, {name: c, emptyDir: {}}]}}
+      statistics: {containers: [{name: app, rootfs: {usedBytes: 10}}]}
+    concludes:
+      shortages:
+      - signal: nodefs.available
+        signals: [nodefs.available, imagefs.available, containerfs.available]
+        resource: ephemeral-storage
+        title: disk space
+        state: reclaiming
+        available: 90
+        capacity: 1100
+        threshold: 100
+        isAssumed: false
+        summary: >-
+          nodefs.available is 90 bytes of 1.1Ki, below the hard threshold of 100 bytes. Pods are evicted unless deleting unused containers
+          and images frees 10 bytes.
+        pods: [{name: web, pod: web, usage: 10, parts: [{name: writable layer of app, usage: 10, parts: []}], isNeeded: true}]
+        outsidePods: {name: outside Pods, usage: 1000, parts: []}
+        advice:
+        - >-
+          The summary does not show the usage of volume a of Pod web, volume b of Pod web, volume c of Pod web. The kubelet measures new
+          volumes late, so ask again in a minute.
+        - >-
+          At least half is used outside Pods. Find it with `du -x -d 3 / /var /var/lib` on the node (images, system logs, hostPath volumes).
+          If all of it is needed, enlarge the disk.
+  - about: four are counted
+    question: outlook
+    given:
+      at: 0s
+      measured: {fs: {availableBytes: 90, capacityBytes: 1100}}
+      settings: {evictionHard: {nodefs.available: "100"}}
+      first: {spec: {volumes: [{name: a, emptyDir: {}}, {name: b, emptyDir: {}}, {name: c, emptyDir: {}}, {name: d, emptyDir: {}}]}}
+      statistics: {containers: [{name: app, rootfs: {usedBytes: 10}}]}
+    concludes:
+      shortages:
+      - signal: nodefs.available
+        signals: [nodefs.available, imagefs.available, containerfs.available]
+        resource: ephemeral-storage
+        title: disk space
+        state: reclaiming
+        available: 90
+        capacity: 1100
+        threshold: 100
+        isAssumed: false
+        summary: >-
+          nodefs.available is 90 bytes of 1.1Ki, below the hard threshold of 100 bytes. Pods are evicted unless deleting unused containers
+          and images frees 10 bytes.
+        pods: [{name: web, pod: web, usage: 10, parts: [{name: writable layer of app, usage: 10, parts: []}], isNeeded: true}]
+        outsidePods: {name: outside Pods, usage: 1000, parts: []}
+        advice:
+        - >-
+          The summary does not show the usage of 4 volumes, such as volume a of Pod web. The kubelet measures new volumes late, so ask again
+          in a minute.
+        - >-
+          At least half is used outside Pods. Find it with `du -x -d 3 / /var /var/lib` on the node (images, system logs, hostPath volumes).
+          If all of it is needed, enlarge the disk.
   - about: logs fill it
     question: outlook
     given:
@@ -671,7 +788,7 @@ examples of:
           - {name: b, hostPath: {path: /b}}
           - {name: c, hostPath: {path: /c}}
           - {name: etc, hostPath: {path: /etc}}
-          - {name: tmp}
+          - {name: tmp, emptyDir: {medium: Memory}}
           containers: [{name: app, volumeMounts: [{name: a}, {name: b}, {name: c}, {name: tmp}, {name: etc, readOnly: true}]}]
       statistics: {containers: [{name: app, rootfs: {usedBytes: 1}}]}
     concludes:
@@ -734,7 +851,9 @@ examples of:
           - {name: volume old, usage: 0, parts: []}
           - {name: volume host, usage: 0, parts: []}
         outsidePods: {name: outside Pods, usage: 101, parts: []}
-        advice: [900 can be in Pods whose statistics are older or missing. Ask again in a minute.]
+        advice:
+        - The summary does not show the usage of volume none of Pod web. The kubelet measures new volumes late, so ask again in a minute.
+        - 900 can be in Pods whose statistics are older or missing. Ask again in a minute.
   - about: the same in bytes, of which Pods cannot have more than is used
     question: outlook
     given:

@@ -62,6 +62,8 @@ class Details:
     """What follows the version: its origin, and the version of the kubelet if that differs."""
     pressure_evictions: Sequence[PressureEviction] = ()
     """The evictions for a condition that the Node still reports."""
+    lacks_pods: bool = False
+    """Whether the summary has statistics of Pods, but no Pod was given."""
 
     @classmethod
     def of(

@@ -1,22 +1,21 @@
 """Finds the Pods that the kubelet has evicted since its Node began to report a pressure."""
 
-import re
 from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta
 from typing import Any, Final, NamedTuple
 
 from podlaw.answers.node_overview import name_of
+from podlaw.diagnosis.questions import meaning_of
 from podlaw.manifests.json_path import items_at, text_at
 
-CONDITIONS: Final = {
+_CONDITIONS: Final = {
     "memory": "MemoryPressure",
-    "ephemeral-storage": "DiskPressure",
-    "inodes": "DiskPressure",
-    "pids": "PIDPressure",
+    "allocatableMemory": "MemoryPressure",
+    "nodefs": "DiskPressure",
+    "imagefs": "DiskPressure",
+    "containerfs": "DiskPressure",
+    "pid": "PIDPressure",
 }
-"""The condition that the kubelet reports when it is short of a resource."""
-
-_LOW_ON: Final = re.compile(r"The node was low on resource: ([\w-]+)")
 _STATUS_DELAY: Final = timedelta(minutes=2)
 """The kubelet can evict a Pod this long before it updates the status of its Node."""
 
@@ -28,13 +27,19 @@ class PressureEviction(NamedTuple):
     condition: str
 
 
+def condition_of(signal: str) -> str:
+    """Return the condition that the kubelet reports for a signal, such as DiskPressure for nodefs.available."""
+    return _CONDITIONS[signal.partition(".")[0]]
+
+
 def find_pressure_evictions(node: Any, pods: Iterable[Any]) -> Iterator[PressureEviction]:
     """Yield the evictions for node pressure, except those known to be older than the present state of the condition."""
     for pod in pods:
-        low_on = _LOW_ON.match(text_at(pod, "status", "message"))
-        if low_on is None or low_on[1] not in CONDITIONS:
+        message = text_at(pod, "status", "message")
+        signal = meaning_of(text_at(pod, "status", "reason"), message).short_signal if message else ""
+        if not signal:
             continue
-        condition = CONDITIONS[low_on[1]]
+        condition = condition_of(signal)
         if not _is_long_before(_time_of(pod, "DisruptionTarget"), _time_of(node, condition)):
             yield PressureEviction(name_of(pod), condition)
 

@@ -4,7 +4,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
 from typing import Final
 
-from podlaw.cli.nodes.cause_text import CauseText
+from podlaw.cli.nodes.cause_text import ASK_FOR_PODS, CauseText
 from podlaw.cli.nodes.details import Details
 from podlaw.cli.nodes.new_pods import NewPod
 from podlaw.cli.nodes.outcomes import RECLAIMING
@@ -28,6 +28,7 @@ _PARTS: Final = {
 """The parts of the answer about a Pod that can be unknown, with the words for them."""
 
 _MAX_WARNINGS: Final = 3
+_WITHOUT_POD: Final = "statistics/without-pod"
 
 _Paragraph = Iterable[str]
 
@@ -94,7 +95,9 @@ def _screen_without_measurements(
         parts.remove("ranks")
     yield from _all_tables(details, report, parts, style)
 
-    if details.reported_conditions and not details.config_error and not details.unanswered:
+    if details.lacks_pods:
+        yield [f"Next: {ASK_FOR_PODS}"]
+    elif details.reported_conditions and not details.config_error and not details.unanswered:
         yield ["Next: To see who uses the node, pass the kubelet's /stats/summary with --summary."]
     elif details.has_kubelet_config and not (details.config_error or report.name or report.pods or new_pods):
         yield ["Next: To check its thresholds, pass the kubelet's /stats/summary with --summary."]
@@ -186,6 +189,8 @@ def _other_warnings(details: Details, report: pb.NodeReport, cause_text: CauseTe
 
     for finding in report.findings:
         if finding.rule.house or finding.name == UNUSABLE or topic_of(finding) == FindingTopic.MISSING_STATISTICS:
+            continue
+        if details.lacks_pods and finding.name == _WITHOUT_POD:  # the next step asks for the Pods
             continue
         yield f"warning: {finding.summary}"
 
