@@ -1,7 +1,7 @@
 """Records what the releases in ``tests/released`` offered.
 
 Copies of their rules do not count as house rules, and their words can be used even if they are internal today.
-Copies of their public definitions mean the shipped ones.
+Copies of their public definitions mean the shipped ones, and reports name only the edited parts of a copied file.
 """
 
 import json
@@ -12,6 +12,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from podlaw.engine import simulations
+from podlaw.engine.copies import fingerprints as copied_parts
 from podlaw.engine.loading import house_rules, released_copies
 from podlaw.engine.loading.loader import load
 from podlaw.engine.loading.policy_tree import PolicyTree
@@ -40,8 +41,11 @@ def main() -> None:
     fingerprints: set[str] = set()
     words: dict[str, set[str]] = {}
     definitions: dict[str, dict[str, set[str]]] = {}
+    parts: dict[str, dict[str, set[str]]] = {}
     digests = []
-    for path in sorted(Path(__file__).resolve().parent.parent.glob("tests/released/*/rules.tar.xz")):
+    root = Path(__file__).resolve().parent.parent
+    minors = load(root / "rules").policy.minors
+    for path in sorted(root.glob("tests/released/*/rules.tar.xz")):
         with tempfile.TemporaryDirectory() as folder, tarfile.open(path) as archive:
             archive.extractall(folder, filter="data")
             tree = load(Path(folder, "rules"))
@@ -51,12 +55,16 @@ def main() -> None:
             by_name = definitions.setdefault(part.policy.name, {})
             for rule_set, declared in released_copies.list_declarations(part.rule_sets.values()):
                 by_name.setdefault(declared.name, set()).add(released_copies.fingerprint(rule_set, declared))
+            for rule_set in part.rule_sets.values():
+                known = parts.setdefault(rule_set.name, {}).setdefault(rule_set.version, set())
+                known.update(copied_parts.list_fingerprints(rule_set, minors))
             # 44580e0 could not be extended, and 13b3c2b only in its main policy.
             if path.parent.name != "44580e0" and (path.parent.name != "13b3c2b" or part is tree):
                 words.setdefault(tree.policy.name, set()).update(offered(part))
     simulations.RELEASED.write_text(wrapped(digests), "ascii")
     house_rules.RELEASED.write_text(wrapped(sorted(fingerprints)), "ascii")
     released_copies.RELEASED.write_text(wrapped(definitions), "ascii")
+    copied_parts.RELEASED.write_text(wrapped(parts), "ascii")
     internal_words.RELEASED.write_text(wrapped({name: sorted(each) for name, each in words.items()}), "ascii")
 
 

@@ -23,6 +23,8 @@ class Contents:
     """The earlier policy versions whose callers this folder answers, too."""
     disabling_replacements: tuple[str, ...] = ()
     """A message for each replacement that switches rules off."""
+    partial_edits: tuple[str, ...] = ()
+    """A message for each edit that reaches only some of the rules that it concerns."""
 
 
 def log_losses(now: Sequence[Contents], before: Sequence[Contents]) -> None:
@@ -38,6 +40,8 @@ def log_losses(now: Sequence[Contents], before: Sequence[Contents]) -> None:
             log_event("simulation", logging.WARNING, folder=contents.folder, changes=", ".join(contents.simulations))
         for message in contents.disabling_replacements:
             log_event("rules switched off", logging.WARNING, message=message)
+        for message in contents.partial_edits:
+            log_event("partial edit", logging.WARNING, message=message)
 
         default = now[0]
         if contents is not default and contents.version in default.also_serves:

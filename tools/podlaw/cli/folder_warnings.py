@@ -29,7 +29,7 @@ def warn_of_folders(options: argparse.Namespace) -> bool:
             unparsed.update(unparsed_files(folder, files))
             if files.extends and "filename" in options:  # the command answers about manifests
                 other_warnings += _input_warnings(folder, files)
-            other_warnings += _change_warnings(files)
+            other_warnings += _change_warnings(files, is_check="renew_lock" in options)
 
     write_errors(f"warning: {warning}" for warning in (*sorted(unparsed), *dict.fromkeys(other_warnings)))
     return bool(unparsed)
@@ -49,14 +49,25 @@ def _input_warnings(folder: Path, files: RuleFiles) -> list[str]:
     return [str(replace(problem, message=f"{problem.message}: {_UNSUPPLIED}", hint="")) for problem in problems]
 
 
-def _change_warnings(files: RuleFiles) -> list[str]:
-    """Return warnings if a folder has other rules for what Kubernetes does, or a replacement switches rules off."""
+def _change_warnings(files: RuleFiles, *, is_check: bool) -> list[str]:
+    """Return warnings if a folder has other rules for what Kubernetes does, or a change does not work as it seems.
+
+    ``rules check`` prints the partial edits itself, with their source lines.
+    """
     from podlaw.engine import Policy
 
-    rules = Policy.trusting(files).rules
+    try:
+        rules = Policy.trusting(files).rules
+    except PolicyError:  # the command reports the errors, but a partial edit can be their cause
+        from podlaw.authoring.ineffective_edits import partial_edits_in
+
+        return [] if is_check else list(map(str, partial_edits_in(files)))
+
     warnings = []
     if names := ", ".join(rules.described_simulations()):
         warnings.append(f"this is a simulation: {files.folder} changes Kubernetes' rules: {names}")
+    if not is_check:
+        warnings += map(str, rules.partial_edits())
     return [*warnings, *map(str, rules.disabling_replacements())]
 
 

@@ -60,6 +60,11 @@ def is_released(rule_set: RuleSet, declared: Definition | Table) -> bool:
     return bool(known) and fingerprint(rule_set, declared) in known
 
 
+def is_released_name(name: str) -> bool:
+    """Whether a release had a definition or table of this name."""
+    return any(name in by_name for by_name in _load_released().values())
+
+
 @cache
 def _load_released() -> dict[str, dict[str, list[str]]]:
     fingerprints: dict[str, dict[str, list[str]]] = json.loads(RELEASED.read_bytes())

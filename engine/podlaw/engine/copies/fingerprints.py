@@ -1,0 +1,91 @@
+"""Recognizes the text of a rule, definition or table, separately for each Kubernetes version.
+
+A folder can hold the copy of a file from an earlier release. podlaw no longer has that file, so it keeps the
+fingerprints of every released rule set to tell the author's edits from its own later changes.
+"""
+
+import json
+from collections.abc import Sequence, Set
+from dataclasses import replace
+from functools import cache
+from pathlib import Path
+from typing import Final
+
+from podlaw.engine.loading.digest_format import published_digest
+from podlaw.engine.loading.released_copies import list_declarations
+from podlaw.engine.loading.replacing import explained_rules
+from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet
+from podlaw.engine.syntax.tables import Table
+from podlaw.engine.values.minors import covers
+
+RELEASED: Final = Path(__file__).parents[1] / "syntax" / "schema" / "released_parts.json"
+"""The fingerprints of all releases, by rule set and version; ``python -m scripts.released_rules`` writes them."""
+
+Part = Rule | Definition | Table
+
+
+def group_parts(rule_set: RuleSet) -> dict[str, list[Part]]:
+    """Return the forms that each part has for different Kubernetes versions. A rule has the name of its findings."""
+    forms: dict[str, list[Part]] = {}
+    for rule in explained_rules(rule_set):
+        forms.setdefault(rule.finding(rule_set.name), []).append(rule)
+    for _, declared in list_declarations([rule_set]):
+        forms.setdefault(declared.name, []).append(declared)
+    return forms
+
+
+def select_active(forms: Sequence[Part], minor: str) -> list[Part]:
+    """Return the forms that apply to a Kubernetes version; rules keep only their cases for that version."""
+    active: list[Part] = []
+    for form in forms:
+        if not isinstance(form, Table) and not covers(form.since, form.until, minor):
+            continue
+        if isinstance(form, Rule):
+            cases = (replace(case, number=0) for case in form.cases if covers(case.since, case.until, minor))
+            active.append(replace(form, cases=tuple(cases)))
+        else:
+            active.append(form)
+    return active
+
+
+def digest_by_minor(forms: Sequence[Part], minors: Sequence[str]) -> dict[str, str]:
+    """Return a short digest of a part for each Kubernetes version. Comments, ``about`` and examples do not count."""
+    return {minor: published_digest(forms[0].name, select_active(forms, minor))[:8] for minor in minors}
+
+
+def list_fingerprints(rule_set: RuleSet, minors: Sequence[str]) -> set[str]:
+    """Return ``DIGEST`` for each part that is the same in all Kubernetes versions, and ``DIGEST@MINOR`` for others."""
+    fingerprints: set[str] = set()
+    for forms in group_parts(rule_set).values():
+        digests = digest_by_minor(forms, minors)
+        if len(set(digests.values())) == 1:
+            fingerprints.update(digests.values())
+        else:
+            fingerprints.update(f"{digest}@{minor}" for minor, digest in digests.items())
+    return fingerprints
+
+
+def find_differing_minors(forms: Sequence[Part], known: Set[str], minors: Sequence[str]) -> tuple[str, ...]:
+    """Return the Kubernetes versions for which a part is not among the ``known`` fingerprints."""
+    digests = digest_by_minor(forms, minors)
+    return tuple(minor for minor, digest in digests.items() if known.isdisjoint((digest, f"{digest}@{minor}")))
+
+
+def find_source(copy: RuleSet, original: RuleSet, minors: Sequence[str]) -> set[str]:
+    """Return the fingerprints of the file from which a copy was made: today's original, or a released one."""
+    by_version = {original.version: list_fingerprints(original, minors)}
+    if copy.version != original.version:
+        for version, fingerprints in _load_released().get(copy.name, {}).items():
+            by_version.setdefault(version, set(fingerprints))
+    if copy.version in by_version:
+        return by_version[copy.version]
+
+    # The author has changed the version, so take the most similar file. Today's comes first, and wins a tie.
+    copied = list_fingerprints(copy, minors)
+    return max(by_version.values(), key=lambda fingerprints: len(fingerprints & copied))
+
+
+@cache
+def _load_released() -> dict[str, dict[str, list[str]]]:
+    fingerprints: dict[str, dict[str, list[str]]] = json.loads(RELEASED.read_bytes())
+    return fingerprints

@@ -1,0 +1,152 @@
+"""Warns about edits that reach only some of the rules that they concern, and says what to write instead.
+
+The loader cannot simply apply them everywhere, because folders of earlier releases must keep their answers.
+"""
+
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Final
+
+from podlaw.engine.copies.comparison import CopiedPart, find_used_words, list_copied_parts
+from podlaw.engine.copies.edits import Edit, find_unedited_rules, list_edits
+from podlaw.engine.copies.fingerprints import Part, group_parts
+from podlaw.engine.copies.users import UserIndex
+from podlaw.engine.errors import Problem
+from podlaw.engine.loading.policy_tree import PolicyTree
+from podlaw.engine.syntax.effects import Conclude, Fill
+from podlaw.engine.syntax.rule_tree import Definition, Rule
+from podlaw.engine.syntax.tables import Table
+
+FULL_COPY: Final = "see `A copy of all rules` in docs/extending.md"
+_MAX_FILES: Final = 8
+"""If an author would have to copy more files than this, a copy of all rules is simpler."""
+
+
+def find_partial_edits(tree: PolicyTree) -> list[Problem]:
+    """Return a warning for each such edit in the folders of a chain."""
+    parts = list_copied_parts(tree)
+    warnings = list(_check_repeated_defaults(tree, parts))
+    for edit in list_edits(tree, parts):
+        if edit.missed:
+            warnings.append(_describe_missed_rules(tree, edit))
+        elif edit.part.is_rule:
+            warnings += _check_reporting_rule(tree, edit.part)
+    return sorted(warnings)
+
+
+def _describe_missed_rules(tree: PolicyTree, edit: Edit) -> Problem:
+    effect = "reaches only the rules in your folder" if edit.minors else "has no effect"
+    rules = _summarize(use.rule for use in edit.missed)
+    message = f"your edit of `{edit.part.name}` {effect}: the original is still used by {rules}"
+    return edit.part.forms[0].place.problem(message, _advise(tree, edit))
+
+
+def _summarize(rules: Iterable[str]) -> str:
+    first, *others = dict.fromkeys(rules)
+    return f"{first} and {len(others)} more" if others else first
+
+
+def _advise(tree: PolicyTree, edit: Edit) -> str:
+    """Return the simplest way to give an edited definition or table its full effect."""
+    original = edit.part.originals[0]
+    subpolicy = _find_subpolicy(tree, original)
+    if isinstance(original, Definition) and not original.internal_to:
+        return f"move it {_locate_replacement(subpolicy)}"
+    if isinstance(original, Table) and tree.is_added(original.place.file):
+        return "write the changed rows under `tables:` in policy.yaml instead"
+
+    obstacle = "a table cannot be replaced" if isinstance(original, Table) else "it is internal"
+    if public := " or ".join(f"`{name}`" for name in _find_public_users(tree, original)):
+        return f"{obstacle}, so make the change in {public} instead, {_locate_replacement(subpolicy)}"
+
+    # The edit reaches all files of its folder, but only within one subpolicy.
+    files = {file for use in edit.missed for file in use.files if not tree.is_own(file)} - _find_whole_copies(tree)
+    paths = sorted(file.partition("/")[2] for file in files)
+    if 0 < len(paths) <= _MAX_FILES and all(use.subpolicy == subpolicy for use in edit.missed):
+        return f"{obstacle}, so also copy these files into your folder, with the same paths: {', '.join(paths)}"
+    return f"{obstacle}: see `What to change` in docs/change-a-rule.md, or else {FULL_COPY}"
+
+
+def _find_whole_copies(tree: PolicyTree) -> set[str]:
+    """Return the files of which the folder already has every rule, definition and table."""
+    own = [rule_set for rule_set in tree.written if tree.is_own(rule_set.place.file)]
+    names = {name for rule_set in own for name in group_parts(rule_set)}
+    return {rule_set.place.file for rule_set in tree.written if names.issuperset(group_parts(rule_set))}
+
+
+def _locate_replacement(subpolicy: str) -> str:
+    return f"under `replace:` in a file without rules, {f'in {subpolicy}/' if subpolicy else 'beside policy.yaml'}"
+
+
+def _find_subpolicy(tree: PolicyTree, original: Part) -> str:
+    for name, subpolicy in tree.parts.items():
+        if any(rule_set.place.file == original.place.file for rule_set in subpolicy.rule_sets.values()):
+            return name
+    return ""
+
+
+def _list_public_neighbours(tree: PolicyTree, original: Part) -> list[Definition]:
+    """Return the public definitions in the file of a part."""
+    rule_sets = (rule_set for rule_set in tree.written if rule_set.place.file == original.place.file)
+    return [definition for rule_set in rule_sets for definition in rule_set.definitions if not definition.internal_to]
+
+
+def _find_public_users(tree: PolicyTree, original: Part) -> Iterable[str]:
+    file = [rule_set for rule_set in tree.written if rule_set.place.file == original.place.file]
+    public = _list_public_neighbours(tree, original)
+    return dict.fromkeys(user.name for user in public if original.name in find_used_words(file, user))
+
+
+def _check_reporting_rule(tree: PolicyTree, part: CopiedPart) -> Iterator[Problem]:
+    """Warn about an edit of a rule that only puts the value of a public definition into the answer."""
+    if not part.originals:
+        return  # the loader reports it
+    original = part.originals[0]
+    lost_words = _list_reported_words(original) - _list_reported_words(part.forms[0])
+    public = {definition.name: definition for definition in _list_public_neighbours(tree, original)}
+    for name in sorted(lost_words & public.keys()):
+        uses = UserIndex(tree).find_uses(public[name], part.edited_minors)
+        if others := [use.rule for use in uses if use.rule != part.name]:
+            message = f"your edit of {part.name} does not change `{name}`, which is used by {_summarize(others)}"
+            where = _locate_replacement(_find_subpolicy(tree, original))
+            yield part.forms[0].place.problem(message, f"make the change in `{name}` instead, {where}")
+
+
+def _list_reported_words(rule: Part) -> set[str]:
+    """Return ``total`` for a rule that always concludes ``pod.total``."""
+    if not isinstance(rule, Rule) or rule.when is not None or len(rule.cases) != 1:
+        return set()
+    case = rule.cases[0]
+    if case.when is not None or not isinstance(case.effect, Conclude):
+        return set()
+    return {line.value.word for line in case.effect.conclusions if line.value.form == "field"}
+
+
+def _check_repeated_defaults(tree: PolicyTree, parts: Sequence[CopiedPart]) -> Iterator[Problem]:
+    """Warn if a folder changes or switches off only some of the rules that set the same default.
+
+    Kubernetes calls some functions at several steps. Each step has its own rule set, whose rule names that function as
+    its ``source``.
+    """
+    unedited = find_unedited_rules(parts)
+    changed = {off.name: off.replaced_at for off in tree.switched_off if off.replaced_at and off.name not in unedited}
+    for names in _group_defaults(tree):
+        touched = [name for name in names if name in changed]
+        touched_sets = {name.partition("/")[0] for name in touched}
+        others = [name for name in names if name.partition("/")[0] not in touched_sets]
+        if touched and others:
+            message = f"you have changed {touched[0]}, but other rules set the same default at other steps"
+            yield changed[touched[0]].problem(message, f"make the same change to {', '.join(others)}")
+
+
+def _group_defaults(tree: PolicyTree) -> Iterable[list[str]]:
+    """Return the names of the shipped rules that set values, grouped by their source and their kind of effect."""
+    groups: dict[tuple[str, str], list[str]] = {}
+    for rule_set in tree.written:
+        if tree.is_added(rule_set.place.file):
+            continue
+        for rule in rule_set.rules:
+            if not rule.source:
+                continue
+            for kind in {case.effect.kind for case in rule.cases if isinstance(case.effect, Fill)}:
+                groups.setdefault((rule.source, kind), []).append(rule.finding(rule_set.name))
+    return groups.values()

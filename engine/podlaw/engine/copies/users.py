@@ -1,0 +1,112 @@
+"""Finds the rules that use one particular definition or table, as opposed to its copy or its original.
+
+It works on unchecked rules, because an edit in a copied file can be the cause of errors.
+"""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator
+from typing import NamedTuple
+
+from podlaw.engine.copies.fingerprints import Part, select_active
+from podlaw.engine.loading.policy_tree import PolicyTree
+from podlaw.engine.loading.replacing import explained_rules
+from podlaw.engine.syntax.expression_tree import Tree, expressions
+from podlaw.engine.syntax.rule_tree import Definition, Rule
+from podlaw.engine.syntax.tables import Table
+from podlaw.engine.values.own_names import unqualified
+
+
+class Use(NamedTuple):
+    """A rule that uses a definition or table in one Kubernetes version."""
+
+    rule: str
+    minor: str
+    subpolicy: str
+    files: frozenset[str]
+    """The files of the rule, and of the definitions through which it gets there."""
+
+
+class UserIndex:
+    """The rules and definitions of a policy and its subpolicies, by the words that they contain."""
+
+    def __init__(self, tree: PolicyTree) -> None:
+        """Each subpolicy is indexed when it is first needed."""
+        self._trees = {"": tree, **tree.parts}
+        self._indexes: dict[str, dict[str, list[tuple[str, Part]]]] = {}
+
+    def find_uses(self, written: Part, minors: Collection[str], *, only_values: bool = False) -> list[Use]:
+        """Return the uses of a definition or table. With ``only_values``, ``keys of TABLE`` is not a use."""
+        uses: list[Use] = []
+        for subpolicy, tree in self._trees.items():
+            if loaded := _find_loaded(tree, written):
+                for minor in minors:
+                    uses += self._trace_users(subpolicy, loaded, minor, only_values=only_values)
+        return uses
+
+    def _trace_users(self, subpolicy: str, target: Part, minor: str, *, only_values: bool) -> Iterator[Use]:
+        if subpolicy not in self._indexes:
+            self._indexes[subpolicy] = _index_words(self._trees[subpolicy])
+
+        waiting: list[tuple[Part, frozenset[str]]] = [(target, frozenset())]
+        visited: set[tuple[str, frozenset[str]]] = set()
+        while waiting:
+            used, files = waiting.pop(0)
+            for name, user in self._indexes[subpolicy][used.name]:
+                all_files = files | {user.place.file}
+                if (name, all_files) in visited:
+                    continue
+                if not any(_refers_to(form, used, only_values=only_values) for form in select_active([user], minor)):
+                    continue
+                visited.add((name, all_files))
+                if isinstance(user, Rule):
+                    yield Use(name, minor, subpolicy, all_files)
+                else:
+                    waiting.append((user, all_files))
+
+
+def _find_loaded(tree: PolicyTree, written: Part) -> Part | None:
+    """Return a definition or table as the loader has named it; None if the policy does not have it."""
+    for rule_set in tree.visible_rule_sets:
+        parts: list[Part] = [*rule_set.definitions, *rule_set.tables]
+        for part in parts:
+            if part.place.file == written.place.file and unqualified(part.name) == written.name:
+                return part
+    return None
+
+
+def _index_words(tree: PolicyTree) -> dict[str, list[tuple[str, Part]]]:
+    index = defaultdict(list)
+    for rule_set in tree.visible_rule_sets:
+        users: list[tuple[str, Part]] = [(rule.finding(rule_set.name), rule) for rule in explained_rules(rule_set)]
+        users += [(definition.name, definition) for definition in rule_set.definitions]
+        for name, user in users:
+            for word in {node.word for node in _list_nodes(user)}:
+                index[word].append((name, user))
+    return index
+
+
+def _list_nodes(part: Part) -> list[Tree]:
+    return [node for tree in expressions(part, Tree, without=("examples",)) for node in tree.walk()]
+
+
+def _refers_to(user: Part, used: Part, *, only_values: bool) -> bool:
+    """Whether a part names a definition or table, rather than a variable or field with the same name."""
+    nodes = _list_nodes(user)
+    mentions = [node for node in nodes if node.word == used.name]
+    if only_values and isinstance(used, Table):
+        under_keys = [operand for node in nodes if node.form == "keys" for operand in node.parts]
+        mentions = [node for node in mentions if node not in under_keys]
+
+    forms = {node.form for node in mentions}
+    if isinstance(used, Definition) and used.given:
+        return "call" in forms or ("field" in forms and len(used.given) == 1)
+    return "name" in forms and unqualified(used.name) not in _list_variables(user, nodes)
+
+
+def _list_variables(part: Part, nodes: list[Tree]) -> set[str]:
+    names = {loop.name for node in nodes for loop in node.loops}
+    if isinstance(part, Rule):
+        names.update(dict(part.lets), (binding.loop.name for binding in part.bindings))
+    elif isinstance(part, Definition):
+        names.update(dict(part.lets), dict(part.given))
+    return names
