@@ -3,12 +3,14 @@
 import re
 import shlex
 import shutil
+import subprocess
 import textwrap
 
 import pytest
 
 from podlaw.authoring.policy_tests import run_tests
 from podlaw.engine import Policy
+from tests.edits.edits import NODE, PRESSURE
 from tests.places import ROOT
 from tests.rule_folders import edit, write
 from tests.serving import started
@@ -31,20 +33,25 @@ def test_the_steps_work_in_their_order(podlaw, tmp_path, monkeypatch, capsys):
     (tmp_path / "examples").symlink_to(ROOT / "examples")
     monkeypatch.chdir(tmp_path)
     shutil.copytree(*re.search(r"\$ cp -r (\S+) (\S+)", PAGE).groups())
-    statuses = []
-    for command, output in re.findall(r"^ {4}\$ podlaw (.+)\n((?: {4}.*\n)+)", PAGE, re.MULTILINE):
+
+    def run_as_shown(command, output):
         ran = podlaw(*shlex.split(command))
-        statuses.append(ran.status)
         assert "changes Kubernetes' rules: qosClassOf" in ran.err
         for part in textwrap.dedent(output).split("...\n"):
             assert part in ran.err + ran.out
-    assert statuses == [0, 0, 0, 0, 1]
+        return ran.status
+
+    *steps, replay = re.findall(r"^ {4}\$ podlaw (.+)\n((?: {4}.*\n)+)", PAGE, re.MULTILINE)
+    assert [run_as_shown(*step) for step in steps] == [0, 0, 0, 0, 1]
 
     with started(*re.search("podlaw serve (.+)", PAGE)[1].split()) as server:
         server.wait_for("serving")
         exec(blocks("python")[0].replace("127.0.0.1:50051", server.address), {})  # noqa: S102 - it is our own text
         assert [line["changes"] for line in server.log("simulation")] == ["qosClassOf"]
+        server.process.terminate()  # it then writes the rest of the decision log
+        server.process.wait()
     assert capsys.readouterr().out == "Burstable\nGuaranteed\n"
+    assert run_as_shown(*replay) == 1
 
     edit(tmp_path / "my-qos" / "class.yaml", "!=", "<")
     ran = podlaw("rules", "check", "my-qos", "--locked")
@@ -59,3 +66,27 @@ def test_the_test_of_a_protected_pod_passes_only_with_the_replacement(policy, tm
     folder = write(tmp_path / "house", {"policy.yaml": blocks("yaml")[0], "node/a.yaml": rules, "tests.yaml": tests})
     failures = [next(run_tests(one, folder)).failure for one in (Policy.load(folder), policy)]
     assert failures == ["", "evicted is web, not api"]
+
+
+@pytest.mark.long
+def test_a_rule_is_copied_and_switched_off_as_shown(podlaw, tmp_path):
+    (tmp_path / "rules").symlink_to(ROOT / "rules")
+    commands = re.search(r"^ {4}mkdir .*\n(?: {4}.*\n)+", PAGE, re.MULTILINE)[0]
+    subprocess.run(["/bin/sh", "-ec", commands], cwd=tmp_path, check=True)
+    folder = tmp_path / "my-bounds"
+    edit(folder / "limit-range.yaml", "comparedLimit > comparedMax", "limit > max * 1.5")
+    assert podlaw("rules", "list", "--rules", folder).err == re.search("podlaw: .*my-bounds.*\n", PAGE)[0]
+
+    edit(folder / "policy.yaml", "extends:", re.search("switch off: .*\n", PAGE)[0] + "extends:")
+    assert "limit-range-defaulting/max-becomes-default" in Policy.load(folder).rules.simulations
+
+
+@pytest.mark.long
+def test_the_rule_about_a_node_warns_about_the_busy_pod(podlaw, tmp_path):
+    page = (ROOT / "docs" / "extending.md").read_text("utf-8")
+    rules = textwrap.dedent(re.search(r"^ {4}ruleset: busy-pods\n(?: {4}.*\n)+", page, re.MULTILINE)[0])
+    folder = write(tmp_path / "house", {"policy.yaml": blocks("yaml")[0], "node/busy.yaml": rules})
+    ran = podlaw("evaluate", "--rules", folder, "-f", NODE, *PRESSURE)
+    assert set(re.findall(r"(\w+) uses more than 2Gi", ran.out)) == {"shop"}, ran.err
+    checked = podlaw("rules", "check", folder)
+    assert checked.status == 0, checked.out
