@@ -76,6 +76,15 @@ def test_the_page_shows_real_output(why):
     assert "\n".join(f"    {line}" for line in why.lines if line) in page
 
 
+def test_the_page_shows_a_real_symptom_and_names_all_its_keys(why):
+    page = (ROOT / "docs" / "why.md").read_text("utf-8")
+    shown = json.loads(page.partition("```json")[2].partition("```")[0])
+    symptom = json.loads(why(deployment(), "-o", "json").out)["pods"][0]["symptoms"][0]
+    assert {key: symptom[key] for key in shown} == shown
+    keys = [*symptom, *symptom["advice"], *symptom["advice"]["changes"][0]]
+    assert [key for key in keys if f"`{key}`" not in page] == []
+
+
 def test_a_pod_gets_the_patch_of_its_deployment(why):
     (answer,) = json.loads(why(deployment(), "pod/web-x", "-o", "json").out)["pods"]
     advice = answer["symptoms"][0]["advice"]
