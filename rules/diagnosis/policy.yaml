@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/policy.schema.json
 policy: diagnosis
-version: 0.6.0
+version: 0.7.0
 about: >-
   What the statuses and events of a cluster mean. `podlaw why` uses these rules, and `evaluate` for saved Pods and for placing Pods
   on Nodes.
