@@ -10,6 +10,8 @@ from podlaw.messages.evaluation import evaluate
 from podlaw.messages.response_cache import ResponseCache
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import container, limit_range, pod
+from tests.webhook.asking import changed
+from tests.webhook.in_process import View, answered
 
 ORDER = "default-limits/order-of-the-limitranges-decides"
 AMOUNTS = {"default": ["500m", "1"], "defaultRequest": ["100m", "400m"], "max": ["1", "2"], "min": ["50m", "100m"]}
@@ -39,7 +41,8 @@ def random_range(dice, name):
 
 @pytest.mark.parametrize("facets", [(), ("decision",), ("decision", "jsonPatch")], ids=str)
 def test_exactly_the_pods_whose_amounts_depend_on_the_order_get_it(policy, facets):
-    dice, cache, seen = random.Random(1), ResponseCache(1 << 20), set()
+    dice = random.Random(1)  # noqa: S311
+    cache, seen = ResponseCache(1 << 20), set()
     for _ in range(40):
         ranges = [random_range(dice, name) for name in dice.choice(["a", "ab", "ab", "abc"])]
         resources = dice.choice([{}, {}, {"requests": {"cpu": "700m"}}, {"limits": {"cpu": "1"}}])
@@ -77,3 +80,11 @@ def test_a_resize_gets_it_too(policy):
     response = evaluate(request(ranges, {"requests": {"cpu": "200m"}}, **resize), policy)
     assert response.outcome == pb.ADMISSION_ADMITTED
     assert names(response) == [ORDER]
+
+
+@pytest.mark.parametrize(("other_request", "is_warned"), [("400m", True), ("100m", False)])
+def test_the_webhook_warns_with_the_next_step_and_admits(policy, other_request, is_warned):
+    review = changed("Deployment web", spec__template__spec__containers=[container()])
+    answer = answered(policy, review, View(defaults("a", "100m", "1"), defaults("b", other_request, "1")))
+    assert not answer.denied
+    assert ("Set it in the container" in " ".join(answer.warnings)) == is_warned
