@@ -18,7 +18,7 @@ def record(podlaw, folder, option, content):
 
 def test_facets_without_an_answer_are_left_out(podlaw, tmp_path):
     ran = record(podlaw, tmp_path, "-f", UNREADABLE)
-    assert list(json.loads(ran.out)["expect"]) == ["admission"]
+    assert list(json.loads(ran.out)["expect"]) == ["admission", "outcome", "defaults"]
     assert podlaw("cases", "replay", tmp_path / "cases.jsonl").status == 0
 
 

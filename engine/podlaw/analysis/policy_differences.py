@@ -1,6 +1,6 @@
 """Compares the answers of two policies to one request, and names the rules that act differently."""
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import TypeGuard
 
@@ -59,8 +59,13 @@ class Difference:
 
 def answer(policy: Policy, request: Request) -> PolicyResult:
     """Return what a policy says about a request; without a verdict, the error."""
+    return result_of(lambda: policy.evaluate(request))
+
+
+def result_of(evaluate: Callable[[], Verdict]) -> PolicyResult:
+    """Return what the verdict of a function says, or the error that it raises."""
     try:
-        verdict = policy.evaluate(request)
+        verdict = evaluate()
     except (EvaluationFault, RequestError, UnsupportedRequest) as error:
         return PolicyResult(NOT_ANSWERED, texts=(("", str(error)),))
 

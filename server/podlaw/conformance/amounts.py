@@ -21,7 +21,7 @@ _AMOUNT_LIST: Final = re.compile(
     r"|(admission|limitRangerInject) resources (pod|containers .*|initContainers .*) (requests|limits)"
     r"|onNode (containers .* )?(requests|limits)"
 )
-_SINGLE_AMOUNT: Final = re.compile(r"onNode storageBudget|thresholds (value|minReclaim) quantity")
+_SINGLE_AMOUNT: Final = re.compile(r"onNode storageBudget|thresholds (value|minReclaim) quantity|defaults spec.*")
 
 
 def is_amount_list(path: Keys) -> bool:

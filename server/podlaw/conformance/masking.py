@@ -17,6 +17,9 @@ from podlaw.manifests.json_path import changed, items_at, text_at
 _Fact = tuple[int, tuple[str, ...], Type]
 """The index of the schema that declares a fact, the keys that lead to it from the current place, and its type."""
 
+ANY_VALUE: Final = "masked 0"
+"""A mask that does not even show which other values are equal."""
+
 _MASK: Final = re.compile(r"masked \d+")
 _INDIVISIBLE: Final = frozenset({"valueFrom", "downwardAPI", "projected", "volumeMounts"})
 """Fields that are invalid without their masked parts; rules read only the divisors and names of volumes in them."""
@@ -179,7 +182,7 @@ def with_volume_sources(inputs: dict[str, Any]) -> dict[str, Any]:
         for index, volume in enumerate(items_at(pod, "spec", "volumes")):
             if isinstance(volume, dict) and volume.keys() == {"name"}:
                 path = ("nodePods", pod_index, "spec", "volumes", index, "source")
-                inputs = changed(inputs, path, "masked 0")
+                inputs = changed(inputs, path, ANY_VALUE)
     return inputs
 
 

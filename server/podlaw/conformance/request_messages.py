@@ -6,7 +6,7 @@ from typing import Any, Final
 from google.protobuf import json_format
 
 from podlaw.analysis.handover import PRESENCE
-from podlaw.engine import Request
+from podlaw.engine import FieldViolation, Request, RequestError
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.v1 import policy_pb2 as pb
@@ -31,7 +31,22 @@ _OPERATIONS: Final = {"CREATE": pb.OPERATION_CREATE, "UPDATE": pb.OPERATION_UPDA
 
 
 def request_message(request: Request) -> pb.EvaluateRequest:
-    """Return the message for a request; objects are sent as JSON manifests."""
+    """Return the message for a request; objects are sent as JSON manifests.
+
+    :raises RequestError: if an input does not fit into its field.
+    """
+    try:
+        return _build_message(request)
+    except (AttributeError, KeyError, json_format.ParseError, TypeError, ValueError) as error:
+        raise not_a_request(error) from None
+
+
+def not_a_request(cause: Exception) -> RequestError:
+    """Return the error for the input of a case that cannot become a message."""
+    return RequestError([FieldViolation("input", f"is not a request of the service: {cause}")])
+
+
+def _build_message(request: Request) -> pb.EvaluateRequest:
     message = pb.EvaluateRequest(
         kubernetes=request.kubernetes,
         operation=_OPERATIONS[request.operation],

@@ -10,7 +10,10 @@ from typing import Any, Final
 from podlaw.manifests.json_path import at, items_at, text_at
 
 _CHECKS: Final = {
-    "admission": ("admission", "warnings", "limitRangerInject", "limitRangerCheck", "onNode.admitted"),
+    "admission": (
+        *("admission", "outcome", "defaults", "warnings"),
+        *("limitRangerInject", "limitRangerCheck", "onNode.admitted"),
+    ),
     "validation": ("limitRangeValidation", "resourceQuotaValidation"),
     "qos": ("qosClass", "onNode.qosClass"),
     "totals": ("podRequests", "podLimits", "limitRangerPodRequests", "limitRangerPodLimits", "onNode.requests"),
@@ -24,7 +27,7 @@ _CHECKS: Final = {
     ),
     "ranking": ("ranking", "evicted", "skipped", "rankingTies", "evictionOrder", "onNode.ranks"),
     "node-pressure": ("configError", "thresholds", "steps", "nodeConditions", "onNode.evicted"),
-    "whole-call": ("onNode", "evictionOrder"),
+    "whole-call": ("onNode", "evictionOrder", "podEviction", "nodeEvictions"),
 }
 """The facets, and parts of them, by the tag that they give a case."""
 

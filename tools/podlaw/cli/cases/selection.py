@@ -4,6 +4,7 @@ import argparse
 from difflib import get_close_matches
 
 from podlaw.conformance.format import FACETS, TAGS, Case, CasesError, Corpus, unknown_tag
+from podlaw.conformance.own_facets import OWN_FACETS, companions_of
 from podlaw.conformance.parts import decides_any, facet_of, recorded_parts
 from podlaw.conformance.profiles import PROFILES, Profile
 
@@ -12,8 +13,14 @@ Asked = tuple[Case, list[str]]
 
 
 def named_parts(options: argparse.Namespace) -> frozenset[str]:
-    """Return the facets and the parts of facets that ``--facets`` names; without it, all facets."""
-    return frozenset(options.facets.split(",")) if options.facets else FACETS
+    """Return the facets and the parts of facets to compare: those that ``--facets`` names, or else all.
+
+    Only podlaw itself is asked for its own facets without their being named.
+    """
+    named = frozenset(options.facets.split(",")) if options.facets else FACETS - OWN_FACETS
+    if options.program or options.context:
+        return named
+    return named.union(companions_of(named))
 
 
 def is_by_value(options: argparse.Namespace) -> bool:
