@@ -18,7 +18,7 @@ from tests.versions import MINORS
 PROGRAM = Path(__file__).with_name("requests_program.py")
 EXAMPLE = ROOT / "examples" / "go-test"
 GO_TEST = (EXAMPLE / "requests_test.go").read_text("utf-8")
-PAGE = (ROOT / "docs" / "profiles.md").read_text("utf-8")
+PAGE = (ROOT / "docs" / "conformance.md").read_text("utf-8")
 FILES = CASES / "profiles.jsonl", CASES / "realistic-profiles.jsonl"
 
 

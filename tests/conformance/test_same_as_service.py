@@ -3,6 +3,7 @@
 import json
 import re
 import sys
+import textwrap
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from functools import partial
@@ -36,6 +37,7 @@ from tests.rule_folders import write
 
 LARGE = '(container.limits["memory"] otherwise 0) > 700Mi'
 LARGE_POD = pod(container(limits={"memory": "1Gi"}))
+GUIDE = (ROOT / "docs" / "conformance.md").read_text("utf-8")
 NAME = re.compile(r"(?:call|node|review)-\d+")
 
 
@@ -45,8 +47,8 @@ def house_rule(stage, **rule):
     return {"policy.yaml": {"stages": [stage]}, "own.yaml": rule_set}
 
 
-def denial(when, **more):
-    return house_rule({"stage": "own", "after": "runtimeClassCheck", "code": 403}, when=when, deny="not here", **more)
+def denial(when, message="not here", **more):
+    return house_rule({"stage": "own", "after": "runtimeClassCheck", "code": 403}, when=when, deny=message, **more)
 
 
 def default(target, value, **more):
@@ -239,6 +241,21 @@ def test_an_old_log_passes_under_house_rules_that_already_lacked_an_input(podlaw
     assert podlaw("cases", "replay", log, "--rules", folder_with(tmp_path / "new", CHANGES["user"])).status == 1
 
 
+@pytest.mark.long
+def test_the_report_in_the_manual_is_real(podlaw, policy, log, tmp_path):
+    pods = pod(container(limits={"memory": "1Gi"}), name="web"), pod()
+    write_log(
+        log,
+        policy,
+        [exchange(policy, pb.EvaluateRequest(pod=text(one), facets=["decision"])) for one in pods],
+        ["2026-12-16T09:30:00Z"],
+    )
+    folder = folder_with(tmp_path, denial(LARGE, "the memory limit of {container.name} is above 700Mi"))
+    ran = podlaw("cases", "replay", log, "--rules", folder)
+    assert ran.status == 1
+    assert textwrap.indent(ran.out, "    ") in GUIDE
+
+
 def test_a_program_gets_the_facets_of_podlaw_only_on_request(podlaw, policy, log, tmp_path):
     request = pb.EvaluateRequest(pod=text(pod()), limit_ranges=[text(BOUNDS)], facets=["decision", "jsonPatch"])
     write_log(log, policy, [exchange(policy, request)])
@@ -256,8 +273,8 @@ def test_a_program_gets_the_facets_of_podlaw_only_on_request(podlaw, policy, log
 
 @pytest.mark.parametrize(("allowed", "status"), [(True, 0), (False, 1)])
 def test_a_case_can_expect_only_whether_the_pod_is_allowed(podlaw, log, allowed, status):
-    case = {"id": "a", "kubernetes": "1.35", "input": {"pod": pod()}, "expect": {"admission": {"allowed": allowed}}}
-    log.write_text(json.dumps(case))
+    (line,) = re.findall(r'(?m)^{"id": "web".*', GUIDE)
+    log.write_text(line.replace('{"allowed": true}', json.dumps({"allowed": allowed})))
     assert podlaw("cases", "replay", log).status == status
 
 
