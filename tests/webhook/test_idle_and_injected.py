@@ -156,3 +156,22 @@ def test_only_replica_sets_that_can_matter_are_read(cluster, monkeypatch):
 
     warnings = warnings_of(cluster.create("history", within("history", limit_range(max={"memory": "1Gi"}))))
     assert {name.split("-")[0] for name in named_in(warnings)} == {"alone", "orphaned", "paused"}
+
+
+def test_replica_sets_that_share_a_label_with_a_finished_deployment(cluster):
+    web, cart = (workload("Deployment", name, "2Gi") for name in ("web", "cart"))
+    cart["spec"]["template"]["metadata"]["labels"] = {"app": "cart", "version": "v1"}
+    create_namespace(cluster, "shared")
+    create(cluster, "shared", web, cart)
+    wait_until(lambda: len(with_pods(cluster, "shared")) == 2)
+
+    # A selector is immutable, so people change it by replacing the Deployment and keeping its Pods.
+    assert cluster.server.kubectl("delete", "deployment/web", "--cascade=orphan", "-nshared").returncode == 0
+    new_web = workload("Deployment", "web", "1Gi")
+    template = new_web["spec"]["template"]
+    new_web["spec"]["selector"]["matchLabels"] = template["metadata"]["labels"] = {"app": "web", "version": "v1"}
+    create(cluster, "shared", new_web)
+    patch(cluster, "shared", cart, template=template | {"metadata": {"labels": {"version": "v2"}}}, paused=True)
+    assert cluster.server.kubectl("rollout", "status", "deployment/web", "-nshared").returncode == 0
+
+    assert {name.split("-")[0] for name in named_in(switch_to_deny(cluster, "shared"))} == {"web", "cart"}
