@@ -7,6 +7,8 @@ import pytest
 
 from podlaw.analysis.fixes import find_fix
 from podlaw.engine import Policy, Request
+from podlaw.messages.fix_notes import add_notes
+from podlaw.v1 import policy_pb2 as pb
 from tests import builders
 from tests.analysis.evaluations import record_evaluations
 from tests.places import RULES
@@ -194,3 +196,9 @@ def test_a_request_of_zero_does_not_choose_the_unit_of_a_limit(policy, zero):
 )
 def test_only_cpu_is_written_in_thousandths(policy, resource, limit, maximum, expected):
     assert changes(fix_for(policy, resource, [("", limit)], {"max": maximum})) == expected
+
+
+def test_an_alternative_step_has_no_thousandths_of_a_byte(policy):
+    finding = pb.Finding()
+    add_notes(finding, fix_for(policy, "memory", [("", "2Gi")], {"max": "1288490188800m"}))
+    assert [step.after for step in finding.alternative_steps] == ["2Gi", "1.2Gi"]

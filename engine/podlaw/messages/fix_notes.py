@@ -8,6 +8,7 @@ risky, such as raising the maximum of a LimitRange.
 from collections.abc import Iterable, Mapping, Sequence
 from typing import TYPE_CHECKING, Final, NamedTuple
 
+from podlaw.analysis.exact_sizes import exact_size
 from podlaw.messages.readable_amounts import readable_sizes
 from podlaw.v1 import policy_pb2 as pb
 
@@ -64,7 +65,9 @@ def add_notes(finding: pb.Finding, fix: "Fix") -> None:
     }
     finding.explanation.more.update({key: readable_sizes(text) for key, text in notes.items() if text})
     for step in fix.steps:
-        finding.alternative_steps.add(text=readable_sizes(step.text), root=step.root, path=step.path, after=step.after)
+        finding.alternative_steps.add(
+            text=readable_sizes(step.text), root=step.root, path=step.path, after=exact_size(step.after)
+        )
 
 
 def withdraw_fix(finding: pb.Finding) -> None:
