@@ -101,6 +101,19 @@ def test_a_rejection_that_may_be_over_is_a_warning(why, objects, forbidden):
     assert why([*objects, EVENT, FIRST], "--strict", forbidden).status == 1
 
 
+def test_an_undated_error_of_a_ready_resource_is_a_warning(why):
+    ran = why([pipeline(ready_since(2022) | {"lastError": REJECTION}), FIRST], "pipeline/nightly")
+    assert REJECTION in words(ran)
+    assert ran.status == 0
+
+
+@pytest.mark.parametrize("events", [[], [EVENT]])
+def test_a_ready_resource_fails_while_a_condition_has_the_error(why, events):
+    status = ready_since(2022)
+    status["conditions"].append({"type": "ReplicaFailure", "status": "True", "message": REJECTION})
+    assert why([pipeline(status), FIRST, *events], "pipeline/nightly").status == 1
+
+
 @EVERY_FORM
 def test_a_warning_does_not_turn_the_lack_of_workloads_into_a_success(why, names):
     ran = why([pipeline(), EVENT], names)
@@ -114,6 +127,7 @@ def test_a_warning_does_not_turn_the_lack_of_workloads_into_a_success(why, names
         pytest.param([pipeline(), EVENT, step("third", 2022)], id="a Pod since"),
         pytest.param([pipeline(STUCK), EVENT, step("second", 2021)], id="the rejected Pod exists"),
         pytest.param([pipeline(ready_since(2022)), EVENT], id="ready since"),
+        pytest.param([pipeline(ready_since(2022) | {"lastError": REJECTION}), EVENT], id="ready since the last error"),
         pytest.param([pipeline({"phase": "Succeeded", "attempts": [REJECTION]}), EVENT], id="succeeded"),
         pytest.param([pipeline(), warning(pipeline(name="deleted"))], id="deleted"),
         pytest.param([pipeline(), warning(pipeline(), "cannot reach the registry")], id="another warning"),

@@ -65,17 +65,23 @@ def web(memory):
 
 
 REPLACEMENT = replica(READY, AT_TEN)
+IDLE = changed(web("256Mi"), ("spec", "replicas"), 0) | {"status": {"observedGeneration": 2}}
 FAILED_RUN = attempt(killed(AT_NINE), job="report-29979900")
+BY_CRON_JOB = {"apiVersion": "batch/v1", "kind": "CronJob", "name": "report", "uid": "uid-CronJob-report"}
+MANUAL_JOB = changed(ended_job("Failed"), ("metadata", "ownerReferences"), [BY_CRON_JOB | {"controller": True}])
 OVER = {
     "evicted and replaced": [replica(evicted(LAST_MONTH)), REPLACEMENT],
     "evicted for an unknown cause": [replica(evicted(LAST_MONTH, "")), REPLACEMENT],
     "the replacement was scaled away": [replica(evicted(LAST_MONTH), LAST_MONTH), replica(READY, LAST_YEAR)],
+    "evicted, and scaled to zero": [IDLE, replica(evicted(LAST_MONTH))],
+    "rejected, and scaled to zero": [IDLE, replica(rejected(LAST_MONTH))],
     "rejected by a full node": [replica(rejected(LAST_MONTH)), REPLACEMENT],
     "rejected under pressure": [replica(rejected(LAST_MONTH, "Evicted", PRESSURE)), REPLACEMENT],
     "the fix is rolled out": [web("1Gi"), replica(killed(AT_NINE)), replica(READY, AT_TEN, "7f8b", "1Gi")],
     "a retry succeeded": [attempt(killed(AT_NINE)), attempt(SUCCEEDED, AT_TEN)],
     "the Job is complete": [attempt(killed(AT_NINE)), ended_job("Complete")],
     "a later run succeeded": [FAILED_RUN, attempt(SUCCEEDED, AT_TEN, "report-29979960")],
+    "a success after a manual run": [attempt(killed(AT_NINE)), MANUAL_JOB, cron_job(AT_TEN)],
     "only the CronJob shows the success": [FAILED_RUN, cron_job(AT_TEN)],
 }
 CURRENT = {
@@ -84,6 +90,9 @@ CURRENT = {
     "the replacement is not ready": [replica(evicted(LAST_MONTH)), replica({"phase": "Pending"}, AT_TEN)],
     "the replacement was stopped": [replica(evicted(LAST_MONTH)), replica(SUCCEEDED, AT_TEN)],
     "another workload is ready": [replica(evicted(LAST_MONTH)), replica(READY, AT_TEN, workload="web-api")],
+    "evicted today, and scaled to zero": [IDLE, replica(evicted(AT_NINE))],
+    "another workload is scaled to zero": [IDLE, replica(evicted(LAST_MONTH), workload="web-api")],
+    "not scaled to zero": [web("256Mi"), replica(evicted(LAST_MONTH))],
     "rejected today": [replica(rejected(AT_NINE)), REPLACEMENT],
     "rejected and not replaced": [replica(rejected(LAST_MONTH))],
     "the fix has reached no Pod": [web("1Gi"), replica(killed(AT_NINE)), REPLACEMENT],
@@ -92,6 +101,8 @@ CURRENT = {
     "the Job still runs": [attempt(killed(AT_NINE)), attempt(SUCCEEDED, AT_TEN), stored(job("1", {}))],
     "the Job has failed": [attempt(killed(LAST_MONTH)), attempt(SUCCEEDED, AT_TEN), ended_job("Failed")],
     "the Job took an eviction for a success": [attempt(evicted(AT_NINE) | SUCCEEDED), ended_job("Complete")],
+    "a success before a manual run": [attempt(killed(AT_NINE)), MANUAL_JOB, cron_job(LAST_MONTH)],
+    "a Job of no CronJob": [attempt(killed(AT_NINE)), ended_job("Failed"), cron_job(AT_TEN)],
     "an earlier run succeeded": [FAILED_RUN, attempt(SUCCEEDED, LAST_MONTH, "report-29936340"), cron_job(LAST_MONTH)],
 }
 

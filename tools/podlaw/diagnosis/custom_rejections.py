@@ -13,7 +13,7 @@ from podlaw.diagnosis.owners import has_custom_group, owners_of
 from podlaw.diagnosis.questions import meaning_of, reports_success
 from podlaw.diagnosis.symptoms import Symptom, Topic, has_failed
 from podlaw.manifests.events import happened_before, has_created_since, last_seen
-from podlaw.manifests.json_path import items_at, text_at
+from podlaw.manifests.json_path import at, items_at, text_at
 
 _NEXT_STEP: Final = (
     "Its controller could not create that Pod. Change the Pod's settings in this {kind}, "
@@ -91,7 +91,10 @@ def _examine(resource: Any, event: Any, inventory: Inventory) -> Iterator[Sympto
     pods = listing.by(lambda pod: map(uid_of, owners_of(pod, inventory)), "owners").get(uid_of(resource), [])
     message = next((message for message in messages if not _names_existing_pod(message, pods)), "")
     has_later_pod = has_created_since(event, resource, pods)
-    has_recovered = not in_status and (has_later_pod or _has_become_healthy(resource, event))
+    is_healthy = _has_become_healthy(resource, event)
+    if is_healthy:  # conditions describe the present, but a field such as lastError can stay for ever
+        in_status = list(filter(_is_rejection, _texts_in(at(resource, ("status", "conditions")))))
+    has_recovered = event is not None and not in_status and (has_later_pod or is_healthy)
     if not message or has_recovered:
         return
 
@@ -119,10 +122,10 @@ def _names_existing_pod(message: str, pods: Sequence[Any]) -> bool:
 
 
 def _has_become_healthy(resource: Any, event: Any) -> bool:
-    """Whether a condition reports a success, and did not already when the Pod was rejected."""
+    """Whether a condition reports a success, unless it is known to be older than the rejection."""
     for report in items_at(resource, "status", "conditions"):
         since = text_at(report, "lastTransitionTime")
         is_success = reports_success(text_at(report, "type"), text_at(report, "status"))
-        if is_success and (not since or happened_before(event, since)):
+        if is_success and (not since or event is None or happened_before(event, since)):
             return True
     return False

@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from typing import Any, Final
 
 from podlaw.diagnosis.inventory import controller_of, created_at, revision_of, uid_of
-from podlaw.diagnosis.symptoms import Symptom, condition, has_failed, has_succeeded, is_active
+from podlaw.diagnosis.symptoms import Symptom, condition, has_failed, has_succeeded, is_active, is_scaled_to_zero
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.names import ObjectName, workload_name
 from podlaw.manifests.subjects import POD, Subject
@@ -49,18 +49,21 @@ class SavedWorkloads:
             return True
         if not has_failed(pod):  # its Job took it for a success, so the status of the Job proves nothing
             return False
-        if condition(self._jobs_by_uid.get(controller_of(pod)), "Complete"):
+        job = self._jobs_by_uid.get(controller_of(pod))
+        if condition(job, "Complete"):
             return True
-        workload = self._by_name.get(name)
+        # The name of a Job that was started by hand does not show its CronJob.
+        workload = self._by_name.get(workload_name(job, "Job") if job else name)
         return workload is not None and "" < died_at < text_at(workload.value, "status", "lastSuccessfulTime")
 
     def find_newer_template(self, pod: Any) -> Subject | None:
-        """Return the template of an ended Pod's workload, if a Pod of a later revision has taken over."""
+        """Return the template of an ended Pod's workload, if a later revision has taken over or no Pod is wanted."""
         workload = self._by_name.get(workload_name(pod, POD))
         if workload is None or is_active(pod):
             return None
         later_pods = [other for other in self.find_successors(pod) if created_at(other) > created_at(pod)]
-        if all(revision_of(other) == revision_of(pod) for other in later_pods):
+        has_new_revision = any(revision_of(other) != revision_of(pod) for other in later_pods)
+        if not has_new_revision and not is_scaled_to_zero(workload.value):
             return None
         templates = [subject for subject in subjects_of(workload) if subject.kind == POD and not subject.error]
         return templates[0] if len(templates) == 1 else None
