@@ -142,10 +142,50 @@ def test_evaluate_warns_about_an_extended_folder_and_still_passes(podlaw, tmp_pa
 
 
 @pytest.mark.long
-def test_evaluate_warns_before_the_errors_that_a_copy_causes(podlaw, tmp_path):
-    folder = write_chain(tmp_path, copy_of("node/pods.yaml", "2000000000", "1000"))
+def test_evaluate_warns_before_the_errors_that_an_edit_causes(podlaw, tmp_path):
+    folder = write_chain(tmp_path, copy_of(BOUNDS, "comparedLimit > comparedMax", "comparedLimit > comparedMax * 1.5"))
     ran = podlaw("evaluate", "--rules", folder, "-f", "examples/qos-by-memory/pod.yaml")
-    assert "`isProtected`" in ran.err.splitlines()[0]
+    assert "`limit > max * 1.5`" in ran.err.splitlines()[0]
+    assert ran.status == 2
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("old", "new", "count"),
+    [
+        ("comparedLimit > comparedMax", "comparedLimit > comparedMax + 100", 1),
+        ("comparedRequest < comparedMin", "comparedRequest < min", 1),
+        ("> comparedMaxRatio", "> 10", 1),
+        ("> comparedMaxRatio", "> comparedMaxRatio and comparedLimit > 500", 1),
+        ("> comparedMaxRatio", ">= comparedMaxRatio * 1.5 and limit > 500m", 0),
+        ("comparedLimit > comparedMax", "comparedLimit - comparedRequest > 2 * comparedMax", 0),
+        ("comparedLimit > comparedMax", "limit > max * 1.5", 0),
+    ],
+)
+def test_a_condition_whose_unit_depends_on_the_kubernetes_version(tmp_path, old, new, count):
+    warnings = rules_of(write_chain(tmp_path, copy_of(BOUNDS, old, new))).partial_edits()
+    assert ["depend on the Kubernetes version" in warning.message for warning in warnings] == [True] * count
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("path", ["pods.yaml", "node/pods.yaml"])
+def test_a_lone_copy_of_definitions_about_nodes_loads_with_a_warning(tmp_path, path):
+    (text,) = copy_of("node/pods.yaml", "2000000000", "1000").values()
+    (warning,) = Policy.load(write_chain(tmp_path, {path: text})).rules.partial_edits()
+    assert warning.message.startswith("your edit of `isProtected` has no effect")
+    assert warning.hint.endswith("in node/")
+
+
+@pytest.mark.long
+def test_lone_unedited_copies_of_definitions_load_without_a_warning(tmp_path):
+    files = copy_of("node/forecast/shortage-advice.yaml") | copy_of("namespace/workload-settings.yaml")
+    assert Policy.load(write_chain(tmp_path, files)).rules.partial_edits() == ()
+
+
+@pytest.mark.long
+def test_definitions_that_only_share_names_with_those_about_nodes_stay_in_the_main_policy(tmp_path):
+    text = "ruleset: pods\nversion: 1.0.0\ndefine:\n  isProtected: {given: {pod: Pod}, is: pod.name is empty}\n"
+    assert "pods" in rules_of(write_chain(tmp_path, {"pods.yaml": text})).tree.rule_sets
 
 
 @pytest.mark.long

@@ -10,6 +10,7 @@ from podlaw.engine.copies.comparison import CopiedPart, find_used_words, list_co
 from podlaw.engine.copies.edits import Edit, find_unedited_rules, list_edits
 from podlaw.engine.copies.fingerprints import Part, group_parts
 from podlaw.engine.copies.users import UserIndex
+from podlaw.engine.copies.varying_units import check_varying_units
 from podlaw.engine.errors import Problem
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.effects import Conclude, Fill
@@ -30,6 +31,9 @@ def find_partial_edits(tree: PolicyTree) -> list[Problem]:
             warnings.append(_describe_missed_rules(tree, edit))
         elif edit.part.is_rule:
             warnings += _check_reporting_rule(tree, edit.part)
+        for form in edit.part.forms:
+            if isinstance(form, Rule):
+                warnings += check_varying_units(form)
     return sorted(warnings)
 
 
