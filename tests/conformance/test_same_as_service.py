@@ -256,6 +256,13 @@ def test_the_report_in_the_manual_is_real(podlaw, policy, log, tmp_path):
     assert textwrap.indent(ran.out, "    ") in GUIDE
 
 
+@pytest.mark.parametrize("value", [{"id": "a"}, [{"id": "a"}]])
+def test_indented_json_gets_one_error(podlaw, log, value):
+    log.write_text(json.dumps(value, indent=2))
+    (error,) = podlaw("cases", "replay", log).err.splitlines()
+    assert "write one case per line" in error
+
+
 def test_a_program_gets_the_facets_of_podlaw_only_on_request(podlaw, policy, log, tmp_path):
     request = pb.EvaluateRequest(pod=text(pod()), limit_ranges=[text(BOUNDS)], facets=["decision", "jsonPatch"])
     write_log(log, policy, [exchange(policy, request)])
