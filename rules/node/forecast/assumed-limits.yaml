@@ -1,18 +1,19 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: assumed-limits
-version: 0.2.2
+version: 0.2.3
 about: >-
   Warns if a Pod cannot reach the usage that the request assumes for it (`assumedUsage`), because its memory limit or the size
   of the node stops it first.
 
-# `memoryCap` is the memory limit of the whole Pod in bytes, and `configured` has the kubelet's eviction thresholds. `plain` drops the
-# unit of a number, so that it can be compared with an assumed amount.
+# `configured` has the kubelet's eviction thresholds. `plain` drops the unit of a number, so that it can be compared with an assumed amount.
 rules:
 - name: memory
   source: cm.ResourceConfigForPod
-  when: pod.memoryCap is present and assumedAmount("memory") is present and assumedAmount("memory") > plain(pod.memoryCap)
+  let:
+    limit: pod.enforcedMemoryLimit
+  when: limit is present and assumedAmount("memory") is present and assumedAmount("memory") > plain(limit)
   warn: >-
-    the assumed memory usage of {binaryQuantity(assumedAmount("memory"))} is above the Pod's limit of {binaryQuantity(pod.memoryCap)}:
+    the assumed memory usage of {binaryQuantity(assumedAmount("memory"))} is above the Pod's limit of {binaryQuantity(limit)}:
     the kernel kills a container first (OOMKilled). Raise the limit, or assume less
   examples:
   - about: one byte above the limit
@@ -31,6 +32,10 @@ rules:
     question: assumedUsage
     given: {container: {limits: {memory: 1Ki}}, secondContainer: {}, assumedUsage: {memory: 1Gi}}
     silent: true
+  - about: a Pod that counts as Guaranteed, but has no limit
+    question: assumedUsage
+    given: {container: {}, pod.status: {qosClass: Guaranteed}, assumedUsage: {memory: 1Gi}}
+    silent: true
 
 - name: more than the node has
   about: >-
@@ -41,7 +46,7 @@ rules:
   let:
     capacity: plain(value(node.capacity[name]))
     assumed: assumedAmount(name)
-    limit: plain(pod.memoryCap)
+    limit: plain(pod.enforcedMemoryLimit)
     isStoppedByLimit: name = "memory" and capacity is present and limit is present and limit <= capacity
     threshold: first threshold in configured where resourceOf[threshold.signal] = name
   when: capacity is present and assumed is present and assumed > capacity and not isStoppedByLimit
@@ -137,3 +142,12 @@ rules:
       node.status: {capacity: {memory: 1Ki}, nodeInfo: {operatingSystem: windows}}
       assumedUsage: {memory: 2Ki}
     silent: true
+
+internal: true
+define:
+  enforcedMemoryLimit:
+    about: >-
+      The memory limit of the whole Pod in bytes, if it has one. If a Pod counts as Guaranteed without having limits, the kubelet
+      computes 0, which leaves its cgroup unlimited.
+    given: {pod: Pod}
+    is: if isLimit(pod.memoryCap) then pod.memoryCap else absent

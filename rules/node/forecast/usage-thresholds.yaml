@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: usage-thresholds
-version: 0.3.2
+version: 0.3.3
 about: >-
   How much the Pod of the request can use before it is the first that the kubelet evicts, if the other Pods keep their usage.
   To be first, it must rank before its rival: the other Pod that would go first.
@@ -125,7 +125,7 @@ define:
     about: The limit of the whole Pod on a resource.
     given: {pod: Pod, name: text}
     is: >-
-      if name = "memory" then plain(pod.memoryCap)
+      if name = "memory" then plain(pod.enforcedMemoryLimit)
       else if name = "ephemeral-storage" then plain(value(pod.storageBudget))
       else absent
 
