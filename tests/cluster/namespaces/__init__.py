@@ -1,6 +1,10 @@
 """Compares what podlaw foresees for generated namespaces with what real controllers do.
 
-It also follows podlaw's advice, in three copies of each namespace:
+Each namespace has up to four objects, often a LimitRange, and quotas close to what it needs. The test creates the
+objects, updates each workload, scales it to the maximum of its autoscaler, and updates it again. podlaw is wrong if a
+step fails earlier than it predicted, or if an object that it rejected is stored or gets a Pod.
+
+The test also follows podlaw's advice, in three copies of each namespace:
 
 - With the fixes and the quotas that one report asks for, everything must be created.
 - With the alternatives, such as fewer replicas or a wider LimitRange, over up to six reports, all steps must succeed.
