@@ -12,6 +12,7 @@ import grpc
 import pytest
 import yaml
 
+from podlaw.cli.cases.changes import title
 from podlaw.conformance.logged import exchanges
 from podlaw.engine import Policy
 from podlaw.messages.evaluation import evaluate
@@ -20,7 +21,7 @@ from podlaw.server.decision_log import Entry
 from podlaw.server.service import SERVICE_NAME
 from podlaw.v1 import policy_pb2 as pb
 from tests.answers.namespaces import saved
-from tests.builders import container, limit_range, pod
+from tests.builders import container, limit_range, namespace, pod
 from tests.conformance.logged_calls import (
     BOUNDS,
     LOGGED_AT,
@@ -143,6 +144,12 @@ def without_counterexamples(monkeypatch):
     monkeypatch.setattr("podlaw.cli.commands.rules_diff.counterexamples", lambda *_: ())
 
 
+@pytest.fixture(autouse=True)
+def patient_client(monkeypatch):
+    """The server of these tests compiles its rules during the first call."""
+    monkeypatch.setattr("podlaw.cli.remote_client.TIMEOUT_SECONDS", 600)
+
+
 @pytest.fixture
 def log(tmp_path):
     return tmp_path / "log.jsonl"
@@ -237,8 +244,11 @@ def test_an_old_log_passes_under_house_rules_that_already_lacked_an_input(podlaw
     digest_in_0_10_0 = "7bbe0c7fbbb99ac63d6691a86250d056d6f3c504e67686d4c6fd41a4218c8537"
     case = {"id": "a", "time": LOGGED_AT, "kubernetes": "1.35", "policy": digest_in_0_10_0, "input": {"pod": LARGE_POD}}
     log.write_text(json.dumps(case | {"expect": {"admission": {"allowed": True, "stage": "", "errors": []}}}))
-    assert podlaw("cases", "replay", log, "--rules", folder_with(tmp_path, CHANGES["namespace"])).status == 0
-    assert podlaw("cases", "replay", log, "--rules", folder_with(tmp_path / "new", CHANGES["user"])).status == 1
+    for change, status in (("namespace", 0), ("user", 1)):
+        folder = folder_with(tmp_path / change, CHANGES[change])
+        assert podlaw("cases", "replay", log, "--rules", folder).status == status
+        with serving(Policy.load(folder)) as address:
+            assert podlaw("cases", "replay", log, "--server", address).status == status
 
 
 @pytest.mark.long
@@ -323,3 +333,49 @@ def test_the_diff_reads_files_as_evaluate_does(podlaw, tmp_path, rules, objects)
         "rules", "diff", "shipped", folder_with(tmp_path, rules), "-f", saved(tmp_path, *objects), "-o", "json"
     )
     assert [entry["new"]["outcome"] for entry in json.loads(ran.out)["answers"]] == ["rejected"]
+
+
+def test_an_old_log_passes_although_a_warning_has_gained_a_next_step(podlaw, log):
+    ranges = [limit_range(name=name, default={"cpu": cpu}) for name, cpu in (("a", "1"), ("b", "2"))]
+    case = {"id": "a", "time": LOGGED_AT, "kubernetes": "1.35", "input": {"pod": pod(), "limitRanges": ranges}}
+    in_0_10_0 = (
+        "LimitRanges a and b have different defaults for the cpu limit of container app, 1 and 2;"
+        " Kubernetes chooses at random"
+    )
+    for warning, status in ((in_0_10_0, 0), (in_0_10_0.replace("2", "3"), 1), ("LimitRanges a and b", 1)):
+        log.write_text(json.dumps(case | {"expect": {"warnings": [warning]}}))
+        assert podlaw("cases", "replay", log).status == status
+
+
+def node_call(policy, **more):
+    other = pod(container(limits={"memory": "1Gi"}), name="other", nodeName="a")
+    node = {"metadata": {"name": "a"}, "status": {"capacity": {"cpu": "4", "memory": "8Gi", "pods": "110"}}}
+    return exchange(policy, pb.EvaluateRequest(node={"node": text(node), "pods": [text(other)]}, **more))
+
+
+@pytest.mark.long
+def test_the_oom_scores_of_other_pods_are_compared(podlaw, policy, log, tmp_path):
+    write_log(
+        log, policy, [node_call(policy, facets=["nodeReport"]), node_call(policy, pod=text(pod()), facets=["onNode"])]
+    )
+    shipped = yaml.safe_load((ROOT / "rules/node/oom-score.yaml").read_text().replace("Score < 3", "Score < 900"))
+    changed = {key: shipped[key] for key in ("ruleset", "version", "for each")} | {"rules": shipped["rules"][:1]}
+    folder = folder_with(tmp_path, {"node/own.yaml": changed})
+
+    assert podlaw("cases", "replay", log).status == 0
+    assert "2 requests replayed, 1 answered differently" in podlaw("cases", "replay", log, "--rules", folder).out
+    assert "875" in podlaw("rules", "diff", "shipped", folder, "--decisions", log).out
+
+
+@pytest.mark.long
+def test_a_limit_range_is_rejected_with_a_reason_that_depends_on_the_namespace(podlaw, policy, log, tmp_path):
+    request = pb.EvaluateRequest(limit_ranges=[text(BOUNDS)], namespace=text(namespace(env="prod")))
+    write_log(log, policy, [exchange(policy, request)])
+    rule = denial('(namespace.labels["env"] otherwise "") = "prod"', **{"for each": {"range": "limitRanges"}})
+    assert "Now: not here" in podlaw("cases", "replay", log, "--rules", folder_with(tmp_path, rule)).out
+
+
+def test_the_title_of_a_quota_has_no_mask(policy, log):
+    quota = {"metadata": {"name": "compute", "namespace": "shop"}}
+    (case,) = write_log(log, policy, [exchange(policy, pb.EvaluateRequest(resource_quotas=[text(quota)]))])
+    assert title(case["input"]) == "ResourceQuota compute"

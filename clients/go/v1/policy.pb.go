@@ -6418,9 +6418,12 @@ type PolicyDescription struct {
 	// The inputs that your own admission rules read, such as "namespace", "pod" and "user", in alphabetical order.
 	HouseInputs []string `protobuf:"bytes,10,rep,name=house_inputs,json=houseInputs,proto3" json:"house_inputs,omitempty"`
 	// Advanced. Set only if the request has `field_reads_for`, and never by servers before 0.8.0.
-	FieldReads    *FieldReads `protobuf:"bytes,11,opt,name=field_reads,json=fieldReads,proto3" json:"field_reads,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	FieldReads *FieldReads `protobuf:"bytes,11,opt,name=field_reads,json=fieldReads,proto3" json:"field_reads,omitempty"`
+	// Internal. The digests that the same house rules had in podlaw 0.10.0 and earlier, by which `podlaw cases replay`
+	// recognizes their decision logs. Set only if the request has `field_reads_for`.
+	EarlierDigests []string `protobuf:"bytes,12,rep,name=earlier_digests,json=earlierDigests,proto3" json:"earlier_digests,omitempty"`
+	unknownFields  protoimpl.UnknownFields
+	sizeCache      protoimpl.SizeCache
 }
 
 func (x *PolicyDescription) Reset() {
@@ -6526,6 +6529,13 @@ func (x *PolicyDescription) GetHouseInputs() []string {
 func (x *PolicyDescription) GetFieldReads() *FieldReads {
 	if x != nil {
 		return x.FieldReads
+	}
+	return nil
+}
+
+func (x *PolicyDescription) GetEarlierDigests() []string {
+	if x != nil {
+		return x.EarlierDigests
 	}
 	return nil
 }
@@ -7533,7 +7543,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x0ffield_reads_for\x18\x02 \x01(\tR\rfieldReadsFor\"j\n" +
 	"\x16DescribePolicyResponse\x124\n" +
 	"\x06policy\x18\x01 \x01(\v2\x1c.podlaw.v1.PolicyDescriptionR\x06policy\x12\x1a\n" +
-	"\bversions\x18\x02 \x03(\tR\bversions\"\xdf\x03\n" +
+	"\bversions\x18\x02 \x03(\tR\bversions\"\x88\x04\n" +
 	"\x11PolicyDescription\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\tR\aversion\x12\x16\n" +
 	"\x06digest\x18\x02 \x01(\tR\x06digest\x123\n" +
@@ -7549,7 +7559,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\fhouse_inputs\x18\n" +
 	" \x03(\tR\vhouseInputs\x126\n" +
 	"\vfield_reads\x18\v \x01(\v2\x15.podlaw.v1.FieldReadsR\n" +
-	"fieldReads\":\n" +
+	"fieldReads\x12'\n" +
+	"\x0fearlier_digests\x18\f \x03(\tR\x0eearlierDigests\":\n" +
 	"\n" +
 	"FieldReads\x12,\n" +
 	"\x06fields\x18\x01 \x03(\v2\x14.podlaw.v1.FieldReadR\x06fields\"\x9e\x01\n" +

@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Final
 
 from podlaw.manifests.json_path import Steps, at, path_text
+from podlaw.messages.facets import NODE_REPORT
 from podlaw.messages.outcome import outcome_of
 from podlaw.v1 import policy_pb2 as pb
 
@@ -12,7 +13,7 @@ DEFAULTS: Final = "defaults"
 POD_EVICTION: Final = "podEviction"
 NODE_EVICTIONS: Final = "nodeEvictions"
 
-OWN_FACETS: Final = frozenset({OUTCOME, DEFAULTS, POD_EVICTION, NODE_EVICTIONS})
+OWN_FACETS: Final = frozenset({OUTCOME, DEFAULTS, POD_EVICTION, NODE_EVICTIONS, NODE_REPORT})
 """Another program is asked for these only if the user names them."""
 
 _COMPANIONS: Final = {
@@ -21,7 +22,7 @@ _COMPANIONS: Final = {
     "admission.resources": (DEFAULTS,),
     "onNode": (OUTCOME, POD_EVICTION),
     "onNode.admitted": (OUTCOME,),
-    "evictionOrder": (NODE_EVICTIONS,),
+    "evictionOrder": (NODE_EVICTIONS, NODE_REPORT),
 }
 
 ADMITTED: Final = "admitted"

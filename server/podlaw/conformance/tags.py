@@ -27,7 +27,7 @@ _CHECKS: Final = {
     ),
     "ranking": ("ranking", "evicted", "skipped", "rankingTies", "evictionOrder", "onNode.ranks"),
     "node-pressure": ("configError", "thresholds", "steps", "nodeConditions", "onNode.evicted"),
-    "whole-call": ("onNode", "evictionOrder", "podEviction", "nodeEvictions"),
+    "whole-call": ("onNode", "evictionOrder", "podEviction", "nodeEvictions", "nodeReport"),
 }
 """The facets, and parts of them, by the tag that they give a case."""
 
