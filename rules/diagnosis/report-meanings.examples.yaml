@@ -22,6 +22,9 @@ examples of:
   - about: a node under pressure
     given: {clusterReport: {reason: Evicted, message: 'Pod was rejected: The node had condition: [DiskPressure].'}}
     concludes: {rejectedBy: kubelet}
+  - about: a rejection by the kubelet, whatever error it quotes
+    given: {clusterReport: {message: 'Pod was rejected: Allocate failed due to pods "a" is forbidden: no access'}}
+    concludes: {rejectedBy: kubelet}
   - about: validation
     given: {clusterReport: {message: 'Pod "a" is invalid: spec.containers[0].resources.requests: Invalid value: "2"'}}
     concludes: {rejectedBy: apiServer}
