@@ -16,7 +16,7 @@ from typing import Final
 from podlaw.conformance.logged import CaseMaker, NodeTooLargeError
 from podlaw.conformance.secret_fields import secret_fields
 from podlaw.engine import Policy
-from podlaw.manifests.decoder import encode
+from podlaw.manifests.plain_json import encode_like_python
 from podlaw.server.decision_log import SECRETS, STANDARD_OUTPUT, WRITTEN, Entry, open_private
 
 _MEBIBYTE: Final = 1024 * 1024
@@ -40,7 +40,7 @@ def main(file: Path, folder: Path, max_bytes: int, *others: Path) -> None:
             continue
         try:
             for case in maker.cases(entry):
-                write(encode(case) + b"\n")
+                write(encode_like_python(case) + b"\n")
         except OSError as error:
             _report_failure(f"{file}: {error.strerror}")
         except NodeTooLargeError as error:
@@ -91,8 +91,9 @@ def append(file: Path, line: bytes, max_bytes: int) -> None:
 
     The file is opened each time, so another program can move it away at any time.
     """
-    if file.exists() and file.stat().st_size + len(line) > max_bytes:
-        file.replace(f"{file}.1")
+    with suppress(FileNotFoundError):
+        if file.stat().st_size + len(line) > max_bytes:
+            file.replace(f"{file}.1")
     descriptor = open_private(file)
     try:
         old_size = os.fstat(descriptor).st_size

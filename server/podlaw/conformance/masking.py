@@ -101,12 +101,15 @@ class Masking:
         if place.is_read:
             return value
         if isinstance(value, dict):
-            return {name: self._mask(inner, self._below(place, name), masks) for name, inner in value.items()}
+            below = self._places_below(place)
+            return {name: self._mask(inner, below.get(name, _NOTHING), masks) for name, inner in value.items()}
         if isinstance(value, list):
             return [self._mask(item, place, masks) for item in value]
         if value is None or value == "" or isinstance(value, bool):
             return value
-        return masks.setdefault(value, f"masked {len(masks) + 1}")
+        if value not in masks:
+            masks[value] = f"masked {len(masks) + 1}"
+        return masks[value]
 
     def _drop_unread(self, value: Any, place: _Place) -> Any:
         if place.is_read:
@@ -130,10 +133,13 @@ class Masking:
 
     def _below(self, place: _Place, step: str) -> _Place:
         """Return the place after one more step."""
+        return self._places_below(place).get(step, _NOTHING)
+
+    def _places_below(self, place: _Place) -> dict[str, _Place]:
         if place.below is None:
             steps = {steps[0] for _, steps, _ in place.facts}
             place.below = {known: _Place(frozenset(self._facts_after(place, known))) for known in steps}
-        return place.below.get(step, _NOTHING)
+        return place.below
 
     def _facts_after(self, place: _Place, step: str) -> Iterator[_Fact]:
         for schema_index, steps, type_ in place.facts:
