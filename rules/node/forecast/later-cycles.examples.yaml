@@ -988,6 +988,25 @@ examples of:
       first: {podlaw: {presence: new}}
       assumedUsage: {pids: "1"}
     silent: true
+  - about: one assumed byte causes the shortage, and only the new Pod is asked about
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "10"}}
+      measured: {fs: {availableBytes: 10, capacityBytes: 100}}
+      nodePods:
+      - {metadata: {name: a, uid: a}}
+      - {metadata: {name: b, uid: b}}
+      - {metadata: {name: new}, podlaw: {presence: new}, spec: {priority: 1}}
+      summary.pods:
+      - {podRef: {uid: a}, containers: [{rootfs: {usedBytes: 6}}]}
+      - {podRef: {uid: b}, containers: [{rootfs: {usedBytes: 4}}]}
+      assumedUsage: {ephemeral-storage: "1"}
+      onlyPod: true
+    warns:
+    - >-
+      with the assumed usage, the node is short of disk space; the kubelet may evict default/a unless deleting unused containers and
+      images frees 1 byte. Use another node, or make the Pod use less
   - about: the cleanup may save the neighbour
     question: outlook
     given:
