@@ -2,6 +2,14 @@
 
 That depends on the other Pods of a workload, on its template and on events. These can be anywhere in the files, so they
 are read once more, and sorted by namespace.
+
+An audit leaves out a failure that is over:
+
+- A container's kill is over if the container runs again, and the kill was more than a day ago.
+- An eviction, or a rejection by the kubelet, is over if the workload has a ready Pod or is scaled to zero, and the
+  failure was more than a day ago. An eviction is also over once the fix has been rolled out.
+- The eviction or kill of a Job's Pod is over if the Job has succeeded since, or a later run of its CronJob has.
+- An event about a Pod that could not be created is over if the workload has all its Pods, or has created one since.
 """
 
 from collections.abc import Collection, Iterable, Iterator
