@@ -2,6 +2,8 @@
 
 It replaces `time.monotonic`, which asyncio reads too. It runs like the real one until the test stops or advances it, so
 the small pauses of a server pass by themselves. Give the limit under test a long time, and advance the clock past it.
+
+The clock affects only podlaw's own servers, and not other programs such as a real API server.
 """
 
 import asyncio

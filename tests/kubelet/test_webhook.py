@@ -1,7 +1,7 @@
 """What the Go webhook reads from podlaw when a Pod is bound is what the kubelet then does.
 
 Three neighbours use 120Mi each, and ballast leaves the node 200Mi above its threshold. Each usage is about 60Mi away
-from one with another outcome.
+from one with another outcome. A new Pod starts to cause pressure only after the kubelet has measured it once.
 """
 
 import time
