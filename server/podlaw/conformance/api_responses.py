@@ -1,4 +1,11 @@
-"""Reads the facets of a case from the response of a real API server."""
+"""Reads the facets of a case from the response of a real API server.
+
+The requests and limits of a Pod are left out, and so are not compared, in two situations:
+
+- The Pod is rejected, so the API server does not return it.
+- A LimitRange added defaults to a Pod with ``spec.resources.limits``. The API server may then add pod-level requests
+  after admission.
+"""
 
 import json
 import re

@@ -1,4 +1,8 @@
-"""Replays cases against a real cluster, as dry runs in a scratch namespace."""
+"""Replays cases against a real cluster, as dry runs in a scratch namespace.
+
+Each new set of LimitRanges and quotas needs a new namespace, which takes up to a second. Pods and PVCs are sent without
+their owners, their service accounts, and any values that a log has masked.
+"""
 
 import json
 import re
