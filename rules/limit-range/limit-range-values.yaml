@@ -141,7 +141,7 @@ rules:
     silent: true
 
 - name: ratio that no pair of bounds allows
-  about: Kubernetes divides in float64. If all three amounts are small enough, it uses thousandths.
+  about: Kubernetes divides in float64. If all three quantities are small enough, it uses thousandths.
   source: validation.ValidateLimitRange
   let:
     # An absent amount counts as 0 in these steps. The rule applies only if the ratio, min and max are all present.

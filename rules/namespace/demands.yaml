@@ -217,7 +217,7 @@ define:
     is: isWorkload(owner.kind, owner.name) or (owner.kind in ["ReplicaSet", "Job"] and isWorkload(parentKind, parentName))
   isWorkload:
     internal: false
-    about: Whether the input has such an object, and it creates Pods or claims.
+    about: Whether the input has such an object, and it creates Pods or PVCs.
     given: {kind: text, name: text}
     is: any other in objects where other.kind = kind and other.name = name and other.templates is not empty
   existing:
@@ -298,7 +298,7 @@ define:
   usage:
     internal: false
     about: >-
-      What a Pod or claim adds to the ResourceQuotas and to the whole namespace. From 1.38, it changes as `quotaUsage` and
+      What a Pod or PVC adds to the ResourceQuotas and to the whole namespace. From 1.38, it changes as `quotaUsage` and
       `podRequests` do, but keys such as /limits.memory keep the declared sum.
     given: {template: Template}
     let:

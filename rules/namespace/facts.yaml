@@ -40,8 +40,8 @@ kinds:
       labels: {type: map of text, path: metadata.labels, about: Its labels.}
       annotations: {type: map of text, path: metadata.annotations, about: Its annotations.}
       owners: {type: list of Reference, path: metadata.ownerReferences, about: Its owners.}
-      stored: {type: optional Object, path: stored, about: The stored object that it replaces.}
-      templates: {type: list of Template, path: templates, about: "The Pods and claims that it creates. For a Pod or claim, also itself."}
+      stored: {type: optional Object, path: stored, about: The existing object that it replaces.}
+      templates: {type: list of Template, path: templates, about: "The Pods and PVCs that it creates. For a Pod or PVC, also itself."}
       hasUnknownUsage:
         type: boolean
         path: unknownUsage
@@ -230,7 +230,7 @@ kinds:
       parallelism: {type: optional int64, path: jobTargetRef.parallelism, about: How many Pods each runs at once.}
       completions: {type: optional int64, path: jobTargetRef.completions, about: How many must succeed.}
   Template:
-    about: A Pod or claim after its defaults, with what admission says about it alone.
+    about: A Pod or PVC after its defaults, with what admission says about it alone.
     fields:
       kind: {type: text, path: object.kind, about: Pod or PersistentVolumeClaim.}
       name: {type: text, path: object.metadata.name, about: Its name.}
@@ -238,9 +238,9 @@ kinds:
       annotations: {type: map of text, path: object.metadata.annotations, about: Its annotations.}
       containers: {type: list of Container, path: object.spec.containers, about: Its containers.}
       initContainers: {type: list of Container, path: object.spec.initContainers, about: Its init containers.}
-      resources: {type: Resources, path: object.spec.resources, about: "The pod-level resources, or those of a claim."}
+      resources: {type: Resources, path: object.spec.resources, about: "The pod-level resources, or those of a PVC."}
       volumes: {type: list of Volume, path: object.spec.volumes, about: Its volumes.}
-      deviceClaims: {type: list of Reference, path: object.spec.resourceClaims, about: The claims of a Pod for devices.}
+      deviceClaims: {type: list of Reference, path: object.spec.resourceClaims, about: The ResourceClaims of a Pod.}
       deadline: {type: optional int64, path: object.spec.activeDeadlineSeconds, about: How long a Pod may run.}
       gracePeriod:
         type: text
@@ -260,11 +260,11 @@ kinds:
           What it adds to the ResourceQuotas, by key. From 1.38, a quota counts no partial sum of cpu or memory limits, so cap
           `podLimits`.
       rejection: {type: text, path: rejection, about: The name of the finding that rejects it. Empty if it is admitted.}
-      defaults: {type: list of Default, path: defaults, about: The amounts that LimitRanges have filled in.}
+      defaults: {type: list of Default, path: defaults, about: The requests and limits that LimitRanges have filled in.}
       errors: {type: list of Error, path: errors, internal: true, about: Why it would be rejected without LimitRanges.}
       skippedRanges: {type: list of text, path: skippedLimitRanges, internal: true, about: The LimitRanges that do not apply to it.}
   Default:
-    about: An amount that a container has from a LimitRange.
+    about: A request or limit that a container has from a LimitRange.
     fields:
       field: {type: text, path: path, about: Its path in the Pod.}
       container: {type: text, path: container, about: The name of the container.}
@@ -296,7 +296,7 @@ kinds:
   Volume:
     about: A volume of a Pod.
     fields:
-      claimName: {type: text, path: persistentVolumeClaim.claimName, about: "The claim that it mounts, or empty."}
+      claimName: {type: text, path: persistentVolumeClaim.claimName, about: "The PVC that it mounts, or empty."}
   Resources:
     about: Requests and limits.
     fields:

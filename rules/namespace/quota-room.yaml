@@ -25,7 +25,7 @@ explain:
 
 rules:
 - name: needed
-  about: If a ResourceQuota rejects even the first Pod or claim, raising it for that one alone is not enough.
+  about: If a ResourceQuota rejects even the first Pod or PVC, raising it for that one alone is not enough.
   let:
     need: larger(restNeed, duringHook(demand, restNeed))
     short: exceededBy(demand.atRest, need)

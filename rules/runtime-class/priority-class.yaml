@@ -7,7 +7,7 @@ on: [CREATE]
 # A Pod with a UID is already stored, so it has passed the plugin.
 rules:
 - name: class not found
-  about: No cluster can have a class with the prefix `system-`, except the two of Kubernetes.
+  about: No cluster can have a PriorityClass with the prefix `system-`, except the two of Kubernetes.
   source: priority.admitPod, validation.ValidatePriorityClass
   # An empty PriorityClass in the request is how a caller says that the cluster lacks the class.
   when: >-

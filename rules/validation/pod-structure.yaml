@@ -115,7 +115,7 @@ rules:
     silent: true
 
 - name: storage of an ephemeral volume
-  about: The API server validates the claim of such a volume together with the Pod.
+  about: The API server validates the PVC of such a volume together with the Pod.
   source: validation.validateEphemeralVolumeSource
   for each: {volume: pod.volumes}
   let: {storage: 'volume.claimRequests["storage"]'}
@@ -187,7 +187,7 @@ rules:
     silent: true
 
 - name: empty name of a RuntimeClass
-  about: Up to 1.37, the RuntimeClass plugin rejects such a Pod first, because it finds no class. Leave the field out.
+  about: Up to 1.37, the RuntimeClass plugin rejects such a Pod first, because it finds no RuntimeClass. Leave the field out.
   source: validation.ValidateRuntimeClassName
   since: "1.38"
   when: pod.runtimeClassName is present and pod.runtimeClassName is empty

@@ -167,7 +167,7 @@ rules:
     - 10E is not positive integer multiple of hugepages-2Mi
 
 - name: indivisible huge pages in an update
-  about: If the stored Pod already has such an amount, Kubernetes does not check this.
+  about: If the existing Pod already has such a quantity, Kubernetes does not check this.
   source: validation.validateResourceQuantityHugePageValue
   on: [UPDATE, UPDATE/resize]
   for each: {list: pod.amountLists, resource: keys of list.quantities}

@@ -7,7 +7,7 @@ on: [CREATE, UPDATE, UPDATE/resize]
 rules:
 - name: above 9P
   about: >-
-    The thousandths of such an amount do not fit into int64. podlaw lets them overflow, as Kubernetes does up to 1.37.
+    The thousandths of such a quantity do not fit into int64. podlaw lets them overflow, as Kubernetes does up to 1.37.
     No node is that large, so check the unit.
   source: resource.Quantity
   since: "1.38"

@@ -198,4 +198,4 @@ def test_the_reference_is_up_to_date():
 
 def test_the_reference_and_the_api_agree_about_requests_during_a_resize():
     for name in ("case-format.md", "api.md"):
-        assert "adds up the spec, so during a resize it has the desired amounts" in (ROOT / "docs" / name).read_text()
+        assert "adds up the spec, so during a resize it has the desired requests" in (ROOT / "docs" / name).read_text()

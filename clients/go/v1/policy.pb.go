@@ -791,11 +791,11 @@ func (x *EvaluateRequest) GetWithoutHouseValues() bool {
 // Internal. An object of any kind, with the Pods and PVCs that it creates.
 type NamespaceObject struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// The object. If it has a uid, it is stored: the usage of the ResourceQuotas includes what its status reports.
+	// The object. If it has a uid, it exists: the usage of the ResourceQuotas includes what its status reports.
 	Object *KubernetesObject `protobuf:"bytes,1,opt,name=object,proto3" json:"object,omitempty"`
 	// Its Pods and PVCs. For a Pod or PVC, also the object itself.
 	Templates []*EvaluatedTemplate `protobuf:"bytes,2,rep,name=templates,proto3" json:"templates,omitempty"`
-	// For an update or a change of scale: the stored object, with its status and its own templates.
+	// For an update or a change of scale: the existing object, with its status and its own templates.
 	Stored *NamespaceObject `protobuf:"bytes,3,opt,name=stored,proto3" json:"stored,omitempty"`
 	// Whether it may create Pods or PVCs that its templates do not show in full.
 	UnknownUsage  bool `protobuf:"varint,4,opt,name=unknown_usage,json=unknownUsage,proto3" json:"unknown_usage,omitempty"`
@@ -873,13 +873,13 @@ type EvaluatedTemplate struct {
 	// The sum of the declared limits. Unlike the conclusion podLimits from 1.38, it counts a resource even if one
 	// container has no limit for it.
 	PodLimits map[string]string `protobuf:"bytes,4,rep,name=pod_limits,json=podLimits,proto3" json:"pod_limits,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	// The requested amounts of the conclusion quotaAmounts, by "QUOTA/RESOURCE".
+	// The requested quantities of the conclusion quotaAmounts, by "QUOTA/RESOURCE".
 	QuotaUsage map[string]string `protobuf:"bytes,5,rep,name=quota_usage,json=quotaUsage,proto3" json:"quota_usage,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	// The name of the first finding that rejects it; "" if it is admitted.
 	Rejection string `protobuf:"bytes,6,opt,name=rejection,proto3" json:"rejection,omitempty"`
 	// The findings that reject it without LimitRanges.
 	Errors []*Finding `protobuf:"bytes,7,rep,name=errors,proto3" json:"errors,omitempty"`
-	// The amounts that a LimitRange has filled in.
+	// The requests and limits that a LimitRange has filled in.
 	Defaults []*Value `protobuf:"bytes,8,rep,name=defaults,proto3" json:"defaults,omitempty"`
 	// The conclusion skippedLimitRanges: the names of the LimitRanges that do not apply to it.
 	SkippedLimitRanges []string `protobuf:"bytes,9,rep,name=skipped_limit_ranges,json=skippedLimitRanges,proto3" json:"skipped_limit_ranges,omitempty"`
@@ -5943,7 +5943,7 @@ type Conclusions struct {
 	Annotation string `protobuf:"bytes,2,opt,name=annotation,proto3" json:"annotation,omitempty"`
 	// The requests of the whole Pod, with init containers and overhead. If the overhead is unknown, you get the warning
 	// "inputs/unknown-overhead".
-	// The facet "podRequests" adds up the spec, so during a resize it has the desired amounts. The question "totals"
+	// The facet "podRequests" adds up the spec, so during a resize it has the desired requests. The question "totals"
 	// returns the requests that the kubelet has allocated. Until the resize ends, the scheduler may use either.
 	PodRequests map[string]string `protobuf:"bytes,3,rep,name=pod_requests,json=podRequests,proto3" json:"pod_requests,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	// The Pod's effective limits, as the scheduler computes them.

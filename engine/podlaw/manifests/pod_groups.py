@@ -4,7 +4,7 @@ Each entry under ``pods`` in that table describes a group of equal Pods. That of
 
     {template: spec.template, replicas: spec.replicas, existing: status.replicas, ready: status.readyReplicas}
 
-docs/manifests.md explains all keys.
+The comment at the top of rules/kinds.yaml explains all keys.
 """
 
 import re
