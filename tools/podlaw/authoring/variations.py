@@ -3,6 +3,9 @@
 A rule is a tree of frozen dataclasses and tuples. ``_vary`` walks down it, and the functions in ``VARIED`` change
 single nodes, such as ``a < b`` to ``a <= b``. On the way back up, each parent is copied with the changed child in it,
 so that ``Variation.becomes`` grows from that node to the whole rule.
+
+A variation removes or reorders parts of a rule, changes an operator, a number or a Kubernetes version, or swaps similar
+fields such as ``requests`` and ``limits``. Explanatory texts stay unchanged.
 """
 
 import re

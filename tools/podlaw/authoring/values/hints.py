@@ -2,6 +2,8 @@
 
 :mod:`flow` finds out how a rule uses each written text and amount, and this module judges these uses. A *set* lists the
 texts that are valid somewhere, such as the QoS classes. *Lowered* rules are type-checked for one minor version.
+
+Only values that are written literally are judged, not the results of functions.
 """
 
 import re
