@@ -2,6 +2,10 @@
 
 A *house default* is a house rule that sets a value. In a cluster, the mutating webhook applies it. That happens at one
 fixed point of admission, and the API server may call the webhook again with its own result.
+
+Some differences get no hint. If a rule removes a default of a LimitRange, the real Pod's annotation
+``kubernetes.io/limit-ranger`` still mentions that default. And up to Kubernetes 1.36, the API server may compute
+missing pod-level requests before it calls the webhook, whereas in ``podlaw evaluate`` a rule finds them absent.
 """
 
 from collections.abc import Iterator

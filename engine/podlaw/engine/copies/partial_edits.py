@@ -1,6 +1,7 @@
 """Warns about edits that reach only some of the rules that they concern, and says what to write instead.
 
 The loader cannot simply apply them everywhere, because folders of earlier releases must keep their answers.
+The warnings do not change the exit status, even with ``--strict``. A server logs them as the event ``partial edit``.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
