@@ -244,6 +244,7 @@ def _claims() -> Iterator[Named]:
 
 
 def _surprises() -> Iterator[Named]:
+    """Yield cases that refute common beliefs. They follow the same specification as all other cases."""
     defaults = _item(**_DEFAULTS)
     yield "limit-below-the-default-request", under(pod_of("/ cpu=50m memory=64Mi"), defaults)
     yield "defaults-raise-no-value", under(pod_of("cpu=10m memory=16Mi / cpu=20m memory=32Mi"), defaults)

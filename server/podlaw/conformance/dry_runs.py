@@ -2,6 +2,8 @@
 
 Each new set of LimitRanges and quotas needs a new namespace, which takes up to a second. Pods and PVCs are sent without
 their owners, their service accounts, and any values that a log has masked.
+
+The dry runs pass through the cluster's webhooks. If one rejects a Pod, the case fails with the webhook's message.
 """
 
 import json

@@ -1,4 +1,8 @@
-"""Lets the replicas of a workload take the places of its running Pods, so that they do not count twice."""
+"""Lets the replicas of a workload take the places of its running Pods, so that they do not count twice.
+
+Pending Pods still count twice if the input also has their workload. So do the running Pods of a workload with several
+Pod templates, such as a JobSet.
+"""
 
 from collections import Counter
 from collections.abc import Sequence
