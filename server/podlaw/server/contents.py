@@ -1,4 +1,8 @@
-"""What a server logs about the rules folders that it has loaded."""
+"""What a server logs about the rules folders that it has loaded.
+
+If two folders offer the same version, the log gets the event ``version collision``, whose ``answeredBy`` names the
+folder that is used.
+"""
 
 import logging
 from collections.abc import Sequence

@@ -1,4 +1,7 @@
-"""A bounded queue that gives each caller a fair share."""
+"""A bounded queue that gives each caller a fair share.
+
+The server tells callers apart by their certificate, token or address.
+"""
 
 import itertools
 from collections import deque

@@ -1,4 +1,9 @@
-"""Who creates a Pod or claim: the workload that owns it, and the controller that makes the request."""
+"""Who creates a Pod or claim: the workload that owns it, and the controller that makes the request.
+
+Reading the workload can cost the API server two requests for each Pod or claim. Without house rules, an operator can
+save them by removing "Pod" and "PersistentVolumeClaim" from the first line of the match condition
+``house-rules-apply-or-no-workload-owns-it``, and must undo that before adding a rule.
+"""
 
 import asyncio
 from dataclasses import dataclass, replace

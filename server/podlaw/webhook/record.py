@@ -1,4 +1,7 @@
-"""The record of each review: a line in the log, counters, and its verdicts in the decision log."""
+"""The record of each review: a line in the log, counters, and its verdicts in the decision log.
+
+If the object could not be checked, the line has a ``reason``, and also ``"failed": true`` after an HTTP 500.
+"""
 
 import logging
 from collections.abc import Callable

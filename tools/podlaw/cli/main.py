@@ -1,4 +1,7 @@
-"""Runs the ``podlaw`` command."""
+"""Runs the ``podlaw`` command.
+
+After an internal error, the exit status is 2, so that CI can tell a crash from a rejected Pod, which gives 1.
+"""
 
 import argparse
 import contextlib

@@ -1,6 +1,8 @@
 """Finds the Pods that the controller of a custom resource could not create.
 
 Each controller has its own reasons and its own status. But most quote the API server, whose words the rules recognize.
+
+Some controllers, such as a Spark driver, report a rejected Pod only in their log, which podlaw does not read.
 """
 
 from collections.abc import Iterator, Sequence

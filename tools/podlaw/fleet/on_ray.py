@@ -1,4 +1,7 @@
-"""Counts the parts of all files on a Ray cluster, whose nodes must reach the files under the same names."""
+"""Counts the parts of all files on a Ray cluster, whose nodes must reach the files under the same names.
+
+Run ``podlaw audit --ray auto`` on one of the Ray nodes, each of which needs ``podlaw[fleet]``.
+"""
 
 import json
 from collections import Counter
