@@ -1,4 +1,8 @@
-"""Work that the tests of a run do only once: reading, parsing, checking and compiling the shipped rules."""
+"""Work that the tests of a run do only once: reading, parsing, checking and compiling the shipped rules.
+
+If a test copies the built-in rules, name the copy ``rules``, and do not set ``XDG_CACHE_HOME``. The test then finds the
+compiled rules in the cache that the tests share, and need not compile them again.
+"""
 
 import contextlib
 import fcntl

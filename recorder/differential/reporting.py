@@ -1,4 +1,12 @@
-"""Formats the report of a run for people, at 80 columns."""
+"""Formats the report of a run for people, at 80 columns.
+
+- *Requests* counts the requests by operation and by Kubernetes' decision. If most are rejected early, they never reach
+  the later checks, and the test finds little.
+- *Out of scope* counts Kubernetes' errors about fields other than resources, which ``scope.py`` excludes from the
+  comparison. They should affect fewer than 1% of the requests.
+- *Rules that deny* lists the rules that the generator hardly tests. A short run lists only those that rejected nothing.
+- Each kind of difference follows with its smallest case, the most frequent first.
+"""
 
 import json
 import textwrap

@@ -1,4 +1,8 @@
-"""What a view cannot show: the thresholds that podlaw may assume, and the reasons for which it may say "unknown"."""
+"""What a view cannot show: the thresholds that podlaw may assume, and the reasons for which it may say "unknown".
+
+If you make podlaw answer "unknown" for a new reason, you must show that it cannot know the answer. Add an entry to
+``REASONS``, with two nodes that look the same in a view but evict different Pods.
+"""
 
 from collections.abc import Callable
 from dataclasses import replace

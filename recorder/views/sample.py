@@ -1,4 +1,7 @@
-"""Records what the eviction manager does on a few nodes, so that the short tests can compare without Go."""
+"""Records what the eviction manager does on a few nodes, so that the short tests can compare without Go.
+
+If you change how nodes are generated, record ``sample.jsonl`` again with ``python -m recorder.views.sample``.
+"""
 
 import json
 from contextlib import closing

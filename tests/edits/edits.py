@@ -1,4 +1,7 @@
-"""Edits of the five subjects, each a folder that extends the shipped rules, and what their answers must say."""
+"""Edits of the five subjects, each a folder that extends the shipped rules, and what their answers must say.
+
+To test another edit, put the changed rules into ``folders/``, and add the expected output to ``EDITS``.
+"""
 
 from pathlib import Path
 from typing import NamedTuple

@@ -1,4 +1,8 @@
-"""Fuzzes with atheris: `python -m tests.fuzz SECONDS [TARGET [FILE]]`; with a file, it runs only that input."""
+"""Fuzzes with atheris: `python -m tests.fuzz SECONDS [TARGET [FILE]]`; with a file, it runs only that input.
+
+An input is saved in `build/fuzz` if it crashes a parser, takes more than 20 seconds, or fails an assertion in
+`targets.py`. `make test` runs each target on fixed inputs, without atheris.
+"""
 
 import subprocess
 import sys

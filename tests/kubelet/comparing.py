@@ -1,6 +1,9 @@
 """What podlaw says about the state of a node, in the form in which the kubelet and the kernel show it.
 
 A state has the keys ``node``, ``pods``, ``summary`` and ``configz``, like a folder in ``captures``.
+
+A real node is not exact or instantaneous, so the tests make allowances. Each test explains its own, and this module has
+those that the tests share.
 """
 
 import json

@@ -1,4 +1,7 @@
-"""Generates situations for the scheduler. Their Nodes are much fuller, and more often tainted, than usual."""
+"""Generates situations for the scheduler. Their Nodes are much fuller, and more often tainted, than usual.
+
+After you add a situation, record the scheduler's decisions again, as the package's docstring describes.
+"""
 
 from dataclasses import dataclass, field
 from random import Random

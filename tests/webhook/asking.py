@@ -106,7 +106,10 @@ def asked(
     clock: Clock | None = None,
     is_patient: bool = False,
 ) -> Iterator[Asked]:
-    """Start a webhook for a cluster; its certificate is in the folder. A patient one has time for every review."""
+    """Start a webhook for a cluster; its certificate is in the folder. A patient one has time for every review.
+
+    Without ``is_patient``, it stops checking a request after 0.7 seconds, so a test could fail on a busy machine.
+    """
     authority = authority or trustme.CA()
     issue(authority, folder)
     files = ("--tls-cert", folder / "tls.crt", "--tls-key", folder / "tls.key", "--kubeconfig", kubeconfig)

@@ -2,6 +2,10 @@
 
 Some rules give advice that restates another rule set. If a folder changes that set, the advice may be wrong, so those
 rules look for its name in this input.
+
+For example, "raise the LimitRange's `max`" may not help a user who has replaced the check of `max`. Unless podlaw tries
+a warning's advice before it prints it, the rule should skip the warning for such a user. It must not skip the warning
+because of unrelated changes, or a build that should fail on that warning will pass.
 """
 
 from collections.abc import Iterable, Iterator

@@ -1,6 +1,8 @@
 """Warns that an object is admitted only thanks to values that house rules set.
 
 Kubernetes does not know house rules, so a cluster gets these values only from a mutating webhook.
+
+podlaw therefore evaluates the object a second time, without them, and warns if the object is then rejected.
 """
 
 from collections.abc import Sequence
