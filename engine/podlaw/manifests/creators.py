@@ -1,4 +1,8 @@
-"""The users as which Kubernetes' controllers create Pods and claims, with ``--use-service-account-credentials``."""
+"""The users as which Kubernetes' controllers create Pods and claims, with ``--use-service-account-credentials``.
+
+``--user`` does not apply to the Pods of a built-in workload. For a Deployment's Pod, rules see the user
+``system:serviceaccount:kube-system:replicaset-controller``.
+"""
 
 from typing import Any, Final
 

@@ -5,6 +5,12 @@ It tries the cheapest change first, and extends a change that solves one rejecti
 
 A ``FindingGroup`` has the findings about one holder and resource. A *total* is a finding about a resource but no single
 holder, such as the sum of all cpu limits.
+
+The number of trials is limited. If a bound applies to the sum of several containers, the search can therefore miss a
+fix, or propose a larger change than is needed. It can also miss a fix if several rules restrict one value.
+
+For a house rule without ``atMost``, it lowers only resources that ``explain`` or a LimitRange names. It can give up if
+more than eight amounts must fall, and miss the best value if the rule allows only some, such as multiples of 256Mi.
 """
 
 import math

@@ -1,4 +1,7 @@
-"""``podlaw node``: says what a node is short of, which Pods it evicts, and whether a new Pod fits."""
+"""``podlaw node``: says what a node is short of, which Pods it evicts, and whether a new Pod fits.
+
+It does not look for typos in ``--pods`` or ``--summary``.
+"""
 
 import argparse
 import json

@@ -1,4 +1,8 @@
-"""``podlaw quota``: shows how much quota each namespace needs, beside what it has."""
+"""``podlaw quota``: shows how much quota each namespace needs, beside what it has.
+
+Besides surge Pods, the columns ``updating`` and ``both`` include old Pods that take long to terminate, overlapping runs
+of a CronJob, the largest Helm hook, and the Jobs, ReplicaSets and ControllerRevisions that are kept as history.
+"""
 
 import argparse
 import json

@@ -1,4 +1,7 @@
-"""Formats text: line width, and colours and signs if the output supports them."""
+"""Formats text: line width, and colours and signs if the output supports them.
+
+The environment variable ``NO_COLOR`` turns colours off.
+"""
 
 import os
 import shutil
