@@ -42,6 +42,10 @@ def to_json(message: Message) -> dict[str, Any]:
 
     Fields that are not set are left out. So are empty texts and zeros, unless Kubernetes distinguishes them from absent
     values.
+
+    For a volume of a type that the message lacks, such as ``nfs``, a client must leave ``volume_source`` unset. An
+    empty ``volume_source`` counts as an emptyDir. The answer to a question does not warn if house rules read a field
+    that the message lacks.
     """
     fields: dict[str, Any] = {}
     for field, value in message.ListFields():

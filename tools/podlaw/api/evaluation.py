@@ -22,6 +22,9 @@ __all__ = ["Outcome", "evaluate", "load_rules", "outcome_of"]
 def load_rules(folder: str | PathLike[str] | None = None) -> Policy:
     """Load a rules folder, or the rules that come with podlaw. Threads may share the result.
 
+    For an input that :func:`evaluate` has no argument for, pass dicts to the result directly, as in
+    ``rules.evaluate(Request({"pod": pod, "owner": deployment}))``. ``rules/VOCABULARY.md`` lists their names.
+
     :raises PolicyError: with every problem in the rule files.
     """
     return _shipped_rules() if folder is None else Policy.load(Path(folder))
