@@ -84,7 +84,7 @@ def folder(tmp_path_factory):
     folder = tmp_path_factory.mktemp("recipes") / "mine"
     write(folder, {"policy.yaml": f"policy: mine\nversion: {VERSION}\nextends: kubernetes-resources\n"})
     for _, recipe, example in ROWS:
-        pairs = re.findall("`(.+?)` (?:to|as) `(.+?)`", example)
+        pairs = re.findall("`([^`]+)` (?:to|as) `([^`]+)`", example)
         if recipe.startswith("Replace"):
             ((name, body),) = pairs
             replacement = {name: {"given": {"pod": "Pod"}, "is": body}}
