@@ -1,10 +1,6 @@
 """Grades podlaw's answers by what the scheduler did.
 
 A situation with one Node is asked as a call. A cluster is asked as manifests, in three views.
-
-Three behaviours come from reading Kubernetes' source, and are compared neither here nor with recorded answers.
-Nominated Pods reserve no capacity against a bound Pod. A bound Pod's request for a device that its Node does not list
-is ignored. A Pod that is only nominated is never predicted to be evicted.
 """
 
 import json

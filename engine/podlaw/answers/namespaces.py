@@ -3,13 +3,6 @@
 The objects of a namespace are its *members*. Each is sent with its templates: the Pods and claims that it creates,
 which admission has already evaluated one by one. The rules then add up their replicas against the quotas. A finding
 with the root ``objects[2]`` goes back to the third member.
-
-Manifests do not say what the namespace already contains, so these things are assumed:
-
-- ResourceQuotas are created before all other objects.
-- If a quota's ``spec.hard`` and ``status.hard`` differ, as they do just after an edit, ``spec.hard`` applies.
-- If the input has no default PriorityClass, the cluster has none either.
-- A claim that a Pod mounts, but that is not in the input, already exists and needs no further quota.
 """
 
 import json

@@ -1,8 +1,4 @@
-"""Reads what the metrics API says about a node and its Pods, and puts it into the form of a kubelet's summary.
-
-The metrics API does not count files that a finished container left in a memory-backed emptyDir, so a forecast from
-metrics can name the wrong Pod.
-"""
+"""Reads what the metrics API says about a node and its Pods, and puts it into the form of a kubelet's summary."""
 
 from collections.abc import Iterable, Iterator, Mapping
 from math import ceil

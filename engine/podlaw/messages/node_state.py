@@ -1,18 +1,4 @@
-"""Converts the state of a node in a request to JSON values, by the names of the policy's inputs.
-
-This state does not show everything, so a forecast of evictions can be wrong in these rare situations:
-
-- Without the kubelet's configuration, a disk below the default threshold but without ``DiskPressure`` is taken to have
-  a lower threshold, as long as 5% is free. If the Node's status is merely out of date, an eviction is missed.
-- On a layout of disks that Kubernetes does not support, the kubelet may measure wrongly and not enforce storage limits.
-- The node's statistics count threads, but a Pod's count only processes. A shortage of process IDs can therefore give
-  too many evictions.
-- The kubelet evicts Pods without statistics first. On a node that is already short of memory, it can evict a starting
-  Pod although no eviction is predicted.
-- The node's usage can include a Pod that has since been deleted, which gives an eviction that is no longer needed.
-- Evicting a Pod in a crash loop is assumed to free no memory, even if it holds files in a memory-backed emptyDir.
-- The kubelet does not measure a deleted file that is still open. Usage that includes one can give a false eviction.
-"""
+"""Converts the state of a node in a request to JSON values, by the names of the policy's inputs."""
 
 from collections.abc import Callable, Collection
 from functools import partial

@@ -1,7 +1,7 @@
 """What a server logs about the rules folders that it has loaded.
 
-If two folders offer the same version, the log gets the event ``version collision``, whose ``answeredBy`` names the
-folder that is used.
+If another folder has a version that the default folder lists under ``also serves``, the log gets the event
+``version collision``, whose ``answeredBy`` names the folder that is used.
 """
 
 import logging

@@ -1,8 +1,5 @@
 """Finds the mutating webhooks and admission policies that may change a Pod or claim before it is checked.
 
-The label ``podlaw.dev/changes-resources: "false"`` on the configuration of a mutator has the same effect as
-``--ignore-mutator``.
-
 On GKE Autopilot, ``warden-mutating`` adjusts requests and limits, but can be ignored: it changes a workload's template
 before podlaw checks the template.
 """

@@ -1,7 +1,4 @@
-"""Warns if a rules folder has damaged files, reads inputs that nothing supplies, or changes Kubernetes' rules.
-
-With ``--server``, a command does not warn if the server's rules are a simulation. Only the server's log says so.
-"""
+"""Warns if a rules folder has damaged files, reads inputs that nothing supplies, or changes Kubernetes' rules."""
 
 import argparse
 from contextlib import suppress

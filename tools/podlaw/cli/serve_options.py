@@ -104,11 +104,7 @@ def certificate(parser: options.Options, *, required: bool = False) -> None:
 
 
 def stop(parser: options.Options) -> None:
-    """Add the options for a graceful shutdown.
-
-    A client that calls through the cluster IP of a Service must not set gRPC's ``healthCheckConfig``. It has no other
-    address to try, so its calls would fail during ``--delay``.
-    """
+    """Add the options for a graceful shutdown."""
     parser.add_argument(
         "--delay",
         metavar="SECONDS",

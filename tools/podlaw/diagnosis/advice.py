@@ -36,10 +36,6 @@ class Advice:
 
     ``template`` is the Pod template to patch, if the change has been checked and nothing is against it; else
     ``notes`` say why not. ``role`` is "culprit" for a Pod that alone filled its node.
-
-    ``cause`` is the ``causeOfDeath`` of the rules in ``rules/diagnosis/deaths``: memory-pressure, disk-pressure,
-    inode-pressure, pid-pressure, memory-limit, node-out-of-memory, memory-volume, memory-volume-size, volume-size,
-    storage-budget, container-storage, preemption, node-condition, failed-probe or killed.
     """
 
     cause: str

@@ -4,9 +4,6 @@ With ``-f apps/ -f limits.yaml``, in either order, each chart and overlay in ``a
 
 A named folder without workloads counts like a file. Its subfolders for environments, such as ``limits/dev`` and
 ``limits/prod``, are matched to the workloads by name.
-
-A named constraint without a namespace applies in every namespace, with two exceptions. With ``-n shop``, it applies
-only in ``shop``. Without ``-n``, it applies only in ``default`` if its file also has workloads.
 """
 
 from collections.abc import Iterable, Iterator, Sequence

@@ -2,9 +2,6 @@
 
 All files are one unit, except for *separate* folders, such as ``dev`` and ``prod`` with the same objects, and files
 that go to different clusters.
-
-A sample LimitRange under ``examples/`` is thus usually in the same unit as the real workloads, and applies to them
-unless ``podlaw.yaml`` excludes the folder.
 """
 
 from collections import defaultdict

@@ -1,8 +1,4 @@
-"""Lets the replicas of a workload take the places of its running Pods, so that they do not count twice.
-
-Pending Pods still count twice if the input also has their workload. So do the running Pods of a workload with several
-Pod templates, such as a JobSet.
-"""
+"""Lets the replicas of a workload take the places of its running Pods, so that they do not count twice."""
 
 from collections import Counter
 from collections.abc import Sequence

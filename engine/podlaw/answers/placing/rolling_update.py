@@ -2,9 +2,6 @@
 
 The scheduler may put a Pod on any node that has room, and the controller may stop any of the old Pods that rank
 equally. So an update can take many courses, and this follows them all.
-
-The exception is a workload with many replicas, for which only the courses that leave the least free capacity are tried.
-Its update can still get stuck in a course that was not tried.
 """
 
 from collections.abc import Iterable, Iterator, Sequence

@@ -1,8 +1,4 @@
-"""Selects the cases that ``podlaw cases replay`` asks, and what it compares of each.
-
-Another program does not have to answer the facets that only podlaw computes, such as ``outcome`` and ``defaults``,
-unless ``--facets`` names them.
-"""
+"""Selects the cases that ``podlaw cases replay`` asks, and what it compares of each."""
 
 import argparse
 from difflib import get_close_matches

@@ -63,11 +63,7 @@ _Dumper.add_representer(str, _represent_text)
 
 
 def answers_data(found: Sequence[Answer], documents: Documents, more: Sequence[dict[str, Any]] = ()) -> dict[str, Any]:
-    """Return all answers as a JSON value; ``more`` has further keys for each.
-
-    ``errors`` and ``warnings`` are problems with the files, and ``notChecked`` has the objects that may create Pods
-    that podlaw cannot see. ``skipped`` counts the skipped objects of each kind, and ``notes`` has remarks on the input.
-    """
+    """Return all answers as a JSON value; ``more`` has further keys for each."""
     add_places(found)
     data: dict[str, Any] = {_KEY_BY_KIND[kind]: [] for kind in KINDS}
     extras = more or [{}] * len(found)
