@@ -31,8 +31,8 @@ _POINTER: Final = re.compile(r"0xc[0-9a-f]{9}\b")
 """An address in Go's memory, which differs in each run."""
 _NO_CONNECTION: Final = "http://127.0.0.1:0"
 """A proxy that cannot exist: nothing listens on port 0."""
-_INHERITED: Final = ("HOME", "XDG_", "ASDF_", "MISE_", "AQUA_")
-"""The beginnings of the variables that version managers need to start a program."""
+_INHERITED: Final = ("XDG_", "ASDF_", "MISE_", "AQUA_")
+"""The beginnings of the variables that version managers need to start a program. They also need ``HOME``."""
 
 
 class RenderError(Exception):
@@ -120,7 +120,7 @@ class Runner:
         if self.allow_remote:
             return os.environ | always
 
-        inherited = {name: value for name, value in os.environ.items() if name.startswith(_INHERITED)}
+        inherited = {name: value for name, value in os.environ.items() if name == "HOME" or name.startswith(_INHERITED)}
         offline = {
             "HTTP_PROXY": _NO_CONNECTION,
             "HTTPS_PROXY": _NO_CONNECTION,
