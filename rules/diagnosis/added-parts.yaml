@@ -135,6 +135,12 @@ rules:
         message: 'exceeded quota: team, requested: cpu=3, used: cpu=0, limited: cpu=2'
         needs: [{quota: team, resource: cpu, requested: 3, left: 2}, {quota: other, resource: cpu, requested: 1, left: 0}]
     silent: true
+  - about: the message does not name the resource
+    given:
+      rejectedPod:
+        message: 'exceeded quota: team, requested: pods=1, used: pods=9, limited: pods=9'
+        needs: [{quota: team, resource: cpu, requested: 100m, left: 0}]
+    silent: true
 
 - name: invalid amounts
   about: Such as the limit of a sidecar that is above that of the whole Pod.
