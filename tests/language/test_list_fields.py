@@ -1,0 +1,82 @@
+"""A field of an object can be a list of quantities, of maps or of lists."""
+
+import pytest
+
+from podlaw.engine import Request, RequestError
+from podlaw.engine.runtime.fact_reader import WARM_UP
+from tests.language import small
+
+FACTS = """
+about: A thing with a list.
+inputs:
+  thing: {type: Thing, about: A thing.}
+conclusions:
+  matches: {type: int64, about: The number of elements that match.}
+kinds:
+  Thing:
+    about: A thing.
+    fields:
+      items: {type: list of ELEMENT, path: spec.items, about: The list.}
+"""
+CONDITIONS = {
+    "quantity": "item > 1Gi",
+    "quantities": '(item["memory"] otherwise 0) > 1Gi',
+    "map of text": '(item["zone"] otherwise "") = "a"',
+    "list of text": '"a" in item',
+}
+
+
+def load(folder, element, facts=FACTS):
+    count = f"count of item in thing.items where {CONDITIONS[element]}"
+    rules = f"about: a\nrules:\n- name: r\n  conclude: {{matches: '{count}'}}\n"
+    return small.load(folder, facts.replace("ELEMENT", element), rules)
+
+
+@pytest.mark.parametrize(
+    ("element", "items"),
+    [
+        ("quantity", ["1024Mi", "1025Mi", 5, "2G"]),
+        ("quantities", [{"memory": "2Gi"}, {"memory": "1Gi"}, {}, {"cpu": 1, "memory": "3Gi"}]),
+        ("map of text", [{"zone": "a"}, {"zone": "b"}, {}, {"rack": "1", "zone": "a"}]),
+        ("list of text", [["a"], ["b"], [], ["b", "a"]]),
+    ],
+)
+def test_a_rule_reads_each_element(tmp_path, element, items):
+    policy = load(tmp_path, element)
+    for _ in range(WARM_UP + 1):  # the last objects go through the generated readers
+        assert small.conclusions(policy, thing={"spec": {"items": items}}) == {"matches": 2}
+        assert small.conclusions(policy, thing={}) == {"matches": 0}
+
+
+@pytest.mark.parametrize(
+    ("element", "items", "field"),
+    [
+        ("quantity", "2Gi", "thing.spec.items"),
+        ("quantity", ["2Gi", "2 GB"], "thing.spec.items[1]"),
+        ("quantity", ["2Gi", None], "thing.spec.items[1]"),
+        ("quantities", [{"memory": True}], "thing.spec.items[0][memory]"),
+        ("map of text", [{}, "a"], "thing.spec.items[1]"),
+        ("list of text", [["a", 1]], "thing.spec.items[0]"),
+    ],
+)
+def test_an_invalid_element_is_reported_with_its_position(tmp_path, element, items, field):
+    policy = load(tmp_path, element)
+    for _ in range(WARM_UP + 1):
+        with pytest.raises(RequestError) as error:
+            small.conclusions(policy, thing={"spec": {"items": items}})
+        assert [violation.field for violation in error.value.violations] == [field]
+
+
+@pytest.mark.parametrize(
+    ("path", "spec", "field"),
+    [
+        ("spec.items", {"items": ["2Gi", "2 GB"]}, "spec.items[1]"),
+        ("[spec, example.com/items]", {"example.com/items": ["2 GB"]}, "spec.example.com/items[0]"),
+        ("[spec, example.com/items]", {"example": ["a"], "example.com/items": ["2 GB"]}, "spec.example.com/items[0]"),
+    ],
+)
+def test_an_invalid_quantity_rejects_the_object_whatever_its_path(tmp_path, path, spec, field):
+    facts = FACTS.replace("{type: Thing,", "{type: Thing, refused quantities: only,").replace("spec.items", path)
+    verdict = load(tmp_path, "quantity", facts).evaluate(Request(inputs={"thing": {"spec": spec}}, kubernetes="1.35"))
+    assert not verdict.allowed
+    assert [finding.summary.split()[0] for finding in verdict.findings] == [field]
