@@ -2734,11 +2734,11 @@ type Pressure struct {
 	// "unguarded": less than 5% is left, but there is no threshold.
 	// "none": there is no pressure.
 	State string `protobuf:"bytes,4,opt,name=state,proto3" json:"state,omitempty"`
-	// The available amount.
+	// How much of the resource is available.
 	Available int64 `protobuf:"varint,5,opt,name=available,proto3" json:"available,omitempty"`
 	// The capacity.
 	Capacity int64 `protobuf:"varint,6,opt,name=capacity,proto3" json:"capacity,omitempty"`
-	// The amount that must stay free. Absent if the signal has no threshold.
+	// How much of the resource must stay free. Absent if the signal has no threshold.
 	Threshold *int64 `protobuf:"varint,7,opt,name=threshold,proto3,oneof" json:"threshold,omitempty"`
 	// Whether the threshold is a default, because the request does not contain this setting of the kubelet.
 	IsAssumed bool `protobuf:"varint,8,opt,name=is_assumed,json=isAssumed,proto3" json:"is_assumed,omitempty"`

@@ -31,7 +31,7 @@ const (
 	_ = protoimpl.EnforceVersion(protoimpl.MaxVersion - 20)
 )
 
-// An amount in Kubernetes' notation.
+// A quantity in Kubernetes' notation.
 type Quantity struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The text, such as "100m" or "512Mi"; absent is zero.
