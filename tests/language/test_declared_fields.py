@@ -1,4 +1,4 @@
-"""A field of an object can be a list of quantities, of maps or of lists."""
+"""Fields that authors declare: lists of quantities, maps or lists, and quantities at unusual paths."""
 
 import pytest
 
@@ -80,3 +80,16 @@ def test_an_invalid_quantity_rejects_the_object_whatever_its_path(tmp_path, path
     verdict = load(tmp_path, "quantity", facts).evaluate(Request(inputs={"thing": {"spec": spec}}, kubernetes="1.35"))
     assert not verdict.allowed
     assert [finding.summary.split()[0] for finding in verdict.findings] == [field]
+
+
+@pytest.mark.parametrize("key", ["size", "example.com/size"])
+@pytest.mark.parametrize("section", ["annotations", "labels"])
+def test_an_invalid_quantity_in_metadata_is_no_rejection_by_kubernetes(tmp_path, section, key):
+    """For the API server, annotations and labels are texts, so it admits any of them as it is."""
+    field = f"size: {{type: optional quantity, path: [metadata, {section}, {key}], about: A size.}}"
+    facts = FACTS.replace("{type: Thing,", "{type: Thing, refused quantities: only,") + f"      {field}\n"
+    policy = load(tmp_path, "quantity", facts)
+    assert small.conclusions(policy, thing={"metadata": {section: {key: "2G"}}}) == {"matches": 0}
+    with pytest.raises(RequestError) as error:
+        small.conclusions(policy, thing={"metadata": {section: {key: "2GB"}}})
+    assert [violation.field for violation in error.value.violations] == [f"thing.metadata.{section}.{key}"]
