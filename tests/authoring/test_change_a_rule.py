@@ -13,7 +13,7 @@ from podlaw.engine import Policy
 from tests.edits.edits import NODE, PRESSURE
 from tests.places import ROOT
 from tests.rule_folders import edit, write
-from tests.serving import started
+from tests.serving import started, wait_until
 
 PAGE = (ROOT / "docs" / "change-a-rule.md").read_text("utf-8")
 
@@ -48,7 +48,9 @@ def test_the_steps_work_in_their_order(podlaw, tmp_path, monkeypatch, capsys):
         server.wait_for("serving")
         exec(blocks("python")[0].replace("127.0.0.1:50051", server.address), {})  # noqa: S102 - it is our own text
         assert [line["changes"] for line in server.log("simulation")] == ["qosClassOf"]
-        server.process.terminate()  # it then writes the rest of the decision log
+        # The writer of the log has a low priority, and only 20 seconds once the server stops.
+        wait_until(lambda: (tmp_path / "decisions.jsonl").read_text().count("\n") == 2)
+        server.process.terminate()
         server.process.wait()
     assert capsys.readouterr().out == "Burstable\nGuaranteed\n"
     assert run_as_shown(*replay) == 1
