@@ -66,7 +66,19 @@ def write_folder(rules, folder):
 @pytest.mark.long
 @pytest.mark.parametrize(
     "release",
-    ["13b3c2b", "28000ff", "9dbc305", "3e3239d", "fccbed1", "686086d", "b11175a", "9dc072c", "f83348a", "3daa048"],
+    [
+        "13b3c2b",
+        "28000ff",
+        "9dbc305",
+        "3e3239d",
+        "fccbed1",
+        "686086d",
+        "b11175a",
+        "9dc072c",
+        "f83348a",
+        "3daa048",
+        "b2c11c0",
+    ],
 )
 def test_every_word_of_a_release_loads(tmp_path, release):
     shutil.unpack_archive(HERE / release / "rules.tar.xz", tmp_path, filter="data")
