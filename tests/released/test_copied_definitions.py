@@ -99,7 +99,7 @@ def test_its_helpers_are_called_neither_unused_nor_edited(copied):
     tree = load(copied)
     problems = unused.problems(tree.fact_schema, tree.visible_rule_sets)
     assert [problem for problem in problems if tree.is_own(problem.file)] == []
-    assert list(edit_hints(tree, rule_files(copied))) == []
+    assert list(edit_hints(tree)) == []
 
 
 @pytest.mark.parametrize(("old", "new"), EDITS)

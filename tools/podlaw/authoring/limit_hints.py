@@ -18,7 +18,7 @@ _ABOUT_PODS_AND_CLAIMS: Final = frozenset(("pod", "oldPod", "persistentVolumeCla
 def limit_hints(policy: Policy) -> Iterator[Problem]:
     """Yield a hint for each such rule that rejects the wrong object, or reads a status in place of the spec."""
     tree = policy.rules.tree
-    checked_policy = policy.rules.check()[0]
+    checked_policy = policy.rules.check_main()
     for source in tree.sources():
         rule = source.rule
         # Without a loop, a rule is about the namespace: "it needs a quota" is meant to reject Pods.

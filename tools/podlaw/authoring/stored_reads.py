@@ -16,7 +16,7 @@ _HINT = "a definition that it uses counts, too: give CREATE a rule of its own, o
 def creation_hints(policy: Policy) -> Iterator[Problem]:
     """Yield a hint for each such rule of the folder."""
     tree = policy.rules.tree
-    checked_policy, *_ = policy.rules.check()
+    checked_policy = policy.rules.check_main()
     inputs = tree.fact_schema.inputs
     stored_objects = [name for name in inputs if inputs[name].needed_on and _CREATE not in inputs[name].needed_on]
 

@@ -4,14 +4,17 @@ import argparse
 from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from podlaw.cli.output.text import write_errors
 from podlaw.cli.rules_folder import NoRulesError, rules_folder
 from podlaw.engine import PolicyError, Problem
 from podlaw.engine.inventory import unparsed_files
 from podlaw.engine.shipped_record import is_untouched
-from podlaw.engine.syntax.rule_files import RuleFiles, rule_files, shipped_folder
+from podlaw.engine.syntax.rule_files import shipped_folder
+
+if TYPE_CHECKING:
+    from podlaw.engine.policy import LoadedFolder
 
 _UNSUPPLIED: Final = "rules find it empty, so their answers may be wrong"
 
@@ -25,47 +28,48 @@ def warn_of_folders(options: argparse.Namespace) -> bool:
             folder = rules_folder(option)
             if folder == shipped_folder() and is_untouched(folder):
                 continue
-            files = rule_files(folder)
-            unparsed.update(unparsed_files(folder, files))
-            if files.extends and "filename" in options:  # the command answers about manifests
-                other_warnings += _input_warnings(folder, files)
-            other_warnings += _change_warnings(files, is_check="renew_lock" in options)
+            loaded = _load(folder)
+            unparsed.update(unparsed_files(folder, loaded.files))
+            if loaded.files.extends and "filename" in options:  # the command answers about manifests
+                other_warnings += _input_warnings(loaded)
+            other_warnings += _change_warnings(loaded, is_check="renew_lock" in options)
 
     write_errors(f"warning: {warning}" for warning in (*sorted(unparsed), *dict.fromkeys(other_warnings)))
     return bool(unparsed)
 
 
-def _input_warnings(folder: Path, files: RuleFiles) -> list[str]:
+def _load(folder: Path) -> "LoadedFolder":
+    from podlaw.engine.policy import LoadedFolder  # imported late: every command loads this module
+
+    return LoadedFolder.at(folder)
+
+
+def _input_warnings(loaded: "LoadedFolder") -> list[str]:
     """Return a warning for each input that a folder adds, and that is absent in every request."""
-    extensions = (*files.extended[1:], files)  # all but the base
+    extensions = (*loaded.files.extended[1:], loaded.files)  # all but the base
     if not any(file.path == "facts.yaml" for extension in extensions for file in extension.files):
         return []
 
     from podlaw.authoring.unused import unsupplied_inputs  # imported late: every command loads this module
-    from podlaw.engine import Policy
     from podlaw.messages.request import SUPPLIED
 
-    problems = unsupplied_inputs(Policy.load(folder).outline.fact_schema, SUPPLIED)
+    problems = unsupplied_inputs(loaded.policy.outline.fact_schema, SUPPLIED)
     return [str(replace(problem, message=f"{problem.message}: {_UNSUPPLIED}", hint="")) for problem in problems]
 
 
-def _change_warnings(files: RuleFiles, *, is_check: bool) -> list[str]:
+def _change_warnings(loaded: "LoadedFolder", *, is_check: bool) -> list[str]:
     """Return warnings if a folder has other rules for what Kubernetes does, or a change does not work as it seems.
 
     ``rules check`` prints the partial edits itself, with their source lines.
     """
-    from podlaw.engine import Policy
-
     try:
-        rules = Policy.trusting(files).rules
+        rules = loaded.policy.rules
     except PolicyError:  # the command reports the errors, but a partial edit can be their cause
-        from podlaw.authoring.ineffective_edits import partial_edits_in
-
-        return [] if is_check else list(map(str, partial_edits_in(files)))
+        return [] if is_check else list(map(str, loaded.rules.partial_edits()))
 
     warnings = []
     if names := ", ".join(rules.described_simulations()):
-        warnings.append(f"this is a simulation: {files.folder} changes Kubernetes' rules: {names}")
+        warnings.append(f"this is a simulation: {loaded.files.folder} changes Kubernetes' rules: {names}")
     if not is_check:
         warnings += map(str, rules.partial_edits())
     return [*warnings, *map(str, rules.disabling_replacements())]

@@ -16,6 +16,7 @@ from podlaw.cli.folder_warnings import warn_of_folders
 from podlaw.cli.output.text import printable_lines, write_errors
 from podlaw.cli.rules_folder import NoRulesError, rules_folder
 from podlaw.engine import PolicyError, RequestError
+from podlaw.engine.load_once import loading_once
 from podlaw.manifests.names import counted
 from podlaw.manifests.settings_error import SettingsError
 
@@ -28,7 +29,8 @@ def main(arguments: Sequence[str] | None = None) -> int:
     _escape_unencodable_output()
 
     try:
-        return _run_command(options)
+        with loading_once():
+            return _run_command(options)
     except BrokenPipeError:  # the reader of the output has closed the pipe
         _stop_writing()
     except OSError as error:  # such as a full disk or a deleted file

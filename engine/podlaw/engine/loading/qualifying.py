@@ -6,7 +6,8 @@ written name for a variable, and for a field of another kind.
 
 from collections.abc import Callable, Container
 from dataclasses import fields, is_dataclass, replace
-from functools import partial
+from functools import cache, partial
+from operator import is_
 from typing import Any
 
 from podlaw.engine.errors import Place
@@ -101,16 +102,25 @@ def rewritten(node: Any, changes: Callable[[object], dict[str, Any]]) -> Any:
 
     :param changes: is called with each dataclass in the tree, and returns new values for some of its fields.
     """
-    if isinstance(node, Place | Example | Mapping):
-        return node
     if type(node) is tuple:
-        return tuple(rewritten(part, changes) for part in node)
-    if not is_dataclass(node) or isinstance(node, type):
+        parts = tuple([rewritten(part, changes) for part in node])
+        return node if all(map(is_, parts, node)) else parts
+    names = _list_rewritten_fields(node.__class__)
+    if not names:
         return node
 
-    children = {field.name: rewritten(getattr(node, field.name), changes) for field in fields(node)}
-    copy = replace(node, **children)
-    return replace(copy, **changes(copy))
+    # Most nodes stay as they are, and copying is slow.
+    children = {name: new for name in names if (new := rewritten(old := getattr(node, name), changes)) is not old}
+    copy = replace(node, **children) if children else node
+    changed = changes(copy)
+    return replace(copy, **changed) if changed else copy
+
+
+@cache
+def _list_rewritten_fields(class_: type) -> tuple[str, ...]:
+    if not is_dataclass(class_) or class_ in (Place, Example, Mapping):
+        return ()
+    return tuple(field.name for field in fields(class_))
 
 
 def _qualify_in_rules(node: object, shadows: Shadows) -> dict[str, Any]:

@@ -46,7 +46,7 @@ class ValueSets:
 
     def _find_set(self, word: str, members: tuple[str, ...]) -> ValueSet | None:
         for declared in self._schema.sets:
-            if any(fnmatchcase(word, pattern) for pattern in declared.of):
+            if any(_matches(word, pattern) for pattern in declared.of):
                 return declared
 
         if word == "operation":  # policy.yaml lists these
@@ -58,7 +58,7 @@ class ValueSets:
 
     def has(self, values: ValueSet, text: str) -> bool:
         """Whether a set contains a text. The empty text means "no value", and belongs to every set."""
-        if not text or any(fnmatchcase(text, member) for member in values.members):
+        if not text or any(_matches(text, member) for member in values.members):
             return True
         if values is not self.resources:
             return False
@@ -67,4 +67,11 @@ class ValueSets:
 
     def unit(self, resource: str) -> str:
         """Return the unit of a resource, "" if it is not known."""
-        return next((unit for name, unit in self._schema.unit_of.items() if fnmatchcase(resource, name)), "")
+        return next((unit for name, unit in self._schema.unit_of.items() if _matches(resource, name)), "")
+
+
+def _matches(text: str, pattern: str) -> bool:
+    is_plain_name = not any(wildcard in pattern for wildcard in "*?[")
+    if is_plain_name:  # most are, and `fnmatchcase` would compile a regular expression for each
+        return text == pattern
+    return fnmatchcase(text, pattern)

@@ -1,0 +1,33 @@
+"""Lets all steps of a command share the rules that the first of them has loaded.
+
+That saves time, and the whole output is about the same rules, even if somebody saves a file meanwhile. Servers and
+editors still follow edits, because they read the files themselves.
+"""
+
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
+from pathlib import Path
+from typing import Any, TypeVar
+
+Loaded = TypeVar("Loaded")
+
+_loaded_by_folder: ContextVar[dict[Path, Any]] = ContextVar("loaded_by_folder")
+
+
+@contextmanager
+def loading_once() -> Iterator[None]:
+    """Within this block, ``Policy.load`` returns the same policy whenever it gets the same path."""
+    token = _loaded_by_folder.set({})
+    try:
+        yield
+    finally:
+        _loaded_by_folder.reset(token)
+
+
+def load_once(folder: Path, load: Callable[[Path], Loaded]) -> Loaded:
+    """Return ``load(folder)``, or its earlier result within the same block of :func:`loading_once`."""
+    loaded: dict[Path, Loaded] = _loaded_by_folder.get({})
+    if folder not in loaded:
+        loaded[folder] = load(folder)
+    return loaded[folder]
