@@ -17,6 +17,7 @@ from podlaw.authoring.examples import (
 )
 from podlaw.authoring.new_versions import advise_closing, advise_range, describe_hole, find_last_passing
 from podlaw.authoring.unknown_names import unknown_conclusion, unknown_inputs, unknown_place
+from podlaw.conformance.earlier_warnings import worded_as_expected
 from podlaw.engine.errors import EvaluationFault, Place, PolicyError, Problem, RequestError, UnsupportedRequest
 from podlaw.engine.house_defaults import ASSUMED
 from podlaw.engine.loading.parsed_files import is_test_file
@@ -199,6 +200,7 @@ def _compare_verdict(fact_schema: FactSchema, verdict: Verdict, expected: Mappin
 
     denials = [refusal.message for refusal in verdict.refusals]
     warnings = [warning.summary for warning in verdict.warnings if warning.name != ASSUMED.finding]
+    warnings = worded_as_expected(warnings, expected.get("warns", ()))
     for name, messages in (("denies", denials), ("warns", warnings)):
         if name in expected and not same_messages(expected[name], messages):
             yield f"{name} {messages}, not {expected[name]}"
