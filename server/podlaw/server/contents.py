@@ -29,6 +29,7 @@ class Contents:
     """A message for each replacement that switches rules off."""
     partial_edits: tuple[str, ...] = ()
     """A message for each edit that reaches only some of the rules that it concerns."""
+    digest: str = ""
 
 
 def log_losses(now: Sequence[Contents], before: Sequence[Contents]) -> None:
