@@ -13,6 +13,22 @@ tests:
     exp_samples: [{labels: '{alertname="PodlawReloadFailed", pod="a"}', value: 1}]
   - {expr: *firing, eval_time: 12m}
 
+- name: decisions are lost, also before the first scrape; earlier losses and another release do not count
+  interval: 1m
+  input_series:
+  - {series: 'podlaw_decisions_not_logged_total{namespace="policy", app="podlaw", pod="a"}', values: 3x14 9x20}
+  - {series: 'podlaw_decisions_not_logged_total{namespace="policy", app="podlaw-webhook", pod="b"}', values: _x15 5x20}
+  - {series: 'podlaw_decisions_not_logged_total{namespace="policy", app="podlaw", pod="c"}', values: _x15 0x20}
+  - {series: 'podlaw_decisions_not_logged_total{namespace="policy", app="podlaw-test", pod="d"}', values: 0+1x35}
+  promql_expr_test:
+  - {expr: *firing, eval_time: 14m}
+  - expr: *firing
+    eval_time: 16m
+    exp_samples:
+    - {labels: '{alertname="PodlawDecisionsLost", pod="a"}', value: 1}
+    - {labels: '{alertname="PodlawDecisionsLost", pod="b"}', value: 1}
+  - {expr: *firing, eval_time: 30m}
+
 - name: one review is not checked; earlier ones and denials do not count
   interval: 1m
   input_series:

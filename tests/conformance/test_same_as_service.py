@@ -13,6 +13,7 @@ import pytest
 import yaml
 
 from podlaw.cli.cases.changes import title
+from podlaw.cli.commands.answer import answer as answer_case
 from podlaw.conformance.logged import exchanges
 from podlaw.engine import Policy
 from podlaw.messages.evaluation import evaluate
@@ -246,7 +247,9 @@ def test_an_old_log_passes_under_house_rules_that_already_lacked_an_input(podlaw
     log.write_text(json.dumps(case | {"expect": {"admission": {"allowed": True, "stage": "", "errors": []}}}))
     for change, status in (("namespace", 0), ("user", 1)):
         folder = folder_with(tmp_path / change, CHANGES[change])
-        assert podlaw("cases", "replay", log, "--rules", folder).status == status
+        ran = podlaw("cases", "replay", log, "--rules", folder)
+        assert ran.status == status
+        assert ("podlaw rules diff OLD NEW --decisions LOG" in ran.out) is (change == "user")
         with serving(Policy.load(folder)) as address:
             assert podlaw("cases", "replay", log, "--server", address).status == status
 
@@ -345,6 +348,15 @@ def test_an_old_log_passes_although_a_warning_has_gained_a_next_step(podlaw, log
     for warning, status in ((in_0_10_0, 0), (in_0_10_0.replace("2", "3"), 1), ("LimitRanges a and b", 1)):
         log.write_text(json.dumps(case | {"expect": {"warnings": [warning]}}))
         assert podlaw("cases", "replay", log).status == status
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("job", "outcome"), [("private-job", "rejected"), ("other-job", "admitted")])
+def test_cases_answer_derives_the_owner_as_the_service_does(tmp_path, job, outcome):
+    owned = pod()
+    owned["metadata"]["ownerReferences"] = [{"apiVersion": "batch/v1", "kind": "Job", "name": job, "controller": True}]
+    line = json.dumps({"id": "a", "facets": ["outcome"], "input": {"pod": owned}}).encode()
+    assert answer_case(line, Policy.load(folder_with(tmp_path, CHANGES["owner"])))["expect"] == {"outcome": outcome}
 
 
 def node_call(policy, **more):

@@ -42,6 +42,16 @@ spec:
       annotations:
         summary: {{`"{{ $labels.pod }} could not load the changed rules, and answers with the old ones."`}}
         description: New Pods of podlaw cannot start. Correct the rules; the log line "rules not loaded" has the errors.
+    {{- $lost := printf "podlaw_decisions_not_logged_total{%s}" $own }}
+    - alert: PodlawDecisionsLost
+      # A new Pod can lose calls before its first scrape, which increase() does not see.
+      expr: >-
+        increase({{ $lost }}[10m]) > 0
+        or ({{ $lost }} > 0 unless {{ $lost }} offset 10m)
+      labels: {severity: warning}
+      annotations:
+        summary: {{`"{{ $labels.pod }} could not write some calls to its decision log in the last 10 minutes."`}}
+        description: The calls were answered, but a replay will lack them. The log line "decisions not logged" has the cause.
     {{- if .Values.webhook.enabled }}
     - alert: PodlawWebhookDown
       expr: absent(up{namespace="{{ .Release.Namespace }}", app="{{ $name }}-webhook"} == 1)

@@ -3,12 +3,13 @@
 It gets the calls on standard input, and ends when the server closes that.
 """
 
-import errno
 import os
 import pickle
 import signal
 import sys
+from collections.abc import Callable
 from contextlib import suppress
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import Final
@@ -17,10 +18,12 @@ from podlaw.conformance.logged import CaseMaker, NodeTooLargeError
 from podlaw.conformance.secret_fields import secret_fields
 from podlaw.engine import Policy
 from podlaw.manifests.plain_json import encode_like_python
-from podlaw.server.decision_log import SECRETS, STANDARD_OUTPUT, WRITTEN, Entry, open_private
+from podlaw.server.decision_gaps import Gap, format_gap
+from podlaw.server.decision_log import RECORDED, SECRETS, STANDARD_OUTPUT, WRITTEN, Entry, append
 
 _MEBIBYTE: Final = 1024 * 1024
 _NICE: Final = 10
+_NO_GAP: Final = Gap(count=0)
 
 
 def main(file: Path, folder: Path, max_bytes: int, *others: Path) -> None:
@@ -30,25 +33,52 @@ def main(file: Path, folder: Path, max_bytes: int, *others: Path) -> None:
     """
     for number in (signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, signal.SIG_IGN)
-    os.nice(_NICE)
 
     maker = CaseMaker(*(partial(Policy.load, rules) for rules in (folder, *others)))
     write = _print if file == STANDARD_OUTPUT else partial(append, file, max_bytes=max_bytes)
-    while (entry := _receive()) is not None:
-        if isinstance(entry, bytes):
-            _switch_rules(maker, entry)
+    unrecorded = _NO_GAP
+    has_low_priority = False
+    while (message := _receive()) is not None:
+        if isinstance(message, Gap):
+            unrecorded = _record_gap(replace(message, count=unrecorded.count + message.count), write)
             continue
-        try:
-            for case in maker.cases(entry):
-                write(encode_like_python(case) + b"\n")
-        except OSError as error:
-            _report_failure(f"{file}: {error.strerror}")
-        except NodeTooLargeError as error:
-            _report_failure(str(error))
-        except Exception as error:  # one call must not stop the others; the message could contain a manifest
-            _report_failure(type(error).__name__)
+
+        if isinstance(message, bytes):
+            _switch_rules(maker, message)
         else:
-            _send_to_server(WRITTEN)
+            unrecorded = _record_gap(unrecorded, write)
+            _write_entry(message, maker, write, file)
+
+        # The rules are loaded now. At a low priority, that can take minutes on a busy machine.
+        if not has_low_priority:
+            os.nice(_NICE)
+            has_low_priority = True
+
+
+def _write_entry(entry: Entry, maker: CaseMaker, write: Callable[[bytes], None], file: Path) -> None:
+    """Write the cases of a call, and tell the server whether that worked."""
+    try:
+        for case in maker.cases(entry):
+            write(encode_like_python(case) + b"\n")
+    except OSError as error:
+        _report_failure(f"{file}: {error.strerror}")
+    except NodeTooLargeError as error:
+        _report_failure(str(error))
+    except Exception as error:  # one call must not stop the others; the message could contain a manifest
+        _report_failure(type(error).__name__)
+    else:
+        _send_to_server(WRITTEN)
+
+
+def _record_gap(gap: Gap, write: Callable[[bytes], None]) -> Gap:
+    """Try to write a gap, and return what is still to be recorded."""
+    if gap.count:
+        try:
+            write(format_gap(gap))
+        except OSError:
+            return gap
+        _send_to_server(f"{RECORDED}{gap.total}")
+    return _NO_GAP
 
 
 def _switch_rules(maker: CaseMaker, pickled_files: bytes) -> None:
@@ -61,13 +91,13 @@ def _switch_rules(maker: CaseMaker, pickled_files: bytes) -> None:
         _send_to_server(f"{SECRETS}{', '.join(fields)}")
 
 
-def _receive() -> Entry | bytes | None:
-    """Return the next call, or the pickled files of new rules; None when the server has closed the socket."""
+def _receive() -> Entry | Gap | bytes | None:
+    """Return the next call or gap, or the pickled files of new rules; None when the server has closed the socket."""
     try:
         message = pickle.load(sys.stdin.buffer)  # noqa: S301 - from the server that started this process
     except (EOFError, OSError, pickle.UnpicklingError):
         return None
-    return message if isinstance(message, bytes) else Entry(*message)
+    return message if isinstance(message, bytes | Gap) else Entry(*message)
 
 
 def _report_failure(reason: str) -> None:
@@ -84,24 +114,6 @@ def _send_to_server(line: str) -> None:
 def _print(line: bytes) -> None:
     while line:
         line = line[os.write(1, line) :]
-
-
-def append(file: Path, line: bytes, max_bytes: int) -> None:
-    """Add a line to a file; a full one is renamed first, and replaces the one that was renamed before.
-
-    The file is opened each time, so another program can move it away at any time.
-    """
-    with suppress(FileNotFoundError):
-        if file.stat().st_size + len(line) > max_bytes:
-            file.replace(f"{file}.1")
-    descriptor = open_private(file)
-    try:
-        old_size = os.fstat(descriptor).st_size
-        if os.write(descriptor, line) < len(line):
-            os.ftruncate(descriptor, old_size)  # leave no partial line
-            raise OSError(errno.ENOSPC, os.strerror(errno.ENOSPC))
-    finally:
-        os.close(descriptor)
 
 
 if __name__ == "__main__":

@@ -11,7 +11,7 @@ from typing import Any, NamedTuple
 from podlaw.analysis.comparison import exclusive
 from podlaw.answers.saved_failures import find_saved_failure, is_rejection_event
 from podlaw.fleet.answers import Answers, SideResult
-from podlaw.fleet.files import Part, Record, records
+from podlaw.fleet.files import Part, Record, records_and_gaps
 from podlaw.fleet.namespace_files import namespace_of
 from podlaw.fleet.objects import Found, Left, decoded, found, items, title_in_audit
 from podlaw.manifests.decoder import DuplicateKey, ManifestError
@@ -20,6 +20,7 @@ from podlaw.manifests.misspellings import DUPLICATE_KEY
 from podlaw.manifests.names import workload_name
 from podlaw.manifests.stored_pods import reports_trouble
 from podlaw.manifests.subjects import KINDS, POD
+from podlaw.server.decision_gaps import Gap
 
 Fact = tuple[str, ...]
 Tally = Counter[Fact]
@@ -43,12 +44,14 @@ Tally = Counter[Fact]
 - ``unchecked WORKLOAD REASON``: no rule rejects an object, but something that it depends on is not known
 - ``warning PLACE TEXT``: something in a manifest is misspelt or repeated, or a rule warns about a workload
 - ``note TEXT``: something that holds for the whole audit, such as what its input lacks
+- ``missing call``: a decision log has lost a call
 - ``left REASON``: an object is skipped
 - ``over NODE POD PART USED LIMIT``: a Pod uses more local storage than it may; ``near``: almost as much
 - ``first NODE POD SIGNALS``: the kubelet evicts this Pod first if what the signals measure runs short
 
-Four more kinds last only until all parts are counted:
+Five more kinds last only until all parts are counted:
 
+- ``gap COUNT TOTAL SERVER``: a decision log reports lost calls, which another gap may include too
 - ``saved WORKLOAD TEXT``: a status reports a rejected or pending Pod
 - ``rejection event CLUSTER NAMESPACE``: an event says that a Pod was not created
 - ``troubled CLUSTER NAMESPACE NAME PREFIX``: a Pod of this workload, with this ``generateName``, may have died
@@ -56,6 +59,8 @@ Four more kinds last only until all parts are counted:
 """
 
 SAVED, REJECTION_EVENT, TROUBLED, IN_NAMESPACE = "saved", "rejection event", "troubled", "in namespace"
+
+GAP, MISSING_CALL = "gap", "missing call"
 
 RUNNING, PLANNED = "running", "planned"
 
@@ -86,8 +91,11 @@ class _Group(NamedTuple):
 def count(part: Part, answers: Answers) -> Tally:
     """Return the tally of a part of a file; raise :class:`OSError` if it cannot be read."""
     counting = _Counting(part, answers)
-    for record in records(part):
-        counting.add(record)
+    for item in records_and_gaps(part):
+        if isinstance(item, Gap):
+            counting.tally[GAP, str(item.count), str(item.total), item.server_id] += 1
+        else:
+            counting.add(item)
     return counting.total()
 
 

@@ -15,9 +15,11 @@ from contextlib import contextmanager
 from importlib import import_module
 from typing import IO, Any, Final, NamedTuple
 
+from podlaw.conformance.log_lines import Line, entries_and_gaps
 from podlaw.fleet.transcoding import needs_transcoding, transcoded
 from podlaw.installation import missing_extra
 from podlaw.manifests.dumps import advise_on_size, data_without_logs, is_in_log
+from podlaw.server.decision_gaps import Gap
 
 SUFFIXES: Final = (".json", ".jsonl", ".ndjson", ".yaml", ".yml")
 COMPRESSED: Final = {".gz": b"\x1f\x8b", ".zst": b"\x28\xb5\x2f\xfd"}
@@ -111,6 +113,19 @@ def records(part: Part) -> Iterator[Record]:
     :raises OSError: if the file cannot be read.
     :raises RecordError: if it is damaged, or a record is too large.
     """
+    return (item for item in records_and_gaps(part) if isinstance(item, Record))
+
+
+def records_and_gaps(part: Part) -> Iterator[Record | Gap]:
+    """Yield the :func:`records` in a part and, if it is from a decision log, its gaps."""
+    if part.separator != _LINES:
+        yield from _split(part)
+        return
+    for item in entries_and_gaps(Line(record.data, record.line) for record in _split(part)):
+        yield item if isinstance(item, Gap) else Record(item.text, item.number)
+
+
+def _split(part: Part) -> Iterator[Record]:
     separator = re.compile(part.separator)
     line = part.line
     with _open_as_utf8(part.file) as stream:

@@ -10,8 +10,19 @@ from typing import Final
 
 from podlaw.answers.run_remarks import Coverage, advise_on_limit_ranges, describe_uncovered
 from podlaw.answers.saved_failures import RejectionEvents
+from podlaw.conformance.log_lines import describe_missing
 from podlaw.engine import Policy
-from podlaw.fleet.counting import IN_NAMESPACE, REJECTION_EVENT, RUNNING, SAVED, Fact, ReportedText, Tally
+from podlaw.fleet.counting import (
+    GAP,
+    IN_NAMESPACE,
+    MISSING_CALL,
+    REJECTION_EVENT,
+    RUNNING,
+    SAVED,
+    Fact,
+    ReportedText,
+    Tally,
+)
 from podlaw.fleet.failed_pods import objects_around
 from podlaw.fleet.files import Part
 from podlaw.fleet.namespace_files import Objects, file_of, load_objects, read_objects
@@ -21,6 +32,7 @@ from podlaw.manifests.json_path import text_at
 from podlaw.manifests.kinds import kinds_of
 from podlaw.manifests.names import counted, workload_name
 from podlaw.manifests.subjects import LIMIT_RANGE, POD, QUOTA, Subject
+from podlaw.server.decision_gaps import Gap, count_missing
 
 _WITHOUT_DEFAULTS: Final = "Stored Pods count without the defaults that they once got."
 
@@ -33,7 +45,7 @@ def take_facts(tally: Tally, kind: str) -> Counter[Fact]:
 def add_remarks(
     tally: Tally, question: Question, parts: Iterable[Part], folder: Path, live_clusters: Container[str]
 ) -> None:
-    """Replace the interim facts about statuses and namespaces by warnings and notes.
+    """Replace the interim facts about statuses, namespaces and gaps by warnings and notes.
 
     ``folder`` has the files that :func:`~podlaw.fleet.namespaces.sort_objects` has written.
     """
@@ -48,6 +60,11 @@ def add_remarks(
     # A live cluster has told which constraints it has.
     in_files = [fact for fact in take_facts(tally, IN_NAMESPACE) if fact[0] not in live_clusters]
     tally.update(("note", text) for text in _describe_coverage(in_files, question) if text)
+
+    gaps = [Gap(int(count), int(total), server_id) for count, total, server_id in take_facts(tally, GAP).elements()]
+    if missing_calls := count_missing(gaps):
+        tally[(MISSING_CALL,)] = missing_calls
+        tally["note", describe_missing(missing_calls)] = 1
 
 
 def _quote_events(places: Iterable[Fact], question: Question, parts: Iterable[Part], folder: Path) -> Iterator[Fact]:

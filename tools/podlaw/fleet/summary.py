@@ -11,7 +11,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import Any, Final
 
-from podlaw.fleet.counting import RUNNING, Fact, Tally
+from podlaw.fleet.counting import MISSING_CALL, RUNNING, Fact, Tally
 
 FIELDS: Final = {
     "answered": ("kind",),
@@ -26,6 +26,7 @@ FIELDS: Final = {
     "unchecked": ("workload", "reason"),
     "warning": ("place", "reason"),
     "note": ("text",),
+    MISSING_CALL: (),
     "left": ("reason",),
     **dict.fromkeys(("over", "near"), ("node", "pod", "part", "used", "limit")),
     "first": ("node", "pod", "signals"),
@@ -60,7 +61,7 @@ def number(tally: Tally, kind: str) -> int:
 def is_complete(tally: Tally) -> bool:
     """Whether there are objects, and all were checked."""
     kinds = {fact[0] for fact in tally}
-    return "answered" in kinds and not kinds & {"failed", "unchecked"}
+    return "answered" in kinds and not kinds & {"failed", "unchecked", MISSING_CALL}
 
 
 def findings(tally: Tally, kind: str) -> list[Finding]:

@@ -135,7 +135,7 @@ def decision_log(options: argparse.Namespace, rules: Path) -> DecisionLog | None
 
     arguments = (file, rules, options.decision_log_size, *options.also_rules)
     command = (sys.executable, "-P", "-m", "podlaw.conformance.decision_writer", *map(str, arguments))
-    return DecisionLog(command, options.decision_log_sample, is_printed)
+    return DecisionLog(command, options.decision_log_sample, is_printed, file)
 
 
 async def logged(rules: Path, settings: Settings, web: "Web | Webhook | None", log: DecisionLog | None) -> int:
