@@ -80,6 +80,9 @@ class _Cluster:
     def limits(self, _):
         return self._limits
 
+    async def current_mutators(self):
+        return {}
+
     async def current_limits(self, *_):
         return self._limits
 

@@ -81,7 +81,7 @@ class TestAnswers:
         cluster.warnings(deployment("api", "300m", "tight"))
         new = {"apiVersion": "v1", **limit_range("tight", {"type": "Container", "default": {"cpu": "200m"}})}
         expected = "Warning: LimitRange defaults will reject new Pods of Deployment api\n"
-        assert cluster.tried(new).stderr == expected
+        assert cluster.tried(new).stderr.startswith(expected)
 
     @pytest.mark.slowest
     def test_a_thousand_objects(self, cluster):

@@ -12,6 +12,7 @@ from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.pod_groups import has_end_condition
 from podlaw.manifests.subjects import Owner, Subject
 from podlaw.manifests.workloads import subjects_of
+from podlaw.webhook.future_claims import FutureClaims
 from podlaw.webhook.messages import controller_of
 from podlaw.webhook.view import View
 
@@ -24,6 +25,7 @@ class FuturePods(NamedTuple):
     pods: list[Subject]
     gaps: list[str]
     """Why there may be more."""
+    claims: FutureClaims | None = None
 
 
 async def read_future_pods(view: View, namespace: str) -> FuturePods:
@@ -33,7 +35,8 @@ async def read_future_pods(view: View, namespace: str) -> FuturePods:
     """
     workloads, unread = await view.controllers(namespace)
     pods = sorted(_pods_of(workloads), key=lambda pod: _owner(pod).wanted == 0)
-    return FuturePods(pods, gaps=[*unread, *_held_back_updates(workloads)])
+    claims = FutureClaims(filter(_will_need_pods, workloads), view)
+    return FuturePods(pods, gaps=[*unread, *_held_back_updates(workloads)], claims=claims)
 
 
 def labels_of(value: Any) -> dict[str, str]:
