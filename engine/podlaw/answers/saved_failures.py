@@ -17,9 +17,11 @@ from podlaw.answers.placing.shipped_questions import ask_shipped_rules
 from podlaw.answers.placing.template_changes import is_made_from
 from podlaw.answers.placing.update_warnings import find_room_warnings
 from podlaw.manifests.contents import Documents
-from podlaw.manifests.events import has_created_since, last_seen
+from podlaw.manifests.events import happened_before, has_created_since, last_seen
 from podlaw.manifests.json_path import items_at, text_at
+from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.pod_groups import has_ended, replica_failure
+from podlaw.manifests.rollouts import may_be_creating
 from podlaw.manifests.state import ClusterState
 from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import POD, Owner, Subject
@@ -29,6 +31,8 @@ from podlaw.v1 import policy_pb2 as pb
 SAVED_FAILURE: Final = "status/rejected"
 SAVED_SHORTAGE: Final = "status/unschedulable"
 DIED: Final = "status/died"
+_CREATED: Final = "SuccessfulCreate"
+"""The reason of the event in which a built-in controller reports a new Pod or Job."""
 _INCOMPLETE: Final = "is incomplete or out of date: the scheduler has found no room"
 _DETAILS: Final = re.compile(" (?:no new claims to deallocate|preemption:)")
 """Begins the part of the scheduler's message that says what else it has tried."""
@@ -52,24 +56,33 @@ class RejectionEvents:
 
     def __init__(self, objects: Iterable[Subject]) -> None:
         events = []
-        self._pods_by_owner: dict[str, list[Any]] = defaultdict(list)
+        self._children: dict[str, list[Any]] = defaultdict(list)
+        self._last_success: dict[str, str] = defaultdict(str)
         for item in objects:
             if is_rejection_event(item.value, item.kind):
                 events.append(item.value)
-            elif item.kind == POD:
+            elif item.kind == "Event" and text_at(item.value, "reason") == _CREATED:
+                uid = text_at(item.value, "involvedObject", "uid")
+                self._last_success[uid] = max(self._last_success[uid], last_seen(item.value))
+            elif item.kind in (POD, "Job", "ReplicaSet"):
                 for reference in items_at(item.value, "metadata", "ownerReferences"):
-                    self._pods_by_owner[text_at(reference, "uid")].append(item.value)
+                    self._children[text_at(reference, "uid")].append(item.value)
         self._latest = {text_at(event, "involvedObject", "uid"): event for event in sorted(events, key=last_seen)}
 
     def find_failure(self, owner: Owner) -> pb.Finding | None:
         """Return the warning about a stored workload that still lacks Pods, unless its status has the cause."""
-        if owner.failure or not owner.missing or not is_stored(owner.value):
-            return None
         uid = text_at(owner.value, "metadata", "uid")
         event = self._latest.get(uid)
-        if event is None or has_created_since(event, owner.value, self._pods_by_owner[uid]):
+        if event is None or owner.failure or not is_stored(owner.value) or not may_be_creating(owner):
             return None
-        return _quote_rejection("an event", text_at(event, "message"))
+        if owner.lacking is None and not shipped_kinds().is_built_in_workload(owner.manifest):
+            return None  # only its children could show that the event is out of date, and a file may lack them
+        if has_created_since(event, owner.value, self._children[uid]):
+            return None
+        # Missing replicas confirm the event. But a Job also lacks its Pod between two attempts.
+        if not owner.missing and happened_before(event, self._last_success[uid]):
+            return None
+        return _quote_rejection("an event", text_at(event, "message"), "Job" if owner.kind == "CronJob" else POD)
 
 
 def _find_shortage(pod: Any) -> str:
@@ -89,8 +102,8 @@ def _find_topic(reason: str, message: str) -> str:
     return str(ask_shipped_rules("reportMeaning", {"clusterReport": report}).get("reportTopic", ""))
 
 
-def _quote_rejection(witness: str, message: str) -> pb.Finding | None:
-    cause = f"{witness} says that the cluster rejected a Pod"
+def _quote_rejection(witness: str, message: str, kind: str = POD) -> pb.Finding | None:
+    cause = f"{witness} says that the cluster rejected a {kind}"
     return _quote(SAVED_FAILURE, cause, message, "its Pods are still missing")
 
 

@@ -66,14 +66,11 @@ class PodGroup:
 
     def _read_counts(self, *keys: str) -> list[str]:
         """Return the values that some keys point to. They come as text, because a count can be in an annotation."""
-        texts = []
-        for key in keys:
-            paths = self.entry.get(key, ())
-            if isinstance(paths, str):
-                paths = [paths]
-            for path in paths:
-                texts.append(str(at(self.value, steps_of(path))))
-        return texts
+        return [str(at(self.value, steps_of(path))) for key in keys for path in self._paths(key)]
+
+    def _paths(self, key: str) -> list[str]:
+        paths = self.entry.get(key, ())
+        return [paths] if isinstance(paths, str) else list(paths)
 
     @property
     def unknown_count(self) -> str:
@@ -107,6 +104,19 @@ class PodGroup:
         if maximum is not None:
             count = min(count, maximum)
         return count * self.pods_per_replica
+
+    @property
+    def active(self) -> int | None:
+        """How many Pods exist and have not ended, according to the status; None if this kind does not count them."""
+        if "existing" not in self.entry:
+            return None
+        paths = [path for path in self._paths("existing") if path not in self._paths("finished")]
+        return PodGroup({"active": paths}, self.value).number("active") or 0
+
+    @property
+    def is_finishing(self) -> bool:
+        """Whether no further Pod starts: a Job without a number of completions is done after its first success."""
+        return self.number("totalPods") is None and bool(self.number("finished"))
 
     @property
     def pods_per_replica(self) -> int:

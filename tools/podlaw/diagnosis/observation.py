@@ -27,11 +27,9 @@ from podlaw.manifests.events import happened_before, has_created_since
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.pod_groups import is_stopped
-from podlaw.manifests.subjects import CLAIM, POD, Subject
+from podlaw.manifests.rollouts import may_be_creating, update_progress
+from podlaw.manifests.subjects import CLAIM, POD, Owner, Subject
 from podlaw.manifests.workloads import subjects_of
-
-ROLLING_KINDS: Final = ("Deployment", "StatefulSet", "DaemonSet")
-"""The workloads whose status says how many Pods have the present template."""
 
 _CHILD_KINDS: Final = {"Deployment": "replicaset", "CronJob": "job"}
 """The built-in workloads that do not create Pods themselves, with what they create instead."""
@@ -151,20 +149,20 @@ class Observation:
         is_built_in = shipped_kinds().is_built_in_workload(workload)
         creates_pods = workload["kind"] not in _CHILD_KINDS
         active_count = len(_active_pods(children))
-        wanted_count = _count_wanted_pods(workload) if is_built_in else 0
-        lacks_pods = creates_pods and active_count < wanted_count and not self.read_errors
+        owner = _read_owner(workload) if is_built_in else Owner(workload["kind"], name_of(workload))
+        if is_built_in and creates_pods and not self.read_errors:
+            owner = replace(owner, active=active_count)  # the status can lag behind the Pods
+        lacks_pods = creates_pods and bool(owner.lacking) and not self.read_errors
 
         # What the workload and its children report.
         symptoms = list(condition_symptoms(workload))
-        is_scheduled = workload["kind"] == "CronJob" and wanted_count > 0
-        may_be_creating = lacks_pods or is_scheduled or update_progress(workload) or not is_built_in
-        if not symptoms and may_be_creating:
+        if not symptoms and may_be_creating(owner):
             symptoms += self._find_failed_creation(workload, children)
         symptoms += self._examine_children(workload, children, has_all_pods=active_count > 0 and not lacks_pods)
 
         # If they report nothing, say how far the workload has come.
         if not symptoms and lacks_pods and _is_seen_by_controller(workload):
-            message = f"{active_count} of {wanted_count} Pods exist, and no recent event says why"
+            message = f"{active_count} of {owner.wanted} Pods exist, and no recent event says why"
             symptoms.append(Symptom(Topic.PROGRESS, "", message, workload, is_failure=False))
         if not symptoms:
             symptoms += _progress_symptoms(workload)
@@ -217,20 +215,6 @@ class Observation:
         return listing
 
 
-def update_progress(workload: Any) -> str:
-    """Return how far an unfinished update is, "" if there is none."""
-    status = workload.get("status") or {}
-    if not shipped_kinds().is_built_in_workload(workload) or "observedGeneration" not in status:
-        return ""
-    if workload["kind"] not in ROLLING_KINDS:
-        return ""
-
-    # A DaemonSet has its own names for both numbers.
-    updated = status.get("updatedReplicas", status.get("updatedNumberScheduled", 0))
-    total = status.get("replicas", status.get("currentNumberScheduled", 0))
-    return f"{updated} new and {total - updated} old" if total > updated else ""
-
-
 def _progress_symptoms(workload: Any) -> Iterator[Symptom]:
     """Yield a symptom if a workload is paused, not available yet, or in the middle of an update."""
     progress = update_progress(workload)
@@ -276,11 +260,12 @@ def _is_seen_by_controller(workload: Any) -> bool:
     return "observedGeneration" in status or "startTime" in status
 
 
-def _count_wanted_pods(workload: Any) -> int:
-    if at(workload, ("spec", "replicas")) == 0:
-        return 0
-    template = next(subjects_of(Subject(workload["kind"], workload, "", "")))
-    return template.owner.wanted if template.owner is not None else 0
+def _read_owner(workload: Any) -> Owner:
+    """Return a built-in workload with the counts of its Pods."""
+    idle = Owner(workload["kind"], name_of(workload), wanted=0)
+    if at(workload, ("spec", "replicas")) == 0:  # most ReplicaSets, which need not be expanded
+        return idle
+    return next(subjects_of(Subject(workload["kind"], workload, "", ""))).owner or idle
 
 
 def _has_ended(job: Any) -> bool:
