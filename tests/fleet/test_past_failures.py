@@ -64,9 +64,28 @@ def web(memory):
     return stored(deployment(container(limits={"memory": memory})), {"replicas": 1})
 
 
+def step(status, created, name=None):
+    value = pod_of("Workflow", "nightly", status, created, restartPolicy="Never")
+    return changed(value, ("metadata", "annotations"), {"workflows.argoproj.io/node-name": name} if name else {})
+
+
+def worker(status, created, group):
+    value = pod_of("RayCluster", "ray", status, created, restartPolicy="Never")
+    return changed(value, ("metadata", "generateName"), f"ray-{group}-")
+
+
+def failure_then_success(first_job, second_job):
+    return [attempt(killed(AT_NINE), AT_NINE, first_job), attempt(SUCCEEDED, AT_TEN, second_job)]
+
+
+def named_job(name, *owners):
+    value = ended_job("Failed")
+    return value | {"metadata": value["metadata"] | {"name": name, "uid": f"uid-Job-{name}", "ownerReferences": owners}}
+
+
 REPLACEMENT = replica(READY, AT_TEN)
 IDLE = changed(web("256Mi"), ("spec", "replicas"), 0) | {"status": {"observedGeneration": 2}}
-FAILED_RUN = attempt(killed(AT_NINE), job="report-29979900")
+FAILED_RUN = attempt(killed(AT_NINE), AT_NINE, "report-29979900")
 BY_CRON_JOB = {"apiVersion": "batch/v1", "kind": "CronJob", "name": "report", "uid": "uid-CronJob-report"}
 MANUAL_JOB = changed(ended_job("Failed"), ("metadata", "ownerReferences"), [BY_CRON_JOB | {"controller": True}])
 OVER = {
@@ -83,8 +102,33 @@ OVER = {
     "a later run succeeded": [FAILED_RUN, attempt(SUCCEEDED, AT_TEN, "report-29979960")],
     "a success after a manual run": [attempt(killed(AT_NINE)), MANUAL_JOB, cron_job(AT_TEN)],
     "only the CronJob shows the success": [FAILED_RUN, cron_job(AT_TEN)],
+    "the Job names its CronJob": [
+        *failure_then_success("report-29979900", "report-29979960"),
+        named_job("report-29979900", BY_CRON_JOB | {"controller": True}),
+    ],
+    "a retry has been running since": [attempt(evicted(LAST_MONTH)), attempt(READY, LAST_MONTH)],
+    "a step succeeded on retry": [step(killed(LAST_MONTH), LAST_YEAR, "train(0)"), step(SUCCEEDED, AT_TEN, "train(1)")],
+    "a worker was replaced": [worker(evicted(LAST_MONTH), LAST_YEAR, "small"), worker(READY, AT_TEN, "small")],
 }
 CURRENT = {
+    "Jobs with dates": failure_then_success("backfill-20261230", "backfill-20261231"),
+    "Jobs with dates that end in the year": failure_then_success("backfill-30112026", "backfill-30122026"),
+    "Jobs with timestamps": failure_then_success("backfill-1798794000", "backfill-1798797600"),
+    "a Job without an owner": [
+        *failure_then_success("report-29979900", "report-29979960"),
+        named_job("report-29979900"),
+    ],
+    "a dated Job beside a CronJob": [attempt(killed(AT_NINE), AT_NINE, "report-20261230"), cron_job(AT_TEN)],
+    "a dated Job after a run": failure_then_success("report-29979900", "report-20270101"),
+    "a later run has only started": [
+        attempt(killed(LAST_MONTH), LAST_MONTH, "report-29934720"),
+        attempt(READY, AT_TEN, "report-29979960"),
+    ],
+    "another index runs": [attempt(killed(LAST_MONTH), index="1"), attempt(READY, AT_TEN, index="2")],
+    "an unnamed step succeeded": [step(killed(LAST_MONTH), LAST_YEAR), step(SUCCEEDED, AT_TEN)],
+    "another step succeeded": [step(killed(LAST_MONTH), LAST_YEAR, "train(0)"), step(SUCCEEDED, AT_TEN, "notify(0)")],
+    "another step runs": [step(killed(LAST_MONTH), LAST_YEAR, "train"), step(READY, AT_TEN, "notify")],
+    "a worker of another group runs": [worker(evicted(LAST_MONTH), LAST_YEAR, "small"), worker(READY, AT_TEN, "large")],
     "evicted today": [replica(evicted(AT_NINE)), REPLACEMENT],
     "evicted at an unknown time": [replica(rejected(LAST_MONTH, "Evicted") | {"message": LOW_DISK}), REPLACEMENT],
     "the replacement is not ready": [replica(evicted(LAST_MONTH)), replica({"phase": "Pending"}, AT_TEN)],
@@ -132,6 +176,12 @@ def test_a_current_failure_fails(strictly, name):
     ran = strictly("audit", CURRENT[name])
     assert "its status says" in words(ran)
     assert ran.status == 1
+
+
+def test_each_independent_job_is_reported_under_its_name(strictly):
+    text = words(strictly("audit", [attempt(killed(AT_NINE), AT_NINE, f"backfill-2026123{day}") for day in "01"]))
+    assert "2 warnings" in text
+    assert " Job shop/backfill-20261230: its status says OOMKilled" in text
 
 
 def test_evaluate_still_explains_an_old_eviction(strictly):

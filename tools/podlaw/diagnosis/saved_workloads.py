@@ -5,16 +5,15 @@
 
 from collections import defaultdict
 from collections.abc import Iterable
-from typing import Any, Final
+from typing import Any
 
 from podlaw.diagnosis.inventory import controller_of, created_at, revision_of, uid_of
+from podlaw.diagnosis.same_work import are_replicas, fits_schedule, scheduled_time, task_of
 from podlaw.diagnosis.symptoms import Symptom, condition, has_failed, has_succeeded, is_active, is_scaled_to_zero
 from podlaw.manifests.json_path import text_at
-from podlaw.manifests.names import ObjectName, workload_name
+from podlaw.manifests.names import ObjectName, object_name, workload_name
 from podlaw.manifests.subjects import POD, Subject
 from podlaw.manifests.workloads import subjects_of
-
-_INDEX: Final = ("metadata", "labels", "batch.kubernetes.io/job-completion-index")
 
 
 class SavedWorkloads:
@@ -24,23 +23,38 @@ class SavedWorkloads:
         self._pods: dict[ObjectName, list[Any]] = defaultdict(list)
         self._by_name: dict[ObjectName, Subject] = {}
         self._jobs_by_uid: dict[str, Any] = {}
+        pods = []
         for item in objects:
             if item.kind == POD:
-                self._pods[workload_name(item.value, POD)].append(item.value)
+                pods.append(item.value)
                 continue
             self._by_name[ObjectName(item.kind, text_at(item.value, "metadata", "namespace"), item.name)] = item
             if item.kind == "Job" and uid_of(item.value):
                 self._jobs_by_uid[uid_of(item.value)] = item.value
+        for pod in pods:
+            self._pods[self.workload_of(pod)].append(pod)
+
+    def workload_of(self, pod: Any) -> ObjectName:
+        """Return the workload of a Pod. A Job whose name only resembles that of a CronJob's run is its own workload."""
+        owner = object_name(pod, POD)
+        workload = workload_name(pod, POD)
+        is_guess = owner.kind == "Job" and workload.kind == "CronJob"
+        return owner if is_guess and not self._is_run_of(workload, pod) else workload
 
     def find_successors(self, pod: Any) -> list[Any]:
-        """Return the Pods of the same workload that are ready, or that have done the work of a Pod after it."""
-        siblings = self._pods[workload_name(pod, POD)]
-        return [other for other in siblings if _is_ready(other) or self._has_done_work_of(other, pod)]
+        """Return the Pods that are ready in place of a Pod, or that have done its work after it."""
+        workload = self.workload_of(pod)
+        siblings = self._pods[workload]
+        task = task_of(pod, workload.kind)
+        if task is None:
+            return [other for other in siblings if _is_ready(other) and are_replicas(pod, other)]
+        attempts = [other for other in siblings if task_of(other, workload.kind) == task]
+        return [other for other in attempts if _is_running_retry(other, pod) or self._has_succeeded_after(other, pod)]
 
     def has_job_succeeded_since(self, death: Symptom) -> bool:
         """Whether the Job of a dead Pod has made up for it, or a later Job of its CronJob has succeeded."""
         pod = death.value
-        name = workload_name(pod, POD)
+        name = self.workload_of(pod)
         if name.kind not in ("Job", "CronJob") or is_active(pod):
             return False
 
@@ -53,12 +67,12 @@ class SavedWorkloads:
         if condition(job, "Complete"):
             return True
         # The name of a Job that was started by hand does not show its CronJob.
-        workload = self._by_name.get(workload_name(job, "Job") if job else name)
+        workload = self._by_name.get(object_name(job, "Job") if job else name)
         return workload is not None and "" < died_at < text_at(workload.value, "status", "lastSuccessfulTime")
 
     def find_newer_template(self, pod: Any) -> Subject | None:
         """Return the template of an ended Pod's workload, if a later revision has taken over or no Pod is wanted."""
-        workload = self._by_name.get(workload_name(pod, POD))
+        workload = self._by_name.get(self.workload_of(pod))
         if workload is None or is_active(pod):
             return None
         later_pods = [other for other in self.find_successors(pod) if created_at(other) > created_at(pod)]
@@ -68,13 +82,26 @@ class SavedWorkloads:
         templates = [subject for subject in subjects_of(workload) if subject.kind == POD and not subject.error]
         return templates[0] if len(templates) == 1 else None
 
-    def _has_done_work_of(self, other: Any, pod: Any) -> bool:
+    def _is_run_of(self, cron_job: ObjectName, pod: Any) -> bool:
+        """Whether a CronJob has created the Job of a Pod. Without that Job, the number in its name decides."""
+        job_name = object_name(pod, POD)
+        if job := self._by_name.get(job_name):
+            return object_name(job.value, "Job") == cron_job
+        scheduled = scheduled_time(job_name.name)
+        if scheduled is None:
+            return False
+        return cron_job in self._by_name or fits_schedule(created_at(pod), scheduled)
+
+    def _has_succeeded_after(self, other: Any, pod: Any) -> bool:
         if not has_succeeded(other) or created_at(other) <= created_at(pod):
             return False
         job = self._jobs_by_uid.get(controller_of(other))
-        if job is not None and not condition(job, "Complete"):
-            return False
-        return text_at(other, *_INDEX) == text_at(pod, *_INDEX)
+        return job is None or bool(condition(job, "Complete"))
+
+
+def _is_running_retry(other: Any, pod: Any) -> bool:
+    """Whether a Pod carries on the run of another. That the next run of a CronJob has started proves nothing yet."""
+    return _is_ready(other) and object_name(other, POD) == object_name(pod, POD)
 
 
 def _is_ready(pod: Any) -> bool:

@@ -5,11 +5,13 @@ from collections.abc import Collection, Iterator, Sequence
 from pathlib import Path
 from typing import Final
 
+from podlaw.answers.ignoring import is_ignored
 from podlaw.answers.local_client import LocalClient
 from podlaw.answers.pipeline import single_answers
 from podlaw.answers.saved_failures import DIED
 from podlaw.diagnosis.inventory import created_at
 from podlaw.diagnosis.saved import with_deaths
+from podlaw.diagnosis.saved_workloads import SavedWorkloads
 from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
 from podlaw.fleet.counting import Fact, ReportedText
 from podlaw.fleet.failed_pods import objects_around
@@ -18,7 +20,6 @@ from podlaw.fleet.namespace_files import read_objects
 from podlaw.fleet.question import Question
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.kinds import kinds_of
-from podlaw.manifests.names import workload_name
 from podlaw.manifests.stored_pods import reports_trouble
 from podlaw.manifests.subjects import POD, Subject
 from podlaw.v1 import policy_pb2 as pb
@@ -29,7 +30,7 @@ _MAX_PODS: Final = 20
 
 def death_facts(question: Question, troubled: Collection[Fact], parts: Sequence[Part], folder: Path) -> Iterator[Fact]:
     """Yield a warning for each of the ``troubled`` workloads of a tally whose Pods have died."""
-    if DIED in question.ignored:
+    if is_ignored(DIED, question.ignored):
         return
     (side,) = question.sides
     policy = Policy.load(side.rules)
@@ -37,7 +38,8 @@ def death_facts(question: Question, troubled: Collection[Fact], parts: Sequence[
 
     for (cluster, namespace), objects in objects_around(troubled, parts, folder):
         documents = read_objects(objects, namespace, kinds_of(policy))
-        documents.subjects = list(_find_troubled_pods(documents))
+        workloads = SavedWorkloads(documents.state.objects)
+        documents.subjects = list(_find_troubled_pods(documents, workloads))
         wanted = pb.EvaluateRequest(
             kubernetes=side.kubernetes or question.versions.get(cluster, ""), time=question.time
         )
@@ -45,7 +47,7 @@ def death_facts(question: Question, troubled: Collection[Fact], parts: Sequence[
 
         causes: dict[str, str] = {}
         for answer in with_deaths(answers, documents, ask, skips_history=True):
-            workload = workload_name(answer.subject.value, POD)
+            workload = workloads.workload_of(answer.subject.value)
             for warning in (finding for finding in answer.findings if finding.name == DIED):
                 causes.setdefault(
                     f"{workload.kind} {namespace}/{workload.name}", warning.explanation.more["beforeStep"]
@@ -57,11 +59,11 @@ def death_facts(question: Question, troubled: Collection[Fact], parts: Sequence[
             yield "warning", title + in_cluster, ReportedText(text)
 
 
-def _find_troubled_pods(documents: Documents) -> Iterator[Subject]:
+def _find_troubled_pods(documents: Documents, workloads: SavedWorkloads) -> Iterator[Subject]:
     """Yield the Pods of each workload that report trouble, the newest first."""
     by_workload = defaultdict(list)
     for subject in documents.subjects:
         if subject.kind == POD and subject.owner is None and reports_trouble(subject.value):
-            by_workload[workload_name(subject.value, POD)].append(subject)
+            by_workload[workloads.workload_of(subject.value)].append(subject)
     for pods in by_workload.values():
         yield from sorted(pods, key=lambda pod: (created_at(pod.value), pod.name), reverse=True)[:_MAX_PODS]
