@@ -4,7 +4,6 @@ A name alone is no evidence. The unit must have constraints under its own name, 
 the same workload, which cannot be in the same cluster. A unit that matches no environment keeps all constraints.
 """
 
-import re
 from collections import defaultdict
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from itertools import chain, takewhile
@@ -16,7 +15,7 @@ from podlaw.manifests.missing_constraints import EVERYWHERE
 from podlaw.manifests.misspellings import DUPLICATE_OBJECT
 from podlaw.manifests.subjects import LIMITING, Subject
 from podlaw.repositories.files import real
-from podlaw.repositories.tenants import ENVIRONMENTS, environments_in, without_synonyms
+from podlaw.repositories.folder_names import ENVIRONMENTS, environments_in, split_path
 
 _FOR_ALL: Final = {"all", "base", "common", "default", "global", "shared"}
 """The names of folders that are no environment, even beside one with the same workload."""
@@ -50,7 +49,7 @@ class NamespacePaths:
 
         # The folders around all files say nothing, even if one is called `dev`.
         paths = {workload.path for workload in workloads} | {constraint.path for constraint in constraints}
-        levels = map(set, zip(*map(_split, paths), strict=False))
+        levels = map(set, zip(*map(split_path, paths), strict=False))
         self._top = [name for (name,) in takewhile(lambda names: len(names) == 1, levels)]
         self.workload_names = {name for workload in workloads for name in self.names_in(workload.path)}
         self._constraint_names = {name for constraint in constraints for name in self.names_in(constraint.path)}
@@ -58,7 +57,7 @@ class NamespacePaths:
 
     def names_in(self, path: str) -> set[str]:
         """Return the names of the folders and the file in a path."""
-        names = _split(path)
+        names = split_path(path)
         is_below_top = names[: len(self._top)] == self._top
         return set(names[len(self._top) :] if is_below_top else names)
 
@@ -167,7 +166,7 @@ def _find_variants(workloads: Iterable[Workload]) -> defaultdict[str, list[dict[
     """Return the groups of variants of each unit. Their folders differ in one name, which is the key in a group."""
     groups: dict[tuple[object, ...], dict[str, Documents]] = defaultdict(dict)
     for _, folder, unit, subject in workloads:
-        names = _split(folder)
+        names = split_path(folder)
         for index, name in enumerate(names):
             if name not in _FOR_ALL:
                 # An overlay can rename a workload, which then still has its place in the base.
@@ -180,9 +179,3 @@ def _find_variants(workloads: Iterable[Workload]) -> defaultdict[str, list[dict[
             for unit in group.values():
                 by_unit[unit.name].append(group)
     return by_unit
-
-
-def _split(path: str) -> list[str]:
-    """Return the names in ``limits/production.yaml`` or ``charts/web:prod``; the last is ``prod`` in both."""
-    without_suffix = re.sub(r"\.(ya?ml|json)$", "", path)
-    return re.split("[/:]", without_synonyms(without_suffix))

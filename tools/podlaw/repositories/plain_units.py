@@ -18,9 +18,9 @@ from podlaw.repositories.clusters import split_by_cluster
 from podlaw.repositories.discovery import InputLayout
 from podlaw.repositories.environments import environments
 from podlaw.repositories.files import real
+from podlaw.repositories.folder_names import environments_in
 from podlaw.repositories.named_constraints import configured_sources, named_files
 from podlaw.repositories.shared_constraints import Shared
-from podlaw.repositories.tenants import environments_in
 from podlaw.repositories.units import PLAIN, UnitReader
 
 
