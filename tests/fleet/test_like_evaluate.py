@@ -138,6 +138,15 @@ def test_new_pods_with_an_owner_count_against_a_quota(remarks, export, allowed, 
     assert remarks(export([quota({"pods": allowed}), *pods])) == expected
 
 
+@pytest.mark.parametrize(("is_controller", "node_name", "status"), [(True, "n1", 0), (True, "", 1), (False, "n1", 1)])
+def test_a_bound_pod_of_a_controller_runs_without_uid_and_status(podlaw, export, is_controller, node_name, status):
+    owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web", "uid": "u", "controller": is_controller}
+    pods = [changed(pod(name=name, nodeName=node_name), ("metadata", "ownerReferences"), [owner]) for name in "ab"]
+    in_use = quota({"pods": "3"}) | {"status": {"hard": {"pods": "3"}, "used": {"pods": "2"}}}
+    ran = podlaw("audit", "-f", export([in_use, *pods]))
+    assert ran.status == status, ran.out
+
+
 def test_running_pods_without_uids_are_not_new_in_an_audit(podlaw, export):
     pods = [changed(replica(name, {"phase": "Running"}), ("metadata", "uid"), None) for name in "ab"]
     assert podlaw("audit", "-f", export([quota({"pods": "1"}), *pods])).status == 0

@@ -18,6 +18,15 @@ def is_stored(value: Any) -> bool:
     return bool(text_at(value, "metadata", "uid"))
 
 
+def is_exported_pod(pod: Any) -> bool:
+    """Whether a Pod in an export exists. Some exports lack the UID and status, and a new Pod can have an owner too."""
+    owners = items_at(pod, "metadata", "ownerReferences")
+    if is_stored(pod) or (owners and pod.get("status")):
+        return True
+    has_controller = any(at(owner, ("controller",)) is True for owner in owners)
+    return has_controller and bool(text_at(pod, "spec", "nodeName"))
+
+
 def has_finished(subject: Subject) -> bool:
     """Whether a subject is a stored Pod that has ended, or the Pod of a stored workload that has.
 
