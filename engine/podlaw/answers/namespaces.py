@@ -12,6 +12,7 @@ from collections.abc import Callable, Collection, Container, Iterable, Iterator,
 from dataclasses import dataclass, field, replace
 from typing import Any, Final
 
+from podlaw.answers.ignoring import is_ignored
 from podlaw.answers.namespace_request import evaluated_template, namespace_object, namespace_request
 from podlaw.answers.resizes import Resize, resizes_in
 from podlaw.manifests.json_path import at, text_at
@@ -173,7 +174,7 @@ class Namespaces:
                 continue
             if _NOT_CHECKED not in finding.explanation.more:
                 _attach(finding, carrier)
-            elif finding.name not in self._ignored:
+            elif not is_ignored(finding.name, self._ignored):
                 carrier.why_not_checked = carrier.why_not_checked or finding.summary
 
     def _check_resizes(self, namespace: str, members: Sequence[Member], verdict: pb.Verdict) -> None:

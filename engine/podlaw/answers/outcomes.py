@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 
 from podlaw.answers.answer import Answer, Outcome
+from podlaw.answers.ignoring import is_ignored
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.notices import Notice
 
@@ -18,4 +19,4 @@ def overall_outcome(answers: Sequence[Answer], documents: Documents) -> Outcome:
 
 def input_warnings(documents: Documents) -> list[Notice]:
     """Return the warnings of reading that the settings do not ignore."""
-    return [notice for notice in documents.warnings if notice.name not in documents.ignored]
+    return [notice for notice in documents.warnings if not is_ignored(notice.name, documents.ignored)]

@@ -11,6 +11,7 @@ from functools import lru_cache
 from typing import Any, Final
 
 from podlaw.answers.answer import Answer, Outcome
+from podlaw.answers.ignoring import is_ignored
 from podlaw.answers.placing.node_filling import leave_fit_open
 from podlaw.answers.placing.running_replicas import find_workloads
 from podlaw.answers.placing.shipped_questions import ask_shipped_rules
@@ -127,7 +128,7 @@ def with_saved_failures(answers: Iterable[Answer], documents: Documents) -> Iter
     pending = []
     for position, answer in enumerate(results):
         warning = _find_failure_of(answer, states[answer.unit], events)
-        if warning is None or answer.verdict is None or warning.name in documents.ignored:
+        if warning is None or answer.verdict is None or is_ignored(warning.name, documents.ignored):
             continue
         if warning.name == SAVED_SHORTAGE:
             if find_room_warnings(answer.verdict.on_node):  # podlaw has found that itself, with the amounts

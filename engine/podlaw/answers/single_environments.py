@@ -8,6 +8,7 @@ from dataclasses import replace
 from typing import Final
 
 from podlaw.answers.answer import Answer, Outcome
+from podlaw.answers.ignoring import is_ignored
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import LIMITING, Subject
@@ -27,7 +28,7 @@ def with_environment_warnings(answers: Iterable[Answer], documents: Documents, e
     for answer in answers:
         unit = units.get(answer.unit)
         is_admitted = answer.outcome is Outcome.ADMITTED and answer.subject.kind not in LIMITING
-        if unit is None or not is_admitted or REJECTED_IN_ENVIRONMENT in unit.ignored:
+        if unit is None or not is_admitted or is_ignored(REJECTED_IN_ENVIRONMENT, unit.ignored):
             yield answer
         else:
             yield answer.with_findings(_find_rejections(answer, unit, evaluate))

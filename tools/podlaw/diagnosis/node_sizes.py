@@ -4,6 +4,7 @@ from dataclasses import replace
 from typing import Final
 
 from podlaw.answers.answer import Answer, Outcome, RefusedQuestion
+from podlaw.answers.ignoring import is_ignored
 from podlaw.cluster.resources import NODES
 from podlaw.diagnosis.inventory import Inventory
 from podlaw.diagnosis.room import NodeRoom
@@ -21,7 +22,7 @@ def with_node_size(answer: Answer, unit: Documents, inventory: Inventory, empty_
     subject = answer.subject
     verdict = answer.verdict
     is_new = subject.kind == POD and subject.source is not None and answer.outcome is Outcome.ADMITTED
-    if verdict is None or not is_new or _TOO_LARGE in unit.ignored:
+    if verdict is None or not is_new or is_ignored(_TOO_LARGE, unit.ignored):
         return answer
 
     if inventory.listing(NODES).error and _UNCHECKED not in unit.remarks:

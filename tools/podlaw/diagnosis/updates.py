@@ -7,6 +7,7 @@ from dataclasses import replace
 from typing import Any, Final
 
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion
+from podlaw.answers.ignoring import drop_ignored
 from podlaw.answers.namespaces import APPLY, CONTROLLERS
 from podlaw.cluster.errors import UnreadableError
 from podlaw.cluster.resources import CLASS_RESOURCES, LIMIT_RANGES, QUOTAS
@@ -150,7 +151,7 @@ def as_update(answer: Answer, unit: Documents, ask: Ask) -> tuple[Answer, list[s
     try:
         update = _evaluate_update(answer, request, unit, ask)
         if update.refused and subject.kind == POD:
-            return _try_resize(update, request, ask)
+            return _try_resize(update, request, unit, ask)
     except RefusedQuestion as error:
         return replace(answer, verdict=None, errors=[("", str(error))]), []
     return update, []
@@ -166,23 +167,18 @@ def _update_request(subject: Subject, previous: Previous, state: ClusterState, k
 
 
 def _evaluate_update(answer: Answer, request: pb.EvaluateRequest, unit: Documents, ask: Ask) -> Answer:
-    verdict = ask(request).verdict
-    update = replace(answer, verdict=verdict)
-    for finding in update.warnings:
-        if finding.name in unit.ignored:
-            verdict.findings.remove(finding)
-
+    update = replace(answer, verdict=drop_ignored(ask(request).verdict, unit.ignored))
     if update.refused:
         return update
     # These stages look at all objects together, so a request about one object does not repeat their findings.
     return update.with_findings(finding for finding in answer.findings if finding.stage in (APPLY, CONTROLLERS))
 
 
-def _try_resize(update: Answer, request: pb.EvaluateRequest, ask: Ask) -> tuple[Answer, list[str]]:
+def _try_resize(update: Answer, request: pb.EvaluateRequest, unit: Documents, ask: Ask) -> tuple[Answer, list[str]]:
     """Evaluate the rejected update of a Pod as a resize. Return the answer to show, and a note."""
     request.subresource = "resize"
     request.advice = False
-    resize = replace(update, verdict=ask(request).verdict)
+    resize = replace(update, verdict=drop_ignored(ask(request).verdict, unit.ignored, is_resize=True))
     if resize.refused:
         # An update can never change amounts, so the rejection of the resize is the one that shows the cause.
         return resize, ["The Pod exists, and a resize would be rejected, too."]

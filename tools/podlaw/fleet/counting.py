@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
 
 from podlaw.analysis.comparison import exclusive
+from podlaw.answers.ignoring import is_ignored
 from podlaw.answers.saved_failures import find_saved_failure, is_rejection_event
 from podlaw.fleet.answers import Answers, SideResult
 from podlaw.fleet.files import Part, Record, records_and_gaps
@@ -146,7 +147,7 @@ class _Counting:
             names = workload_name(value, kind).name, text_at(value, "metadata", "generateName")
             self.tally[TROUBLED, self._part.cluster, namespace_of(value), *names] = 1
         warning = find_saved_failure(value, kind)
-        if warning is not None and warning.name not in self._answers.ignored:
+        if warning is not None and not is_ignored(warning.name, self._answers.ignored):
             self.tally[SAVED, title_in_audit(value, kind) + self._in_cluster, warning.summary] += 1
 
     def _add_unanswered(self, left: Left, place: str) -> None:
@@ -167,7 +168,7 @@ class _Counting:
         return found(value, kind, self._answers.kinds)
 
     def _warn(self, name: str, place: str, text: str) -> None:
-        if name not in self._answers.ignored:
+        if not is_ignored(name, self._answers.ignored):
             self.tally["warning", place, text] += 1
 
     def _add_object(self, created: Found, place: str) -> None:

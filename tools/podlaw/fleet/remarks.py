@@ -8,6 +8,7 @@ from collections.abc import Container, Iterable, Iterator
 from pathlib import Path
 from typing import Final
 
+from podlaw.answers.ignoring import is_ignored
 from podlaw.answers.run_remarks import Coverage, advise_on_limit_ranges, describe_uncovered
 from podlaw.answers.saved_failures import RejectionEvents
 from podlaw.conformance.log_lines import describe_missing
@@ -91,7 +92,7 @@ def _find_rejected_pods(objects: Objects, namespace: str, question: Question) ->
         if subject.kind != POD or subject.owner is None:
             continue
         warning = events.find_failure(subject.owner)
-        if warning is not None and warning.name not in question.ignored:
+        if warning is not None and not is_ignored(warning.name, question.ignored):
             yield subject, (title_in_audit(subject.owner.value, subject.owner.kind), warning.summary)
 
 

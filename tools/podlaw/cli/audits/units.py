@@ -11,6 +11,7 @@ from itertools import chain
 from pathlib import Path
 from typing import Any, Final
 
+from podlaw.answers.ignoring import is_ignored
 from podlaw.answers.unit_versions import starts_of_units, version_to_render
 from podlaw.cli.cluster_version import common_minors
 from podlaw.cli.project import settings_for
@@ -151,7 +152,7 @@ def unanswered_facts(documents: Documents) -> Iterator[tuple[str, ...]]:
 
     # What causes these warnings is not exported, so the audit would not find it again.
     for notice in documents.warnings:
-        if notice.name in (DUPLICATE_KEY, UNKNOWN_KIND) and notice.name not in documents.ignored:
+        if notice.name in (DUPLICATE_KEY, UNKNOWN_KIND) and not is_ignored(notice.name, documents.ignored):
             yield "warning", notice.place, notice.text
 
     for _ in range(documents.skipped[OTHER_FILE]):
