@@ -25,6 +25,8 @@ conclusions:
       only from that amount.
   smallestPods: {type: list of ResizedPod, internal: true, about: The smallest Pods that VerticalPodAutoscalers can make.}
   largestPods: {type: list of ResizedPod, internal: true, about: The largest ones.}
+  injectorKeys: {type: list of text, internal: true, about: The labels and annotations that turn an injector on or off.}
+  injectedNames: {type: list of text, internal: true, about: The names of the containers that injectors add.}
 
 kinds:
   # The objects of the input, and their parts.

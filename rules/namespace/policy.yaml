@@ -13,6 +13,13 @@ questions:
   needs: [objects]
   answers: [quotaNeeds, smallestPods, largestPods]
   as given: true
+- question: injectorSigns
+  internal: true
+  about: The names by which the warning about injected sidecars recognizes an injector.
+  stages: [injectorSigns]
+  answers: [injectorKeys, injectedNames]
+  as given: true
+  in reports: false
 
 stages:
 - stage: demands
@@ -36,3 +43,8 @@ stages:
   - uncounted
   - sidecars
   - unknown-usage
+- stage: injectorSigns
+  internal: true
+  about: The labels, annotations and containers of well-known injectors.
+  questions only: true
+  rulesets: [injector-signs]

@@ -1,0 +1,96 @@
+"""A call about one Pod says that an injector will add a container which podlaw has not checked."""
+
+import json
+import re
+
+import pytest
+import yaml
+
+from podlaw.answers.local_client import LocalClient
+from podlaw.answers.pipeline import answers
+from podlaw.conformance.messages import read_verdict
+from podlaw.engine import Request
+from podlaw.engine.syntax.rule_files import shipped_folder
+from podlaw.manifests.documents import Reader
+from podlaw.manifests.subjects import Source
+from podlaw.messages.evaluation import evaluate
+from podlaw.messages.request_builder import request_with
+from podlaw.messages.response_cache import ResponseCache
+from podlaw.v1 import policy_pb2 as pb
+from tests.builders import container, limit_range, pod, quota
+
+INJECTED = "sidecars/injected"
+APP = container(limits={"cpu": "500m"})
+PROXY = container("linkerd-proxy", limits={"cpu": "100m"})
+QUOTA = quota({"limits.cpu": "4"})
+ISTIO = {"metadata": {"name": "shop", "labels": {"istio-injection": "enabled"}}}
+
+
+def linkerd(manifest, inject="enabled", **metadata):
+    return manifest | {"metadata": {**manifest["metadata"], "annotations": {"linkerd.io/inject": inject}, **metadata}}
+
+
+def ask(policy, inputs, cache=None, facets=()):
+    request = request_with({"resourceQuotas": [QUOTA], **inputs}, pb.EvaluateRequest(facets=facets))
+    response = evaluate(request, policy, None, cache)
+    assert response.outcome == pb.ADMISSION_ADMITTED
+    return response.verdict
+
+
+def warnings(verdict):
+    return [finding for finding in verdict.findings if finding.name == INJECTED]
+
+
+@pytest.mark.parametrize("facets", [(), ("qosClass",), ("onNode",)])
+def test_a_pod_that_asks_for_linkerd_under_a_quota(policy, facets):
+    (warning,) = warnings(ask(policy, {"pod": linkerd(pod(APP))}, facets=facets))
+    assert warning.summary.startswith("Linkerd will add a container that was not checked, and ResourceQuota ")
+
+
+def test_a_namespace_that_asks_for_istio_under_a_limit_range(policy):
+    inputs = {"pod": pod(APP), "namespace": ISTIO, "resourceQuotas": [], "limitRanges": [limit_range(max={"cpu": "1"})]}
+    (warning,) = warnings(ask(policy, inputs))
+    assert warning.summary.startswith("Istio will add a container that was not checked, and LimitRange ")
+    assert warning.object.kind == "Pod"
+
+
+QUIET = {
+    "no injector": {"pod": pod(APP)},
+    "turned off": {"pod": linkerd(pod(APP), "disabled")},
+    "has its sidecar": {"pod": linkerd(pod(APP, PROXY))},
+    "has a native sidecar": {"pod": linkerd(pod(APP, initContainers=[PROXY | {"restartPolicy": "Always"}]))},
+    "exists": {"pod": linkerd(pod(APP), uid="a")},
+    "only Pods are counted": {"pod": linkerd(pod(APP)), "resourceQuotas": [quota({"pods": "4"})]},
+    "no text": {"pod": linkerd(pod(APP), [])},
+}
+
+
+@pytest.mark.parametrize("name", QUIET)
+def test_a_near_miss_stays_quiet_beside_a_cached_warning(policy, name):
+    cache = ResponseCache(1_000_000)
+    for _ in range(2):
+        assert len(warnings(ask(policy, {"pod": linkerd(pod(APP))}, cache))) == 1
+        assert warnings(ask(policy, QUIET[name], cache)) == []
+
+
+def test_the_facet_decision_skips_the_warning(policy):
+    assert warnings(ask(policy, {"pod": linkerd(pod(APP))}, facets=["decision"])) == []
+
+
+def test_a_decision_log_does_not_expect_what_masked_annotations_have_caused(policy):
+    assert read_verdict(ask(policy, {"pod": linkerd(pod(APP))})).warnings == ()
+
+
+def test_manifests_get_the_warning_once(policy):
+    reader = Reader("")
+    for manifest in (QUOTA, linkerd(pod(APP))):
+        reader.source(Source("all.json", json.dumps(manifest).encode()))
+    found = answers(reader.documents, pb.EvaluateRequest(), LocalClient(policy).ask)
+    assert [finding.name for answer in found for finding in answer.findings] == [INJECTED]
+
+
+def test_the_signs_are_the_names_that_the_rule_reads(policy):
+    text = (shipped_folder() / "namespace" / "sidecars.yaml").read_text()
+    signs = policy.evaluate(Request({}, question="injectorSigns")).conclusions
+    assert set(signs["injectorKeys"]) == set(re.findall(r'\(pod, "([^"]+)"\)', text))
+    assert set(signs["injectedNames"]) == set(yaml.safe_load(text)["tables"]["sidecarOf"]["rows"].values())
