@@ -4,13 +4,19 @@ import json
 
 import pytest
 
-from tests.repositories.gitops import FILES, argo
+from tests.repositories.gitops import FILES, argo, quota
 from tests.repositories.manifests import CHART, deployment, words
 
 pytestmark = pytest.mark.renderers
 
 UNSET = deployment("{{ .Values.limit }}\n          requests: {memory: 1Gi}", namespace="shop")
 WEB = {"chart/Chart.yaml": CHART, "chart/templates/web.yaml": UNSET, ".git/config": FILES[".git/config"]}
+NEEDS_HELM = WEB | {
+    "chart/templates/web.yaml": deployment("{{ .Values.limit }}"),
+    "chart/templates/quota.yaml": quota(),
+}
+RELEASE = "units: [{paths: [chart], release: shop}]"
+IGNORE = "ignore: [{finding: manifest/empty-amount, reason: We use Helm.}]"
 BOTH = pytest.mark.parametrize("command", ["evaluate", "audit"])
 
 
@@ -44,14 +50,66 @@ def test_a_rejection_with_another_cause_keeps_its_fix(repository):
 
 @BOTH
 def test_a_pod_that_only_helm_gets_admitted_is_not_checked(repository, command):
-    quota = "{apiVersion: v1, kind: ResourceQuota, metadata: {name: a}, spec: {hard: {limits.memory: 8Gi}}}"
-    files = WEB | {"chart/templates/web.yaml": deployment("{{ .Values.limit }}"), "chart/templates/quota.yaml": quota}
-    ran = repository(files, command=command)
+    ran = repository(NEEDS_HELM, command=command)
     assert "depends on the tool that applies it" in words(ran)
     assert ran.status == 0
     assert repository({}, "--strict", command=command).status == 1
     assert "Write 0" in words(repository({}))
     assert repository({"chart/values.yaml": "limit: 0"}, "--strict", command=command).status == 0
+
+
+@BOTH
+@pytest.mark.parametrize(
+    ("settings", "status"),
+    [
+        (RELEASE, 0),
+        ("units: [{paths: [chart], releases: {shop: []}}]", 0),
+        (IGNORE, 0),
+        ("units: [{paths: [chart]}]", 1),
+    ],
+)
+def test_the_settings_can_say_that_helm_installs_a_chart(repository, command, settings, status):
+    ran = repository(NEEDS_HELM | {"podlaw.yaml": settings}, "--strict", command=command)
+    assert ran.status == status, ran.out
+
+
+@BOTH
+@pytest.mark.parametrize("settings", [RELEASE, IGNORE])
+def test_the_settings_hide_no_rejection(repository, command, settings):
+    assert repository(WEB | {"podlaw.yaml": settings}, command=command).status == 1
+
+
+@BOTH
+def test_the_name_of_a_release_does_not_outweigh_argo(repository, command):
+    files = NEEDS_HELM | {"podlaw.yaml": RELEASE, "app.yaml": json.dumps(argo("default", path="chart"))}
+    assert (
+        "depends on the tool" in repository(files, "-o", "jsonl" if command == "audit" else "json", command=command).out
+    )
+
+
+def helm_release(chart="./chart", source="GitRepository", **spec):
+    spec["chart"] = {"spec": {"chart": chart, "sourceRef": {"kind": source, "name": "own"}}}
+    release = {"apiVersion": "helm.toolkit.fluxcd.io/v2", "kind": "HelmRelease", "metadata": {"name": "web"}}
+    return {"release.yaml": json.dumps(release | {"spec": spec})}
+
+
+@pytest.mark.parametrize(("command", "output"), [("evaluate", "json"), ("audit", "jsonl")])
+@pytest.mark.parametrize(
+    ("flux", "is_in_doubt"),
+    [
+        pytest.param(helm_release(), False, id="without its source"),
+        pytest.param(helm_release() | {"source.yaml": FILES["source.yaml"]}, False, id="this repository"),
+        pytest.param(
+            helm_release() | {"source.yaml": FILES["source.yaml"].replace("team", "other")}, True, id="other repository"
+        ),
+        pytest.param(helm_release("./other"), True, id="other chart"),
+        pytest.param(helm_release("chart", "HelmRepository"), True, id="published chart"),
+        pytest.param(helm_release(postRenderers=[{"kustomize": {"patches": [{}]}}]), True, id="patched"),
+    ],
+)
+def test_a_helm_release_says_that_helm_installs_its_chart(repository, command, output, flux, is_in_doubt):
+    ran = repository(NEEDS_HELM | flux, "-o", output, command=command)
+    assert ("depends on the tool" in ran.out) == is_in_doubt, ran.out
 
 
 @BOTH

@@ -2,6 +2,7 @@
 
 The answers are those for `kubectl apply`. An object that the other reading gives another outcome is not checked.
 In a chart, the answers are those for Helm, which sends 0. A rejection then stays, and says that it assumes Helm.
+An admission that needs Helm stays only if the input names a release, or if the settings ignore the doubt.
 """
 
 from collections import Counter, defaultdict
@@ -14,9 +15,17 @@ from itertools import chain
 from typing import Final, NamedTuple
 
 from podlaw.answers.answer import Answer, Outcome
+from podlaw.answers.ignoring import is_ignored
 from podlaw.answers.places import Field, fill_places
 from podlaw.manifests.contents import Documents
-from podlaw.manifests.empty_amounts import as_sent_by_kubectl, documents_as_applied, find_empty_amounts, is_sent_by_helm
+from podlaw.manifests.empty_amounts import (
+    as_sent_by_kubectl,
+    as_sent_without_guess,
+    documents_as_applied,
+    find_empty_amounts,
+    is_in_helm_release,
+    is_sent_by_helm,
+)
 from podlaw.manifests.json_path import Steps, path_text, steps_of
 from podlaw.manifests.notices import Notice
 from podlaw.manifests.subjects import Subject
@@ -125,24 +134,36 @@ class Readings:
         """Return the answers that `kubectl apply` of the rendered charts would turn into or out of a rejection."""
         if not self._with_zeros:
             return []
-        dropped = self._evaluate_without_helm(evaluate)
+        dropped = self._evaluate_as(as_sent_by_kubectl, evaluate)
+        doubts = self._find_doubts(dropped, evaluate)
         dependent = []
         for key, group in _group_by_object(evaluate(self.applied)).items():
-            if _is_rejected(group) != _is_rejected(dropped[key]):
+            is_dependent = not _is_rejected(dropped[key]) if _is_rejected(group) else key in doubts
+            if is_dependent:
                 dependent.append(max(group, key=lambda answer: answer.refused))
         return dependent
 
-    def _evaluate_without_helm(self, evaluate: _Evaluate) -> dict[_Key, list[Answer]]:
-        documents = documents_as_applied(self._written, as_sent_by_kubectl)
+    def _find_doubts(self, dropped: Mapping[_Key, list[Answer]], evaluate: _Evaluate) -> set[_Key]:
+        """Return the objects that are rejected if `kubectl apply` sends the charts whose tool is unknown."""
+        in_release = [is_in_helm_release(subject) for subject in chain(*self._with_zeros.values())]
+        if all(in_release) or is_ignored(EMPTY_AMOUNT, self._written.ignored):
+            return set()
+        if any(in_release):
+            dropped = self._evaluate_as(as_sent_without_guess, evaluate)
+        return {key for key, group in dropped.items() if _is_rejected(group)}
+
+    def _evaluate_as(self, send: Callable[[Subject], Subject], evaluate: _Evaluate) -> dict[_Key, list[Answer]]:
+        documents = documents_as_applied(self._written, send)
         return _group_by_object(evaluate(replace(documents, skipped=Counter())))  # count nothing twice
 
     def _compare_charts(self, answers: Sequence[Answer], evaluate: _Evaluate) -> Iterator[Answer]:
-        """Yield Helm's answers. An object that only Helm gets admitted is not checked."""
+        """Yield Helm's answers. An object that only Helm gets admitted is not checked, if its tool is unknown."""
         by_helm = _group_by_object(answers)
-        dropped = self._evaluate_without_helm(evaluate)
+        dropped = self._evaluate_as(as_sent_by_kubectl, evaluate)
+        doubts = self._find_doubts(dropped, evaluate)
         for answer in answers:
             key = _key_of(answer.subject, answer.unit)
-            if _is_rejected(dropped[key]) and not _is_rejected(by_helm[key]):
+            if key in doubts and not _is_rejected(by_helm[key]):
                 self._warn_of(_find_causes(answer, self._with_zeros), self._with_zeros, _WRITE_ZERO)
                 result = _leave_unchecked(answer)
             elif answer.refused:  # the rejection may call an empty amount 0

@@ -83,6 +83,17 @@ def is_sent_by_helm(subject: Subject) -> bool:
     return source is not None and source.is_installed_by_helm is not None and source.is_installed_by_helm()
 
 
+def is_in_helm_release(subject: Subject) -> bool:
+    """Whether the input says that Helm installs an object. For other charts, Helm is only the likeliest tool."""
+    source = subject.source
+    return is_sent_by_helm(subject) and source is not None and source.has_release is not None and source.has_release()
+
+
+def as_sent_without_guess(subject: Subject) -> Subject:
+    """Return a subject as `kubectl apply` sends it, unless the input says that Helm does."""
+    return subject if is_in_helm_release(subject) else as_sent_by_kubectl(subject)
+
+
 def with_zeros(value: Any) -> Any:
     """Return an object of any kind with 0 in place of the empty amounts in it, and in its templates."""
     if isinstance(value, list):

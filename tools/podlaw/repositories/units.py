@@ -59,8 +59,10 @@ class UnitReader:
         """The folders that do not render."""
         self.deployed_by_argo: set[Path] = set()
         """The folders that an Application names. Argo CD only renders a chart with Helm, and applies it itself."""
+        self.installed_by_flux: set[Path] = set()
+        """The folders that a HelmRelease names."""
         self.unrendered_constraints = Documents()
-        """The constraints in the files of those folders. Other units may be missing them."""
+        """The constraints in the folders that do not render. Other units may be missing them."""
 
     def read(self, sources: Sequence[Source], unit: str = "", namespace: str = "") -> Documents:
         """Read files and rendered objects as one unit, with the changes of the draft if there is one."""
@@ -119,7 +121,12 @@ class UnitReader:
         def is_installed_by_helm() -> bool:
             return job.folder not in self.deployed_by_argo
 
-        return [source._replace(is_installed_by_helm=is_installed_by_helm) for source in result]
+        def has_release() -> bool:
+            return bool(job.unit.release) or job.folder in self.installed_by_flux
+
+        return [
+            source._replace(is_installed_by_helm=is_installed_by_helm, has_release=has_release) for source in result
+        ]
 
     def _note_success(self, job: RenderJob, rendered: set[Source], documents: Documents) -> None:
         subjects = [subject for subject in documents.subjects if subject.source in rendered]
