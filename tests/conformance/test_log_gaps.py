@@ -117,6 +117,14 @@ def test_the_summary_has_the_count_and_nothing_fails(podlaw, log, command):
     assert ran.status == 0
 
 
+def test_an_audit_reads_calls_with_the_statistics_of_a_node(podlaw, log):
+    case = json.loads(FIRST)
+    case["input"] |= {"summary": {"pods": []}, "signal": "memory.available", "assumedUsage": {"memory": "1Gi"}}
+    log.write_text(f"{json.dumps(case)}\n{CUT}")
+    ran = podlaw("audit", "-f", log)
+    assert ran.status == 0, ran.out
+
+
 @pytest.mark.long
 def test_programs_get_the_count(podlaw, log):
     log.write_text(FIRST + gap(100, 100))
