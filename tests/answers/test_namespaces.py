@@ -67,7 +67,7 @@ def test_the_audit_counts_the_pods_of_a_rollout_once(run, present):
     pod = named("Pod", "", web["spec"]["template"]["spec"])
     pod |= owned_by("ReplicaSet", "web-5d", name="web-5d-a", labels={"rollouts-pod-template-hash": "5d"})
     ran = run("audit", defaults({"cpu": 1}), *[rollout, replica_set, pod][present])
-    assert "1 Pod or claim would be rejected" in ran.out
+    assert "1 Pod or PVC would be rejected" in ran.out
     assert "cpu 2, pods 1" in ran.out
 
 

@@ -39,4 +39,4 @@ def test_a_new_rejection_is_not_blamed_on_an_earlier_change(podlaw, tmp_path):
 
 
 def test_one_pod_is_singular(podlaw):
-    assert "1 Pod or claim that is admitted" in podlaw("audit", "--from", "1.35", "--to", "1.37", "-f", EXAMPLE).out
+    assert "1 Pod or PVC that is admitted" in podlaw("audit", "--from", "1.35", "--to", "1.37", "-f", EXAMPLE).out

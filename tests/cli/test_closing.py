@@ -18,7 +18,7 @@ ENDS = {
     "no limits": (
         [deployment(), pod(SMALL, name="a"), claim()],
         (
-            "✓ 2 workloads and 1 claim would be admitted -v shows more QoS: 1 Guaranteed, 1 BestEffort. No LimitRange "
+            "✓ 2 workloads and 1 PVC would be admitted -v shows more QoS: 1 Guaranteed, 1 BestEffort. No LimitRange "
             "was found: to check against those of your cluster, add their file to -f."
         ),
     ),

@@ -80,4 +80,4 @@ def test_a_cluster_skips_a_stored_pod(podlaw, tmp_path):
     (file := tmp_path / "cases.jsonl").write_text(json.dumps(case | {"expect": {"qosClass": "BestEffort"}}))
     with fake_cluster(tmp_path) as cluster:
         ran = podlaw("replay", file, "--kubeconfig", cluster.kubeconfig, "--context", "fake", "--create-namespaces")
-    assert "skipped: it needs a stored Pod or claim" in ran.out, ran
+    assert "skipped: it needs a stored Pod or PVC" in ran.out, ran

@@ -211,7 +211,7 @@ def test_replicas_count_once(podlaw, tmp_path):
     file = tmp_path / "objects.jsonl"
     file.write_text("\n".join(map(json.dumps, objects)))
     shown = podlaw("audit", "-f", file).out
-    assert "6 Pods and claims would be rejected" in shown
+    assert "6 Pods and PVCs would be rejected" in shown
     assert "3  PersistentVolumeClaim shop/data-one-N: " in shown
     assert "3  StatefulSet shop/one: the memory limit of the pod is 4Gi" in shown
 
@@ -234,7 +234,7 @@ def test_claims_of_ephemeral_volumes_count_once(podlaw, tmp_path):
     file = tmp_path / "objects.jsonl"
     file.write_text("\n".join(map(json.dumps, objects)))
     shown = podlaw("audit", "-f", file).out
-    assert "6 Pods and claims would be rejected" in shown
+    assert "6 Pods and PVCs would be rejected" in shown
     assert "2  Deployment shop/web: the claim requests 20Gi" in shown
     assert "1  Pod shop/alone: the claim requests 20Gi" in shown
     assert "1  PersistentVolumeClaim shop/of-alone: " in shown
@@ -286,7 +286,7 @@ def test_a_limit_range_at_the_end_of_a_long_line(podlaw, tmp_path, monkeypatch, 
     pods = [pod(f"aaaa{letter}", resources={"limits": {"memory": "2Gi"}}) for letter in "bcdfg"]
     file = tmp_path / "objects.json"
     file.write_text(json.dumps({"kind": "List", "items": [*pods, limit_range()]}, separators=separators))
-    assert "5 Pods and claims would be rejected" in podlaw("audit", "-f", file).out
+    assert "5 Pods and PVCs would be rejected" in podlaw("audit", "-f", file).out
 
 
 HOSTILE = (None, 5, "", "x", [], [5], {}, {"x": None})
@@ -688,4 +688,4 @@ def test_a_pod_is_a_pod_whatever_its_owner_is_called(podlaw, tmp_path):
     large = pod("a", metadata={"ownerReferences": owners}, resources={"limits": {"memory": "2Gi"}})
     file = tmp_path / "objects.jsonl"
     file.write_text(f"{json.dumps(large)}\n{json.dumps(limit_range())}\n")
-    assert "1 Pod or claim would be rejected" in podlaw("audit", "-f", file).out
+    assert "1 Pod or PVC would be rejected" in podlaw("audit", "-f", file).out

@@ -28,5 +28,5 @@ def test_each_violation_counts_but_the_pod_once(podlaw, tmp_path, text):
     ran = podlaw("audit", "--processes", "1", "-f", str(tmp_path))
     shown = " ".join(ran.out.split())
     assert ran.status == 1
-    assert "1 Pod or claim would be rejected" in shown
+    assert "1 Pod or PVC would be rejected" in shown
     assert "by rule: limit-range/maximum 1, limit-range/minimum 1 by namespace: shop 1" in shown

@@ -63,7 +63,7 @@ def test_json_in_an_audit(podlaw, tmp_path, save, form):
     listed = json.dumps({"apiVersion": "v1", "items": objects, "kind": "List"}, indent=4)
     data = save("\n".join(map(json.dumps, objects)) if form == "lines" else listed)
     (file := tmp_path / "all.json").write_bytes(gzip.compress(data) if form == "compressed" else data)
-    assert "2 Pods and claims would be rejected" in podlaw("audit", "-f", file).out
+    assert "2 Pods and PVCs would be rejected" in podlaw("audit", "-f", file).out
 
 
 def test_the_library_warns_about_a_duplicate_key(policy):

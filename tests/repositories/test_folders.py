@@ -34,7 +34,7 @@ def test_a_folder_with_a_kustomization(podlaw, kustomized):
     assert ran.err == ""
     assert ran.status == 0
     assert "✓ 1 workload would be admitted " in ran.out
-    assert ran.out.startswith("Skipped: 1 Kustomization, 2 Kustomize patch\n")
+    assert ran.out.startswith("Skipped: 1 Kustomization, 2 Kustomize patches\n")
 
 
 def test_a_patch_alone(podlaw, kustomized):

@@ -61,7 +61,7 @@ class DryRuns:
 
     def _replay(self, case: Case, facets: list[str]) -> CaseResult:
         if case.operation != "CREATE" or case.input.get("stored"):
-            raise NotComparableError("it needs a stored Pod or claim")
+            raise NotComparableError("it needs a stored Pod or PVC")
 
         inputs = without_masks(case.input)
         validations = {facet: self._validate(inputs, facet) for facet in facets if facet in _VALIDATIONS}
@@ -98,7 +98,7 @@ class DryRuns:
         return at(rejection(response), ("errors",)) or [text_at(response, "message")]
 
     def _create(self, inputs: Mapping[str, Any]) -> tuple[bool, Any]:
-        """Try to create the Pod or claim under the case's constraints. Return whether it works, and the response."""
+        """Try to create the Pod or PVC under the case's constraints. Return whether it works, and the response."""
         self._check_runtime_class(inputs)
         if "pod" in inputs:
             resource = PODS

@@ -75,9 +75,15 @@ export function differences({ verdict, comparison, outcome }) {
   ].filter(Boolean);
 }
 
+/** Returns the plural of a kind, as the command line writes it. "Endpoints" and "(no kind)" stay as they are. */
+function plural(kind) {
+  if (/(ss|us|x|ch|sh)$/.test(kind)) return `${kind}es`;
+  return /[s)]$/.test(kind) ? kind : `${kind.replace(/([^aeiou])y$/, "$1ie")}s`;
+}
+
 /** Returns what else to say about manifests: errors, remarks, and kinds that were skipped. */
 export function notes({ errors, notes: remarks, skipped, notChecked = [], warnings = [] }) {
-  const kinds = Object.entries(skipped).map(([kind, count]) => `${count} ${kind}`);
+  const kinds = Object.entries(skipped).map(([kind, count]) => `${count} ${count === 1 ? kind : plural(kind)}`);
   const about = ({ place, title }) => `${place.file}${place.line ? `:${place.line}` : ""}: ${title}`;
   const notices = [
     ...notChecked.map((notice) => `${about(notice)}: not checked: ${notice.text}`),

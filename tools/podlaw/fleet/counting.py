@@ -19,6 +19,7 @@ from podlaw.manifests.decoder import DuplicateKey, ManifestError
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.misspellings import DUPLICATE_KEY
 from podlaw.manifests.names import workload_name
+from podlaw.manifests.skipped import OF_WORKLOAD
 from podlaw.manifests.stored_pods import reports_trouble
 from podlaw.manifests.subjects import KINDS, POD
 from podlaw.server.decision_gaps import Gap
@@ -164,7 +165,7 @@ class _Counting:
         """Return what an object creates. It is skipped if its owner is a custom workload that the audit counts."""
         owners = None if kind in KINDS else at(value, ("metadata", "ownerReferences"))
         if isinstance(owners, list) and any(text_at(owner, "uid") in self._answers.custom_owners for owner in owners):
-            return [Left(f"{kind} of a workload")]
+            return [Left(kind + OF_WORKLOAD)]
         return found(value, kind, self._answers.kinds)
 
     def _warn(self, name: str, place: str, text: str) -> None:

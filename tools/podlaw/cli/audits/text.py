@@ -13,6 +13,7 @@ from podlaw.cli.output.style import Style
 from podlaw.fleet.counting import Fact, LimitTitle, ObjectTitle, ReportedText, Tally
 from podlaw.fleet.summary import FIELDS, Finding, facts, findings, is_complete, number, pod_count, reserved
 from podlaw.manifests.names import counted
+from podlaw.manifests.skipped import describe_skipped
 
 _MAX_REJECTIONS: Final = 10
 _MAX_LISTED: Final = 5
@@ -82,7 +83,7 @@ def summary(tally: Tally, style: Style, units: Units, sides: int) -> Iterator[st
     yield from _node_lines(tally, style)
     yield from _remark_lines(tally, style)
 
-    skipped = [f"{tally[_SKIPPED, reason]:,} {reason}" for (reason,) in facts(tally, _SKIPPED)]
+    skipped = [describe_skipped(tally[_SKIPPED, reason], reason) for (reason,) in facts(tally, _SKIPPED)]
     if skipped:
         yield from style.paragraph(f"Skipped: {', '.join(skipped)}", indent=0, hanging=2)
     yield from style.paragraph(" ".join(notes(tally)), indent=0, hanging=2)
@@ -105,7 +106,7 @@ def _no_rejection_heading(tally: Tally, title: str, style: Style) -> str:
         sign = _EXCLAMATION_MARK
     else:
         sign = _TICK
-    return style.heading(sign, title if number(tally, "answered") else "No Pod or claim was checked")
+    return style.heading(sign, title if number(tally, "answered") else "No Pod or PVC was checked")
 
 
 def _remark_lines(tally: Tally, style: Style) -> Iterator[str]:
@@ -147,7 +148,7 @@ def groups(tally: Tally, sides: int) -> Iterator[tuple[str, str, list[Finding]]]
 
     if on_trial := findings(tally, _HOUSE_WARNING):
         count = pod_count(on_trial)
-        subject = "1 Pod or claim gets" if count == 1 else f"{count:,} Pods and claims get"
+        subject = "1 Pod or PVC gets" if count == 1 else f"{count:,} Pods and PVCs get"
         yield _HOUSE_WARNING, f"{subject} warnings of house rules, such as those on trial", on_trial
 
     if warned := findings(tally, _NAMESPACE_WARNING):
@@ -156,16 +157,16 @@ def groups(tally: Tally, sides: int) -> Iterator[tuple[str, str, list[Finding]]]
 
 
 def _group_title(group: list[Finding], predicate: str) -> str:
-    """Return a title such as "3 Pods and claims would be different"."""
+    """Return a title such as "3 Pods and PVCs would be different"."""
     count = pod_count(group)
     if any(isinstance(finding.workload, ObjectTitle | LimitTitle) for finding in group):
         subject = counted(count, "object")
     elif count == 0:
-        subject = "No Pods or claims"
+        subject = "No Pods or PVCs"
     elif count == 1:
-        subject = "1 Pod or claim"
+        subject = "1 Pod or PVC"
     else:
-        subject = f"{count:,} Pods and claims"
+        subject = f"{count:,} Pods and PVCs"
 
     if count == 1:
         return f"{subject} {predicate.format(are='is', they_were='it were')}"

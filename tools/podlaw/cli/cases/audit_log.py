@@ -63,7 +63,7 @@ def _write_summary(recorded: int, recorder: AuditCases, policy: Policy) -> None:
 
     skipped = recorder.skipped.total()
     total = counted(recorded + skipped, "request")
-    sys.stderr.write(f"{total} for Pods and claims: {recorded} recorded, {skipped} not rebuilt\n")
+    sys.stderr.write(f"{total} for Pods and PVCs: {recorded} recorded, {skipped} not rebuilt\n")
     for reason, count in recorder.skipped.most_common():
         sys.stderr.write(f"{count:>6}  {printable(reason)}\n")
 

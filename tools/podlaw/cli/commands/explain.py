@@ -214,7 +214,7 @@ def _quota_room_lines(answer: Answer) -> Lines:
     """Yield how many such objects fit into each ResourceQuota."""
     if answer.verdict is None or "quotaRoom" not in answer.verdict.conclusions.more:
         return
-    noun = "such Pod" if answer.subject.kind == POD else "such claim"
+    noun = "such Pod" if answer.subject.kind == POD else "such PVC"
     for quota, room in sorted(answer.verdict.conclusions.more["quotaRoom"].entries.items()):
         yield 0, f"{quota} allows {counted(int(room), noun)}"
 
