@@ -80,6 +80,7 @@ class _Search:
         rounds = (
             self._propose_simple_requests(seeds),
             chain(*seeds_of_other_minors, self._vary_minor()),
+            _interleave(self._vary_one_value, self._select_at_bounds(chain(*seeds_of_other_minors))),
             _interleave(self._vary_two_values, chain(self._promising, seeds)),
         )
         for requests in rounds:
@@ -173,6 +174,12 @@ class _Search:
         for minor in self._new.minors[1:]:
             for request in self._promising.copy():  # the list can grow meanwhile
                 yield replace(request, kubernetes=minor)
+
+    def _select_at_bounds(self, seeds: Iterable[Request]) -> list[Request]:
+        """Return the seeds of the versions at which a branch begins or ends. The default version may never take it."""
+        cases = [case for source in self._boundaries.sources for case in source.rule.cases]
+        bounds = {minor for case in cases for minor in (case.since, case.until)}
+        return [seed for seed in seeds if seed.kubernetes in bounds]
 
     def _vary_one_value(self, seed: Request) -> Iterator[Request]:
         for steps, values in self._boundaries.slots(seed):

@@ -15,6 +15,7 @@ from podlaw.authoring.examples import (
     needs_later_version,
     same_messages,
 )
+from podlaw.authoring.failure_text import describe_rejections, list_messages, quote_all
 from podlaw.authoring.new_versions import advise_closing, advise_range, describe_hole, find_last_passing
 from podlaw.authoring.unknown_names import unknown_conclusion, unknown_inputs, unknown_place
 from podlaw.conformance.earlier_warnings import worded_as_expected
@@ -174,7 +175,10 @@ def _run_case(policy: Policy, kinds: Kinds, case: Mapping[str, Any], given: Keys
         verdict = _evaluate(policy, case, inputs, minor)
     except (RequestError, EvaluationFault, UnsupportedRequest) as error:
         return f"cannot be evaluated: {error}"
-    return "; ".join(_compare_verdict(fact_schema, verdict, case["expect"]))
+    failures = list(_compare_verdict(fact_schema, verdict, case["expect"]))
+    if failures and verdict.refusals:
+        failures.append(describe_rejections(verdict.refusals))
+    return "; ".join(failures)
 
 
 def _evaluate(policy: Policy, case: Mapping[str, Any], inputs: Mapping[str, Any], minor: str) -> Verdict:
@@ -198,12 +202,15 @@ def _compare_verdict(fact_schema: FactSchema, verdict: Verdict, expected: Mappin
         if name in expected and actual != expected[name]:
             yield f"{name} is {actual!r}, not {expected[name]!r}"
 
-    denials = [refusal.message for refusal in verdict.refusals]
+    denials = expected.get("denies")
+    if denials is not None and not same_messages(denials, list_messages(verdict.refusals, denials)):
+        expectation = f"should deny {quote_all(denials)}"
+        yield expectation if verdict.refusals else f"{expectation}, but denied nothing"
+
     warnings = [warning.summary for warning in verdict.warnings if warning.name != ASSUMED.finding]
     warnings = worded_as_expected(warnings, expected.get("warns", ()))
-    for name, messages in (("denies", denials), ("warns", warnings)):
-        if name in expected and not same_messages(expected[name], messages):
-            yield f"{name} {messages}, not {expected[name]}"
+    if "warns" in expected and not same_messages(expected["warns"], warnings):
+        yield f"warns {warnings}, not {expected['warns']}"
 
     for place, amount in expected.get("values", {}).items():
         value = found_at(fact_schema, verdict, place)

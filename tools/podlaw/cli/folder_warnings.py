@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
 from podlaw.cli.output.text import write_errors
-from podlaw.cli.rules_folder import NoRulesError, rules_folder
+from podlaw.cli.rules_folder import NoRulesError, named_folders, rules_folder
 from podlaw.engine import PolicyError, Problem
 from podlaw.engine.inventory import unparsed_files
 from podlaw.engine.shipped_record import is_untouched
@@ -21,9 +21,12 @@ _UNSUPPLIED: Final = "rules find it empty, so their answers may be wrong"
 
 def warn_of_folders(options: argparse.Namespace) -> bool:
     """Write the warnings about the rules folders of a command; return whether a file may have lost rules."""
+    if getattr(options, "server", None) or "log_level" in options:  # a server warns in its own log
+        return False
+
     unparsed: set[Problem] = set()
     other_warnings: list[str] = []
-    for option in _named_folders(options):
+    for option in named_folders(options):
         with suppress(NoRulesError, PolicyError):  # the command reports these
             folder = rules_folder(option)
             if folder == shipped_folder() and is_untouched(folder):
@@ -73,16 +76,3 @@ def _change_warnings(loaded: "LoadedFolder", *, is_check: bool) -> list[str]:
     if not is_check:
         warnings += map(str, rules.partial_edits())
     return [*warnings, *map(str, rules.disabling_replacements())]
-
-
-def _named_folders(options: argparse.Namespace) -> list[Path | None]:
-    """Return the rules folders to warn about; None stands for the default folder."""
-    if "old" in options:  # `rules diff`
-        return [options.old, options.new]
-    if "rules" not in options or getattr(options, "server", None):  # the command uses no local rules
-        return []
-    if "log_level" in options:  # a server warns in its log
-        return []
-
-    folders = getattr(options, "folder", None) or options.rules or None
-    return list(folders) if isinstance(folders, list) else [folders]

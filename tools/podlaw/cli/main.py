@@ -14,7 +14,7 @@ from pathlib import Path
 from podlaw.cli.arguments import parse
 from podlaw.cli.folder_warnings import warn_of_folders
 from podlaw.cli.output.text import printable_lines, write_errors
-from podlaw.cli.rules_folder import NoRulesError, rules_folder
+from podlaw.cli.rules_folder import NoRulesError, named_folders, rules_folder
 from podlaw.engine import PolicyError, RequestError
 from podlaw.engine.load_once import loading_once
 from podlaw.manifests.names import counted
@@ -76,7 +76,8 @@ def _stop_writing() -> None:
 
 def _rule_paths(options: argparse.Namespace) -> list[Path]:
     """Return the paths of the rules and tests that a command uses."""
-    if "old" in options:  # `rules diff`
-        return [options.old, options.new]
-    tests: list[Path] = getattr(options, "tests", None) or []
-    return [*tests, rules_folder(getattr(options, "folder", None) or options.rules)]
+    paths: list[Path] = list(getattr(options, "tests", None) or [])
+    for option in named_folders(options):
+        with contextlib.suppress(NoRulesError):  # the problems are in the other folder
+            paths.append(rules_folder(option))
+    return paths

@@ -4,7 +4,7 @@ import argparse
 from dataclasses import replace
 from typing import Any
 
-from podlaw.cli.rules_folder import rules_folder
+from podlaw.cli.rules_folder import folder_in_force
 from podlaw.engine import Policy
 from podlaw.manifests.kinds import load_kinds
 from podlaw.manifests.settings_error import SettingsError
@@ -18,9 +18,7 @@ def settings_for(options: argparse.Namespace) -> Settings:
     if values.get("changed_files") and not values.get("changed"):
         raise SettingsError(f"{values['changed_files'][0]}: name files with -f, or add --changed")
 
-    # `rules diff` calls its folder `new`. Of several folders, the last one counts.
-    rules_option = values.get("rules") or values.get("new")
-    rules = rules_folder(rules_option[-1] if isinstance(rules_option, list) else rules_option)
+    rules = folder_in_force(options)
     warnings = settings.warnings
     if settings.ignored and not values.get("server"):
         from podlaw.cli.ignored_names import unknown_names
