@@ -6,6 +6,7 @@ Problems go to the reader. Expressions are checked later, by ``checker/``, once 
 from collections.abc import Collection, Iterable
 
 from podlaw.engine.errors import Place
+from podlaw.engine.loading.node_denials import CANNOT_REJECT, WRITE_WARN, denies, is_about_node
 from podlaw.engine.loading.parsed_files import ParsedFile
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.facts import FactSchema
@@ -70,7 +71,7 @@ def check_stages(reader: Reader, policy: PolicyFile, rule_sets: dict[str, RuleSe
     seen: set[str] = set()
     for stage in policy.stages:
         if not stage.code:
-            _check_nothing_denies(reader, stage, rule_sets)
+            _check_nothing_denies(reader, policy, stage, rule_sets)
         if stage.of:
             _check_known(reader, stage.place, "input", [stage.of], fact_schema.inputs)
 
@@ -81,19 +82,20 @@ def check_stages(reader: Reader, policy: PolicyFile, rule_sets: dict[str, RuleSe
             seen.add(name)
 
 
-def _check_nothing_denies(reader: Reader, stage: Stage, rule_sets: dict[str, RuleSet]) -> None:
+def _check_nothing_denies(reader: Reader, policy: PolicyFile, stage: Stage, rule_sets: dict[str, RuleSet]) -> None:
     for name in stage.rule_sets:
-        if name not in rule_sets or not _denies(rule_sets[name]):
+        denying = list(filter(denies, rule_sets[name].rules)) if name in rule_sets else []
+        about_nodes = [rule for rule in denying if is_about_node(rule, policy, rule_sets.values())]
+        for rule in about_nodes:  # a `code` would not help these
+            reader.problem(rule.place, CANNOT_REJECT, WRITE_WARN)
+        if len(about_nodes) == len(denying):
             continue
+
         place = stage.place
         if stage.named_at[name].file != place.file:  # point to the author's file, not into the extended policy
             place = stage.named_at[name]
         message = f"rules of stage `{stage.name}` deny, but it lacks `code`"
         reader.problem(place, message, "put them into a stage with an HTTP code, such as `code: 403`")
-
-
-def _denies(rule_set: RuleSet) -> bool:
-    return any(case.effect.kind == "deny" for rule in rule_set.rules for case in rule.cases)
 
 
 def check_all_run(

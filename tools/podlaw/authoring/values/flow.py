@@ -24,7 +24,7 @@ from podlaw.engine.syntax.effects import Conclude, Deny, Fill
 from podlaw.engine.syntax.expression_tree import expressions
 from podlaw.engine.syntax.facts import ValueSet
 from podlaw.engine.syntax.tables import Table
-from podlaw.engine.syntax.types import QUANTITIES, QUANTITY, TEXT, Type
+from podlaw.engine.syntax.types import EXACT, INT64, QUANTITIES, QUANTITY, TEXT, Type
 from podlaw.engine.syntax.yaml_nodes import Mapping as Keys
 from podlaw.engine.syntax.yaml_nodes import Node, Sequence, Text
 from podlaw.engine.values.quantity import Quantity, QuantityError, parse
@@ -33,6 +33,8 @@ _SAME_TEXTS = frozenset(("sorted", "distinct", "item", "before"))
 """The functions that return texts of their first argument."""
 _BY_RESOURCES = frozenset(("only", "without"))
 """The functions whose second argument names resources."""
+_SMALLEST_PREFIX = 1000
+"""Dividing by this or more may convert an amount to another unit, such as bytes to kilobytes."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -63,6 +65,8 @@ class WrittenAmount:
     """The texts that select it: the keys of its row, or "cpu" in ``if resource = "cpu" then 2``."""
     unless: tuple[str, ...] = ()
     """The texts that select another branch."""
+    type: Type = QUANTITY
+    """The type that it has in its expression. A number without a unit can also be an int64 or an exact."""
 
 
 class Cells(NamedTuple):
@@ -186,6 +190,8 @@ class Flow(TermWalker[FlowValue]):
 
     def folded(self, term: Term, parts: list[FlowValue]) -> FlowValue:
         """Return the value of ``sum of``, ``list of`` and the like: that of their elements."""
+        if term.data == "count":
+            return FlowValue()
         if term.data != "map":
             return parts[0]
         if term.type == QUANTITIES:
@@ -217,8 +223,12 @@ class Flow(TermWalker[FlowValue]):
     # TermWalker calls the following methods by the operation of a term.
 
     def _constant(self, term: Term, _: Known) -> FlowValue:
+        if term.tree.form == "number" and term.type in (QUANTITY, INT64, EXACT):
+            amounts = _parse_amounts([WrittenText(term.tree.word, term.tree.place)])
+            return FlowValue(amounts=tuple(replace(amount, type=term.type) for amount in amounts))
         if term.type == QUANTITY and term.data is not None:
-            return FlowValue(amounts=(WrittenAmount(term.data, term.data.text, term.tree.place),))
+            written = term.tree.word if term.tree.form == "quantity" else term.data.text
+            return FlowValue(amounts=(WrittenAmount(term.data, written, term.tree.place),))
         if term.type == TEXT and term.data:
             return FlowValue(texts=(WrittenText(term.data, term.tree.place),))
         return FlowValue()
@@ -295,6 +305,8 @@ class Flow(TermWalker[FlowValue]):
         if term.data in ("+", "-"):
             self.uses.same_unit.append((left, right))
             return _merge([left, right])
+        if term.data == "/" and not any(divisor.amount.exact < _SMALLEST_PREFIX for divisor in right.amounts):
+            return FlowValue()
         if term.type == QUANTITY:  # a multiple or a fraction keeps its unit
             return FlowValue(unit=left.unit, resource=left.resource)
         return FlowValue()
@@ -323,7 +335,7 @@ class Flow(TermWalker[FlowValue]):
         if unit_rule == "both":  # both arguments and the result have one unit
             self.uses.same_unit.append((arguments[0], arguments[1]))
             return _merge(arguments)
-        if unit_rule == "same" or function in _SAME_TEXTS:
+        if unit_rule in ("same", "whole") or function in _SAME_TEXTS:
             return arguments[0]
         return FlowValue()
 

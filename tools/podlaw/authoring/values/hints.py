@@ -21,9 +21,16 @@ from podlaw.engine.syntax.expression_tree import Tree, expressions
 from podlaw.engine.syntax.facts import ValueSet
 from podlaw.engine.syntax.minors import distinct
 from podlaw.engine.syntax.reader import nearest
+from podlaw.engine.syntax.types import EXACT, INT64
 
 _BRACED: Final = re.compile(r"\{\s*([A-Za-z]\w*(?:\.\w+|\[[^]{}]*\])*)\s*\}")
 """A name or a path in braces, which is what remains of `{{...}}` in a parsed message."""
+_BARE_NUMBER: Final = re.compile(r"[0-9.]+")
+_FEWEST_BYTES: Final = 2
+_MOST_BYTES: Final = 1023
+"""A number of bytes in this range probably lacks its unit. 0 and 1 only ask whether there is an amount at all."""
+_CONVERSIONS: Final = {INT64: "value({})", EXACT: "amount({})"}
+"""How to write a quantity where another type is needed."""
 
 
 def value_hints(tree: PolicyTree) -> set[Problem]:
@@ -170,6 +177,20 @@ def _check_units(uses: Uses, sets: ValueSets, tree: PolicyTree) -> Iterator[Prob
             if units and not any(is_sensible(schema, unit, literal.amount) for unit in units):
                 message = f"hint: `{literal.written}` makes no sense as a number of {' or '.join(units)}"
                 yield literal.place.problem(message, schema.units[units[0]], written=literal.written)
+            elif units == ["bytes"] and _lacks_unit(literal):
+                yield _advise_unit(literal)
+
+
+def _lacks_unit(literal: WrittenAmount) -> bool:
+    return bool(_BARE_NUMBER.fullmatch(literal.written)) and _FEWEST_BYTES <= literal.amount.exact <= _MOST_BYTES
+
+
+def _advise_unit(literal: WrittenAmount) -> Problem:
+    number = literal.written
+    conversion = _CONVERSIONS.get(literal.type, "{}")
+    choices = " or ".join(f"`{conversion.format(number + suffix)}`" for suffix in ("Mi", "Gi"))
+    message = f"hint: `{number}` has no unit, so it means {number} bytes"
+    return literal.place.problem(message, f"add the unit, as in {choices}", written=number)
 
 
 def _infer_units(literal: WrittenAmount, measured: FlowValue, sets: ValueSets) -> list[str]:

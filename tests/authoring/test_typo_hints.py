@@ -1,0 +1,104 @@
+"""``rules check`` points out misspelt paths, bytes without a unit, and texts without quotes."""
+
+import json
+
+import pytest
+import yaml
+
+from podlaw.authoring.api_fields import fields_of
+from podlaw.cli.commands.check import hints_about
+from podlaw.engine import Policy
+from tests.engine.annotated_policy import MANIFEST
+from tests.language.small import load
+from tests.places import RULES
+from tests.rule_folders import write
+
+FACTS = """
+units:
+  bytes: {about: Bytes., of: [memory, storage]}
+  cpus: {about: CPUs., of: [cpu]}
+inputs:
+  pod: {type: Pod, about: The Pod.}
+kinds:
+  Container:
+    about: A container.
+    fields:
+      mine: {type: text, path: IN_CONTAINER, about: Mine.}
+  Pod:
+    about: A Pod.
+    fields:
+      namespace: {type: text, path: metadata.namespace, about: Its namespace.}
+      limits: {type: quantities, path: spec.resources.limits, about: Its limits.}
+      containers: {type: list of Container, path: spec.containers, about: Its containers.}
+      mine: {type: text, path: IN_POD, about: Mine.}
+"""
+MEMORY = '(pod.limits["memory"] otherwise 0)'
+
+
+def policy_with(folder, when='pod.mine = "a"', in_pod="spec.hostname", in_container="image"):
+    facts = FACTS.replace("IN_POD", in_pod).replace("IN_CONTAINER", in_container)
+    return load(folder, facts, f"rules: [{json.dumps({'name': 'a', 'when': when, 'deny': 'wrong'})}]")
+
+
+@pytest.mark.parametrize(
+    ("path", "advice"),
+    [
+        ({"in_pod": "spec.serviceAcountName"}, ["did you mean `serviceAccountName`?"]),
+        ({"in_pod": "spec.hostPid"}, ["did you mean `hostPID`?"]),
+        ({"in_pod": "spce.hostname"}, ["did you mean `spec`?"]),
+        ({"in_pod": "[metadata, annotatoins, example.com/team]"}, ["did you mean `annotations`?"]),
+        ({"in_container": "imagePullPolicey"}, ["did you mean `imagePullPolicy`?"]),
+        ({"in_container": "securityContext.priviliged"}, ["did you mean `privileged`?"]),
+        ({"in_pod": "spec.serviceAccountName"}, []),
+        ({"in_pod": "spec.fieldOfALaterVersion"}, []),
+        ({"in_pod": "metadata.labels.names"}, []),
+        ({"in_pod": "status.hostIP"}, []),
+    ],
+)
+def test_a_misspelt_path(tmp_path, path, advice):
+    assert [hint.hint for hint in hints_about(policy_with(tmp_path, **path))] == advice
+
+
+@pytest.mark.long
+def test_a_path_is_reported_where_the_folder_declares_it(tmp_path):
+    facts = "facts: 1\nkinds:\n  Pod:\n    fields:\n      name: {type: text, path: spec.hostnme, about: Its host.}\n"
+    in_template = facts.replace("Pod", "Template").replace("spec.", "object.spec.")
+    files = {
+        "policy.yaml": MANIFEST,
+        "facts.yaml": facts,
+        "node/facts.yaml": facts,
+        "namespace/facts.yaml": in_template,
+    }
+    hints = hints_about(Policy.load(write(tmp_path / "house", files)))
+    assert [(hint.file, hint.line, hint.column) for hint in hints] == [
+        ("house/facts.yaml", 5, 37),
+        ("house/namespace/facts.yaml", 5, 44),
+        ("house/node/facts.yaml", 5, 37),
+    ]
+
+
+def test_the_hints_know_the_container_fields_that_the_rules_know():
+    definitions = yaml.safe_load((RULES / "warnings/fields.yaml").read_text())["define"]
+    assert set(fields_of("Container")) == set(json.loads(definitions["containerFields"]["is"]))
+
+
+@pytest.mark.parametrize(
+    ("condition", "advice"),
+    [
+        (f"{MEMORY} > 2", ["add the unit, as in `2Mi` or `2Gi`"]),
+        (f"1000 < {MEMORY}", ["add the unit, as in `1000Mi` or `1000Gi`"]),
+        ('(pod.limits["storage"] otherwise 0) >= 1023', ["add the unit, as in `1023Mi` or `1023Gi`"]),
+        (f"value({MEMORY}) > 10", ["add the unit, as in `value(10Mi)` or `value(10Gi)`"]),
+        (f"amount({MEMORY}) > 10", ["add the unit, as in `amount(10Mi)` or `amount(10Gi)`"]),
+        (f"value({MEMORY}) > value(10Gi)", []),
+        (f"{MEMORY} > 1", []),
+        (f"{MEMORY} > 1024", []),
+        (f"{MEMORY} > 0.5Ki", []),
+        (f"{MEMORY} * 2 > 1Gi", []),
+        (f"{MEMORY} / 1048576 > 10", []),
+        (f"value({MEMORY}) > 10 * 1024", []),
+        ('(pod.limits["cpu"] otherwise 0) > 10', []),
+    ],
+)
+def test_bytes_without_a_unit(tmp_path, condition, advice):
+    assert [hint.hint for hint in hints_about(policy_with(tmp_path, condition))] == advice

@@ -1,0 +1,18 @@
+"""The hints about paths, units and nodes stay quiet on the examples and on the folders of earlier releases."""
+
+import pytest
+
+from podlaw.authoring.node_hints import node_hints
+from podlaw.authoring.path_hints import path_hints
+from podlaw.authoring.values.hints import value_hints
+from podlaw.engine import Policy
+from tests.places import ROOT
+
+MANIFESTS = sorted([*ROOT.glob("examples/*/policy.yaml"), *ROOT.glob("tests/released/*/**/policy.yaml")])
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("folder", [str(manifest.parent.relative_to(ROOT)) for manifest in MANIFESTS])
+def test_a_sound_folder_gets_no_hint(folder):
+    policy = Policy.load(ROOT / folder)
+    assert [*path_hints(policy), *node_hints(policy), *value_hints(policy.rules.tree)] == []

@@ -1,0 +1,124 @@
+"""Hints about a folder's rules for nodes: denials that only warn, invalid thresholds, and outdated storage advice."""
+
+from collections.abc import Iterator, Sequence
+from typing import Final
+
+from podlaw.engine import EvaluationFault, Policy, Problem, Request, RequestError
+from podlaw.engine.copies.comparison import CopiedPart, find_used_words, list_copied_parts
+from podlaw.engine.copies.fingerprints import Part
+from podlaw.engine.errors import Place, UnsupportedRequest
+from podlaw.engine.loading.digest_format import published_digest
+from podlaw.engine.loading.node_denials import CANNOT_REJECT, WRITE_WARN, denies, is_about_node
+from podlaw.engine.loading.policy_tree import PolicyTree
+from podlaw.engine.syntax.rule_tree import Rule, RuleSet
+from podlaw.engine.syntax.yaml_nodes import Text
+
+_NODE: Final = "node"
+_SETTINGS: Final = "eviction-settings"
+_STORAGE: Final = "local-storage"
+_STORAGE_RULE: Final = "local-storage/over-its-own-limits"
+_REPORT: Final = "local-storage-report"
+
+
+def node_hints(policy: Policy) -> Iterator[Problem]:
+    """Yield the hints of this module for a policy without errors."""
+    tree = policy.rules.tree
+    yield from _check_denials(tree)
+    if _NODE in tree.parts and not tree.parts[_NODE].shipped_digest:  # with that digest, no folder touches them
+        yield from _check_denials(tree.parts[_NODE])
+        yield from _check_default_thresholds(policy)
+        yield from _check_storage_report(policy)
+
+
+def _check_denials(tree: PolicyTree) -> Iterator[Problem]:
+    for rule_set in tree.own_rule_sets:
+        for rule in filter(tree.is_house, tree.own_rules(rule_set)):
+            if denies(rule) and is_about_node(rule, tree.policy, tree.visible_rule_sets):
+                yield rule.place.problem(f"hint: {CANNOT_REJECT}", WRITE_WARN)
+
+
+def _find_own_copies(tree: PolicyTree, name: str) -> list[RuleSet]:
+    """Return the folder's own files of a built-in rule set about nodes, as they were written."""
+    rule_sets = tree.written if tree.extends else tree.parts[_NODE].rule_sets.values()
+    return [rule_set for rule_set in rule_sets if rule_set.name == name and tree.is_own(rule_set.place.file)]
+
+
+def _check_default_thresholds(policy: Policy) -> Iterator[Problem]:
+    """Yield a hint for each default threshold with which no kubelet would start."""
+    copies = _find_own_copies(policy.rules.tree, _SETTINGS)
+    cells = [cell for copy in copies for table in copy.tables if table.name == "defaultHard" for cell in table.cells()]
+    for keys, cell in cells:
+        if not keys or not isinstance(cell, Text):
+            continue
+        signal = keys[0]
+        if not _is_rejected(policy, signal.value, cell.value):
+            continue
+        if _is_rejected(policy, signal.value, "1%"):  # no threshold is valid for it
+            message = f"hint: the kubelet has no signal `{signal.value}`, so evictions will be unknown"
+            advice = "write a signal such as `memory.available` or `nodefs.available`"
+            yield signal.place.problem(message, advice, written=signal.value)
+        else:
+            message = f"hint: the kubelet rejects the threshold `{cell.value}`, so evictions will be unknown"
+            advice = "write a positive quantity such as `500Mi`, or a percentage such as `10%`"
+            yield cell.place.problem(message, advice, written=cell.value)
+
+
+def _is_rejected(policy: Policy, signal: str, threshold: str) -> bool:
+    """Ask the rules whether the kubelet rejects a hard threshold in its configuration."""
+    request = Request({"kubeletConfig": {"evictionHard": {signal: threshold}}}, question="thresholds")
+    try:
+        return bool(policy.parts[_NODE].evaluate(request).conclusions.get("configError"))
+    except RequestError as error:
+        return any(signal in violation.field for violation in error.violations)
+    except (EvaluationFault, UnsupportedRequest):  # the examples report these
+        return False
+
+
+def _check_storage_report(policy: Policy) -> Iterator[Problem]:
+    """Yield a hint if a folder changes when storage limits evict a Pod, but not the report that repeats the checks."""
+    tree = policy.rules.tree
+    places = _find_storage_edits(tree) if tree.extends else _find_storage_edits_in_full_copy(policy)
+    for place in places:
+        message = "hint: the advice in `storage.checks` does not follow edited conditions for eviction"
+        yield place.problem(message, "see `Storage advice after an edit` in docs/change-a-rule.md")
+
+
+def _find_storage_edits(tree: PolicyTree) -> Iterator[Place]:
+    copies = _find_own_copies(tree, _STORAGE)
+    removals = [off for off in tree.switched_off if off.name == _STORAGE_RULE and not off.originals]
+    if not copies and not removals:
+        return
+    edits = [part for part in list_copied_parts(tree) if part.edited_minors]
+    if any(edit.rule_set.name == _REPORT for edit in edits):
+        return  # the author has adapted the report
+
+    yield from (off.replaced_at for off in removals if off.replaced_at)
+    # An edited definition reaches the report only if the report is in the same folder.
+    reports = _find_own_copies(tree, _REPORT)
+    followed = find_used_words([*copies, *reports], *(report.rules for report in reports))
+    for edit in edits:
+        if edit.rule_set.name == _STORAGE and edit.name not in followed and _may_change_evictions(edit):
+            yield edit.forms[0].place
+
+
+def _may_change_evictions(edit: CopiedPart) -> bool:
+    if not edit.is_rule:
+        return True
+    return edit.name == _STORAGE_RULE and _digest_conditions(edit.forms) != _digest_conditions(edit.originals)
+
+
+def _digest_conditions(forms: Sequence[Part]) -> list[str]:
+    """Return what decides whether a rule takes effect, without its messages."""
+    digests = []
+    for rule in forms:
+        if isinstance(rule, Rule):
+            branches = [(case.when, case.since, case.until, case.effect.kind) for case in rule.cases]
+            digests.append(published_digest(rule.since, rule.until, rule.bindings, rule.lets, rule.when, branches))
+    return digests
+
+
+def _find_storage_edits_in_full_copy(policy: Policy) -> Iterator[Place]:
+    """Yield the whole rule set if it is edited: there is no original to tell which part was."""
+    changed = policy.rules.simulations
+    if _STORAGE in changed and _REPORT not in changed:
+        yield from (copy.place for copy in _find_own_copies(policy.rules.tree, _STORAGE))
