@@ -12,6 +12,7 @@ rule's pass, and looks roughly like this::
 
 from collections import Counter
 from collections.abc import Callable, Collection
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from typing import Any, NamedTuple
 
@@ -27,6 +28,7 @@ from podlaw.engine.runtime.effects import Effects
 from podlaw.engine.runtime.passes import CompiledPass, CompiledPolicy, Unknowns
 from podlaw.engine.syntax.expression_tree import expressions
 from podlaw.engine.syntax.outline import Question
+from podlaw.engine.values.unreadable import UnreadableField
 
 OBSERVER = "watch"
 """The name of the observer in the generated functions."""
@@ -123,7 +125,8 @@ class ObservedPass(CompiledPass):
         """Call the observers, then run the pass."""
         effects.environment.begin_pass()
         for observe in self.observers:
-            observe(effects.environment)
+            with suppress(UnreadableField):  # the pass itself reports that
+                observe(effects.environment)
         super().run(effects)
 
 

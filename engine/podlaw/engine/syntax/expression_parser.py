@@ -61,8 +61,13 @@ MACROS = {
     "map": "list of {condition} for {item} in {list}",
 }
 """What the macros of CEL are called here."""
-_PIECE = re.compile(r"(?P<literal>(?:[^{}]|\{\{|\}\}?)++)|\{(?P<value>[^}]*+)(?P<end>\}?)")
+_QUOTED = r""" "(?:[^"\\]|\\.)*+" | '[^']*+' """
+_PIECE = re.compile(
+    r"(?P<literal>(?:[^{}]|\{\{|\}\}?)++) | \{(?P<value>(?:" + _QUOTED + r"|[^}])*+)(?P<end>\}?)", re.VERBOSE
+)
 """A piece of a message: literal text, or a value in braces."""
+_BEFORE_FORMAT = re.compile(rf"(?:{_QUOTED}|(?!\ as\ (?!running)).)*+", re.VERBOSE | re.DOTALL)
+"""The expression of such a value: all up to an `as` that is neither within quotes nor part of a loop."""
 
 
 def parse(source: Text) -> Tree:
@@ -105,7 +110,8 @@ def message_parts(source: Text, text: str, offset: int) -> tuple[Tree, ...]:
             continue
 
         brace_at = offset + piece.start()
-        expression, _, format_ = piece["value"].partition(" as ")
+        expression = _BEFORE_FORMAT.findall(piece["value"])[0]
+        format_ = piece["value"].removeprefix(expression).removeprefix(" as ")
         if not expression.strip():
             hint = "write `{{}}` for braces of the message"
             raise ExpressionError(source.at(brace_at).problem("`{}` holds no value", hint, written="{}"))

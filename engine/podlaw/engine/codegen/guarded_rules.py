@@ -1,0 +1,50 @@
+"""Generates the loops and conditions of a rule as separate functions; ``runtime/undecided_rules.py`` says why.
+
+Each function takes the environment and the facts of a row, ``t0``. In its code, ``a and b`` is false if either part is,
+even if the other one cannot be read.
+"""
+
+from podlaw.engine.checker.checked_rules import CheckedRule
+from podlaw.engine.checker.terms import Term
+from podlaw.engine.codegen.expressions import Code
+from podlaw.engine.codegen.writer import format_call, format_tuple
+
+
+def format_guarded_rule(rule: CheckedRule, number: int, row_maker: str, code: Code) -> str:
+    """Return the code of the ``GuardedRule`` for a rule, given its number in the pass and its ordinary function."""
+    variables = {binding.slot: f"t0[{index}]" for index, binding in enumerate(rule.shape.bindings)}
+    with code.scope(variables, {}):
+        for let in rule.lets:  # a named value is computed only where it is used
+            variables[let.slot] = format_call(*code.function(f"    return {code.of(let.term)}"))
+
+        loops = []
+        for binding in rule.shape.bindings:
+            source = code.of(binding.source)
+            if binding.backwards:
+                source = f"reversed({source})"
+            loops.append(f"(lambda e, t0: {source}, lambda e, t0: {_format_condition(binding.where, code)})")
+        cases = [f"({case.number}, lambda e, t0: {_format_condition(case.when, code)})" for case in rule.cases]
+
+    is_detail = bool(rule.shape.section)
+    return f"GuardedRule({number}, {row_maker}, {format_tuple(loops)}, {format_tuple(cases)}, {is_detail})"
+
+
+def _format_condition(term: Term | None, code: Code) -> str:
+    if term is None:
+        return "True"
+    if term.operation == "not":
+        return f"(not {_format_condition(term.parts[0], code)})"
+    if term.operation in ("and", "or"):
+        negation = "not " if term.operation == "and" else ""  # all parts hold if none fails
+        tests = format_tuple(f"lambda: {negation}{_format_condition(part, code)}" for part in term.parts)
+        return f"({negation}holds_for_any({tests}, operator.call))"
+
+    is_quantified = term.operation == "quantifier" and term.data in ("any", "every", "no")
+    if not is_quantified or any(loop.running for loop in term.loops):
+        return code.of(term)
+    test = _format_condition(term.where, code)
+    if term.data == "every":
+        test = f"not {test}"
+    for loop in reversed(term.loops):
+        test = f"holds_for_any({code.of(loop.source)}, lambda {loop.name}: {test})"
+    return test if term.data == "any" else f"(not {test})"

@@ -1,0 +1,35 @@
+"""Reads the fields that only an author has declared. An error in one stays with its fact, until a rule reads it."""
+
+from collections.abc import Callable
+from typing import Any
+
+from podlaw.engine.errors import FieldViolation
+from podlaw.engine.runtime.facts import FactRecord, Reading
+from podlaw.engine.runtime.field_readers import absent_value, field_reader
+from podlaw.engine.syntax.facts import Field
+
+
+class _OwnReading(Reading):
+    """Words errors without blame, since the declaration may be what is wrong."""
+
+    def wrong(self, place: str, wanted: str, reason: str = "") -> None:
+        self.found[FieldViolation(place, f"is not {wanted}", reason)] = None
+
+
+def read_own_field(record: FactRecord, declared: Field, reading: Reading, read: Callable[[Reading], None]) -> None:
+    """Call ``read``, which sets a field of a fact. After an error, empty the field and mark it as unreadable."""
+    own_reading = _OwnReading(steps=reading.steps)
+    read(own_reading)
+    reading.long += own_reading.long
+    if own_reading.found:
+        setattr(record, record.attributes[declared.name], absent_value(declared))
+        record.mark_unreadable(declared.name, own_reading.violations[0])
+
+
+def has_written_amounts(record: FactRecord, declared: Field, written: Any) -> bool:
+    """Whether a field still has the quantities that were read from its JSON.
+
+    Kubernetes does not respell such a value: the environment variable ``PORT=8000`` must not become ``8k``.
+    """
+    as_read = field_reader(declared, as_given=True)(written, declared.path, record, Reading())
+    return bool(as_read == getattr(record, record.attributes[declared.name]))

@@ -1,0 +1,90 @@
+"""Reports the rules that are undecided because a declared field is unreadable or missing."""
+
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Final
+
+from podlaw.engine.errors import FieldViolation, RequestError
+from podlaw.engine.runtime.effects import Effects, UndecidedCase
+from podlaw.engine.runtime.undecided_rules import SETTING_EFFECTS
+from podlaw.engine.syntax.facts import FactSchema
+from podlaw.engine.syntax.outline import Stage
+from podlaw.engine.values.own_names import unqualified
+from podlaw.engine.verdict import UNDECIDED_RULE, UNREADABLE_FIELD, WARNING, Finding, RuleReference
+
+UNDECIDED: Final = RuleReference("inputs", "", "undecided", 0, "", 0, house=True)
+"""Names the warning about an undecided rule that leaves the outcome as it is."""
+
+_INDEPENDENT_EFFECTS: Final = SETTING_EFFECTS | {"deny", "warn"}
+"""An answer to a question is complete without these effects of a house rule."""
+
+
+def report_undecided(effects: Effects, stages: Mapping[str, Stage], *, is_allowed: bool) -> list[Finding]:
+    """Return a warning for each undecided rule. One that could reject an allowed object makes it "not checked"."""
+    findings: dict[str, Finding] = {}
+    for case in effects.undecided_cases:
+        action = case.action
+        cause = describe_undecided(case, effects.fact_schema)
+        text = f"{cause.field} {cause.description}"
+        rule = replace(UNDECIDED, file=action.reference.file, line=action.reference.line)
+        explanation = {UNREADABLE_FIELD: _name_field(case)}
+
+        if _can_change_decision(case, stages[action.stage], effects.judged):
+            explanation[UNDECIDED_RULE] = action.reference.finding
+            if is_allowed:
+                rule = replace(rule, rule="not checked")
+        elif text in findings:
+            continue  # another case of the rule, which may be the one that rejects
+        findings[text] = Finding(
+            severity=WARNING,
+            summary=text,
+            stage=action.stage,
+            message=text,
+            field="",
+            type="",
+            rule=rule,
+            explanation=explanation,
+            comparisons=(),
+            reported=False,
+            root=effects.judged or case.fact.root,
+        )
+    return list(findings.values())
+
+
+def require_conclusions(effects: Effects) -> None:
+    """Raise :class:`RequestError` if the answer to a question would rest on an undecided rule, such as a ranking."""
+    for case in effects.undecided_cases:
+        is_independent = case.action.reference.house and case.action.kind in _INDEPENDENT_EFFECTS
+        if not is_independent and not case.is_detail:
+            raise RequestError([describe_undecided(case, effects.fact_schema)])
+
+
+def describe_undecided(case: UndecidedCase, schema: FactSchema) -> FieldViolation:
+    """Return the path of the value that a rule could not read, and what to do about it."""
+    fact = case.fact
+    field = schema.kinds[fact.kind].fields[case.field]
+    declaration = f"{_name_field(case)} at {field.place.file}:{field.place.line}"
+    path = f"{fact.root}.{fact.at(field.path or (unqualified(field.name),))}"
+
+    if fact.unreadable and case.field in fact.unreadable:
+        cause = fact.unreadable[case.field]
+        remedy = f"correct the value, or the declaration of {declaration}"
+    elif field.path:
+        cause = FieldViolation(path, "is missing")
+        remedy = f"set it, or declare {declaration} as `optional {field.type}`"
+    else:
+        cause = FieldViolation(path, "is declared without a `path`")
+        remedy = f"add one to {declaration}"
+    return FieldViolation(
+        cause.field, f"{cause.description}, so {case.action.reference.finding} is undecided: {remedy}"
+    )
+
+
+def _can_change_decision(case: UndecidedCase, stage: Stage, judged: str) -> bool:
+    if case.action.kind == "deny":
+        return not judged or stage.of in ("", judged)  # the rejection of another object is only a warning
+    return case.action.kind != "warn" and not case.is_detail
+
+
+def _name_field(case: UndecidedCase) -> str:
+    return f"{unqualified(case.fact.kind)}.{unqualified(case.field)}"

@@ -1,0 +1,114 @@
+"""Runs a rule that uses a field which can be unreadable, and finds the rows for which it is *undecided*.
+
+    for each: {setting: container.settings}
+    when: setting.name = "CACHE_SIZE" and setting.size > 1Gi
+
+Such a rule shares its rows with no other, so the others always run. It is matched as usual, unless it meets a value
+that cannot be read. Then its rows are decided one by one: ``LOG_LEVEL=debug`` fails the first test whatever its size
+is, and only ``CACHE_SIZE=large`` is undecided.
+"""
+
+from collections.abc import Callable, Iterable, Iterator
+from dataclasses import dataclass
+from functools import partial
+from typing import Any, Final
+
+from podlaw.engine.runtime.context import Environment
+from podlaw.engine.runtime.effects import CaseRun, Effects, UndecidedCase
+from podlaw.engine.values.unreadable import UNKNOWN_RESULT, UnreadableField, readable_fact
+
+SETTING_EFFECTS: Final = frozenset(("fill", "copy", "overwrite", "remove"))
+
+_Facts = tuple[Any, ...]
+_Condition = Callable[[Environment, _Facts], bool]
+_Source = Callable[[Environment, _Facts], Iterable[Any]]
+
+
+@dataclass(frozen=True, slots=True)
+class GuardedRule:
+    """A rule with its ``number`` in the pass; ``codegen/guarded_rules.py`` writes its functions."""
+
+    number: int
+    make_rows: Callable[..., None]
+    loops: tuple[tuple[_Source, _Condition], ...]
+    cases: tuple[tuple[int, _Condition], ...]
+    """The number and the condition of each case."""
+    is_detail: bool
+    """Whether the decision can do without the rule."""
+
+    def add_steps(self, environment: Environment, steps_of: Any, agenda: list[Any]) -> None:
+        """Put the steps of the rule on the agenda of its pass, as a generated function for rows does."""
+        steps: list[Any] = []
+        try:
+            self.make_rows(environment, steps_of, steps)
+        except UnreadableField as first_error:
+            steps = []
+            for facts, row_error in self._list_rows(environment, (), None):
+                for case, error in self._find_possible_cases(environment, facts, row_error):
+                    run = steps_of.cases[self.number, case]
+                    cause = error if isinstance(error, UnreadableField) else first_error
+                    apply = partial(self._leave_undecided, cause) if error else getattr(Effects, run.action.kind)
+                    steps.append((self.number, apply, run, facts))
+        agenda += [(order, partial(self._try_effect, apply), run, facts) for order, apply, run, facts in steps]
+
+    def _list_rows(
+        self, environment: Environment, facts: _Facts, error: Exception | None
+    ) -> Iterator[tuple[_Facts, Exception | None]]:
+        """Yield the rows that begin with some facts, each with the reason if it is not certain to be a row."""
+        if len(facts) == len(self.loops):
+            environment.rows_before += 1
+            environment.check_limits(0)
+            yield facts, error
+            return
+
+        source, where = self.loops[len(facts)]
+        try:
+            elements = source(environment, facts)
+        except UNKNOWN_RESULT as unknown:
+            yield facts, error or unknown  # a test of the facts so far may still rule out every element
+            return
+        environment.raise_if_cancelled()
+        for element in elements:
+            may_hold, reason = _test(where, environment, (*facts, element))
+            if may_hold:
+                yield from self._list_rows(environment, (*facts, element), error or reason)
+
+    def _find_possible_cases(
+        self, environment: Environment, facts: _Facts, error: Exception | None
+    ) -> Iterator[tuple[int, Exception | None]]:
+        """Yield the cases that can be the first to hold for a row, each with the reason if that is not certain."""
+        for number, condition in self.cases:
+            may_hold, reason = _test(condition, environment, facts)
+            error = error or reason
+            if may_hold:
+                yield number, error
+                if reason is None:
+                    return
+
+    def _try_effect(self, apply: Callable[..., None], effects: Effects, run: CaseRun, facts: _Facts) -> None:
+        """Apply an effect, unless its message, value or target is unreadable."""
+        try:
+            if apply in (Effects.fill, Effects.remove):
+                target, *_ = run.compute(effects.environment, facts)
+                readable_fact(target, run.action.within or run.action.field, needs_value=False)
+            apply(effects, run, facts)
+        except UnreadableField as error:
+            if apply is not Effects.note_held:  # the check has passed, and only the trace lacks its details
+                self._leave_undecided(error, effects, run, facts)
+
+    def _leave_undecided(self, cause: UnreadableField, effects: Effects, run: CaseRun, facts: _Facts) -> None:
+        action = run.action
+        if action.missing_inputs:  # a doubt matches wherever it could
+            getattr(effects, action.kind)(run, facts)
+        elif action.kind not in SETTING_EFFECTS or action.reference.file not in effects.skipped_files:
+            is_known = any(case.action is action for case in effects.undecided_cases)
+            if not is_known:  # one row is enough to name the cause
+                effects.undecided_cases += (UndecidedCase(action, cause.fact, cause.name, self.is_detail),)
+
+
+def _test(condition: _Condition, environment: Environment, facts: _Facts) -> tuple[bool, Exception | None]:
+    """Return whether a condition may hold, and the reason if that is unknown."""
+    try:
+        return condition(environment, facts), None
+    except UNKNOWN_RESULT as error:
+        return True, error

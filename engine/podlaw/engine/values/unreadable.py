@@ -1,0 +1,47 @@
+"""What generated code calls to read a declared field that may have no usable value."""
+
+from collections.abc import Callable, Iterable
+from typing import Any, Final
+
+
+class UnreadableField(Exception):
+    """A rule reads the field ``name`` of a ``fact``, which is unreadable or missing."""
+
+    def __init__(self, fact: Any, name: str) -> None:
+        super().__init__(f"{fact.kind}.{name} cannot be read")
+        self.fact = fact
+        self.name = name
+
+
+UNKNOWN_RESULT: Final = UnreadableField, IndexError, AttributeError, TypeError
+"""What a test raises if its result is unknown.
+
+The last three come from a test that runs after an unknown one: it may use an element of an unreadable list, or a value
+whose presence the unknown test would have proved.
+"""
+
+
+def readable_fact(fact: Any, name: str, needs_value: bool) -> Any:
+    """Return a fact, provided that rules can use one of its fields.
+
+    :raises UnreadableField: if they cannot.
+    """
+    if fact.unreadable and name in fact.unreadable:
+        raise UnreadableField(fact, name)
+    if needs_value and getattr(fact, fact.attributes[name]) is None:
+        raise UnreadableField(fact, name)
+    return fact
+
+
+def holds_for_any(elements: Iterable[Any], test: Callable[[Any], bool]) -> bool:
+    """Whether a test holds for an element. An unknown result is raised only if no other element decides that."""
+    unknown = None
+    for element in elements:
+        try:
+            if test(element):
+                return True
+        except UNKNOWN_RESULT as error:
+            unknown = unknown or error
+    if unknown:
+        raise unknown
+    return False

@@ -1,0 +1,15 @@
+"""Keeps an object from getting past a house rule by a value that the rule cannot read."""
+
+from podlaw.engine.verdict import UNDECIDED_RULE, UNREADABLE_FIELD
+from podlaw.v1 import policy_pb2 as pb
+
+
+def is_about_unreadable_field(finding: pb.Finding) -> bool:
+    """Whether a finding says that a rule is undecided because of a declared field."""
+    return UNREADABLE_FIELD in finding.explanation.more
+
+
+def find_undecided_checks(verdict: pb.Verdict) -> list[pb.Finding]:
+    """Return the findings about such rules that could change the decision. Rules that only warn are not among them."""
+    findings = filter(is_about_unreadable_field, verdict.findings)
+    return [finding for finding in findings if UNDECIDED_RULE in finding.explanation.more]
