@@ -87,9 +87,8 @@ def test_an_invalid_quantity_rejects_the_object_whatever_its_path(tmp_path, path
 def test_an_invalid_quantity_in_metadata_is_no_rejection_by_kubernetes(tmp_path, section, key):
     """For the API server, annotations and labels are texts, so it admits any of them as it is."""
     field = f"size: {{type: optional quantity, path: [metadata, {section}, {key}], about: A size.}}"
-    facts = FACTS.replace("{type: Thing,", "{type: Thing, refused quantities: only,") + f"      {field}\n"
-    policy = load(tmp_path, "quantity", facts)
-    assert small.conclusions(policy, thing={"metadata": {section: {key: "2G"}}}) == {"matches": 0}
-    with pytest.raises(RequestError) as error:
-        small.conclusions(policy, thing={"metadata": {section: {key: "2GB"}}})
-    assert [violation.field for violation in error.value.violations] == [f"thing.metadata.{section}.{key}"]
+    facts = FACTS.replace("inputs:", "inputs:\n  pod: {type: Thing, refused quantities: only, about: A Pod.}")
+    policy = load(tmp_path, "quantity", facts + f"      {field}\n")
+    verdict = policy.evaluate(Request({"pod": {"metadata": {section: {key: "2GB"}}}}))
+    assert verdict.allowed
+    assert verdict.findings == ()

@@ -17,6 +17,7 @@ from podlaw.authoring.examples import (
 )
 from podlaw.authoring.failure_text import describe_rejections, list_messages, quote_all
 from podlaw.authoring.new_versions import advise_closing, advise_range, describe_hole, find_last_passing
+from podlaw.authoring.undecided import list_undecided_checks
 from podlaw.authoring.unknown_names import unknown_conclusion, unknown_inputs, unknown_place
 from podlaw.conformance.earlier_warnings import worded_as_expected
 from podlaw.engine.errors import EvaluationFault, Place, PolicyError, Problem, RequestError, UnsupportedRequest
@@ -211,6 +212,8 @@ def _compare_verdict(fact_schema: FactSchema, verdict: Verdict, expected: Mappin
     warnings = worded_as_expected(warnings, expected.get("warns", ()))
     if "warns" in expected and not same_messages(expected["warns"], warnings):
         yield f"warns {warnings}, not {expected['warns']}"
+    if "warns" not in expected:
+        yield from list_undecided_checks(verdict)
 
     for place, amount in expected.get("values", {}).items():
         value = found_at(fact_schema, verdict, place)
