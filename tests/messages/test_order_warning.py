@@ -6,6 +6,7 @@ from itertools import permutations
 
 import pytest
 
+from podlaw.answers.ignoring import drop_ignored
 from podlaw.messages.evaluation import evaluate
 from podlaw.messages.response_cache import ResponseCache
 from podlaw.v1 import policy_pb2 as pb
@@ -80,6 +81,8 @@ def test_a_resize_gets_it_too(policy):
     response = evaluate(request(ranges, {"requests": {"cpu": "200m"}}, **resize), policy)
     assert response.outcome == pb.ADMISSION_ADMITTED
     assert names(response) == [ORDER]
+    assert drop_ignored(response.verdict, {"storage/lone-limit"}, is_resize=True).findings
+    assert not drop_ignored(response.verdict, {"order/random"}, is_resize=True).findings
 
 
 @pytest.mark.parametrize(("other_request", "is_warned"), [("400m", True), ("100m", False)])

@@ -87,6 +87,13 @@ def test_the_name_of_a_release_does_not_outweigh_argo(repository, command):
     )
 
 
+def test_a_release_says_nothing_about_another_chart(repository):
+    other = {name.replace("chart/", "other/"): text for name, text in NEEDS_HELM.items()}
+    text = words(repository(NEEDS_HELM | other | {"podlaw.yaml": RELEASE}))
+    assert "✓ chart 1 admitted" in text
+    assert "? other 1 not checked" in text
+
+
 def helm_release(chart="./chart", source="GitRepository", **spec):
     spec["chart"] = {"spec": {"chart": chart, "sourceRef": {"kind": source, "name": "own"}}}
     release = {"apiVersion": "helm.toolkit.fluxcd.io/v2", "kind": "HelmRelease", "metadata": {"name": "web"}}
