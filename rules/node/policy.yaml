@@ -218,7 +218,7 @@ stages:
   internal: true
   about: What all this means for each Pod.
   questions only: true
-  rulesets: [shortages, outlook, missing-usage, usage-thresholds]
+  rulesets: [shortages, outlook, missing-usage, partial-statistics, usage-thresholds]
 - stage: laterCycles
   internal: true
   about: The eviction manager goes on until the pressure ends.
@@ -230,7 +230,7 @@ stages:
   about: A node under pressure keeps new Pods away.
   of: nodePods
   questions only: true
-  rulesets: [readiness, new-pods, closed-nodes]
+  rulesets: [readiness, new-pods, closed-nodes, incomplete-node]
 - stage: kubeletAdmission
   about: The kubelet decides which new Pods it admits.
   rulesets: [kubelet-admission]

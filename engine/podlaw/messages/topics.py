@@ -41,6 +41,8 @@ class FindingTopic(StrEnum):
     """The name of a resource is wrong."""
     LEFTOVERS = "leftovers"
     """Finished Jobs or Pods fill a quota."""
+    NODE_NOTE = "nodeNote"
+    """A doubt about a result on a node. Commands print it next to the fit, and it changes no exit status."""
 
 
 NO_ROOM: Final = (FindingTopic.REPLICAS, FindingTopic.ROOM, FindingTopic.STUCK_UPDATE)
@@ -52,6 +54,16 @@ def topic_of(result: pb.Finding | pb.Check) -> str:
     if TOPIC in result.explanation.more:
         return result.explanation.more[TOPIC]
     return _released_topic(result.rule)
+
+
+def is_node_note(finding: pb.Finding) -> bool:
+    """Whether a warning has the topic :attr:`FindingTopic.NODE_NOTE`."""
+    return topic_of(finding) == FindingTopic.NODE_NOTE
+
+
+def mark_as_node_note(finding: pb.Finding) -> None:
+    """Give that topic to a warning that does not come from a rule."""
+    finding.explanation.more[TOPIC] = FindingTopic.NODE_NOTE.value
 
 
 def is_from_house_rule(value: pb.Value) -> bool:

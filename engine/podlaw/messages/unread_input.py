@@ -9,12 +9,15 @@ from typing import Any, Final
 
 from podlaw.engine import Policy
 from podlaw.engine.runtime.kept import derived
+from podlaw.manifests.json_path import path_text
 from podlaw.manifests.kubelet_files import unread_thresholds
+from podlaw.manifests.node_spelling import find_misspelt_field
 from podlaw.manifests.state import NOT_CHECKED
 from podlaw.messages.misspelt_constraints import misspelt_constraints
 from podlaw.messages.outcome import has_room, is_rejected
 from podlaw.messages.request import admission_inputs, proto_path
 from podlaw.messages.snake_case import UnreadField, snake_case_field, snake_case_on_node
+from podlaw.messages.topics import mark_as_node_note
 from podlaw.v1 import policy_pb2 as pb
 
 NOT_READ: Final = "node-state/not-read"
@@ -36,12 +39,16 @@ def check_objects(inputs: Mapping[str, Any], policy: Policy, response: pb.Evalua
 
 def check_node_state(inputs: Mapping[str, Any], policy: Policy, response: pb.EvaluateResponse) -> None:
     """Warn about fields and eviction thresholds that the rules overlook in the state of the node."""
-    if "nodePods" in inputs and (unread := snake_case_on_node(inputs, policy)):
+    unread = snake_case_on_node(inputs, policy) if "nodePods" in inputs else None
+    if unread:
         _withdraw_assurances(response, unread)
         _warn(response, unread)
     settings = inputs.get("kubeletConfig")
     if settings and (reason := derived(settings, NOT_READ, (), partial(unread_thresholds, settings))):
         _warn(response, UnreadField("kubeletConfig", reason))
+    elif not unread and (misspelt := find_misspelt_field(inputs)):
+        reason = f"is not a field that podlaw reads; correct it if you meant {misspelt.meant}"
+        _warn(response, UnreadField(path_text(misspelt.path), reason), is_note=True)
 
 
 def _withdraw_assurances(response: pb.EvaluateResponse, unread: UnreadField) -> None:
@@ -56,12 +63,14 @@ def _withdraw_assurances(response: pb.EvaluateResponse, unread: UnreadField) -> 
             pod.unknown.add(part="eviction", input=proto_path(unread.path), reason=unread.reason)
 
 
-def _warn(response: pb.EvaluateResponse, unread: UnreadField) -> None:
+def _warn(response: pb.EvaluateResponse, unread: UnreadField, *, is_note: bool = False) -> None:
     field = proto_path(unread.path)
     text = f"{field} {unread.reason}"
     finding = pb.Finding(
         name=NOT_READ, severity=pb.SEVERITY_WARNING, root="node", field=field, summary=text, message=text
     )
+    if is_note:
+        mark_as_node_note(finding)
     if response.HasField("node_report"):
         response.node_report.findings.append(finding)
     if response.verdict.HasField("on_node"):

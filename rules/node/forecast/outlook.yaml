@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: outlook
-version: 0.8.4
+version: 0.8.5
 about: For each Pod, whether the kubelet evicts it now, and its place in each eviction order with the reason.
 
 # Words from other files:
@@ -196,6 +196,8 @@ define:
     is: >-
       if "local-storage" in changedRuleSets then ""
       else if not areLimitsEnforced then "the kubelet does not limit local storage; "
+      else if pod.containersInDoubt is not empty
+      then "the storage limit of container " + join(pod.containersInDoubt, ", ") + " is not checked; "
       else if pod.unmeasuredVolumes is empty or pod.hasAssumedUsage then "it exceeds no limit on local storage; "
       else "it exceeds no limit on local storage (the kubelet skips volumes without statistics: " + skipped + "); "
   whyPressureSparesIt:

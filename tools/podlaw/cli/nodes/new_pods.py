@@ -12,6 +12,7 @@ from podlaw.answers.placing.left_out import describe_left_out
 from podlaw.answers.placing.node_room import TOGETHER
 from podlaw.messages.findings import labelled
 from podlaw.messages.outcome import NOT_CHECKED_ON_NODE, UNUSABLE, remark_on_other_signals, unknown_to_report
+from podlaw.messages.topics import is_node_note
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -42,7 +43,7 @@ def new_pod(answer: Answer, names: InputNames, *, has_assumed_usage: bool = Fals
     unknown = unknown_to_report(pod, has_assumed_usage=has_assumed_usage)
     outcome, status = _outcome(answer, pod, unknown, names)
 
-    remarks = _finding_remarks(answer)
+    remarks = _finding_remarks(answer, pod)
     if doubt := remark_on_other_signals(pod, names.cause):
         remarks.append(doubt)
     if pod.fit.fits == pb.DECISION_YES and (left_out := describe_left_out(answer.subject)):
@@ -58,11 +59,11 @@ def new_pod(answer: Answer, names: InputNames, *, has_assumed_usage: bool = Fals
     return NewPod(answer.label, outcome, status, remarks, pod)
 
 
-def _finding_remarks(answer: Answer) -> list[str]:
+def _finding_remarks(answer: Answer, pod: pb.PodOnNode) -> list[str]:
     """Return the findings that neither the outcome nor the report on the node repeats, each once."""
     remarks = [
         labelled(finding)
-        for finding in (*answer.refusals, *answer.warnings)
+        for finding in (*answer.refusals, *answer.warnings, *filter(is_node_note, pod.findings))
         if finding.root != "node" and finding.name != NOT_CHECKED_ON_NODE
     ]
     return list(dict.fromkeys(remarks))
