@@ -52,3 +52,24 @@ def test_a_replay_forgives_only_what_a_release_has_added(recorded, answered, dif
 )
 def test_a_stored_test_passes_with_either_wording(policy, tmp_path, warning, passes):
     assert stored_test_passes(policy, tmp_path, TWO_RANGES, warning) is passes
+
+
+@pytest.mark.parametrize(
+    ("given", "warning"),
+    [
+        (
+            {"container": {}, "podLevel": {"requests": {"cpu": "500M"}}},
+            "cpu request 500M of the pod is in whole cores: thousandths are written 500000000m",
+        ),
+        (
+            {"limitRange": {"default": {"cpu": "500M"}}},
+            "default cpu 500M of LimitRange bounds is in whole cores: thousandths are written 500000000m",
+        ),
+        (
+            {"container": {"requests": {"cpu": "1", "memory": "2Ti"}}},
+            "memory request 2Ti of container app is very large for 1 cpu: mebibytes are written Mi",
+        ),
+    ],
+)
+def test_the_advice_of_0_11_0_on_units_still_matches(policy, tmp_path, given, warning):
+    assert stored_test_passes(policy, tmp_path, given, warning)

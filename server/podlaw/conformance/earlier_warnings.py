@@ -38,6 +38,15 @@ _REWORDINGS: Final = (
         earlier="the statistics of an entry are not used: {field} is missing in the summary",
         current="podlaw ignores an entry of the summary, because {field} is missing",
     ),
+    # In 0.12.0
+    _Rewording(
+        earlier="{cpu} is in whole cores: thousandths are written {cores}m",
+        current="{cpu} is in whole cores: thousandths of a core are written m",
+    ),
+    _Rewording(
+        earlier="memory request {excess} cpu: mebibytes are written Mi",
+        current="memory request {excess} cpu: gibibytes are written Gi, as in {meant}Gi",
+    ),
 )
 
 
