@@ -6,8 +6,6 @@ compiled rules in the cache that the tests share, and need not compile them agai
 
 import contextlib
 import fcntl
-import hashlib
-import marshal
 import subprocess
 import sys
 from collections.abc import Callable, Iterator, Sequence
@@ -21,9 +19,10 @@ from podlaw.authoring.editing import open_folder
 from podlaw.engine import Policy, PolicyError, rules
 from podlaw.engine import cache as compiled
 from podlaw.engine.cache import Cache
+from podlaw.engine.caching.keys import file_key, parsed_root_key
 from podlaw.engine.loading.loader import tree_of
+from podlaw.engine.loading.packing import pack, unpack
 from podlaw.engine.loading.parsed_files import ParsedFile, parse_file
-from podlaw.engine.loading.plain_data import from_data, to_data
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.released_copies import Dropping
 from podlaw.engine.precompilation import precompile
@@ -49,12 +48,12 @@ class CacheOfTests(Cache):
         self._outlines: dict[str, Any] = {}
         self._checked: dict[bytes, Any] = {}
         """The rules that passed a check, by digest; podlaw keeps only those of the last folder with the same name."""
-        for part in ("", *(file.parent.name for file in RULES.glob("*/policy.yaml"))):
-            self._checked |= shared.read(f"checked {RULES.name}/{part}") or {}
+        for part in ("", *(f"/{file.parent.name}" for file in RULES.glob("*/policy.yaml"))):
+            self._checked |= shared.read(f"checked {RULES.name}{part}") or {}
 
     def kept(self, name: str, make: Callable[[], Any], use: Callable[[Any], Any]) -> Any:
-        """Keep the last outline in memory: each command with a folder of rules would decode it twice."""
-        if "outline" not in name.split("/"):
+        """Keep the last outline in memory: many tests run several commands with one folder of rules."""
+        if "outline/" not in name:
             return super().kept(name, make, use)
         outlines = self._outlines
         if name not in outlines:
@@ -98,7 +97,7 @@ def sharing(folder: Path) -> Iterator[None]:
 
     A test that names another cache, and every other process, loads rules as podlaw does for its users.
     """
-    of_user, tree, files_of = Cache.of_user, rules._tree, reading._read_consistently  # noqa: SLF001
+    of_user, tree, files_of = Cache.of_user, rules.load_tree, reading._read_consistently  # noqa: SLF001
     shipped = {file.data for file in rule_files(RULES).files}
 
     @cache
@@ -107,10 +106,10 @@ def sharing(folder: Path) -> Iterator[None]:
 
     @cache
     def parsed(file: RuleFile) -> ParsedFile:
-        key = hashlib.sha256(f"{file.name}\0".encode() + file.data).digest()
+        key = file_key(file)
         if key in known:
-            return from_data(marshal.loads(known.pop(key)))  # noqa: S302 - from our cache
-        return entries.kept(f"file {file.path} {key.hex()}", lambda: to_data(parse_file(file)), from_data)
+            return unpack(known.pop(key))
+        return entries.kept(f"file {file.path} {key.hex()}", lambda: pack(parse_file(file)), unpack)
 
     def shared_files(path: Path, name: str, unsaved: dict[Path, bytes]) -> RuleFiles:
         return shipped_files(name) if path == RULES and not unsaved else files_of(path, name, unsaved)
@@ -128,10 +127,10 @@ def sharing(folder: Path) -> Iterator[None]:
     with pytest.MonkeyPatch.context() as changed:
         changed.setenv("XDG_CACHE_HOME", str(folder))
         usual, entries = compiled.user_folder(), CacheOfTests(of_user(), folder / "tests")
-        known = of_user().read(f"parsed {RULES.name}") or {}
+        known = of_user().read(parsed_root_key(rule_files(RULES))) or {}
         changed.setattr(Cache, "of_user", lambda: entries if compiled.user_folder() == usual else of_user())
         changed.setattr(compiled, "remove_oldest", wraps(compiled.remove_oldest)(lambda *_: None))
-        changed.setattr(rules, "_tree", shared_tree)
+        changed.setattr(rules, "load_tree", shared_tree)
         changed.setattr(tree_of, "__defaults__", (shared_parse,))
         changed.setattr(open_folder, "parse_file", shared_parse)
         changed.setattr(reading, "_read_consistently", shared_files)

@@ -31,7 +31,8 @@ def policy_with(folder, cache):
 
 def code_of(policy):
     """The precompiled code of a policy and its subpolicies."""
-    packed = (item for part in (policy, *policy.parts.values()) for item in part.rules._packed.items())  # noqa: SLF001
+    parts = policy, *policy.parts.values()
+    packed = (item for part in parts for item in part.rules._modules._compressed.items())  # noqa: SLF001
     return {name: marshal.loads(zlib.decompress(data)) for name, data in packed}  # noqa: S302
 
 

@@ -16,13 +16,13 @@ from tests.webhook.rule_folders import write_folder
 
 NOTES_LATE_COMPILING = """
 import os, pathlib
-from podlaw.engine.rules import Rules
+from podlaw.engine.caching.modules import ModuleStore
 
-def noting(*arguments, code=Rules._code):
+def noting(*arguments, code=ModuleStore._read_or_compile):
     pathlib.Path(__file__).with_name("a worker compiled").touch()
     return code(*arguments)
 
-os.register_at_fork(after_in_child=lambda: setattr(Rules, "_code", noting))
+os.register_at_fork(after_in_child=lambda: setattr(ModuleStore, "_read_or_compile", noting))
 """
 
 HOLDS_OTHER_VERSIONS = """

@@ -1,6 +1,8 @@
 """Caches compiled and checked rules on disk.
 
 The cache never changes an answer. The key of an entry covers its name, the code that makes it and the Python version.
+``caching/keys.py`` makes all names.
+
 An entry is read only if it is intact and nobody but the user or root can have written it: the entries of an image
 belong to root, and serve any user. If anything is wrong with the cache, everything is computed without it.
 """
@@ -141,7 +143,9 @@ def _is_trusted(status: os.stat_result) -> bool:
 
 def _digest(path: Path, data: bytes) -> bytes:
     """Return the digest of an entry; it includes the file name, so that a renamed entry is rejected."""
-    return hashlib.sha256(path.name.encode() + data).digest()
+    digest = hashlib.blake2b(path.name.encode(), digest_size=_DIGEST_BYTES)
+    digest.update(data)
+    return digest.digest()
 
 
 def _write(path: Path, make: Callable[[], Any]) -> None:
@@ -156,7 +160,7 @@ def _write(path: Path, make: Callable[[], Any]) -> None:
     try:
         with open(descriptor, "wb") as file:  # noqa: PTH123 - an open file
             data = marshal.dumps(make())
-            file.write(_digest(path, data) + data)
+            file.writelines((_digest(path, data), data))
         Path(temporary).replace(path)
     except BaseException:
         Path(temporary).unlink()

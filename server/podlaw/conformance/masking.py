@@ -94,7 +94,7 @@ class Masking:
             (kind.name, field.name) for kind in kinds for field in kind.fields.values() if field.path == _NODE_NAME
         }
         node_inputs = {("input", name) for name in _NODE_INPUTS}
-        accesses_by_rule = self._policy.rules.check()[0].touched.values()
+        accesses_by_rule = self._policy.rules.check_main().touched.values()
         return any(fields & (reads - writes) and not reads & node_inputs for reads, writes in accesses_by_rule)
 
     def _mask(self, value: Any, place: _Place, masks: dict[Any, str]) -> Any:

@@ -20,13 +20,12 @@ from podlaw.authoring.variations import (
     with_case,
 )
 from podlaw.engine.checker import reachability
-from podlaw.engine.checker.dependencies import words_of
 from podlaw.engine.checker.expressions import Checker
 from podlaw.engine.compiler import lower_policy
 from podlaw.engine.errors import Place, PolicyError
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.shared_definitions import shared_rule_sets
-from podlaw.engine.syntax.expression_tree import Tree
+from podlaw.engine.syntax.expression_tree import Tree, words_of
 from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.minors import is_empty
 from podlaw.engine.syntax.reader import Reader

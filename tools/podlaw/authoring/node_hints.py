@@ -24,7 +24,7 @@ def node_hints(policy: Policy) -> Iterator[Problem]:
     """Yield the hints of this module for a policy without errors."""
     tree = policy.rules.tree
     yield from _check_denials(tree)
-    if _NODE in tree.parts and not tree.parts[_NODE].shipped_digest:  # with that digest, no folder touches them
+    if _NODE in tree.parts and not tree.parts[_NODE].is_untouched:
         yield from _check_denials(tree.parts[_NODE])
         yield from _check_default_thresholds(policy)
         yield from _check_storage_report(policy)

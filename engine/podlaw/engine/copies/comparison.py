@@ -46,6 +46,14 @@ class CopiedPart:
 
 def list_copied_parts(tree: PolicyTree) -> list[CopiedPart]:
     """Return the copied parts of all folders in the chain, beginning with those of the first folder."""
+    parts = tree.known_copies
+    if parts is None:  # comparing is slow, and a check asks several times
+        parts = _compare_folders(tree)
+        object.__setattr__(tree, "known_copies", parts)
+    return list(parts)
+
+
+def _compare_folders(tree: PolicyTree) -> list[CopiedPart]:
     subpolicies = tree, *tree.parts.values()
     loaded_files = {rule_set.place.file for subpolicy in subpolicies for rule_set in subpolicy.rule_sets.values()}
     written = [rule_set for rule_set in tree.written if tree.is_added(rule_set.place.file)]

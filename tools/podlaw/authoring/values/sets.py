@@ -58,7 +58,7 @@ class ValueSets:
 
     def has(self, values: ValueSet, text: str) -> bool:
         """Whether a set contains a text. The empty text means "no value", and belongs to every set."""
-        if not text or any(_matches(text, member) for member in values.members):
+        if not text or text in values.members or any(_matches(text, member) for member in values.members):
             return True
         if values is not self.resources:
             return False
@@ -71,7 +71,7 @@ class ValueSets:
 
 
 def _matches(text: str, pattern: str) -> bool:
-    is_plain_name = not any(wildcard in pattern for wildcard in "*?[")
+    is_plain_name = "*" not in pattern and "?" not in pattern and "[" not in pattern
     if is_plain_name:  # most are, and `fnmatchcase` would compile a regular expression for each
         return text == pattern
     return fnmatchcase(text, pattern)

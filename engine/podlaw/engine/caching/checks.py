@@ -1,0 +1,64 @@
+"""Checks a policy and its subpolicies, but not the rules that have passed an earlier check."""
+
+from collections import ChainMap
+from collections.abc import Sequence
+from functools import partial
+from typing import TYPE_CHECKING, Final
+
+from podlaw.engine.caching.keys import PolicyKeys
+from podlaw.engine.caching.source import RuleSource
+
+if TYPE_CHECKING:
+    from podlaw.engine.compiler import SoundPolicy
+
+MAIN: Final = ""
+"""Stands for the main policy among the names of subpolicies."""
+
+
+class Checks:
+    """The checks of one folder. Its methods raise ``PolicyError`` with every problem that they find."""
+
+    def __init__(self, source: RuleSource) -> None:
+        self._source = source
+        self._results: dict[str, SoundPolicy] = {}
+
+    def check(self, names: Sequence[str]) -> "dict[str, SoundPolicy]":
+        """Check the named policies, and return them by name."""
+        if unchecked := [name for name in names if name not in self._results]:
+            self._results |= self._check_changed_rules(unchecked)
+        return {name: self._results[name] for name in names}
+
+    def check_affected(self) -> "dict[str, SoundPolicy]":
+        """Check everything, but return only the main policy and the subpolicies that the folder touches.
+
+        For an untouched subpolicy it is enough to know that it has passed before, which is much faster to look up.
+        """
+        cache = self._source.cache
+        names = MAIN, *self._source.tree.parts
+        affected = [name for name in names if not self._keys_of(name).is_untouched]
+        marks = {name: self._keys_of(name).about_rules("is sound") for name in names if name not in affected}
+        never_passed = [name for name, mark in marks.items() if not cache.read(mark)]
+
+        results = self.check([*affected, *never_passed])
+        for name in never_passed:
+            cache.write(marks[name], lambda: True)
+        return {name: results[name] for name in affected}
+
+    def _check_changed_rules(self, names: Sequence[str]) -> "dict[str, SoundPolicy]":
+        from podlaw.engine.compiler import check_trees
+
+        cache = self._source.cache
+        trees = {MAIN: self._source.tree, **self._source.tree.parts}
+        passed_before = {name: cache.read(self._keys_of(name).checked_rules()) or {} for name in names}
+        policies = check_trees([trees[name] for name in names], ChainMap(*passed_before.values()))
+        results = dict(zip(names, policies, strict=True))
+
+        for name, policy in results.items():
+            if policy.touched.keys() != passed_before[name].keys():
+                cache.write(self._keys_of(name).checked_rules(), partial(dict, policy.touched))
+        return results
+
+    def _keys_of(self, name: str) -> PolicyKeys:
+        if name == MAIN:
+            return self._source.keys
+        return self._source.keys.of_subpolicy(name, is_untouched=self._source.tree.parts[name].is_untouched)

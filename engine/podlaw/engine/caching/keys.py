@@ -1,0 +1,197 @@
+"""The keys of all entries in the cache on disk: what each depends on, and why that is enough.
+
+An entry is never invalidated. When something changes that it depends on, its key must change. ``Cache.of_user`` adds
+the engine's code, its JSON files and the version of Python to every key, so the keys here cover only rules.
+
+There are two kinds of entries:
+
+- A *result*, such as a compiled module, has a digest of its inputs in its key.
+- A *collection*, such as the parsed files of a folder, has only the folder's name in its key, so that it survives an
+  edit. Each item in it is stored under a digest of its own inputs. Two folders with the same name replace each other's
+  items, which costs only time.
+
+When you add a key, add an edit that must change it to ``tests/engine/test_stale_cache.py``.
+"""
+
+import hashlib
+import marshal
+from collections.abc import Iterable
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import TYPE_CHECKING
+
+from podlaw.engine.loading.plain_data import meaning, to_data
+from podlaw.engine.shipped_record import is_covered, recorded
+from podlaw.engine.syntax.outline import Question
+from podlaw.engine.syntax.rule_files import RuleFile, RuleFiles, rule_files, shipped_folder
+
+if TYPE_CHECKING:
+    from podlaw.engine.loading.policy_tree import PolicyTree
+
+
+@dataclass(frozen=True, slots=True)
+class PolicyKeys:
+    """The keys of one policy or subpolicy."""
+
+    folder: str
+    """The name of its folder, such as ``house`` or ``house/node``."""
+    rules_digest: str
+    """Covers everything from which its rules are built."""
+    folder_digest: str
+    """Covers all files of the chain, including tests and the files of other subpolicies."""
+    shipped_digest: str = ""
+    """Covers the shipped rules, if the folder extends them."""
+    is_shipped: bool = False
+    is_untouched: bool = False
+    """Whether this is a shipped subpolicy that the folder does not change."""
+
+    @classmethod
+    def of(cls, files: RuleFiles) -> "PolicyKeys":
+        """Return the keys of the main policy of a folder.
+
+        They cover the name and the bytes of each file, rather than its meaning, because answers name files and lines.
+        The loader builds the tree from these very bytes, so an edit during a command cannot get under an old key.
+        """
+        chain = *files.extended, files
+        tests = [file for folder in chain for file in folder.files if file.has_only_tests]
+        test_names = {file.name for file in tests}
+        digests = [_digest_files(file for file in folder.files if file.name not in test_names) for folder in chain]
+
+        has_shipped_root = files.is_shipped or files.extends_shipped
+        differences = () if has_shipped_root else _compare_with_shipped(chain[0])
+        rules_digest = meaning(digests, differences, files.extends_shipped, files.simulates).hex()
+        return cls(
+            folder=files.folder,
+            rules_digest=rules_digest,
+            folder_digest=rules_digest + _digest_files(tests),
+            shipped_digest=digests[0] if files.extends_shipped else "",
+            is_shipped=files.is_shipped,
+        )
+
+    def of_subpolicy(self, name: str, *, is_untouched: bool) -> "PolicyKeys":
+        """Return the keys of a subpolicy.
+
+        The rules of an untouched one come from shipped files alone (see ``_is_untouched`` in ``loading/loader.py``).
+        All folders therefore share the entries about these rules, and no edit of a folder changes their keys.
+        """
+        is_untouched = is_untouched and bool(self.shipped_digest)
+        rules_digest = self.shipped_digest if is_untouched else self.rules_digest
+        return PolicyKeys(
+            folder=f"{self.folder}/{name}",
+            rules_digest=f"{rules_digest}/{name}",
+            folder_digest=f"{self.folder_digest}/{name}",
+            is_untouched=is_untouched,
+        )
+
+    def module(self, name: str) -> str:
+        """Return the key of compiled code. The compiler reads the rules, and the name has its other arguments."""
+        return f"{self.rules_digest}/compiled/{name}"
+
+    def about_rules(self, result: str) -> str:
+        """Return the key of a result that reads only the facts, stages and rule sets, and has nothing from tests."""
+        return f"{self.rules_digest}/{result}"
+
+    def about_folder(self, result: str) -> str:
+        """Return the key of a result that may read all of the tree, such as the mistakes in its tests."""
+        return f"{self.folder_digest}/{result}"
+
+    def about_simulations(self, result: str) -> str:
+        """Return the key of a result that also compares the tree with the record of the shipped rules.
+
+        The shipped folder and a copy of it can have the same files, but only the first can be edited in place.
+        """
+        return f"{self.folder_digest}/{result}/{meaning(recorded(), self.is_shipped).hex()}"
+
+    def checked_rules(self) -> str:
+        """Return the key of the collection of rules and definitions that have passed a check.
+
+        Each is stored under its digest from ``checker/rule_digests.py``. That covers all that the checker can look up
+        from it: the definitions that it uses, the facts, tables and stages, and the folder that it is written in.
+        """
+        return f"checked {self.folder}"
+
+    def passed_examples(self) -> str:
+        """Return the key of the collection of examples that have passed.
+
+        Each is stored as a digest of itself and of all rules that can affect it, from ``authoring/influences.py``.
+        The caller adds the code that runs examples, with ``Cache.made_by``.
+        """
+        return f"examples {self.folder}"
+
+
+class SharedModuleKeys:
+    """The keys of the modules in which none of a folder's own rules takes part.
+
+    Such a module depends only on the extended rules, the merged facts and the order of its rule sets, so folders that
+    agree on these can share it. Unlike :meth:`PolicyKeys.module`, this needs the tree, which is slow to load.
+    """
+
+    def __init__(self, tree: "PolicyTree") -> None:
+        self._tree = tree
+
+    def module(self, minor: str, question: Question | None, operation: str) -> str | None:
+        """Return the key of compiled code, or None if the folder can affect that code."""
+        sources = self._tree.sources(minor, question, operation)
+        if any(self._tree.is_added(source.rule.place.file) for source in sources):
+            return None
+        if self._extended_digest is None:  # asked last, because it is costly
+            return None
+
+        order = [(source.stage, source.rule_set.name) for source in sources]
+        without_stages = question and replace(question, stages=())  # a stage without rules has no code
+        return f"{meaning(self._extended_digest, order, without_stages).hex()}/shared/{minor}/{operation}"
+
+    @cached_property
+    def _extended_digest(self) -> bytes | None:
+        """The digest of the extended rules, with their places and facts; None if the folder changes these rules."""
+        tree = self._tree
+        if not tree.extends or tree.unshipped or tree.replacing_files:
+            return None
+        extended = [rule_set for rule_set in tree.visible_rule_sets if not tree.is_added(rule_set.place.file)]
+        if any(map(tree.has_added_subpolicies, extended)):
+            return None
+
+        stages = [(stage.name, stage.of) for stage in tree.policy.stages if stage.of]
+        handovers = [subpolicy.policy.handover for subpolicy in (tree, *tree.parts.values())]
+        declarations = meaning(tree.fact_schema, stages, handovers)
+        without_examples = to_data(extended, frozenset(("Example",)))
+        # Version 2 of the format has no references to shared objects, so equal data gives equal bytes.
+        return hashlib.sha256(marshal.dumps(without_examples, 2) + declarations).digest()
+
+
+def parsed_root_key(files: RuleFiles) -> str:
+    """Return the key of the collection of parsed files of a chain's root. Each is stored under its ``file_key``."""
+    return f"parsed {files.extends or files.folder}"
+
+
+def parsed_additions_key(files: RuleFiles) -> str:
+    """Like :func:`parsed_root_key`, for all other files. An edit of these need not write the large root again."""
+    return f"parsed additions/{files.folder}"
+
+
+def file_key(file: RuleFile) -> bytes:
+    """Return the digest of a file's name and bytes. The parser reads nothing else, not even other files."""
+    data = file.data if isinstance(file.data, bytes) else str(file.data).encode()
+    return hashlib.sha256(f"{file.name}\0".encode("utf-8", "surrogateescape") + data).digest()
+
+
+def kinds_key(text: str) -> str:
+    """Return the key of the parsed ``kinds.yaml``, which is made from its text alone."""
+    return f"kinds/{text}"
+
+
+def _digest_files(files: Iterable[RuleFile]) -> str:
+    return hashlib.sha256(b"".join(map(file_key, files))).hexdigest()
+
+
+def _compare_with_shipped(root: RuleFiles) -> tuple[str, ...]:
+    """Return the digest of the shipped rules, unless a folder is an exact copy of them.
+
+    The loader compares a folder without ``extends`` with the shipped rules, to tell which of its rules are house rules.
+    An exact copy has none, so it can use the entries of the shipped folder.
+    """
+    folder = shipped_folder()
+    shipped = [file for file in rule_files(folder).files if is_covered(file.path)] if folder else []
+    if [file for file in root.files if is_covered(file.path)] == shipped:
+        return ()
+    return (_digest_files(shipped),)

@@ -1,0 +1,112 @@
+"""Compiles the modules of a policy when they are needed, unless the cache has them.
+
+A *module* is the generated code for one minor version, question and operation.
+"""
+
+import marshal
+import threading
+import zlib
+from collections.abc import Callable
+from functools import cached_property
+from types import CodeType
+from typing import TYPE_CHECKING, NamedTuple, Protocol, TypeVar
+
+from podlaw.engine.caching.keys import SharedModuleKeys
+from podlaw.engine.caching.source import RuleSource
+from podlaw.engine.runtime.passes import CompiledPolicy, run_module
+from podlaw.engine.syntax.outline import Question
+
+if TYPE_CHECKING:
+    from podlaw.engine.loading.policy_tree import PolicyTree
+
+Result = TypeVar("Result")
+
+
+class Observer(Protocol):
+    """Records what rules do."""
+
+    def observed(
+        self, compiled: CompiledPolicy, tree: "PolicyTree", question: Question | None, operation: str
+    ) -> CompiledPolicy:
+        """Return compiled rules that give the same answers and report to this observer."""
+
+
+class Module(NamedTuple):
+    """What a module is compiled for."""
+
+    minor: str
+    question: Question | None
+    operation: str
+
+    @property
+    def name(self) -> str:
+        """A name such as ``1.35/totals/CREATE``, which stays when the rules change."""
+        return f"{self.minor}/{self.question.name if self.question else ''}/{self.operation}"
+
+
+class ModuleStore:
+    """The modules of one policy or subpolicy; any number of threads may share it."""
+
+    def __init__(self, source: RuleSource, observer: Observer | None) -> None:
+        self._source = source
+        self._observer = observer
+        self._loaded: dict[str, CompiledPolicy] = {}
+        self._compressed: dict[str, bytes] = {}
+        self._lock = threading.Lock()
+
+    @property
+    def in_use(self) -> set[str]:
+        """The names of the modules that have been loaded."""
+        return set(self._loaded)
+
+    def get(self, module: Module) -> CompiledPolicy:
+        """Return a module that is ready to run.
+
+        :raises PolicyError: if its rules have errors.
+        """
+        if loaded := self._loaded.get(module.name):
+            return loaded
+        with self._lock:
+            if module.name not in self._loaded:  # another thread may have been faster
+                self._loaded[module.name] = self._load(module)
+            return self._loaded[module.name]
+
+    def precompile(self, module: Module, *, shares: bool) -> None:
+        """Compile a module that may never be needed, and keep its code compressed; it loads within milliseconds."""
+        if module.name in self._loaded or module.name in self._compressed:
+            return
+        key = self._source.keys.module(module.name)
+        if shares and not self._source.keys.is_untouched:  # all folders share an untouched subpolicy anyway
+            key = self._shared_keys.module(module.minor, module.question, module.operation) or key
+        code = self._read_or_compile(module, key, marshal.dumps)
+        self._compressed[module.name] = zlib.compress(code, level=1)
+
+    def close(self) -> None:
+        """Free the memory of the matching engine."""
+        for loaded in self._loaded.values():
+            loaded.close()
+
+    @cached_property
+    def _shared_keys(self) -> SharedModuleKeys:
+        return SharedModuleKeys(self._source.tree)
+
+    def _load(self, module: Module) -> CompiledPolicy:
+        if compressed := self._compressed.get(module.name):
+            loaded = run_module(marshal.loads(zlib.decompress(compressed)))  # noqa: S302 - from `precompile`
+        else:
+            loaded = self._read_or_compile(module, self._source.keys.module(module.name), run_module)
+
+        if self._observer is None:
+            return loaded
+        return self._observer.observed(loaded, self._source.tree, module.question, module.operation)
+
+    def _read_or_compile(self, module: Module, key: str, use: Callable[[CodeType], Result]) -> Result:
+        """Return ``use(code)``. If that fails for code from the cache, the module is compiled again."""
+        return self._source.cache.kept(key, lambda: _compile(self._source.tree, module), use)
+
+
+def _compile(tree: "PolicyTree", module: Module) -> CodeType:
+    from podlaw.engine.compiler import compile_policy
+
+    text = compile_policy(tree, module.minor, module.question, module.operation)
+    return compile(text, f"<{module.name}>", "exec")
