@@ -7,7 +7,7 @@ import yaml
 
 from podlaw.authoring.api_fields import fields_of
 from podlaw.cli.commands.check import hints_about
-from podlaw.engine import Policy
+from podlaw.engine import Policy, PolicyError
 from tests.engine.annotated_policy import MANIFEST
 from tests.language.small import load
 from tests.places import RULES
@@ -102,3 +102,20 @@ def test_the_hints_know_the_container_fields_that_the_rules_know():
 )
 def test_bytes_without_a_unit(tmp_path, condition, advice):
     assert [hint.hint for hint in hints_about(policy_with(tmp_path, condition))] == advice
+
+
+@pytest.mark.parametrize(
+    ("condition", "advice"),
+    [
+        ("pod.namespace != kube-system", ['write `"kube-system"`']),
+        ("pod.namespace = pod-security", ['write `"pod-security"`']),
+        ('pod.namespace not in [kube-node-lease, "a", team-1]', ['write `"kube-node-lease"`', 'write `"team-1"`']),
+        ("pod.namespace != default", ['for a text, write `"default"`; otherwise, name it in `for each` or `let`']),
+        ("size(pod.containers) != most-1", ["name it in `for each` or `let`"]),
+        ("pod.namespace != pd.mine", ["did you mean `pod`?"]),
+    ],
+)
+def test_a_text_without_quotes(tmp_path, condition, advice):
+    with pytest.raises(PolicyError) as error:
+        policy_with(tmp_path, condition)
+    assert [problem.hint for problem in error.value.problems] == advice
