@@ -106,6 +106,15 @@ def test_storage_advice_that_does_not_follow_an_edit(tmp_path, old, new, count):
 
 
 @pytest.mark.long
+def test_an_unedited_copy_of_the_report_follows_only_the_definitions_that_it_uses(tmp_path):
+    copy_and_edit(tmp_path, STORAGE, "volume)), volume.volumeLimit)", "volume)), volume.volumeLimit * 2)")
+    edit(tmp_path / STORAGE, "then sizeLimit else", "then sizeLimit * 2 else")
+    write(tmp_path, {REPORT: (RULES / REPORT).read_text()})
+    lines = (tmp_path / STORAGE).read_text().splitlines()
+    assert [lines[hint.line - 1] for hint in storage_hints(Policy.load(tmp_path))] == ["  isOver:"]
+
+
+@pytest.mark.long
 def test_storage_advice_after_the_rule_is_switched_off(tmp_path):
     write(tmp_path, {"policy.yaml": MANIFEST + "switch off: {local-storage/over-its-own-limits: not here}\n"})
     assert [hint.line for hint in storage_hints(Policy.load(tmp_path))] == [4]

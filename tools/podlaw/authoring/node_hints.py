@@ -96,6 +96,7 @@ def _find_storage_edits(tree: PolicyTree) -> Iterator[Place]:
     # An edited definition reaches the report only if the report is in the same folder.
     reports = _find_own_copies(tree, _REPORT)
     followed = find_used_words([*copies, *reports], *(report.rules for report in reports))
+    followed.discard("isOver")  # the report reads a field of this name, not the definition
     for edit in edits:
         if edit.rule_set.name == _STORAGE and edit.name not in followed and _may_change_evictions(edit):
             yield edit.forms[0].place
