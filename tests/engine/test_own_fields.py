@@ -2,6 +2,8 @@
 
 import pytest
 
+from podlaw.authoring.checks import check
+from podlaw.authoring.policy_tests import run_tests
 from podlaw.engine import Policy, Request
 from podlaw.engine.policy import shipped_policy
 from tests.language import small
@@ -64,6 +66,9 @@ UNDECIDED = ["inputs/undecided"]
             NOT_CHECKED,
         ),
         ("fill: pod.budget, with: 1Gi", {}, []),
+        (EACH + "fill: s.size, with: pod.budget", {"env": [LARGE]}, []),
+        (EACH + "fill: s.size, with: pod.budget", {"env": [{"name": "CACHE"}]}, NOT_CHECKED),
+        (EACH + "overwrite: s.size, with: pod.budget", {"env": [LARGE]}, NOT_CHECKED),
         ("fill: pod.budget, with: 1Gi", {"budget": "2 GB"}, NOT_CHECKED),
     ],
 )
@@ -87,6 +92,10 @@ def test_the_built_in_rules_pay_for_no_guard():
 
 
 HOUSE = {
+    "tests.yaml": """tests: ours
+cases:
+- {name: no budget, kubernetes: "1.35", given: {container: {}}, expect: {allowed: true}}
+""",
     "policy.yaml": """policy: house
 version: 1.0.0
 extends: kubernetes-resources
@@ -171,6 +180,10 @@ class TestHouseRules:
     )
     def test_other_rejections_stay(self, house, budget, container, code):
         assert house.evaluate(Request({"pod": pod_with(budget, **container)})).code == code
+
+    def test_an_undecided_example_or_test_fails(self, house, folder):
+        assert any(f"has no result: {MISSING}" in problem.message for problem in check(house))
+        assert any(f"is not checked: {MISSING}" in result.failure for result in run_tests(house, folder))
 
     def test_a_variable_is_neither_rejected_nor_respelled(self, house):
         variables = [DEBUG, {"name": "PORT", "value": "8000"}]

@@ -177,6 +177,8 @@ def _run_case(policy: Policy, kinds: Kinds, case: Mapping[str, Any], given: Keys
     except (RequestError, EvaluationFault, UnsupportedRequest) as error:
         return f"cannot be evaluated: {error}"
     failures = list(_compare_verdict(fact_schema, verdict, case["expect"]))
+    if "warns" not in case["expect"]:
+        failures += list_undecided_checks(verdict)
     if failures and verdict.refusals:
         failures.append(describe_rejections(verdict.refusals))
     return "; ".join(failures)
@@ -212,8 +214,6 @@ def _compare_verdict(fact_schema: FactSchema, verdict: Verdict, expected: Mappin
     warnings = worded_as_expected(warnings, expected.get("warns", ()))
     if "warns" in expected and not same_messages(expected["warns"], warnings):
         yield f"warns {warnings}, not {expected['warns']}"
-    if "warns" not in expected:
-        yield from list_undecided_checks(verdict)
 
     for place, amount in expected.get("values", {}).items():
         value = found_at(fact_schema, verdict, place)

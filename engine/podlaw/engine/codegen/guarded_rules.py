@@ -8,6 +8,7 @@ from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.codegen.expressions import Code
 from podlaw.engine.codegen.writer import format_call, format_tuple
+from podlaw.engine.syntax.effects import Fill
 
 
 def format_guarded_rule(rule: CheckedRule, number: int, row_maker: str, code: Code) -> str:
@@ -24,9 +25,15 @@ def format_guarded_rule(rule: CheckedRule, number: int, row_maker: str, code: Co
                 source = f"reversed({source})"
             loops.append(f"(lambda e, t0: {source}, lambda e, t0: {_format_condition(binding.where, code)})")
         cases = [f"({case.number}, lambda e, t0: {_format_condition(case.when, code)})" for case in rule.cases]
+        targets = [
+            f"{case.number}: lambda e, t0: {format_tuple(map(code.of, case.effect.target.parts))}"
+            for case in rule.cases
+            if isinstance(case.effect, Fill)
+        ]
 
     is_detail = bool(rule.shape.section)
-    return f"GuardedRule({number}, {row_maker}, {format_tuple(loops)}, {format_tuple(cases)}, {is_detail})"
+    functions = f"{row_maker}, {format_tuple(loops)}, {format_tuple(cases)}, {{{', '.join(targets)}}}"
+    return f"GuardedRule({number}, {functions}, {is_detail})"
 
 
 def _format_condition(term: Term | None, code: Code) -> str:

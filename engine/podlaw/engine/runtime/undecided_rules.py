@@ -8,13 +8,14 @@ that cannot be read. Then its rows are decided one by one: ``LOG_LEVEL=debug`` f
 is, and only ``CACHE_SIZE=large`` is undecided.
 """
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from functools import partial
 from typing import Any, Final
 
 from podlaw.engine.runtime.context import Environment
 from podlaw.engine.runtime.effects import CaseRun, Effects, UndecidedCase
+from podlaw.engine.runtime.shared_places import amount_of
 from podlaw.engine.values.unreadable import UNKNOWN_RESULT, UnreadableField, readable_fact
 
 SETTING_EFFECTS: Final = frozenset(("fill", "copy", "overwrite", "remove"))
@@ -33,6 +34,8 @@ class GuardedRule:
     loops: tuple[tuple[_Source, _Condition], ...]
     cases: tuple[tuple[int, _Condition], ...]
     """The number and the condition of each case."""
+    targets: Mapping[int, _Source]
+    """For each case that sets a value, the fact that it changes and, for a resource list, the key."""
     is_detail: bool
     """Whether the decision can do without the rule."""
 
@@ -89,7 +92,7 @@ class GuardedRule:
         """Apply an effect, unless its message, value or target is unreadable."""
         try:
             if apply in (Effects.fill, Effects.remove):
-                target, *_ = run.compute(effects.environment, facts)
+                target, *_ = self.targets[run.action.reference.case](effects.environment, facts)
                 readable_fact(target, run.action.within or run.action.field, needs_value=False)
             apply(effects, run, facts)
         except UnreadableField as error:
@@ -100,10 +103,28 @@ class GuardedRule:
         action = run.action
         if action.missing_inputs:  # a doubt matches wherever it could
             getattr(effects, action.kind)(run, facts)
-        elif action.kind not in SETTING_EFFECTS or action.reference.file not in effects.skipped_files:
+        elif action.kind not in SETTING_EFFECTS or self._may_set_value(effects, run, facts):
             is_known = any(case.action is action for case in effects.undecided_cases)
             if not is_known:  # one row is enough to name the cause
                 effects.undecided_cases += (UndecidedCase(action, cause.fact, cause.name, self.is_detail),)
+
+    def _may_set_value(self, effects: Effects, run: CaseRun, facts: _Facts) -> bool:
+        """Whether a case would change its target. A default does not if the target has a value already."""
+        action = run.action
+        if action.reference.file in effects.skipped_files:
+            return False
+        if action.kind not in ("fill", "copy") or action.within:
+            return True
+        try:
+            target, *keys = self.targets[action.reference.case](effects.environment, facts)
+        except UNKNOWN_RESULT:
+            return True
+        if target is None:
+            return True
+        key = keys[0] if keys else None
+        if action.shared:
+            return effects.shared_place(action, target, key).holders()[0].amount is None
+        return amount_of(target, action.field, key) is None
 
 
 def _test(condition: _Condition, environment: Environment, facts: _Facts) -> tuple[bool, Exception | None]:
