@@ -14,7 +14,8 @@ rules:
       "consul.hashicorp.com/connect-inject", "vault.hashicorp.com/agent-inject", "dapr.io/enabled", "sidecar.opentelemetry.io/inject"]
     injectedNames: '["istio-proxy", "linkerd-proxy", "kuma-sidecar", "consul-dataplane", "vault-agent", "daprd", "otc-container"]'
   examples:
-  - given: {objects: []}
+  - question: injectorSigns
+    given: {objects: []}
     concludes:
       injectorKeys: [sidecar.istio.io/inject, istio-injection, istio.io/rev, linkerd.io/inject, kuma.io/sidecar-injection,
         consul.hashicorp.com/connect-inject, vault.hashicorp.com/agent-inject, dapr.io/enabled, sidecar.opentelemetry.io/inject]
