@@ -65,7 +65,10 @@ examples of:
     warns: ["memory limit 512Gi of container app is very large without any cpu: mebibytes are written Mi"]
   - about: 1024Gi is read as 1Ti
     given: {container: {requests: {cpu: 1, memory: 1024Gi}}}
-    warns: ["memory request 1Ti of container app is very large for 1 cpu: mebibytes are written Mi"]
+    warns: ["memory request 1Ti of container app is very large for 1 cpu: gibibytes are written Gi, as in 1Gi"]
+  - about: Ti for Gi
+    given: {container: {requests: {cpu: 1, memory: 2Ti}}}
+    warns: ["memory request 2Ti of container app is very large for 1 cpu: gibibytes are written Gi, as in 2Gi"]
   - about: another unit is no slip of this kind
     given: {container: {requests: {cpu: 1, memory: 512G}}}
     silent: true
@@ -82,6 +85,9 @@ examples of:
     silent: true
 
   too many cores at pod level:
+  - about: M for m, which no amount of memory explains
+    given: {container: {}, podLevel: {limits: {cpu: 500M, memory: 32Gi}}}
+    warns: ["cpu limit 500M of the pod is in whole cores: thousandths of a core are written m"]
   - about: a limit without its m
     given: {container: {requests: {cpu: 99}}, podLevel: {limits: {cpu: 100}}}
     warns: ["cpu limit 100 of the pod is in whole cores: thousandths are written 100m"]
