@@ -4,7 +4,7 @@ about: What the search for a fix tells the rules, and what they answer.
 
 inputs:
   written: {type: WrittenAmount, about: An amount that is not a quantity or is rejected.}
-  change: {type: Change, about: "A kind of change, without its amounts."}
+  change: {type: Change, about: "A kind of change, without its amounts, except for an old amount of 0."}
   rejection: {type: Rejection, about: The rejection to solve.}
   fix: {type: Fix, about: The result of the search.}
   edit: {type: Edit, about: What a change of files does to one object.}
@@ -17,7 +17,9 @@ conclusions:
   # fix-spelling.yaml
   meantAmount: {type: text, about: The amount that the author meant.}
   wholeAmounts: {type: list of text, internal: true, about: "What to write for a fraction of a byte: the next whole Mi above and below."}
+  isFractionOfByte: {type: boolean, internal: true, about: "Whether the amount is no whole number of bytes, so that no fix may write it."}
   # fix-harm.yaml
+  isNewLimit: {type: boolean, internal: true, about: Whether the change limits what was unlimited.}
   harm: {type: int64, about: The weight of a change. The search multiplies it by the depth of the cut; 0 is harmless.}
   # fix-candidates.yaml
   remedy:
@@ -28,6 +30,8 @@ conclusions:
       can correct.
   targets: {type: list of Target, about: "Amounts to try, besides the bounds of the rejection."}
   amountSources: {type: list of text, about: The fields of other objects whose amounts are worth trying.}
+  subresourceToTry: {type: text, internal: true, about: The subresource that may admit the unchanged object.}
+  subresourceAdvice: {type: text, internal: true, about: What to say if it does.}
   # fix-advice.yaml
   risks: {type: list of text, about: What can happen to the containers after the fix.}
   largeRaises: {type: list of text, about: The risks of the amounts that grow much.}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: fix-advice
-version: 0.7.1
+version: 0.8.0
 about: >-
   What people must know before they apply a fix: its risks, what would do instead, and the quota that all replicas need.
   A cut is a change after which a container may get less.
@@ -12,7 +12,7 @@ rules:
   let:
     what: >-
       if cut.new is absent then "is gone"
-      else if cut.old is absent then "is new"
+      else if cut.old is absent or cut.addsLimit then "is new"
       else message "falls from {cut.old} to {cut.new}"
     isInDoubt: decidedBy[cut.side, cut.resource] in changedRuleSets
     consequence: 'if cut.new is absent or isInDoubt then "" else ": " + consequences[cut.side, cut.resource]'
@@ -38,6 +38,13 @@ rules:
       - "the ephemeral-storage limit is new: a Pod that writes more is evicted"
   - given: {fix: {changes: [{side: requests, resource: memory, direction: raise, old: 1Gi, new: 2Gi}]}}
     silent: true
+  - about: a limit of 0 is no limit, so it is harmless to remove it, but not to replace it
+    given:
+      fix:
+        changes:
+        - {side: limits, resource: cpu, direction: raise, old: 0, new: 1}
+        - {side: limits, resource: memory, direction: remove, old: 0}
+    concludes: {risks: ["the cpu limit is new: a container that needs more is throttled"]}
   - about: the consequences of changed rules are left out
     given:
       changedRuleSets: [ranking]
@@ -152,11 +159,15 @@ rules:
     finding: fix.rejections where finding.name = "limit-range/maximum" and not finding.isAboutTotal
     range: fix.ranges where range.name = finding.limitRange
   when: >-
-    any bounds in range.items
+    not isMistyped and any bounds in range.items
     where bounds.type = "Container" and finding.resource in bounds.maximums and finding.resource not in bounds.defaults
   let:
-    advice: message "set default.{finding.resource} in LimitRange {range.name} to {finding.bound} so that it does not follow max"
-  conclude: {alternatives: advice, limitChanges: 'limitChange(advice, finding, "default", finding.bound)'}
+    maximum: quantity(finding.bound) otherwise 0
+    # A maximum of 1.1Gi is rounded, but one of 512m is not worth keeping.
+    isMistyped: splitsByte(finding.resource, maximum) and not hasPartOfByte(finding.resource, maximum)
+    kept: toType(finding.resource, maximum)
+    advice: message "set default.{finding.resource} in LimitRange {range.name} to {kept} so that it does not follow max"
+  conclude: {alternatives: advice, limitChanges: 'limitChange(advice, finding, "default", kept)'}
   keep: each
   examples:
   - given:
@@ -179,16 +190,28 @@ rules:
         limitRange: a
         field: spec.limits[0].default[cpu]
         amount: "2"
+  - about: no default is a fraction of a byte
+    given:
+      fix:
+        rejections:
+        - {name: limit-range/maximum, limitRange: a, resource: memory, bound: 1181116006400m}
+        - {name: limit-range/maximum, limitRange: a, resource: ephemeral-storage, bound: 512m}
+        inputs: {limitRanges: [{metadata: {name: a}, spec: {limits: [{type: Container, max: {memory: 1.1Gi, ephemeral-storage: 512m}}]}}]}
+    concludes: {alternatives: [set default.memory in LimitRange a to 1127Mi so that it does not follow max]}
   - given: {fix: {rejections: [{name: limit-range/maximum, limitRange: a, resource: cpu}]}}
     silent: true
 
 - name: unavoidable cut
   about: >-
     Wider limits do not help against other rules, such as a house rule. If a folder changes how defaults work, it is not
-    known what a wider LimitRange does to other Pods.
-  when: any finding in fix.rejections where remainsUnderWiderLimits(finding, fix)
+    known what a wider LimitRange does to other Pods. Nor do they help a rejected limit of 0.
+  when: >-
+    (any finding in fix.rejections where remainsUnderWiderLimits(finding, fix))
+    or (any edit in fix.changes where edit.changesLimitOfZero)
   conclude: {isUnavoidable: true}
   examples:
+  - given: {fix: {changes: [{side: limits, resource: cpu, direction: raise, old: 0, new: 1}]}}
+    concludes: {isUnavoidable: true}
   - about: a limit is missing, and none can be both above the request and within the maximum
     given:
       fix: {changes: [{side: requests, resource: cpu, direction: lower, old: 3}], rejections: [{name: limit-range/maximum, resource: cpu}]}
@@ -365,9 +388,9 @@ define:
       LimitChange(advice: advice, limitRange: finding.limitRange, amount: amount,
       field: message "spec.limits[{finding.item}].{field}[{finding.resource}]")
   cuts:
-    about: The changes after which a container may get less.
+    about: The changes after which a container may get less. Removing a limit of 0 is none, unless a default takes its place.
     given: {result: Fix}
-    is: list of edit for edit in result.changes where edit.isCut
+    is: list of edit for edit in result.changes where edit.isCut and not (edit.changesLimitOfZero and edit.direction = "remove")
   isAboutTotal:
     about: Whether a rejection is about a total of the Pod. Unlike a single amount, a total has no path in the object.
     given: {finding: Rejection}

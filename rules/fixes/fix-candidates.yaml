@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: fix-candidates
-version: 0.3.1
+version: 0.4.0
 about: The amounts that the search tries for a rejection.
 
 rules:
@@ -41,12 +41,14 @@ rules:
   # Two targets: the quotient, and 1m more.
   for each: {margin: "[0, 1]"}
   let:
-    limit: rejection.amount otherwise rejection.podLimits[rejection.resource]
+    # An amount of 0 is like none: it says nothing about what the container needs.
+    rejected: if (rejection.amount otherwise 0) > 0 then rejection.amount else absent
+    limit: rejected otherwise rejection.podLimits[rejection.resource]
     ratioInThousandths: float64(milliValue(quantity(rejection.bound)))
     least: int64(ceiling(float64(milliValue(limit)) * 1000 / ratioInThousandths))
     # A rejection without an amount is about the whole Pod.
-    podRequest: if rejection.amount is absent then rejection.podRequests[rejection.resource] else absent
-  when: rejection.isRatio and least is present
+    podRequest: if rejected is absent then rejection.podRequests[rejection.resource] else absent
+  when: rejection.isRatio and least is present and least > 0
   conclude:
     targets: "Target(atLeast: milliQuantity(least + margin), observed: podRequest)"
   keep: each
@@ -58,6 +60,29 @@ rules:
         conclusions: {limitRangerPodRequests: {cpu: 100m}, limitRangerPodLimits: {cpu: 10}}}
     concludes: {targets: [{atLeast: 3334m, observed: 100m}, {atLeast: 3335m, observed: 100m}]}
   - given: {rejection: {name: limit-range/maximum, amount: 900m, bound: "4"}}
+    silent: true
+  - given:
+      rejection: {name: limit-range/limit-to-request-ratio, resource: cpu, amount: 0, bound: "2",
+        conclusions: {limitRangerPodLimits: {cpu: 0}}}
+    silent: true
+
+- name: resize
+  about: The advice is given only if the resize is admitted, and leaves nothing that an update cannot change.
+  source: validation.ValidatePodResize
+  when: rejection.name = "pod-updates/resources-in-an-update"
+  conclude:
+    subresourceToTry: '"resize"'
+    subresourceAdvice: >-
+      "an update cannot change the resources of a Pod, but the new ones are admitted as a resize. To keep them, send them unchanged
+      to the resize subresource: `kubectl patch --subresource resize`"
+  examples:
+  - given: {rejection: {name: pod-updates/resources-in-an-update}}
+    concludes:
+      subresourceToTry: resize
+      subresourceAdvice: >-
+        an update cannot change the resources of a Pod, but the new ones are admitted as a resize. To keep them, send them unchanged
+        to the resize subresource: `kubectl patch --subresource resize`
+  - given: {rejection: {name: pod-updates/image-in-an-update}}
     silent: true
 
 internal: true

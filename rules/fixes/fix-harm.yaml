@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: fix-harm
-version: 0.2.0
+version: 0.3.0
 about: >-
   How much harm a change can do to a container, so that the search for a fix can prefer the least harmful one.
 
@@ -30,6 +30,24 @@ rules:
   - given: {change: {side: limits, resource: example.com/gpu, direction: add}}
     concludes: {harm: 0}
 
+- name: new limit
+  about: The higher a new limit is, the less it restricts. A limit of 0 means no limit, so one that replaces it is new too.
+  source: kuberuntime.calculateLinuxResources
+  when: change.addsLimit
+  conclude: {isNewLimit: true}
+  examples:
+  - given: {change: {side: limits, resource: memory, direction: raise, old: 0}}
+    concludes: {isNewLimit: true, harm: 4}
+  - given: {change: {side: limits, resource: memory, direction: add}}
+    concludes: {isNewLimit: true}
+  - given: {change: {side: limits, resource: memory, direction: raise, old: 1}}
+    silent: true
+  - given: {change: {side: requests, resource: memory, direction: raise, old: 0}}
+    silent: true
+  - about: a limit of 0 devices means no devices
+    given: {change: {side: limits, resource: example.com/gpu, direction: raise, old: 0}}
+    silent: true
+
 internal: true
 define:
   isLarge:
@@ -37,8 +55,18 @@ define:
     given: {old: quantity, new: quantity}
     is: amount(new) > amount(old) * 4
   isCut:
-    about: Whether a container may get less after a change. Without a limit, it can use all the cpu, memory and disk.
+    about: Whether a container may get less after a change.
     given: {edit: Change}
-    is: >-
-      if edit.direction = "add" then edit.side = "limits" and matches(edit.resource, "cpu|memory|ephemeral-storage")
-      else edit.direction != "raise"
+    is: edit.addsLimit or edit.direction not in ["add", "raise"]
+  addsLimit:
+    about: Whether a change limits what was unlimited.
+    given: {edit: Change}
+    is: (edit.direction = "add" and edit.capsUsage) or (edit.direction = "raise" and edit.changesLimitOfZero)
+  changesLimitOfZero:
+    about: Whether a change replaces or removes a limit of 0, which means no limit.
+    given: {edit: Change}
+    is: edit.capsUsage and edit.old is present and edit.old = 0
+  capsUsage:
+    about: Whether a change is to a limit without which a container can use all the cpu, memory or disk.
+    given: {edit: Change}
+    is: edit.side = "limits" and matches(edit.resource, "cpu|memory|ephemeral-storage")

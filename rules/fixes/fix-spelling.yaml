@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: fix-spelling
-version: 0.2.0
+version: 0.3.0
 about: A misspelt amount is mended to what was meant. If that is not clear, there is no fix.
 
 internal: true
@@ -92,15 +92,36 @@ rules:
     given: {written: {resource: memory, quantity: 512m}}
     silent: true
 
+- name: never written
+  about: If no whole amount near it is admitted, as under a maximum of 512m, the object's amounts are left to people.
+  source: podlaw's judgement
+  when: written.quantity is present and splitsByte(written.resource, written.quantity)
+  conclude: {isFractionOfByte: true}
+  examples:
+  - given: {written: {resource: memory, quantity: 512m}}
+    concludes: {isFractionOfByte: true}
+  - given: {written: {resource: cpu, quantity: 512m}}
+    silent: true
+
 define:
+  splitsByte:
+    about: Whether an amount of a resource or of a key of a quota is no whole number of bytes.
+    given: {resource: text, size: quantity}
+    is: matches(resource, ".*(memory|storage)") and not isWhole(size)
   hasPartOfByte:
     about: Whether an amount of a resource or of a key of a quota is above 1Mi, but no whole number of bytes.
     given: {resource: text, size: quantity}
-    is: matches(resource, ".*(memory|storage)") and not isWhole(size) and size > 1Mi
+    is: splitsByte(resource, size) and size > 1Mi
   nextMebibyte:
     about: An amount, rounded up to whole Mi.
     given: {size: quantity}
     is: 1Mi * roundUp(amount(size) / amount(1Mi) otherwise 0)
+  toTypeAtMost:
+    about: An amount as advice names it, if a higher one would not help.
+    given: {resource: text, spelling: text}
+    let:
+      size: quantity(spelling) otherwise 0
+    is: if hasPartOfByte(resource, size) then text(nextMebibyte(size) - 1Mi) else spelling
   toType:
     about: An amount as advice names it.
     given: {resource: text, size: quantity}

@@ -58,7 +58,9 @@ def changes(fix):
         pytest.param("memory", [("2Gi", "1Gi")], {}, "limits 2Gi", id="request above the limit"),
         pytest.param("memory", [("2Gi", "")], {"default": "1Gi"}, "limits 2Gi", id="request above the default"),
         pytest.param("memory", [("", "32Mi")], {"min": "67108864"}, "limits 64Mi", id="min in bytes"),
-        pytest.param("memory", [("1Gi", "1288490188800m")], {RATIO: "1"}, "requests 1.2Gi", id="exported limit"),
+        pytest.param(
+            "memory", [("1Gi", "1288490188800m")], {RATIO: "1"}, "limits 1229Mi, requests 1229Mi", id="exported limit"
+        ),
         pytest.param("memory", [("0", "")], {"min": "64Mi"}, "requests 64Mi", id="request of 0"),
         pytest.param("memory", [("33554432", "")], {"min": "64Mi"}, "requests 67108864", id="request in bytes"),
         pytest.param(
@@ -201,4 +203,4 @@ def test_only_cpu_is_written_in_thousandths(policy, resource, limit, maximum, ex
 def test_an_alternative_step_has_no_thousandths_of_a_byte(policy):
     finding = pb.Finding()
     add_notes(finding, fix_for(policy, "memory", [("", "2Gi")], {"max": "1288490188800m"}))
-    assert [step.after for step in finding.alternative_steps] == ["2Gi", "1.2Gi"]
+    assert [step.after for step in finding.alternative_steps] == ["2Gi", "1229Mi"]

@@ -79,6 +79,12 @@ def withdraw_fix(finding: pb.Finding) -> None:
             finding.explanation.more.pop(key + suffix, None)
 
 
+def drop_how_to_apply(findings: Iterable[pb.Finding]) -> None:
+    """Remove the note on how to apply a change, for a report that says so in its own words."""
+    for finding in findings:
+        finding.explanation.more.pop(_HOW_TO_APPLY, None)
+
+
 def set_alternative(finding: pb.Finding, texts: Iterable[str]) -> None:
     """Replace the note about the alternative with these steps."""
     finding.explanation.more[_ALTERNATIVE] = ", and ".join(texts)

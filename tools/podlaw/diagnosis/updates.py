@@ -23,6 +23,7 @@ from podlaw.manifests.state import EVERYWHERE, ClusterState, Previous, is_surrou
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, POD, QUOTA, Subject
 from podlaw.manifests.variables import known_part
 from podlaw.manifests.workloads import subjects_of
+from podlaw.messages.fix_notes import drop_how_to_apply
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
@@ -182,6 +183,7 @@ def _try_resize(update: Answer, request: pb.EvaluateRequest, unit: Documents, as
     if resize.refused:
         # An update can never change amounts, so the rejection of the resize is the one that shows the cause.
         return resize, ["The Pod exists, and a resize would be rejected, too."]
+    drop_how_to_apply(update.refusals)
     return update, ["The Pod exists. Its new amounts are admitted as a resize: `kubectl patch --subresource resize`."]
 
 

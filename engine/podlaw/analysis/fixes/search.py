@@ -273,10 +273,11 @@ class Search:
         if not move:
             return 0.0, size
 
-        weight: float = self._trials.rules.harm(requirement_of(amount), resource, move)
+        harm = self._trials.harm(amount, text)
+        weight: float = harm.weight
         if move == "raise" and resource in self._scarce:
             weight = _CUT_TO_ZERO
-        if move == "add":  # the higher a new limit is, the less it restricts
+        if harm.is_new:  # the higher a new limit is, the less it restricts
             return weight * (1 / max(size, 1)), size
         return weight * size, size
 

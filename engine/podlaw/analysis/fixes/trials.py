@@ -9,7 +9,7 @@ from collections.abc import Callable, Container, Iterator, Mapping
 from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
-from podlaw.analysis.fixes.preferences import FixRules
+from podlaw.analysis.fixes.preferences import FixRules, Harm
 from podlaw.analysis.orders import decisive_orders
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.facts import FactSchema
@@ -66,7 +66,8 @@ class Trials:
 
         # The stored object is the input that an update needs beside the judged one.
         stored_names = (declared.name for declared in schema.inputs.values() if declared.needed_beside == judged)
-        self.stored = request.inputs.get(next(stored_names, ""))
+        self.stored_input = next(stored_names, "")
+        self.stored = request.inputs.get(self.stored_input)
         self._original_verdict = verdict
         self.known = self._collect_known_amounts(schema)
 
@@ -130,6 +131,15 @@ class Trials:
             written = changes.get(amount, self.written(amount))
             texts[amount] = written or defaults.get(path_of(amount), "")
         return texts
+
+    def harm(self, amount: Amount, text: str) -> Harm:
+        """Return what the rules say about setting an amount to a text."""
+        before = self.effective(amount)
+        move = direction(before, text)
+        if not move:
+            return Harm(weight=0, is_new=False)
+        was_zero = not direction(before, "0")
+        return self.rules.weigh(requirement_of(amount), resource_of(amount), move, was_zero=was_zero)
 
     def group(self, finding: Finding) -> FindingGroup:
         """Return the holder and the resource that a finding is about."""

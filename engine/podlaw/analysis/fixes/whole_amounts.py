@@ -1,8 +1,9 @@
 """Rounds the amounts of a fix that Kubernetes would warn about, such as the ``1.1Gi`` of a LimitRange's maximum."""
 
 from collections import defaultdict
+from itertools import product
 
-from podlaw.analysis.fixes.trials import Amount, Amounts, Trials, resource_of
+from podlaw.analysis.fixes.trials import Amount, Amounts, Trials, holder_of, resource_of
 from podlaw.engine.values.functions import quantity_of
 from podlaw.engine.values.quantity import Quantity
 
@@ -10,7 +11,8 @@ from podlaw.engine.values.quantity import Quantity
 def in_whole_amounts(trials: Trials, changes: Amounts) -> Amounts:
     """Return the changes with each such amount rounded in a direction that is admitted too, if there is one.
 
-    Equal amounts are rounded together, as a request and its limit must be.
+    Equal amounts are rounded together, as a request and its limit must be. If that is not enough, so is an equal
+    amount that the fix had left alone.
     """
     groups: dict[tuple[str, Quantity], list[Amount]] = defaultdict(list)
     for amount, text in trials.edits(changes).items():
@@ -19,9 +21,34 @@ def in_whole_amounts(trials: Trials, changes: Amounts) -> Amounts:
             groups[resource_of(amount), quantity].append(amount)
 
     for (resource, quantity), amounts in groups.items():
-        for text in trials.rules.whole_amounts(resource, quantity.text):
-            rounded = {**changes, **dict.fromkeys(amounts, text)}
+        texts = trials.rules.whole_amounts(resource, quantity.text)
+        if not texts:
+            continue
+        with_unchanged = _add_equal_amounts(trials, changes, amounts, quantity)
+        for group, text in product((amounts, with_unchanged), texts):
+            rounded = {**changes, **dict.fromkeys(group, text)}
             if not trials.rejections(trials.verdict(rounded)):
                 changes = rounded
                 break
     return changes
+
+
+def _add_equal_amounts(trials: Trials, changes: Amounts, amounts: list[Amount], quantity: Quantity) -> list[Amount]:
+    """Return the amounts, and the requests and limits beside them that have the same value."""
+    holders = set(map(holder_of, amounts))
+    beside = [(steps, resource_of(amounts[0])) for steps in trials.lists if steps[:-1] in holders]
+    return [amount for amount, text in trials.effective_after(changes, beside).items() if quantity_of(text) == quantity]
+
+
+def round_up(trials: Trials, amount: Amount, text: str) -> str:
+    """Return a text, or the next whole amount if Kubernetes would warn about it."""
+    resource = resource_of(amount)
+    if not trials.rules.is_fraction_of_byte(resource, text):
+        return text
+    return next(iter(trials.rules.whole_amounts(resource, text)), text)
+
+
+def has_fraction_of_byte(trials: Trials, changes: Amounts) -> bool:
+    """Whether the changes write an amount of memory or storage that is no whole number of bytes."""
+    edits = trials.edits(changes)
+    return any(trials.rules.is_fraction_of_byte(resource_of(amount), text) for amount, text in edits.items())
