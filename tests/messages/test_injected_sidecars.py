@@ -66,11 +66,12 @@ QUIET = {
 
 
 @pytest.mark.parametrize("name", QUIET)
-def test_a_near_miss_stays_quiet_beside_a_cached_warning(policy, name):
+@pytest.mark.parametrize("facets", [(), ("onNode",)])
+def test_a_near_miss_stays_quiet_beside_a_cached_warning(policy, name, facets):
     cache = ResponseCache(1_000_000)
     for _ in range(2):
-        assert len(warnings(ask(policy, {"pod": linkerd(pod(APP))}, cache))) == 1
-        assert warnings(ask(policy, QUIET[name], cache)) == []
+        assert len(warnings(ask(policy, {"pod": linkerd(pod(APP))}, cache, facets))) == 1
+        assert warnings(ask(policy, QUIET[name], cache, facets)) == []
 
 
 def test_the_facet_decision_skips_the_warning(policy):

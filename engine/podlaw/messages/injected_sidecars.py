@@ -8,13 +8,13 @@ what the rule reads, so that the Pods of a namespace share one remembered answer
 import hashlib
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
-from typing import Any, Final, NamedTuple
+from typing import Any, Final
 from weakref import WeakKeyDictionary
 
 from podlaw.engine import Policy, Request, RequestError
 from podlaw.engine.cache_key.relevance import encode_key
 from podlaw.engine.verdict import SKIPPED_RANGES, Verdict
-from podlaw.manifests.json_path import at, items_at, text_at
+from podlaw.manifests.json_path import text_at
 from podlaw.messages.findings import finding_message
 from podlaw.messages.namespace_inputs import QUESTION
 from podlaw.v1 import policy_pb2 as pb
@@ -25,13 +25,11 @@ _SIGNS_QUESTION: Final = "injectorSigns"
 _MAX_REMEMBERED: Final = 1024
 
 
-class InjectorSigns(NamedTuple):
-    """The parts of a Pod and of its Namespace that the rule reads."""
+@dataclass(slots=True)
+class InjectorSigns:
+    """What the rule reads of a request, but admission does not: the metadata about injectors, by input."""
 
-    pod_metadata: Mapping[str, Any]
-    namespace_metadata: Mapping[str, Any]
-    sidecar_names: list[str]
-    pod_level_resources: Any
+    metadata: dict[str, dict[str, Any]]
     is_stored: bool
 
 
@@ -49,32 +47,36 @@ _injectors_by_policy: Final[WeakKeyDictionary[Policy, _Injectors]] = WeakKeyDict
 
 def find_injector_signs(request: Request, policy: Policy) -> InjectorSigns | None:
     """Return what a request says about injectors; None if it says nothing, or is not to get the warning."""
-    pod = request.inputs.get("pod")
-    if request.decision_only or request.question or request.operation != "CREATE" or pod is None:
+    inputs = request.inputs
+    if request.decision_only or request.question or request.operation != "CREATE" or "pod" not in inputs:
         return None
 
-    pod_metadata = _select_settings(pod, request, policy)
-    namespace = request.inputs.get("namespace")
-    namespace_metadata = _select_settings(namespace, request, policy) if namespace else {}
-    if not pod_metadata and not namespace_metadata:
+    # Nearly every call runs this, so it avoids helpers. The types of the fields have not been checked yet.
+    keys = None
+    found: dict[str, dict[str, Any]] = {}
+    for input_name in ("pod", "namespace"):
+        metadata = inputs[input_name].get("metadata") if input_name in inputs else None
+        if type(metadata) is not dict:
+            continue
+        for name in ("labels", "annotations"):
+            entries = metadata.get(name)
+            if type(entries) is not dict:
+                continue
+            keys = keys or _get_injectors(policy, request.kubernetes).keys
+            if not keys.isdisjoint(entries):
+                found.setdefault(input_name, {})[name] = {key: entries[key] for key in keys.intersection(entries)}
+    if not found:
         return None
-
-    containers = *items_at(pod, "spec", "containers"), *items_at(pod, "spec", "initContainers")
-    names = {text_at(container, "name") for container in containers}
-    return InjectorSigns(
-        pod_metadata,
-        namespace_metadata,
-        sidecar_names=sorted(names & _get_injectors(policy, request.kubernetes).sidecar_names),
-        pod_level_resources=at(pod, ("spec", "resources")),
-        is_stored=bool(text_at(pod, "metadata", "uid")),
-    )
+    return InjectorSigns(found, is_stored=bool(text_at(inputs["pod"], "metadata", "uid")))
 
 
 def sidecar_warnings(signs: InjectorSigns, request: Request, admission: Verdict, policy: Policy) -> list[pb.Finding]:
     """Return a warning for each container that an admitted Pod will get, if it can matter. Do not change them."""
-    inputs = {"objects": _build_objects(signs, admission), "limitRanges": request.inputs.get("limitRanges", [])}
+    injectors = _get_injectors(policy, request.kubernetes)
+    spec = _trim_spec(request.inputs["pod"].get("spec") or {}, injectors.sidecar_names)
+    inputs = {"objects": _build_objects(signs, spec, admission), "limitRanges": request.inputs.get("limitRanges", [])}
     key = hashlib.sha256(encode_key((request.kubernetes, inputs))).digest()
-    remembered = _get_injectors(policy, request.kubernetes).warnings
+    remembered = injectors.warnings
     warnings = remembered.get(key)
     if warnings is None:
         if len(remembered) >= _MAX_REMEMBERED:
@@ -94,36 +96,29 @@ def _get_injectors(policy: Policy, kubernetes: str) -> _Injectors:
     return injectors
 
 
-def _select_settings(manifest: Mapping[str, Any], request: Request, policy: Policy) -> dict[str, Any]:
-    """Return an object's metadata with only the labels and annotations of injectors. Its types are not checked yet."""
-    metadata = manifest.get("metadata")
-    if type(metadata) is not dict:
-        return {}
-
-    selected = {}
-    for name in ("labels", "annotations"):
-        entries = metadata.get(name)
-        if type(entries) is dict:
-            keys = _get_injectors(policy, request.kubernetes).keys
-            if not keys.isdisjoint(entries):
-                selected[name] = {key: value for key, value in entries.items() if key in keys}
-    return selected
+def _trim_spec(spec: Mapping[str, Any], sidecar_names: frozenset[str]) -> dict[str, Any]:
+    """Return the spec of an admitted Pod with only its pod-level resources, and the names of the injected sidecars."""
+    containers = *(spec.get("containers") or ()), *(spec.get("initContainers") or ())
+    names = [container.get("name") for container in containers if container]
+    return {
+        "containers": [{"name": name} for name in names if name in sidecar_names],
+        "resources": spec.get("resources"),
+    }
 
 
-def _build_objects(signs: InjectorSigns, admission: Verdict) -> list[dict[str, Any]]:
+def _build_objects(signs: InjectorSigns, spec: Mapping[str, Any], admission: Verdict) -> list[dict[str, Any]]:
     """Return the Pod and its Namespace, as the rules about namespaces take them."""
     conclusions: Mapping[str, Any] = admission.conclusions
-    spec = {"containers": [{"name": name} for name in signs.sidecar_names], "resources": signs.pod_level_resources}
     # The rule reads which keys of quotas count the Pod, but not how much it uses of them.
     quota_keys = [f"{amount['quota']}/{amount['resource']}" for amount in conclusions.get("quotaAmounts", ())]
     template = {
-        "object": {"kind": "Pod", "metadata": signs.pod_metadata, "spec": spec},
+        "object": {"kind": "Pod", "metadata": signs.metadata.get("pod"), "spec": spec},
         "quotaUsage": dict.fromkeys(quota_keys, "0"),
         "skippedLimitRanges": list(conclusions.get(SKIPPED_RANGES, ())),
     }
     return [
         {"kind": "Pod", "metadata": {"uid": "stored" if signs.is_stored else ""}, "templates": [template]},
-        {"kind": "Namespace", "metadata": signs.namespace_metadata},
+        {"kind": "Namespace", "metadata": signs.metadata.get("namespace")},
     ]
 
 
