@@ -4,7 +4,7 @@ It looks only for the optional fields whose absence makes a node seem emptier or
 fields as missing.
 """
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from functools import lru_cache, partial
 from typing import Any, Final, NamedTuple
 
@@ -60,29 +60,29 @@ def find_misspelt_field(inputs: Mapping[str, Any]) -> MisspeltField | None:
 
 
 def _search(value: Any, fields: _Fields) -> MisspeltField | None:
-    if isinstance(value, list):
+    """Return a key that has a value, and resembles a field that its object lacks."""
+    if isinstance(value, dict):
+        for key, child in value.items():
+            if key in fields:
+                if fields[key] and (found := _search(child, fields[key])):
+                    return found.below(key)
+            elif child and len(key) <= _MAX_KEY_LENGTH:
+                meant = _closest_field(key)
+                if meant in fields and meant not in value:
+                    return MisspeltField((key,), meant)
+    elif isinstance(value, list):
         for index, item in enumerate(value):
             if isinstance(item, dict) and (found := _search(item, fields)):
                 return found.below(index)
-    elif isinstance(value, dict):
-        for name, inner_fields in fields.items():
-            if inner_fields and name in value and (found := _search(value[name], inner_fields)):
-                return found.below(name)
-        return _find_similar_key(value, fields)
-    return None
-
-
-def _find_similar_key(value: Mapping[str, Any], fields: _Fields) -> MisspeltField | None:
-    """Return a key that has a value, and resembles a field that the object lacks."""
-    absent = tuple([name for name in fields if name not in value])
-    if not absent:
-        return None
-    for key, child in value.items():
-        if child and key not in fields and (meant := _closest_field(key[:_MAX_KEY_LENGTH], absent)):
-            return MisspeltField((key[:_MAX_KEY_LENGTH],), meant)
     return None
 
 
 @lru_cache(maxsize=2048)
-def _closest_field(key: str, names: tuple[str, ...]) -> str:
-    return closest(key, names, _SIMILARITY)
+def _closest_field(key: str) -> str:
+    return closest(key, _list_names({**_POD, **_OTHER_INPUTS}), _SIMILARITY)
+
+
+def _list_names(fields: _Fields) -> Iterator[str]:
+    for name, inner_fields in fields.items():
+        yield name
+        yield from _list_names(inner_fields)
