@@ -30,6 +30,11 @@ def stored_test_passes(policy, folder, given, warning):
     ("recorded", "answered", "differs"),
     [
         ([CONFLICT], [f"{CONFLICT}. {NEXT_STEP}"], False),
+        (
+            ["cpu limit 2G of the pod is in whole cores: thousandths are written about 2Mi"],
+            ["cpu limit 2G of the pod is in whole cores: thousandths of a core are written m"],
+            False,
+        ),
         ([CONFLICT], [f"{CONFLICT}. It will be deleted tonight"], True),
         ([CONFLICT], [f"{CONFLICT}. {NEXT_STEP}"] * 2, True),
         ([f"{CONFLICT}. {NEXT_STEP}"], [CONFLICT], True),

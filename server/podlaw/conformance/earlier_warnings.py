@@ -40,7 +40,7 @@ _REWORDINGS: Final = (
     ),
     # In 0.12.0
     _Rewording(
-        earlier="{cpu} is in whole cores: thousandths are written {cores}m",
+        earlier="{cpu} is in whole cores: thousandths are written {suggestion}",
         current="{cpu} is in whole cores: thousandths of a core are written m",
     ),
     _Rewording(
