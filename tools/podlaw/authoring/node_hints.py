@@ -16,7 +16,7 @@ from podlaw.engine.syntax.yaml_nodes import Text
 _NODE: Final = "node"
 _SETTINGS: Final = "eviction-settings"
 _STORAGE: Final = "local-storage"
-_STORAGE_RULE: Final = "local-storage/over-its-own-limits"
+_STORAGE_RULE: Final = f"{_STORAGE}/over-its-own-limits"
 _REPORT: Final = "local-storage-report"
 
 
