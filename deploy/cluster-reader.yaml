@@ -22,7 +22,7 @@ rules:
 - apiGroups: [metrics.k8s.io]
   resources: [nodes, pods]
   verbs: [get, list]
-# Only for rules of your own that read them.
+# To see whether a namespace asks for a sidecar, and for rules of your own that read them.
 - apiGroups: [""]
   resources: [namespaces]
   verbs: [get, list]

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/policy.schema.json
 policy: diagnosis
-version: 0.7.0
+version: 0.8.0
 about: >-
   What the statuses and events of a cluster mean. `podlaw why` uses these rules, and `evaluate` for saved Pods and for placing Pods
   on Nodes.
@@ -53,6 +53,11 @@ questions:
   about: What admission has added to a Pod that the cluster rejects.
   stages: [addedPart]
   needs: [rejectedPod]
+- question: rejectingBounds
+  internal: true
+  about: Which LimitRange has the bounds that a rejection quotes.
+  stages: [rejectingBounds]
+  needs: [rejectedPod]
 - question: patchTarget
   internal: true
   about: Whether a patch of a workload lasts, and reaches its Pods.
@@ -73,6 +78,7 @@ stages:
 - {stage: raisedRequest, about: What an update with larger Pods needs of the nodes., rulesets: [raised-requests]}
 - {stage: backOff, about: What ends the wait of a controller after a rejection., rulesets: [back-offs]}
 - {stage: addedPart, about: What a rejection names although the manifest lacks it., rulesets: [added-parts]}
+- {stage: rejectingBounds, about: The LimitRange behind a rejection., rulesets: [quoted-bounds]}
 - {stage: patchTarget, about: What else writes to a workload and when its controller replaces Pods., rulesets: [patch-targets]}
 - {stage: cause, about: What can have caused a kill., rulesets: [kill-causes]}
 - stage: words

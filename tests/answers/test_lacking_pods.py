@@ -11,6 +11,7 @@ from tests.diagnosis.stored_pods import READY, event, stored
 
 REJECTION = 'Error creating: pods "web-gpzht" is forbidden: violates PodSecurity "restricted:latest"'
 COMPLETE = {"succeeded": 1, "conditions": [{"type": "Complete", "status": "True"}]}
+NO_REPLICA_SET = {"type": "Progressing", "status": "False", "reason": "ReplicaSetCreateError", "message": REJECTION}
 ON_ONE_NODE = {"desiredNumberScheduled": 1, "currentNumberScheduled": 1, "observedGeneration": 1}
 
 
@@ -34,7 +35,7 @@ LACKING = {
     "Job after its first completion": rejected("Job", {"succeeded": 1}, completions=2),
     "Job of a CronJob": run_of_cron_job(),
     "CronJob": rejected("CronJob", {"lastScheduleTime": "2020-01-01T00:00:00Z"}),
-    "Deployment": rejected("Deployment", {}, reason="ReplicaSetCreateError", replicas=1),
+    "Deployment": rejected("Deployment", {"conditions": [NO_REPLICA_SET]}, reason="ReplicaSetCreateError", replicas=1),
     "ReplicaSet": rejected("ReplicaSet", {"replicas": 0}, replicas=1),
     "ReplicationController": rejected("ReplicationController", {"replicas": 0}, replicas=1),
     "StatefulSet": rejected("StatefulSet", {"replicas": 1}, pods=1, replicas=2),

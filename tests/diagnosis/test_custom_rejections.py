@@ -5,7 +5,7 @@ from textwrap import indent
 
 import pytest
 
-from tests.builders import manifest, pod
+from tests.builders import limit_range, manifest, pod
 from tests.cluster.fake_cluster import PLURALS, fake_cluster
 from tests.diagnosis.stored_pods import READY, event, stored
 from tests.places import ROOT
@@ -62,6 +62,22 @@ def why(podlaw, tmp_path, monkeypatch):
             return podlaw("why", *arguments.split())
 
     return run
+
+
+@pytest.mark.parametrize(
+    ("minimums", "cause"),
+    [
+        ({"floor": "100m", "low": "10m"}, "the min.cpu of 100m per Container in LimitRange floor."),
+        ({"floor": "100m", "twin": "100m"}, "the quota, LimitRange or policy that rejects it."),
+        ({"floor": "10m"}, "the quota, LimitRange or policy that rejects it."),
+    ],
+)
+def test_the_limit_range_with_the_quoted_bound(why, minimums, cause):
+    message = 'pods "solver" is forbidden: minimum cpu usage per Container is 100m, but request is 10m'
+    ranges = [stored(limit_range(name, min={"cpu": cpu})) for name, cpu in minimums.items()]
+    elsewhere = stored(limit_range(min={"cpu": "100m"}), namespace="other")
+    ran = why([pipeline({"message": message}), warning(pipeline(), message), elsewhere, *ranges], "-A")
+    assert f"in this Pipeline, or {cause}" in words(ran)
 
 
 @EVERY_FORM

@@ -1,13 +1,14 @@
 """On a real control plane, no workload loses its Pods without a warning: not an idle one, nor one with a sidecar."""
 
 import asyncio
+import json
 import re
 
 import pytest
 
 from podlaw.cluster.connection import connect
 from podlaw.webhook.view import View
-from tests.builders import limit_range, manifest, namespace, pod, quota, within
+from tests.builders import claim, limit_range, manifest, namespace, pod, quota, within
 from tests.cluster.namespaces.lifecycle import collection
 from tests.rule_folders import write
 from tests.serving import DEADLINE, wait_until
@@ -131,6 +132,57 @@ def test_an_injected_container(cluster, rules, podlaw):
 
     cluster.set_mode("mesh", "warn")  # the way out in an emergency
     wait_until(lambda: with_pods(cluster, "mesh") == {"web"})
+
+
+def failed_creations(cluster, name):
+    events = cluster.server.items(f"/api/v1/namespaces/{name}/events?fieldSelector=reason=FailedCreate")
+    return {event["involvedObject"]["name"].split("-")[0] for event in events if "unknown" not in event["message"]}
+
+
+@pytest.mark.parametrize(
+    ("name", "cap"), [("range", limit_range(max={"memory": "1Gi"})), ("quota", quota({"limits.memory": "1Gi"}))]
+)
+def test_a_new_constraint_rejects_an_injected_container(cluster, podlaw, tmp_path, name, cap):
+    def follow(warnings):
+        note, advice = warnings
+        assert note.startswith("Injected containers are not checked: injector may add")
+        context = cluster.server.kubectl("config", "current-context").stdout.strip()
+        words = [{"FILE": file, "NAME": context}.get(word, word) for word in advice.partition("podlaw ")[2].split()]
+        return podlaw(*words, "--kubeconfig", cluster.server.kubeconfig)
+
+    cap = within(name, cap)
+    file = tmp_path / "cap.json"
+    file.write_text(json.dumps(cap))
+    create_namespace(cluster, name, mesh="on")
+    wait_until(lambda: "proxy:1" in str(cluster.create(name, within(name, pod())).body))
+    create(cluster, name, workload("Deployment", "web", "64Mi"))
+    wait_until(lambda: with_pods(cluster, name))
+
+    assert follow(warnings_of(cluster.create(name, cap))).status == 1
+    assert follow(warnings_of(cluster.send("POST", collection(cap, name), cap))).status == 1
+    assert cluster.server.call("DELETE", f"/api/v1/namespaces/{name}/pods")[0] == 200
+    wait_until(lambda: failed_creations(cluster, name) == {"web"})
+
+
+@pytest.mark.parametrize(
+    ("name", "cap"),
+    [
+        ("claim-range", limit_range(type="PersistentVolumeClaim", max={"storage": "10Gi"})),
+        ("claim-quota", quota({"requests.storage": "20Gi"})),
+    ],
+)
+def test_a_new_constraint_rejects_a_future_claim(cluster, name, cap):
+    templates = [{"metadata": {"name": "data"}, "spec": claim("50Gi")["spec"]}]
+    idle = [workload("StatefulSet", n, "64Mi", replicas=0, volumeClaimTemplates=templates) for n in ("never", "kept")]
+    create_namespace(cluster, name)
+    create(cluster, name, claim("50Gi", "data-kept-0"), *idle)
+    assert named_in(warnings_of(cluster.send("POST", collection(cap, name), within(name, cap)))) == {"never"}
+
+    wait_until(lambda: cluster.create(name, within(name, claim("50Gi"))).denial)
+    for value in idle:
+        patch(cluster, name, value, replicas=1)
+    wait_until(lambda: with_pods(cluster, name) and failed_creations(cluster, name))
+    assert (with_pods(cluster, name), failed_creations(cluster, name)) == ({"kept"}, {"never"})
 
 
 def test_only_replica_sets_that_can_matter_are_read(cluster, monkeypatch):

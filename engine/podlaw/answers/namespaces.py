@@ -282,7 +282,7 @@ class Namespaces:
 
         if previous := self._state.previous.get(member.subject.object_key):
             sent.stored.CopyFrom(namespace_object(member.subject.kind, previous.value))
-            for subject in previous.subjects:
+            for subject in self._state.as_admitted.get(member.subject.object_key, previous.subjects):
                 verdict = self._evaluate_subject(replace(subject, may_exist=True))
                 if verdict is not None:
                     sent.stored.templates.append(evaluated_template(subject, verdict))

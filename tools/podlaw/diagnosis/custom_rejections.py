@@ -9,18 +9,16 @@ from collections.abc import Iterator, Sequence
 from typing import Any, Final
 
 from podlaw.cluster.errors import UnreadableError
-from podlaw.cluster.resources import PODS
+from podlaw.cluster.resources import LIMIT_RANGES, PODS
 from podlaw.diagnosis.inventory import Inventory, name_of, uid_of
 from podlaw.diagnosis.owners import has_custom_group, owners_of
-from podlaw.diagnosis.questions import meaning_of, reports_success
+from podlaw.diagnosis.questions import meaning_of, rejecting_bounds, reports_success
 from podlaw.diagnosis.symptoms import Symptom, Topic, has_failed
 from podlaw.manifests.events import happened_before, has_created_since, last_seen
 from podlaw.manifests.json_path import at, items_at, text_at
 
-_NEXT_STEP: Final = (
-    "Its controller could not create that Pod. Change the Pod's settings in this {kind}, "
-    "or the quota, LimitRange or policy that rejects it."
-)
+_NEXT_STEP: Final = "Its controller could not create that Pod. Change the Pod's settings in this {kind}, or {cause}."
+_UNKNOWN_CAUSE: Final = "the quota, LimitRange or policy that rejects it"
 _MAY_BE_OVER: Final = "That may be out of date, so first check whether the Pod is still missing."
 
 
@@ -101,10 +99,16 @@ def _examine(resource: Any, event: Any, inventory: Inventory) -> Iterator[Sympto
         return
 
     is_failure = bool(in_status) and not has_later_pod
-    next_step = _NEXT_STEP.format(kind=resource["kind"])
+    next_step = _NEXT_STEP.format(kind=resource["kind"], cause=_name_cause(message, resource, inventory))
     cause = next_step if is_failure else f"{next_step} {_MAY_BE_OVER}"
     reason = text_at(event, "reason")
     yield Symptom(Topic.CREATION, reason, message.strip(), resource, is_failure=is_failure, causes=(cause,))
+
+
+def _name_cause(message: str, resource: Any, inventory: Inventory) -> str:
+    namespace = text_at(resource, "metadata", "namespace")
+    limit_ranges = inventory.listing(LIMIT_RANGES, namespace).where(("metadata", "namespace"), namespace)
+    return rejecting_bounds(message, limit_ranges) or _UNKNOWN_CAUSE
 
 
 def _texts_in(value: Any) -> Iterator[str]:

@@ -156,7 +156,9 @@ class Observation:
 
         # What the workload and its children report.
         symptoms = list(condition_symptoms(workload))
-        if not symptoms and may_be_creating(owner):
+        # A Deployment has its failures in its status, so a user who may not list events gets an answer about it.
+        needs_events = not is_built_in or workload["kind"] != "Deployment" or update_progress(workload)
+        if not symptoms and needs_events and may_be_creating(owner):
             symptoms += self._find_failed_creation(workload, children)
         symptoms += self._examine_children(workload, children, has_all_pods=active_count > 0 and not lacks_pods)
 

@@ -15,6 +15,7 @@ from podlaw.diagnosis.conclusions import (
     NodeEligibility,
     PatchTarget,
     RaisedRequest,
+    RejectingBounds,
     ReportMeaning,
     UpdateObstacle,
 )
@@ -98,6 +99,12 @@ def retries_by_restart(workload: Any) -> bool:
 def added_part(evidence: Mapping[str, Any]) -> str:
     """Return what a rejection shows of the parts that admission adds to a Pod, "" if nothing."""
     return _ask("addedPart", AddedPart, rejectedPod=evidence).added_part
+
+
+def rejecting_bounds(message: str, limit_ranges: list[Any]) -> str:
+    """Return the bounds that a rejection quotes, with their LimitRange; "" unless exactly one has them."""
+    evidence = {"message": " ".join(message.split()), "limitRanges": limit_ranges}
+    return _ask("rejectingBounds", RejectingBounds, rejectedPod=evidence).rejecting_bounds
 
 
 def is_eligible(pod: Any, node: Any) -> bool:

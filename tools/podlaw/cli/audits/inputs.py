@@ -59,6 +59,8 @@ class Inputs:
     """The units with workloads that get the constraints of several environments at once."""
     rendered_units: list[Documents] = field(default_factory=list)
     """The units of a repository, as they were before their export."""
+    injecting_namespaces: dict[tuple[str, str], Any] = field(default_factory=dict)
+    """The Namespaces of live clusters that may ask for a sidecar, by cluster and name."""
 
 
 def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
@@ -207,6 +209,7 @@ def _fetch_objects(
     """Yield the objects of a cluster as pages of JSON."""
     from podlaw.cli.live import BESIDE, Live, kinds_read
     from podlaw.cluster.resources import AUTOSCALERS, CLASS_RESOURCES, LIMIT_RANGES, NAMED, NODES, QUOTAS
+    from podlaw.diagnosis.namespace_sidecars import read_injecting_namespaces
 
     version = options.kubernetes or collected.versions[context]
     kinds = kinds_read(options.rules or [None], options.before or version, options.after or version)
@@ -230,6 +233,10 @@ def _fetch_objects(
     yield from (source.data for source in live.all(AUTOSCALERS, options.namespace))
     for error in live.errors:
         collected.unanswered.append(("unchecked", f"Autoscalers in {context}", error))
+
+    if "Namespace" not in kinds:
+        for name, namespace in read_injecting_namespaces(cluster, options.namespace).items():
+            collected.injecting_namespaces[context, name] = namespace
 
 
 def _download_statistics(cluster: "Connection", context: str, folder: Path, collected: Inputs) -> None:

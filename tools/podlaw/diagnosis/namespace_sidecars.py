@@ -1,0 +1,104 @@
+"""Says that the Namespace of a live cluster asks for a sidecar, which no template shows.
+
+Not everyone may read a Namespace, and the sidecar is only a doubt. So neither changes an exit status.
+"""
+
+import json
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Any, Final
+
+from podlaw.answers.answer import Ask, Outcome
+from podlaw.answers.ignoring import is_ignored
+from podlaw.answers.pipeline import namespaces_of
+from podlaw.cluster.connection import Connection
+from podlaw.cluster.errors import ClusterError
+from podlaw.cluster.resources import NAMESPACES
+from podlaw.diagnosis.diagnoses import Diagnosis
+from podlaw.diagnosis.inventory import Inventory, name_of
+from podlaw.diagnosis.merging import applied
+from podlaw.engine import Request
+from podlaw.engine.policy import shipped_policy
+from podlaw.manifests.contents import Documents
+from podlaw.manifests.state import NAMESPACE
+from podlaw.manifests.subjects import POD
+from podlaw.messages.injected_sidecars import INJECTED, find_injector_signs
+from podlaw.v1 import policy_pb2 as pb
+
+_MAX_SINGLE_READS: Final = 10
+"""More Namespaces than this are listed in one request, which needs a cluster-wide permission."""
+
+
+def read_injecting_namespaces(cluster: Connection, name: str) -> dict[str, Any]:
+    """Read one Namespace, or all for "". Return those with an injector's label or annotation; none after an error."""
+    try:
+        if name:
+            namespaces = [json.loads(cluster.one(NAMESPACES, name))]
+        else:
+            namespaces = [item for page in cluster.pages(NAMESPACES) for item in page["items"]]
+    except ClusterError:
+        return {}
+
+    policy = shipped_policy()
+    return {
+        name_of(value): value
+        for value in namespaces
+        if policy is None or find_injector_signs(Request({"pod": {}, "namespace": value}), policy)
+    }
+
+
+def describe_sidecar(namespaces: Sequence[str], warning: str) -> str:
+    """Return the warning about a sidecar, after the Namespaces that ask for it."""
+    who = f"Namespace {namespaces[0]} asks" if len(namespaces) == 1 else f"Namespaces {', '.join(namespaces)} ask"
+    return f"{who} for a sidecar: {warning}"
+
+
+def add_sidecar_doubts(diagnoses: Sequence[Diagnosis], documents: Documents, inventory: Inventory, ask: Ask) -> None:
+    """Give a warning to each workload whose Namespace asks for a sidecar. Those that run with it get one remark."""
+    for unit in documents.units:
+        candidates = [diagnosis for diagnosis in diagnoses if _may_get_sidecar(diagnosis, unit)]
+        warnings = _find_warnings(candidates, unit, inventory, ask) if candidates else {}
+        for diagnosis in candidates:
+            subject = diagnosis.answer.subject
+            for warning in warnings.pop(subject.object_key, ()):
+                if any(finding.summary == warning.summary for finding in diagnosis.answer.findings):
+                    continue  # the evaluation has found this sidecar already
+                warning.summary = describe_sidecar([subject.namespace], warning.summary)
+                remark = f"{warning.summary}."
+                if subject.source is not None or not diagnosis.pods:
+                    diagnosis.answer = diagnosis.answer.with_findings([warning])
+                elif remark not in documents.remarks:
+                    documents.remarks.append(remark)
+
+
+def _may_get_sidecar(diagnosis: Diagnosis, unit: Documents) -> bool:
+    """Whether a diagnosis is about a Pod of a unit that is admitted, and has had no dry run."""
+    answer = diagnosis.answer
+    subject = answer.subject
+    if answer.unit != unit.name or subject.kind != POD or answer.outcome is not Outcome.ADMITTED:
+        return False
+    return subject.dry_run is None and not is_ignored(INJECTED, unit.ignored)
+
+
+def _find_warnings(
+    diagnoses: Sequence[Diagnosis], unit: Documents, inventory: Inventory, ask: Ask
+) -> dict[tuple[str, str, str], list[pb.Finding]]:
+    """Check the namespaces again with their Namespace objects; return the warnings about sidecars by object."""
+    answers = [diagnosis.answer for diagnosis in diagnoses]
+    names = {answer.subject.namespace for answer in answers}
+    injecting: dict[str, Any] = {}
+    for name in [""] if len(names) > _MAX_SINGLE_READS else sorted(names):
+        injecting |= read_injecting_namespaces(inventory.cluster, name)
+    names &= injecting.keys()
+    if not names:
+        return {}
+
+    surroundings = dict(unit.surroundings)
+    for name in names:
+        known = surroundings.get((NAMESPACE, name))  # applying a Namespace keeps the labels that others have set
+        surroundings[NAMESPACE, name] = applied(known, injecting[name]) if known else injecting[name]
+    members = namespaces_of(answers, replace(unit, surroundings=surroundings), ask).checked(names)
+    return {
+        member.subject.object_key: [finding for finding in member.findings if finding.name == INJECTED]
+        for member in members
+    }
