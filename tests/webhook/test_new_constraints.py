@@ -6,7 +6,7 @@ from podlaw.cluster.errors import ClusterError
 from tests.builders import claim, limit_range, namespace, quota
 from tests.webhook.in_process import answered, review_of
 from tests.webhook.label_rules import named_in, workload
-from tests.webhook.test_namespace_labels import INJECTOR, MESH, Running, counting, limited_by
+from tests.webhook.running import INJECTOR, MESH, Running, counting, limited_by
 
 WEB = workload("Deployment", "web", "64Mi")
 MAX_1GI = limit_range(max={"memory": "1Gi"})
