@@ -45,8 +45,9 @@ def _reduce(node: object) -> object:
     if isinstance(node, Tree) and node.form == "fact":
         return _reduce_fact(node)
 
-    names = list_compared_fields(node.__class__)
-    return (node.__class__, *[_reduce(getattr(node, name)) for name in names]) if names else node
+    class_: type = type(node)
+    names = list_compared_fields(class_)
+    return (class_, *[_reduce(getattr(node, name)) for name in names]) if names else node
 
 
 def _reduce_fact(fact: Tree) -> object:
