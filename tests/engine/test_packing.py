@@ -12,6 +12,7 @@ from podlaw.engine.loading.packing import pack, unpack
 from podlaw.engine.loading.parsed_files import parse_file
 from podlaw.engine.loading.plain_data import meaning, to_data
 from podlaw.engine.syntax.rule_files import RuleFile
+from tests.places import RULES
 from tests.rule_folders import OVERWRITE
 
 
@@ -43,3 +44,10 @@ def test_a_changed_copy_has_its_own_digest_and_words(rule):
     changed = replace(packed, word="initContainers")
     assert words_in(changed) == {"pod", "initContainers"}
     assert meaning(changed) != meaning(packed)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("path", ["policy.yaml", "facts.yaml", "node/facts.yaml", "node/eviction/ranking.yaml"])
+def test_a_built_in_file_comes_back_whole(path):
+    parsed = parse_file(RuleFile(path, f"rules/{path}", (RULES / path).read_bytes()))
+    assert unpack(pack(parsed)) == parsed

@@ -21,7 +21,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING
 
 from podlaw.engine.loading.plain_data import meaning, to_data
-from podlaw.engine.shipped_record import is_covered, recorded
+from podlaw.engine.shipped_record import is_covered, is_recorded, recorded
 from podlaw.engine.syntax.outline import Question
 from podlaw.engine.syntax.rule_files import RuleFile, RuleFiles, rule_files, shipped_folder
 
@@ -185,13 +185,13 @@ def _digest_files(files: Iterable[RuleFile]) -> str:
 
 
 def _compare_with_shipped(root: RuleFiles) -> tuple[str, ...]:
-    """Return the digest of the shipped rules, unless a folder is an exact copy of them.
+    """Return the digest of the shipped rules, unless a folder is an exact copy of the unedited ones.
 
-    The loader compares a folder without ``extends`` with the shipped rules, to tell which of its rules are house rules.
+    The loader compares a folder without ``extends`` with the shipped rules, to tell which rules and fields are its own.
     An exact copy has none, so it can use the entries of the shipped folder.
     """
     folder = shipped_folder()
     shipped = [file for file in rule_files(folder).files if is_covered(file.path)] if folder else []
-    if [file for file in root.files if is_covered(file.path)] == shipped:
+    if [file for file in root.files if is_covered(file.path)] == shipped and is_recorded(shipped):
         return ()
     return (_digest_files(shipped),)

@@ -4,12 +4,13 @@ A *module* is the generated code for one minor version, question and operation.
 """
 
 import marshal
+import re
 import threading
 import zlib
 from collections.abc import Callable
 from functools import cached_property
 from types import CodeType
-from typing import TYPE_CHECKING, NamedTuple, Protocol, TypeVar
+from typing import TYPE_CHECKING, Final, NamedTuple, Protocol, TypeVar
 
 from podlaw.engine.caching.keys import SharedModuleKeys
 from podlaw.engine.caching.source import RuleSource
@@ -20,6 +21,11 @@ if TYPE_CHECKING:
     from podlaw.engine.loading.policy_tree import PolicyTree
 
 Result = TypeVar("Result")
+Code = tuple[CodeType, ...]
+"""A module in pieces. Python compiles these faster than one long text, and in less than half the memory."""
+
+_FUNCTION_START: Final = re.compile(r"\n(?=def )")
+_FUNCTIONS_IN_PIECE: Final = 20
 
 
 class Observer(Protocol):
@@ -100,13 +106,16 @@ class ModuleStore:
             return loaded
         return self._observer.observed(loaded, self._source.tree, module.question, module.operation)
 
-    def _read_or_compile(self, module: Module, key: str, use: Callable[[CodeType], Result]) -> Result:
+    def _read_or_compile(self, module: Module, key: str, use: Callable[[Code], Result]) -> Result:
         """Return ``use(code)``. If that fails for code from the cache, the module is compiled again."""
         return self._source.cache.kept(key, lambda: _compile(self._source.tree, module), use)
 
 
-def _compile(tree: "PolicyTree", module: Module) -> CodeType:
+def _compile(tree: "PolicyTree", module: Module) -> Code:
     from podlaw.engine.compiler import compile_policy
 
     text = compile_policy(tree, module.minor, module.question, module.operation)
-    return compile(text, f"<{module.name}>", "exec")
+    functions = _FUNCTION_START.split(text)
+    starts = range(0, len(functions), _FUNCTIONS_IN_PIECE)
+    pieces = ["\n".join(functions[start : start + _FUNCTIONS_IN_PIECE]) for start in starts]
+    return tuple(compile(piece, f"<{module.name}>", "exec") for piece in pieces)

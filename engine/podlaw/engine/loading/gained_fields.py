@@ -60,6 +60,13 @@ def fill_gained_fields(
     return {}
 
 
+def may_construct(rule_set: RuleSet, kinds: Collection[str]) -> bool:
+    """Whether a rule set can construct a fact of one of these kinds. This is much faster than rewriting it."""
+    if any(fact_left(case.effect) for rule in rule_set.rules for case in rule.cases):
+        return True  # a note does not name its kind
+    return any(word in kinds for tree in expressions(rule_set, Tree, without=("examples",)) for word in tree.words())
+
+
 def added_fields(old: FactSchema, new: FactSchema) -> dict[str, list[str]]:
     """Return the fields that the new schema adds to the kinds of the old one, by kind."""
     added = {}

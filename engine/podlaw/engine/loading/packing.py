@@ -1,8 +1,8 @@
 """Converts parsed files to bytes for the cache, and back.
 
-Expressions and examples are nine tenths of a parsed file, and a command looks into few of them. Each is therefore
-packed on its own, and stays packed until one of its fields is read. A check needs the digest and the words of every
-expression, so these are stored beside it.
+Expressions, examples and YAML mappings are most of a parsed file, and a command looks into few of them. Each is
+therefore packed on its own, and stays packed until one of its fields is read. A check needs the digest and the words of
+every expression, so these are stored beside it.
 """
 
 import marshal
@@ -12,9 +12,11 @@ from typing import Any, Final
 from podlaw.engine.loading.plain_data import CONSTRUCTORS, Encoding, digest_expression, encode, from_data, to_data
 from podlaw.engine.syntax.expression_tree import Tree
 from podlaw.engine.syntax.rule_tree import Example
+from podlaw.engine.syntax.yaml_nodes import Mapping
 
 _TREE_TAG: Final = "packed tree"
 _EXAMPLE_TAG: Final = "packed example"
+_MAPPING_TAG: Final = "packed mapping"
 
 
 def pack(value: Any) -> bytes:
@@ -36,6 +38,9 @@ class _Packed:
 
     __slots__ = ()
     _data: bytes
+
+    def __init__(self, data: bytes) -> None:
+        object.__setattr__(self, "_data", data)  # the dataclass may be frozen
 
     def __getattr__(self, name: str) -> Any:
         field_names: tuple[str, ...] = self.__class__.__slots__
@@ -67,8 +72,10 @@ class _PackedExample(_Packed, Example):
     __slots__ = ("_data",)
     __class__: Any = Example
 
-    def __init__(self, data: bytes) -> None:
-        object.__setattr__(self, "_data", data)  # an example is frozen
+
+class _PackedMapping(_Packed, Mapping):
+    __slots__ = ("_data",)
+    __class__: Any = Mapping
 
 
 def _pack_tree(tree: Tree) -> tuple[Any, ...]:
@@ -79,6 +86,13 @@ def _pack_example(example: Example) -> tuple[Any, ...]:
     return _EXAMPLE_TAG, marshal.dumps(to_data(example))
 
 
-_PACKING: Final = Encoding(converters={"Tree": _pack_tree, "Example": _pack_example})
+def _pack_mapping(mapping: Mapping) -> tuple[Any, ...]:
+    """Pack the inner mappings too, so that looking up one key does not unpack the values of all others."""
+    tag, _, place = to_data(Mapping((), mapping.place))
+    return _MAPPING_TAG, marshal.dumps((tag, encode(mapping.entries, _PACKING), place))
+
+
+_PACKING: Final = Encoding(converters={"Tree": _pack_tree, "Example": _pack_example, "Mapping": _pack_mapping})
 CONSTRUCTORS[_TREE_TAG] = _PackedTree
 CONSTRUCTORS[_EXAMPLE_TAG] = _PackedExample
+CONSTRUCTORS[_MAPPING_TAG] = _PackedMapping

@@ -7,6 +7,8 @@ from dataclasses import dataclass
 
 from podlaw.engine.errors import PolicyError, Problem
 from podlaw.engine.syntax import schema_errors
+from podlaw.engine.syntax.fact_schema import read_fact_schema
+from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.reader import Reader
 from podlaw.engine.syntax.rule_files import RuleFile
 from podlaw.engine.syntax.rule_parser import read_rule_set
@@ -30,6 +32,8 @@ class ParsedFile:
     """The stage that a rule set of an extension names for itself."""
     kinds: str = ""
     """The JSON of a file like ``rules/kinds.yaml``, which says where Kubernetes kinds keep their Pod templates."""
+    fact_schema: FactSchema | None = None
+    """What a ``facts.yaml`` declares, if it has no problems on its own, and nothing has been merged into it."""
 
 
 Parse = Callable[[RuleFile], ParsedFile]
@@ -69,12 +73,21 @@ def _parse_node(node: Node, path: str) -> ParsedFile:
     if schema := SCHEMAS.get(file_name):
         if schema == "policy" and "extends" in keys:
             schema = "extension"
-        return ParsedFile(node=node, digest=digest, problems=tuple(schema_errors.problems(node, schema)))
+        problems = tuple(schema_errors.problems(node, schema))
+        fact_schema = _read_sound_facts(node) if schema == "facts" and not problems else None
+        return ParsedFile(node=node, digest=digest, problems=problems, fact_schema=fact_schema)
 
     if "kinds" in keys and "ruleset" not in keys:
         problems = tuple(schema_errors.problems(node, "kinds"))
         return ParsedFile(digest=digest, problems=problems, kinds=json.dumps(plain_value(node)))
     return parse_rule_set(node, digest)
+
+
+def _read_sound_facts(node: Node) -> FactSchema | None:
+    """Read facts ahead, so that they are cached with their file. The loader reports any problems after merging."""
+    reader = Reader()
+    fact_schema = read_fact_schema(reader, node)
+    return None if reader.problems else fact_schema
 
 
 def parse_rule_set(node: Node, digest: str) -> ParsedFile:

@@ -58,7 +58,7 @@ def from_data(data: Any) -> Any:
     """Return the value that was converted to plain data; lists become tuples."""
     class_ = type(data)
     if class_ is tuple:
-        return _generate_builder(data[0], len(data))(data)
+        return _generate_builder(data[0])(*data)
     if class_ is list:
         if not data:
             return ()
@@ -112,12 +112,17 @@ def _generate_converter(class_: Any, encoding: Encoding) -> Callable[[Any], Any]
 
 
 @cache
-def _generate_builder(tag: str, length: int) -> Callable[[tuple[Any, ...]], Any]:
-    """Generate :func:`from_data` for the tuples of one tag, likewise without a loop."""
-    create = CONSTRUCTORS.get(tag) or _find_constructor(tag)
-    values = ", ".join(f"v if type(v := data[{index}]) in _PLAIN else from_data(v)" for index in range(1, length))
-    names = {"create": create, "from_data": from_data, "_PLAIN": _PLAIN}
-    builder: Callable[[tuple[Any, ...]], Any] = eval(f"lambda data: create({values})", names)  # noqa: S307
+def _generate_builder(tag: str) -> Callable[..., Any]:
+    """Generate :func:`from_data` for the tuples of one tag, such as ``lambda _, v0, v1: create(v0, from_data(v1))``."""
+    if create := CONSTRUCTORS.get(tag):
+        return lambda _, *plain_values: create(*plain_values)
+
+    class_ = _find_class(tag)
+    types = {f"v{number}": field.type for number, field in enumerate(fields(class_))}
+    arguments = [name if type_ in _PLAIN else f"from_data({name})" for name, type_ in types.items()]
+    source = f"lambda _, {', '.join(types)}: create({', '.join(arguments)})"
+    scope = {"create": _choose_constructor(class_), "from_data": from_data}
+    builder: Callable[..., Any] = eval(source, scope)  # noqa: S307
     return builder
 
 
@@ -130,8 +135,8 @@ CONSTRUCTORS: Final[dict[str, Callable[..., Any]]] = {_QUANTITY: _build_quantity
 """What :func:`from_data` calls for the tags that name no dataclass. ``packing.py`` adds its own."""
 
 
-def _find_constructor(name: str) -> Any:
-    """Return the constructor of a dataclass of this package.
+def _find_class(name: str) -> Any:
+    """Return a dataclass of this package.
 
     :raises ValueError: if it names none.
     """
@@ -139,9 +144,12 @@ def _find_constructor(name: str) -> Any:
     class_ = getattr(sys.modules.get(f"podlaw.{module}"), class_name, None)
     if not module.startswith("engine.") or not is_dataclass(class_):
         raise ValueError(f"{name} is not a dataclass of the engine")
+    return class_
 
-    # The faster constructor only fills slots.
+
+def _choose_constructor(class_: Any) -> Any:
+    # A frozen dataclass is slow to create. The faster constructor only fills slots.
     fields_are_slots = vars(class_).get("__slots__") == tuple(field.name for field in fields(class_))
-    if callable(class_) and fields_are_slots and not hasattr(class_, "__post_init__"):
+    if class_.__dataclass_params__.frozen and fields_are_slots and not hasattr(class_, "__post_init__"):
         return constructor(class_)
     return class_

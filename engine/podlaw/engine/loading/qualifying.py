@@ -110,7 +110,12 @@ def rewritten(node: Any, changes: Callable[[object], dict[str, Any]]) -> Any:
         return node
 
     # Most nodes stay as they are, and copying is slow.
-    children = {name: new for name in names if (new := rewritten(old := getattr(node, name), changes)) is not old}
+    children = {}
+    for name in names:
+        old = getattr(node, name)
+        new = rewritten(old, changes)
+        if new is not old:
+            children[name] = new
     copy = replace(node, **children) if children else node
     changed = changes(copy)
     return replace(copy, **changed) if changed else copy

@@ -37,7 +37,10 @@ def _is_read(schema: FactSchema, kind: str, name: str, rule_sets: Collection[Rul
     inputs_of_other_kinds = {word for word, declared in schema.inputs.items() if declared.type.name != kind}
 
     for scope, variables in _list_scopes(rule_sets, candidate_files):
-        nodes = [node for tree in expressions(scope, Tree, without=("examples",)) for node in tree.walk()]
+        trees = expressions(scope, Tree, without=("examples",))
+        if all({name, kind}.isdisjoint(tree.words()) for tree in trees):
+            continue  # this is known without unpacking the expressions
+        nodes = [node for tree in trees for node in tree.walk()]
         loop_variables = {loop.name for node in nodes for loop in node.loops}
         unrelated = inputs_of_other_kinds - variables - loop_variables  # a variable hides the input of its name
         for node in nodes:
