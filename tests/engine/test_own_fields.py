@@ -86,6 +86,24 @@ def test_a_key_with_a_dot_is_one_step(tmp_path):
     assert verdict.refusals[0].explanation == {"at": "spec.a.5"}
 
 
+def test_an_amount_is_removed_below_a_key_with_a_dot(tmp_path):
+    facts = """
+inputs:
+  thing: {type: Thing, about: A thing.}
+kinds:
+  Thing: {about: A thing., fields: {parts: {type: list of Part, path: [example.com/parts], about: Parts.}}}
+  Part:
+    about: A part.
+    fields:
+      size: {type: optional quantity, path: size, about: A size.}
+      twin: {type: optional quantity, path: size, about: The same size.}
+"""
+    rules = "about: Rules.\nrules: [{name: r, for each: {part: thing.parts}, remove: part.twin}]"
+    request = Request({"thing": {"example.com/parts": [{"name": "a", "size": "1"}]}})
+    verdict = small.load(tmp_path, facts, rules).evaluate(request)
+    assert verdict.objects["thing"] == {"example.com/parts": [{"name": "a"}]}
+
+
 def test_the_built_in_rules_pay_for_no_guard():
     policy = shipped_policy()
     assert [name for one in (policy, *policy.parts.values()) for name in one.outline.fact_schema.guarded_fields()] == []

@@ -1,18 +1,14 @@
 """Finds all facts that hold one amount of an object; ``checker/shared_places.py`` lists the fields to look for."""
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
 
 from podlaw.engine.runtime.fact_reader import RecordReader
-from podlaw.engine.runtime.facts import FactRecord
+from podlaw.engine.runtime.fact_steps import find_object, steps_within
+from podlaw.engine.runtime.facts import FactRecord, Steps
 from podlaw.engine.runtime.json_compare import without_field
 from podlaw.engine.syntax.types import QUANTITIES, QUANTITY
 from podlaw.engine.values.quantity import Quantity
-
-_SEPARATORS = re.compile(r"[.\[\]]+")
-
-Steps = tuple[str, ...]
 
 
 class Holder(NamedTuple):
@@ -45,11 +41,13 @@ class SharedPlace:
         self._reader = reader
         self._target = target
         self._fields = fields
-        self._object = _find_object(inputs, target.owner)
+        whole = find_object(inputs, target.owner)
+        steps = None if whole is None else steps_within(whole, target.owner)
+        self._object = None if steps is None else whole
 
         path = reader.fact_schema.kinds[target.owner.kind].fields[target.field].path
         key = () if target.key is None else (target.key,)
-        self._steps = (*_split(target.owner.path), *path, *key)
+        self._steps = (*(steps or ()), *path, *key)
 
     def create_facts(self) -> bool:
         """Create the optional facts around the amount. Return False if this Kubernetes version drops one of them."""
@@ -72,7 +70,7 @@ class SharedPlace:
     def remove_from_sources(self) -> None:
         """Remove a single amount from the JSON of each fact around it, or the returned object would still have it."""
         for fact, steps in self._walk(self._object, self._steps):
-            fact.source = without_field(fact.source, steps)
+            fact.source = without_field(fact.source, [str(step) for step in steps])
 
     def _holders_in(self, fact: FactRecord, steps: Steps) -> Iterator[Holder]:
         for kind, name in self._fields:
@@ -82,7 +80,7 @@ class SharedPlace:
             if field.type == QUANTITY and field.path == steps:
                 yield Holder(fact, name, None)
             elif field.type == QUANTITIES and field.path == steps[:-1]:
-                yield Holder(fact, name, steps[-1])
+                yield Holder(fact, name, str(steps[-1]))
 
     def _walk(self, fact: FactRecord | None, steps: Steps) -> Iterator[tuple[FactRecord, Steps]]:
         """Yield each fact that contains the place, with the steps from there."""
@@ -103,18 +101,5 @@ def _leads_into(path: Steps, steps: Steps) -> bool:
     return len(path) < len(steps) and path == steps[: len(path)]
 
 
-def _find_object(inputs: Mapping[str, Any], fact: FactRecord) -> FactRecord | None:
-    """Return the whole object that a fact belongs to, None for a fact that a rule has made."""
-    if not fact.root:
-        return None
-    name, *index = _split(fact.root)
-    whole: FactRecord | None = _find_element(inputs[name], index[0]) if index else inputs[name]
-    return whole
-
-
-def _find_element(facts: Sequence[FactRecord], index: str) -> FactRecord | None:
-    return facts[int(index)] if index.isdigit() and int(index) < len(facts) else None
-
-
-def _split(path: str) -> list[str]:
-    return [step for step in _SEPARATORS.split(path) if step]
+def _find_element(facts: Sequence[FactRecord], index: str | int) -> FactRecord | None:
+    return facts[index] if isinstance(index, int) and index < len(facts) else None
