@@ -54,11 +54,11 @@ def _check_default_thresholds(policy: Policy) -> Iterator[Problem]:
         if not _is_rejected(policy, signal.value, cell.value):
             continue
         if _is_rejected(policy, signal.value, "1%"):  # no threshold is valid for it
-            message = f"hint: the kubelet has no signal `{signal.value}`, so evictions will be unknown"
+            message = f"hint: the kubelet has no signal `{signal.value}`"
             advice = "write a signal such as `memory.available` or `nodefs.available`"
             yield signal.place.problem(message, advice, written=signal.value)
         else:
-            message = f"hint: the kubelet rejects the threshold `{cell.value}`, so evictions will be unknown"
+            message = f"hint: the kubelet rejects the threshold `{cell.value}`"
             advice = "write a positive quantity such as `500Mi`, or a percentage such as `10%`"
             yield cell.place.problem(message, advice, written=cell.value)
 
@@ -79,7 +79,7 @@ def _check_storage_report(policy: Policy) -> Iterator[Problem]:
     tree = policy.rules.tree
     places = _find_storage_edits(tree) if tree.extends else _find_storage_edits_in_full_copy(policy)
     for place in places:
-        message = "hint: the advice in `storage.checks` does not follow edited conditions for eviction"
+        message = "hint: `storage.checks` does not follow this edit"
         yield place.problem(message, "see `Storage advice after an edit` in docs/change-a-rule.md")
 
 

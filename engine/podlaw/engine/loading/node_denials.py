@@ -10,7 +10,7 @@ from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet
 
 NODE_INPUTS: Final = frozenset(("node", "nodePods"))
 CANNOT_REJECT: Final = "a rule about a node can only warn, not reject"
-WRITE_WARN: Final = "write `warn` (in examples, `warns`), and see `Act on a warning about a node` in docs/extending.md"
+WRITE_WARN: Final = "write `warn` (in examples, `warns`); docs/extending.md says how to use it"
 
 
 def denies(rule: Rule) -> bool:
