@@ -68,6 +68,8 @@ def result_of(evaluate: Callable[[], Verdict]) -> PolicyResult:
         verdict = evaluate()
     except (EvaluationFault, RequestError, UnsupportedRequest) as error:
         return PolicyResult(NOT_ANSWERED, texts=(("", str(error)),))
+    if undecided := verdict.undecided_checks:
+        return PolicyResult(NOT_ANSWERED, texts=tuple(("", check.summary) for check in undecided))
 
     texts = _short_texts(verdict)
     return PolicyResult(

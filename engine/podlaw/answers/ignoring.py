@@ -4,7 +4,8 @@ from collections.abc import Container, Iterable
 from typing import Final
 
 from podlaw.analysis.orders import RANDOM_ORDER
-from podlaw.engine.verdict import Finding, Value
+from podlaw.engine.values.finding_names import NOT_CHECKED
+from podlaw.engine.verdict import Finding, Value, is_undecided_check
 from podlaw.v1 import policy_pb2 as pb
 
 _ORDER_OF_DEFAULTS: Final = "default-limits/order-of-the-limitranges-decides"
@@ -24,7 +25,8 @@ def is_ignored(
     if isinstance(warning, str):
         return warning in ignored
     if warning.name in ignored:
-        return True
+        explanation = warning.explanation.more if isinstance(warning, pb.Finding) else warning.explanation
+        return not (warning.name == NOT_CHECKED and is_undecided_check(explanation))  # that is an error
     if warning.name != _ORDER_OF_DEFAULTS or RANDOM_ORDER.finding not in ignored:
         return False
     # In 0.10.0, the rule left these two situations to `order/random`.

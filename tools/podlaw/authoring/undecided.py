@@ -1,7 +1,7 @@
 """Keeps an example or test from passing just because a rule could not read a declared field."""
 
 from podlaw.engine.syntax.rule_tree import Rule
-from podlaw.engine.verdict import UNDECIDED_RULE, UNREADABLE_FIELD, Verdict
+from podlaw.engine.verdict import UNREADABLE_FIELD, Verdict
 
 
 def why_undecided(rule: Rule, verdict: Verdict) -> str:
@@ -15,7 +15,4 @@ def why_undecided(rule: Rule, verdict: Verdict) -> str:
 
 def list_undecided_checks(verdict: Verdict) -> list[str]:
     """Return a failure for each undecided rule that could reject the object of a test."""
-    if not verdict.allowed:
-        return []
-    undecided = [one for one in verdict.warnings if {UNREADABLE_FIELD, UNDECIDED_RULE} <= one.explanation.keys()]
-    return [f"is not checked: {warning.summary}" for warning in undecided]
+    return [f"is not checked: {warning.summary}" for warning in verdict.undecided_checks]

@@ -6,16 +6,15 @@ from typing import Final
 
 from podlaw.engine.errors import FieldViolation, RequestError
 from podlaw.engine.runtime.effects import Effects, UndecidedCase
-from podlaw.engine.runtime.undecided_rules import SETTING_EFFECTS
 from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.outline import Stage
 from podlaw.engine.values.own_names import unqualified
-from podlaw.engine.verdict import UNDECIDED_RULE, UNREADABLE_FIELD, WARNING, Finding, RuleReference
+from podlaw.engine.verdict import MISSING_VALUE, UNDECIDED_RULE, UNREADABLE_FIELD, WARNING, Finding, RuleReference
 
 UNDECIDED: Final = RuleReference("inputs", "", "undecided", 0, "", 0, house=True)
 """Names the warning about an undecided rule that leaves the outcome as it is."""
 
-_INDEPENDENT_EFFECTS: Final = SETTING_EFFECTS | {"deny", "warn"}
+_INDEPENDENT_EFFECTS: Final = frozenset(("deny", "warn"))
 """An answer to a question is complete without these effects of a house rule."""
 
 
@@ -28,6 +27,8 @@ def report_undecided(effects: Effects, stages: Mapping[str, Stage], *, is_allowe
         text = f"{cause.field} {cause.description}"
         rule = replace(UNDECIDED, file=action.reference.file, line=action.reference.line)
         explanation = {UNREADABLE_FIELD: _name_field(case)}
+        if case.field not in (case.fact.unreadable or ()):
+            explanation[MISSING_VALUE] = "true"
 
         if _can_change_decision(case, stages[action.stage], effects.judged):
             explanation[UNDECIDED_RULE] = action.reference.finding
@@ -52,7 +53,7 @@ def report_undecided(effects: Effects, stages: Mapping[str, Stage], *, is_allowe
 
 
 def require_conclusions(effects: Effects) -> None:
-    """Raise :class:`RequestError` if the answer to a question would rest on an undecided rule, such as a ranking."""
+    """Raise :class:`RequestError` if the answer to a question would rest on an undecided rule, such as a default."""
     for case in effects.undecided_cases:
         is_independent = case.action.reference.house and case.action.kind in _INDEPENDENT_EFFECTS
         if not is_independent and not case.is_detail:

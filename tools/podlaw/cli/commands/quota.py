@@ -61,7 +61,7 @@ def run(options: argparse.Namespace) -> int:
 
     namespaces, answers = _ask_needs(documents, options)
     notices = _collect_notices(documents, answers)
-    if not namespaces or any(answer.errors for answer in answers):
+    if not namespaces or any(answer.has_error for answer in answers):
         write_errors(_format_notices(notices) or ["nothing in the input needs quota"])
         return 2
 

@@ -61,7 +61,7 @@ def answer_results(answer: Answer) -> Iterator[Result]:
     for finding in _without_repeats(answer.warnings):
         yield _finding_result(Level.WARNING, answer, finding)
     if answer.reason:
-        level = Level.ERROR if answer.errors else Level.NOT_CHECKED
+        level = Level.ERROR if answer.has_error else Level.NOT_CHECKED
         yield Result(level, _object_notice(answer, answer.reason, _NOT_CHECKED))
 
 

@@ -1,0 +1,127 @@
+"""A value that keeps a house rule from deciding fails every gate. An undecided warning does not."""
+
+import json
+
+import pytest
+
+from podlaw.engine import Policy
+from podlaw.messages.evaluation import evaluate
+from podlaw.v1 import policy_pb2 as pb
+from tests.rule_folders import write
+from tests.webhook.in_process import View, answered, review_of
+
+pytestmark = pytest.mark.long
+
+HOUSE = {
+    "policy.yaml": """policy: house
+version: 1.0.0
+extends: kubernetes-resources
+defaults are applied: true
+stages:
+- {stage: houseDefaults, after: injection}
+- {stage: houseRules, after: runtimeClassCheck, code: 403}
+""",
+    "facts.yaml": """facts: 1
+kinds:
+  Pod:
+    fields:
+      budget: {type: quantity, path: [metadata, annotations, budget], about: Its budget.}
+      cache: {type: optional quantity, path: [metadata, annotations, cache], about: Its cache.}
+      heap: {type: optional quantity, path: [metadata, annotations, heap], about: Its heap.}
+""",
+    "checks.yaml": """ruleset: our-checks
+version: 1.0.0
+stage: houseRules
+rules:
+- {name: budget, when: pod.budget > 1Gi, deny: the budget is above 1Gi}
+- {name: cache, when: pod.cache is present and pod.cache > 1Gi, warn: the cache is above 1Gi}
+""",
+    "defaults.yaml": """ruleset: our-defaults
+version: 1.0.0
+stage: houseDefaults
+rules:
+- name: heap
+  for each: {container: pod.containers}
+  when: pod.heap is present
+  fill: container.requests["memory"]
+  with: pod.heap
+""",
+}
+VALID = {"budget": "1Gi"}
+UNREADABLE = {"budget": "2GB"}
+ONLY_WARNING = VALID | {"cache": "2GB"}
+METADATA = {"name": "web", "namespace": "shop"}
+
+
+def pod_with(annotations):
+    spec = {"containers": [{"name": "app", "image": "app:1"}]}
+    return {"apiVersion": "v1", "kind": "Pod", "metadata": METADATA | {"annotations": annotations}, "spec": spec}
+
+
+def deployment_with(annotations, replicas=1):
+    spec = {"replicas": replicas, "template": pod_with(annotations)}
+    return {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": METADATA, "spec": spec}
+
+
+@pytest.fixture(scope="module")
+def folder(tmp_path_factory):
+    return write(tmp_path_factory.mktemp("unreadable") / "house", HOUSE)
+
+
+@pytest.fixture(scope="module")
+def house(folder):
+    return Policy.load(folder)
+
+
+@pytest.mark.parametrize(
+    ("command", "annotations", "status"),
+    [
+        ("evaluate", UNREADABLE, 2),
+        ("evaluate", {}, 2),
+        ("evaluate", ONLY_WARNING, 0),
+        ("evaluate", {"budget": "2Gi", "heap": "2GB"}, 1),
+        ("quota", VALID | {"heap": "2GB"}, 2),
+        ("audit", UNREADABLE, 2),
+        ("audit", ONLY_WARNING, 0),
+        ("rules try pod.budget", UNREADABLE, 2),
+        ("rules try pod.budget", ONLY_WARNING, 0),
+    ],
+)
+def test_the_exit_status(podlaw, folder, command, annotations, status):
+    file = folder.parent / "pod.json"
+    file.write_text(json.dumps(pod_with(annotations)))
+    ran = podlaw(*command.split(), "-f", file, "--rules", folder)
+    assert ran.status == status
+    assert status != 2 or "undecided" in ran.out + ran.err
+
+
+@pytest.mark.parametrize(
+    ("new", "old", "is_denied"),
+    [
+        (deployment_with(UNREADABLE), None, True),
+        (deployment_with(UNREADABLE), deployment_with(VALID), True),
+        (deployment_with(UNREADABLE, replicas=2), deployment_with(UNREADABLE), False),
+        (deployment_with(ONLY_WARNING), None, False),
+        (deployment_with({}), None, False),  # a controller or a mutator may still add the value
+    ],
+)
+def test_the_webhook_denies_a_template_with_an_unreadable_value(house, new, old, is_denied):
+    answer = answered(house, review_of(new, old), View({"kind": "Namespace", "metadata": {"name": "shop"}}))
+    assert (bool(answer.denied), answer.error) == (is_denied, "")
+
+
+@pytest.mark.parametrize(
+    ("annotations", "fits"),
+    [
+        (VALID | {"heap": "8GB"}, pb.DECISION_UNKNOWN),
+        (VALID | {"heap": "8G"}, pb.DECISION_NO),
+        (UNREADABLE | {"heap": "1G"}, pb.DECISION_YES),
+    ],
+)
+def test_the_fit_is_unknown_if_a_default_is_undecided(house, annotations, fits):
+    room = {"cpu": "2", "memory": "4Gi", "pods": "10"}
+    node = {"metadata": {"name": "one"}, "status": {"allocatable": room, "capacity": room}}
+    request = pb.EvaluateRequest()
+    request.pod.manifest = json.dumps(pod_with(annotations)).encode()
+    request.node.node.manifest = json.dumps(node).encode()
+    assert evaluate(request, house).verdict.on_node.fit.fits == fits
