@@ -9,7 +9,7 @@ from podlaw.manifests.decoder import encode
 from podlaw.messages.evaluation import evaluate
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
-from tests.analysis.test_safe_fixes import RATIO, changes, fix_for
+from tests.analysis.fix_cases import RATIO, changes, fix_for
 from tests.builders import container, limit_range, pod
 
 NEW_MEMORY_LIMIT = "the memory limit is new: a container that needs more is killed (OOMKilled)"

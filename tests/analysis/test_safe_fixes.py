@@ -1,51 +1,16 @@
 """Fixes do the least harm, say what they risk, hold for all replicas and keep the author's units."""
 
-import re
 import shutil
 
 import pytest
 
 from podlaw.analysis.fixes import find_fix
-from podlaw.engine import Policy, Request
+from podlaw.engine import Policy
 from podlaw.messages.fix_notes import add_notes
 from podlaw.v1 import policy_pb2 as pb
-from tests import builders
 from tests.analysis.evaluations import record_evaluations
+from tests.analysis.fix_cases import RATIO, changes, fix_for, request_for
 from tests.places import RULES
-
-RATIO = "maxLimitRequestRatio"
-
-
-def request_for(resource, containers, *ranges, quota=None, replicas=1):
-    """Containers are pairs of a request and a limit; each LimitRange has one item."""
-    sides = ("requests", "limits")
-    resources = [
-        {side: {resource: text} for side, text in zip(sides, pair, strict=True) if text} for pair in containers
-    ]
-    named = [builders.container(f"c{number}", **amounts) for number, amounts in enumerate(resources)]
-    items = [{key: text if key == "type" else {resource: text} for key, text in bounds.items()} for bounds in ranges]
-    return Request(
-        {
-            "pod": builders.pod(*named),
-            "limitRanges": [builders.limit_range(f"l{at}", **item) for at, item in enumerate(items)],
-            "resourceQuotas": [builders.quota(quota, name="q")] if quota else [],
-            "owner": {"kind": "Deployment", "spec": {"replicas": replicas}},
-        }
-    )
-
-
-def fix_for(policy, *arguments, **keywords):
-    request = request_for(*arguments, **keywords)
-    return find_fix(policy, request, policy.evaluate(request))
-
-
-def changes(fix):
-    """Return the changes as in "limits 4Gi, requests 512Mi"."""
-    texts = []
-    for change in fix.changes:
-        list_name = re.search(r"\.resources\.(\w+)\[", change.path)[1]
-        texts.append(f"{list_name} {change.after}")
-    return ", ".join(sorted(texts))
 
 
 @pytest.mark.parametrize(
