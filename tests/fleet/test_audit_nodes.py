@@ -4,6 +4,7 @@ import json
 
 from podlaw.analysis.node_report import report
 from tests.server.on_node import DEFAULTS, pod, summary
+from tests.slips.gaps import Gap, state
 
 
 def test_duplicates_and_missing_figures_are_reported(podlaw, tmp_path):
@@ -21,3 +22,12 @@ def test_a_report_keeps_what_the_handover_noticed(policy):
     *_, answer = report(policy, inputs, only=["totals"])
     assert {finding.stage for finding in answer.verdict.warnings} == {"validation", "placement"}
     assert [violation.field[:11] for violation in answer.ignored] == ["nodePods[2]"]
+
+
+def test_a_doubt_about_a_node_is_printed_without_failing(podlaw, tmp_path):
+    node = Gap("rename", ("node", "status", "allocatable")).apply(state())
+    (tmp_path / "pods.json").write_text(json.dumps({"kind": "List", "items": [node["node"], *node["pods"]]}))
+    (tmp_path / "node-1.json").write_text(json.dumps(node["summary"]))
+    result = podlaw("audit", "-f", tmp_path / "pods.json", "--nodes", tmp_path / "node-1.json", "--strict")
+    assert result.out.count("allocatablex") == 1
+    assert result.status == 0, result.out
