@@ -32,6 +32,7 @@ def autoscaler(most):
 DECISIONS = {
     "more than fourfold": (deployment(container(requests={"cpu": "24m"})), limit_range(min={"cpu": "100m"})),
     "fourfold, from 200m to 1": (deployment(container(requests={"cpu": 1})), limit_range(default={"cpu": "200m"})),
+    "meant as no limit You can remove limits.cpu": (deployment(container(requests={"cpu": 1}, limits={"cpu": "0"})),),
     "may not bind": (claim("4Gi"), limit_range(type="PersistentVolumeClaim", min={"storage": "5Gi"})),
     "decides when the Pod is evicted": (
         deployment(container(requests={"ephemeral-storage": "600Mi"})),
