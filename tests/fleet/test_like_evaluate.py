@@ -139,12 +139,19 @@ def test_new_pods_with_an_owner_count_against_a_quota(remarks, export, allowed, 
 
 
 @pytest.mark.parametrize(("is_controller", "node_name", "status"), [(True, "n1", 0), (True, "", 1), (False, "n1", 1)])
-def test_a_bound_pod_of_a_controller_runs_without_uid_and_status(podlaw, export, is_controller, node_name, status):
+def test_a_bound_pod_of_a_controller_runs_without_uid_and_status(remarks, export, is_controller, node_name, status):
     owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web", "uid": "u", "controller": is_controller}
     pods = [changed(pod(name=name, nodeName=node_name), ("metadata", "ownerReferences"), [owner]) for name in "ab"]
     in_use = quota({"pods": "3"}) | {"status": {"hard": {"pods": "3"}, "used": {"pods": "2"}}}
-    ran = podlaw("audit", "-f", export([in_use, *pods]))
-    assert ran.status == status, ran.out
+    assert remarks(export([in_use, *pods]))[1] == status
+
+
+@pytest.mark.parametrize(("new_pods", "status"), [([], 0), ([pod(name="new")], 1)])
+def test_a_trimmed_pod_keeps_its_place_in_a_full_quota(podlaw, export, new_pods, status):
+    owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web", "uid": "u", "controller": True}
+    running = changed(pod(nodeName="n1"), ("metadata", "ownerReferences"), [owner])
+    full = quota({"pods": "1"}) | {"status": {"hard": {"pods": "1"}, "used": {"pods": "1"}}}
+    assert podlaw("evaluate", "-f", export([full, running, *new_pods])).status == status
 
 
 def test_running_pods_without_uids_are_not_new_in_an_audit(podlaw, export):

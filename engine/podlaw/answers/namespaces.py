@@ -20,6 +20,7 @@ from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.state import EVERYWHERE, ClusterState, is_surrounding
 from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, LIMITING, QUOTA, Subject
+from podlaw.manifests.trimmed_pods import with_stand_in_uid
 from podlaw.manifests.undecodable import undecodable
 from podlaw.messages.outcome import is_rejected
 from podlaw.messages.request_builder import request_with
@@ -277,7 +278,7 @@ class Namespaces:
 
     def _build_object(self, member: Member) -> pb.NamespaceObject:
         """Return an object for the rules; for an update, with the stored one."""
-        sent = namespace_object(member.subject.kind, member.subject.value, self._build_templates(member))
+        sent = namespace_object(member.subject.kind, with_stand_in_uid(member.subject), self._build_templates(member))
         sent.unknown_usage = any(self._has_unknown_usage(position) for position in member.positions)
 
         if previous := self._state.previous.get(member.subject.object_key):
