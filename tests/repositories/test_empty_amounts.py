@@ -80,6 +80,12 @@ def test_the_settings_hide_no_rejection(repository, command, settings):
 
 
 @BOTH
+def test_ignoring_does_not_admit_the_rendered_manifest_of_a_rejected_chart(repository, command):
+    files = {"web.yaml": UNSET.replace("{{ .Values.limit }}", ""), "podlaw.yaml": IGNORE}
+    assert "depends on the tool" in words(repository(files, command=command))
+
+
+@BOTH
 def test_the_name_of_a_release_does_not_outweigh_argo(repository, command):
     files = NEEDS_HELM | {"podlaw.yaml": RELEASE, "app.yaml": json.dumps(argo("default", path="chart"))}
     assert (

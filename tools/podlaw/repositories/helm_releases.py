@@ -1,35 +1,130 @@
-"""Finds the charts of this checkout that Flux installs, which it does with Helm."""
+"""Finds the charts of this checkout that Flux installs with Helm, and the HelmReleases that count as checked."""
 
+import re
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from pathlib import Path
-from typing import Any
+from typing import Any, Final, NamedTuple
 
-from podlaw.manifests.contents import Documents
+from podlaw.manifests.contents import Documents, SharedNamespace
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.kinds import group_of
-from podlaw.manifests.subjects import Subject
-from podlaw.repositories.checkout import address, remotes, working_tree
+from podlaw.manifests.subjects import LIMITING, Subject
+from podlaw.repositories.checkout import address, is_checkout_of, remotes, working_tree
 from podlaw.repositories.files import real
+from podlaw.repositories.gitops import Content, DeployedFolder, charts_of, is_deployer, targets
+from podlaw.repositories.settings import NAME, UnitSettings
+
+_MAX_RELEASE_NAME: Final = 53
+"""Helm's limit. Flux shortens a longer name."""
 
 
-def find_charts_of_flux(units: Sequence[Documents]) -> Iterator[Path]:
-    """Yield the folder that each HelmRelease names, unless the input shows that it is in another repository."""
+class Release(NamedTuple):
+    """A HelmRelease in its unit."""
+
+    subject: Subject
+    unit: Documents
+    target: DeployedFolder | None
+    """How Flux renders the chart; None if podlaw cannot reproduce that."""
+
+    def matches(self, settings: UnitSettings) -> bool:
+        """Whether these settings render the chart as Flux does."""
+        if self.target is None or settings.values:
+            return False
+        return (settings.release, settings.namespace or "default") == (self.target.release, self.target.namespace)
+
+
+def find_releases(units: Sequence[Documents]) -> dict[Path, list[Release]]:
+    """Return the HelmReleases by the folder that they name, unless the input shows that it is in another repository."""
     objects = [subject for unit in units for subject in unit.state.objects]
-    addresses: dict[tuple[str, str], set[str]] = defaultdict(set)
+    deployers = list(filter(is_deployer, objects))
+    repositories: dict[tuple[str, str], list[Any]] = defaultdict(list)
     for subject in objects:
         if subject.kind == "GitRepository":
-            addresses[subject.namespace, subject.name].add(address(text_at(subject.value, "spec", "url")))
+            repositories[subject.namespace, subject.name].append(subject.value)
 
-    for release in filter(_installs_from_git, objects):
-        chart = _chart_of(release)
-        source_namespace = text_at(chart, "sourceRef", "namespace") or release.namespace
-        sources = addresses[source_namespace, text_at(chart, "sourceRef", "name")]
-        top = working_tree(real(release.file)) or real(".")
-        own_addresses = set(remotes(top).values())
-        is_elsewhere = sources and own_addresses and sources.isdisjoint(own_addresses)
-        if not is_elsewhere:
-            yield real(top / text_at(chart, "chart").lstrip("/"))
+    releases: dict[Path, list[Release]] = {}
+    for unit in units:
+        for subject in filter(_installs_from_git, unit.state.objects):
+            top = working_tree(real(subject.file)) or real(".")
+            charts = charts_of(subject, repositories)
+            own_addresses = set(remotes(top).values())
+            if charts and own_addresses and own_addresses.isdisjoint(address(chart.url) for chart in charts):
+                continue
+            is_known = charts and all(_can_reproduce(chart, top) for chart in charts)
+            target = charts[0] if is_known and not _may_be_changed(subject, deployers) else None
+            folder = real(top / text_at(_chart_of(subject), "chart").lstrip("/"))
+            releases.setdefault(folder, []).append(Release(subject, unit, target))
+    return releases
+
+
+def would_lose_constraints(chart: UnitSettings, namespace: str, units: Sequence[Documents]) -> bool:
+    """Whether moving a chart to a namespace would part its objects from those of other units, under constraints.
+
+    Objects that name no namespace are all read into one, and may well be deployed together.
+    """
+    present = chart.namespace or "default"
+    if present == namespace:
+        return False
+    limiting = {unit.name for unit in units if _constraint_places(unit, present)}
+    users = {unit.name for unit in units if present in unit.used_namespaces}
+    return bool(limiting and (limiting | users) - {chart.name})
+
+
+def pair_with_renderings(units: Sequence[Documents], renderings: Iterable[Content]) -> list[tuple[Release, Content]]:
+    """Return the releases whose charts were rendered as Flux does it, each with that rendering."""
+    releases = find_releases(units)
+    return [
+        (release, rendering)
+        for rendering in renderings
+        for release in releases.get(rendering.path, ())
+        if release.matches(rendering.settings)
+    ]
+
+
+def drop_unknown_usage(release: Release) -> None:
+    """Stop counting a HelmRelease as an unknown user of quotas, because its rendering shows what it uses."""
+    for users in release.unit.state.unknown_users.values():
+        users[:] = [user for user in users if user.object_key != release.subject.object_key]
+
+
+def mark_as_checked(release: Release, rendering: Content, shared: Iterable[SharedNamespace]) -> None:
+    """Drop the notice about a HelmRelease, if its chart was checked under the constraints of the HelmRelease's unit."""
+    unit = release.unit
+    namespace = rendering.settings.namespace or "default"
+    for used in rendering.unit.used_namespaces:
+        if _constraint_places(unit, used) - _constraint_places(rendering.unit, used):
+            return
+    has_rivals = unit is not rendering.unit and namespace in unit.used_namespaces and unit.quotas.get(namespace)
+    groups = ({member.name for member in group.units} for group in shared)
+    if has_rivals and not any({unit.name, rendering.unit.name} <= group for group in groups):
+        return
+
+    namesakes = [notice for notice in unit.unchecked if notice.title == release.subject.title]
+    if len(namesakes) == 1:
+        unit.unchecked.remove(namesakes[0])
+        unit.skipped[release.subject.kind] += 1
+
+
+def _constraint_places(unit: Documents, namespace: str) -> set[str]:
+    return {constraint.place for kind in LIMITING for constraint in unit.state.constraints_in(namespace, kind)}
+
+
+def _can_reproduce(chart: DeployedFolder, top: Path) -> bool:
+    has_plain_names = all(re.fullmatch(NAME, name) for name in (chart.release, chart.namespace))
+    if chart.unapplied or not has_plain_names or len(chart.release) > _MAX_RELEASE_NAME:
+        return False
+    return is_checkout_of(top, chart.url, chart.revision)
+
+
+def _may_be_changed(release: Subject, deployers: Iterable[Subject]) -> bool:
+    """Whether a deployer may patch a HelmRelease, or put it and thereby its Pods into another namespace."""
+    folders = [folder for deployer in deployers for folder in targets(deployer, {}, lambda *_: [])]
+    if any(folder.is_flux and folder.unapplied for folder in folders):
+        return True
+    if text_at(release.value, "spec", "targetNamespace"):
+        return False
+    return any(folder.namespace not in ("", release.namespace) for folder in folders)
 
 
 def _installs_from_git(subject: Subject) -> bool:

@@ -1,0 +1,84 @@
+"""A HelmRelease counts as checked only if its chart was checked as Flux installs it."""
+
+import json
+
+import pytest
+
+from tests.repositories.gitops import FILES, flux, kustomizations, quota
+from tests.repositories.manifests import CHART, deployment, words
+
+pytestmark = pytest.mark.renderers
+
+CHECKOUT = {
+    ".git/config": FILES[".git/config"],
+    "source.yaml": FILES["source.yaml"],
+    "chart/Chart.yaml": CHART,
+    "chart/templates/web.yaml": deployment("2Gi"),
+}
+NEEDS_HELM = {"chart/templates/web.yaml": deployment("{{ .Values.limit }}"), "chart/templates/quota.yaml": quota()}
+
+
+def release(name="web", chart=(), **spec):
+    spec["chart"] = {"spec": {"chart": "./chart", "sourceRef": {"kind": "GitRepository", "name": "own"}, **dict(chart)}}
+    head = {"apiVersion": "helm.toolkit.fluxcd.io/v2", "kind": "HelmRelease", "metadata": {"name": name}}
+    return json.dumps(head | {"spec": {"interval": "5m", **spec}})
+
+
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
+@pytest.mark.parametrize("spec", [{}, {"targetNamespace": "shop", "install": {"remediation": {"retries": 3}}}])
+def test_a_chart_that_flux_gets_admitted_passes_a_strict_run(repository, command, spec):
+    ran = repository(CHECKOUT | NEEDS_HELM | {"web.yaml": release(**spec)}, "--strict", command=command)
+    assert ran.status == 0, ran.out
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        pytest.param({"web.yaml": release(values={"limit": "9Gi"})}, id="values"),
+        pytest.param({"web.yaml": release(values={"limit": None})}, id="removed value"),
+        pytest.param({"web.yaml": release(valuesFrom=[{"kind": "Secret", "name": "a"}])}, id="valuesFrom"),
+        pytest.param({"web.yaml": release(chart={"valuesFiles": ["prod.yaml"]})}, id="valuesFiles"),
+        pytest.param({"web.yaml": release(targetNamespace="${TEAM}")}, id="variable"),
+        pytest.param({"source.yaml": FILES["source.yaml"].replace("main", "old")}, id="other branch"),
+        pytest.param({"source.yaml": ""}, id="no source"),
+        pytest.param({"second.yaml": release("second")}, id="two releases"),
+        pytest.param({"podlaw.yaml": "units: [{paths: [chart], release: web, namespace: a}]"}, id="other namespace"),
+        pytest.param(
+            {"web.yaml": "", "apps/shop/web.yaml": release(), "app.yaml": json.dumps(flux(targetNamespace="shop"))},
+            id="moved",
+        ),
+    ],
+)
+def test_a_release_that_may_differ_stays_unchecked(repository, files):
+    ran = repository(CHECKOUT | {"web.yaml": release()} | files, "--strict")
+    assert "? HelmRelease" in words(ran), ran.out
+    assert ran.status == 1
+
+
+@pytest.mark.parametrize("namespace", ["shop", "default"])
+@pytest.mark.parametrize("is_overlay", [False, True])
+@pytest.mark.parametrize("most", ["1Gi", "3Gi"])
+def test_a_release_escapes_no_quota(repository, namespace, is_overlay, most):
+    rival = deployment("2Gi" if most == "3Gi" else "1Mi", name="rival", namespace=namespace)
+    objects = [release(targetNamespace=namespace), quota(most, namespace), rival]
+    files = kustomizations({"prod": objects}) if is_overlay else {"all.yaml": "\n---\n".join(objects)}
+    ran = repository(CHECKOUT | files, "--strict")
+    assert ran.status == 1, ran.out
+
+
+@pytest.mark.parametrize(("most", "status"), [("1Gi", 1), ("9Gi", 0)])
+def test_the_chart_is_checked_in_the_namespace_of_its_release(repository, most, status):
+    ran = repository(CHECKOUT | {"web.yaml": release(targetNamespace="shop"), "quota.yaml": quota(most, "shop")})
+    assert ran.status == repository({}, "--strict").status == status, ran.out
+
+
+def test_a_chart_keeps_the_constraints_that_name_no_namespace(repository):
+    files = CHECKOUT | {"web.yaml": release(targetNamespace="shop"), "quota.yaml": quota("1Gi")}
+    assert repository(files, "-f", ".", "-n", "team").status == 1
+
+
+def test_the_settings_can_declare_several_releases(repository):
+    units = [{"name": name, "paths": ["chart"], "release": f"{name}-{name}", "namespace": name} for name in "ab"]
+    files = {f"{name}.yaml": release(name, targetNamespace=name) for name in "ab"}
+    ran = repository(CHECKOUT | files | {"podlaw.yaml": json.dumps({"units": units})}, "--strict")
+    assert ran.status == 0, ran.out
