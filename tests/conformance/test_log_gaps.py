@@ -27,6 +27,10 @@ def reported(count, total, **more):
     return json.dumps(fields | more) + "\n"
 
 
+def as_jq_prints(line, **options):
+    return json.dumps(json.loads(line), separators=(",", ":"), **options) + "\n"
+
+
 FIRST, SECOND, CUT = decision("1"), decision("2"), decision("3")[:-30]
 
 
@@ -43,6 +47,9 @@ def log(tmp_path):
         pytest.param([FIRST, SECOND, reported(5, 5, event="log lines lost")], 0, id="other lines are lost"),
         pytest.param([FIRST, decision("2", nodeSelector={"id": f"{TIME}/3"})], 0, id="a field like an id"),
         pytest.param([FIRST, gap(100, 100), SECOND, gap(2, 102)], 102, id="two gaps"),
+        pytest.param([FIRST, as_jq_prints(gap(7, 7)), SECOND, as_jq_prints(STOPPED)], 7, id="jq"),
+        pytest.param([FIRST, as_jq_prints(gap(7, 7), sort_keys=True), SECOND], 7, id="jq with sorted keys"),
+        pytest.param([FIRST, decision("2", nodeSelector=json.loads(gap(7, 7)))], 0, id="a field like a gap"),
         pytest.param([gap(2, 102), FIRST, SECOND], 2, id="rotated"),
         pytest.param([FIRST, gap(3, 3), SECOND, gap(3, 3, "b")], 6, id="two servers"),
         pytest.param([FIRST, reported(1, 1), SECOND, reported(270, 271)], 271, id="kubectl logs of 0.11.0"),

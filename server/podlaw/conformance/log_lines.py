@@ -10,7 +10,7 @@ import msgspec
 from podlaw.manifests.names import counted
 from podlaw.server.decision_gaps import LOSS_EVENT, Gap, parse_gap
 
-_EVENT_START: Final = rb'\{"time": "[^"]+", "level": "\w+", "event": '  # a long line is cut off, and then is no JSON
+_EVENT_START: Final = rb'\{"time": ?"[^"]+", ?"level": ?"\w+", ?"event":'  # a long line is cut off, so is no JSON
 _LOG_LINE: Final = re.compile(_EVENT_START + rb"|[IWEF]\d{4} \d\d:\d\d:|WARNING: All log messages before absl")
 """How the log lines of a server and of gRPC begin; ``kubectl logs`` prints them between the decisions."""
 
@@ -73,9 +73,11 @@ def _classify(lines: Iterable[Line]) -> Iterator[Line | Gap]:
                 yield _CUT_OFF
                 text = continuation
 
+        # A tool such as jq may have reordered the keys. The search spares most lines from being decoded twice.
+        if b'"event"' in text and (gap := parse_gap(text)):
+            yield gap
+            continue
         if _LOG_LINE.match(text):
-            if gap := parse_gap(text):
-                yield gap
             continue
 
         may_be_last = is_decision_log and (following is end_of_file or _LOG_LINE.match(following.text))
