@@ -24,9 +24,14 @@ kinds:
     about: A container.
     fields:
       mine: {type: text, path: IN_CONTAINER, about: Mine.}
+  Volume:
+    about: A volume.
+    fields:
+      sizeLimit: {type: optional quantity, path: emptyDir.sizeLimit, about: Its size.}
   Pod:
     about: A Pod.
     fields:
+      volumes: {type: list of Volume, path: spec.volumes, about: Its volumes.}
       namespace: {type: text, path: metadata.namespace, about: Its namespace.}
       limits: {type: quantities, path: spec.resources.limits, about: Its limits.}
       containers: {type: list of Container, path: spec.containers, about: Its containers.}
@@ -90,6 +95,8 @@ def test_the_hints_know_the_container_fields_that_the_rules_know():
         ('(pod.limits["storage"] otherwise 0) >= 1023', ["add the unit, as in `1023Mi` or `1023Gi`"]),
         (f"value({MEMORY}) > 10", ["add the unit, as in `value(10Mi)` or `value(10Gi)`"]),
         (f"amount({MEMORY}) > 10", ["add the unit, as in `amount(10Mi)` or `amount(10Gi)`"]),
+        ("any v in pod.volumes where (v.sizeLimit otherwise 0) > 20", ["add the unit, as in `20Mi` or `20Gi`"]),
+        ("any v in pod.volumes where (v.sizeLimit otherwise 0) > 20Gi", []),
         (f"value({MEMORY}) > value(10Gi)", []),
         (f"{MEMORY} > 1", []),
         (f"{MEMORY} > 1024", []),

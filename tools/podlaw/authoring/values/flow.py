@@ -33,6 +33,8 @@ _SAME_TEXTS = frozenset(("sorted", "distinct", "item", "before"))
 """The functions that return texts of their first argument."""
 _BY_RESOURCES = frozenset(("only", "without"))
 """The functions whose second argument names resources."""
+_SIZES = frozenset(("Volume.sizeLimit", "EmptyDir.sizeLimit"))
+"""The fields that hold bytes, but declare no unit, because that would make errors of rules that were accepted."""
 _SMALLEST_PREFIX = 1000
 """Dividing by this or more may convert an amount to another unit, such as bytes to kilobytes."""
 
@@ -244,7 +246,9 @@ class Flow(TermWalker[FlowValue]):
         self.of(term.parts[0], known)
         kind, name = term.data
         declared = self._schema.kinds[kind].fields[name]
-        return _make_declared_value(declared.type, self._sets.of(f"{kind}.{name}", declared.words), declared.unit)
+        word = f"{kind}.{name}"
+        unit = self._sets.unit("memory") if word in _SIZES else declared.unit
+        return _make_declared_value(declared.type, self._sets.of(word, declared.words), unit)
 
     def _index(self, term: Term, known: Known) -> FlowValue:
         owner, key = self._visit_parts(term, known)
