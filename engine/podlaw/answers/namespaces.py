@@ -15,6 +15,7 @@ from typing import Any, Final
 from podlaw.answers.ignoring import is_ignored
 from podlaw.answers.namespace_request import evaluated_template, namespace_object, namespace_request
 from podlaw.answers.resizes import Resize, resizes_in
+from podlaw.engine.verdict import is_undecided_check
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.state import EVERYWHERE, ClusterState, is_surrounding
@@ -24,6 +25,7 @@ from podlaw.manifests.trimmed_pods import with_stand_in_uid
 from podlaw.manifests.undecodable import undecodable
 from podlaw.messages.outcome import is_rejected
 from podlaw.messages.request_builder import request_with
+from podlaw.messages.undecided import is_about_unreadable_field
 from podlaw.v1 import policy_pb2 as pb
 
 Evaluated = tuple[Subject, pb.Verdict | None]
@@ -173,7 +175,12 @@ class Namespaces:
             carrier = self._find_carrier(finding, namespace, members)
             if carrier is None:
                 continue
-            if _NOT_CHECKED not in finding.explanation.more:
+            if is_about_unreadable_field(finding):  # the reader knows the object, but not its position in the request
+                finding.summary = finding.summary.removeprefix(f"{finding.root}.")
+
+            if is_undecided_check(finding.explanation.more):
+                carrier.why_not_checked = carrier.why_not_checked or finding.summary
+            elif _NOT_CHECKED not in finding.explanation.more:
                 _attach(finding, carrier)
             elif not is_ignored(finding.name, self._ignored):
                 carrier.why_not_checked = carrier.why_not_checked or finding.summary

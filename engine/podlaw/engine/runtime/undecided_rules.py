@@ -104,8 +104,9 @@ class GuardedRule:
         if action.missing_inputs:  # a doubt matches wherever it could
             getattr(effects, action.kind)(run, facts)
         elif action.kind not in SETTING_EFFECTS or self._may_set_value(effects, run, facts):
-            is_known = any(case.action is action for case in effects.undecided_cases)
-            if not is_known:  # one row is enough to name the cause
+            root = cause.fact.root
+            is_known = any(case.action is action and case.fact.root == root for case in effects.undecided_cases)
+            if not is_known:  # one row for each object is enough to name the cause
                 effects.undecided_cases += (UndecidedCase(action, cause.fact, cause.name, self.is_detail),)
 
     def _may_set_value(self, effects: Effects, run: CaseRun, facts: _Facts) -> bool:
