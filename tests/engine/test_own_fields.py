@@ -78,6 +78,27 @@ def test_a_rule_is_undecided_only_where_the_value_matters(tmp_path, rule, pod, f
         assert [finding.name for finding in policy.evaluate(Request({"pod": pod}, trace=trace)).findings] == findings
 
 
+@pytest.mark.parametrize(
+    "rule",
+    [
+        "when: pod.budget > 1Gi, deny: bad",
+        "let: {b: pod.budget}, when: b > 1Gi and b < 1Ti, deny: bad",
+        "when: pod.budget > 0, first: [{when: any s in pod.settings where s.size > 1Gi, deny: big}, {deny: bad}]",
+    ],
+)
+def test_an_excepted_rule_could_only_warn(tmp_path, rule):
+    facts = SMALL_FACTS.replace("inputs:", "inputs:\n  time: {type: optional text, about: Now.}")
+    exception = '{when: pod.tier = "old", until: 2027-03-31, owner: shop, reason: moving}'
+    policy = small.load(tmp_path, facts, f"about: Rules.\nrules: [{{name: r, {rule}, except: [{exception}]}}]")
+
+    def find(tier, year):
+        request = Request({"pod": {"tier": tier, "env": [DEBUG]}, "time": f"{year}-01-01T00:00:00Z"})
+        return [finding.name for finding in policy.evaluate(request).findings]
+
+    assert find("old", 2027) == UNDECIDED
+    assert find("old", 2028) == find("new", 2027) == find(["unreadable"], 2027) == NOT_CHECKED
+
+
 def test_a_key_with_a_dot_is_one_step(tmp_path):
     policy = small.load(
         tmp_path, SMALL_FACTS, "about: Rules.\nrules: [{name: r, when: thing.x is present, warn: found}]"

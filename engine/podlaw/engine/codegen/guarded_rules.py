@@ -24,7 +24,9 @@ def format_guarded_rule(rule: CheckedRule, number: int, row_maker: str, code: Co
             if binding.backwards:
                 source = f"reversed({source})"
             loops.append(f"(lambda e, t0: {source}, lambda e, t0: {_format_condition(binding.where, code)})")
-        cases = [f"({case.number}, lambda e, t0: {_format_condition(case.when, code)})" for case in rule.cases]
+        cases = [
+            f"({case.number}, lambda e, t0: {_format_case(rule, index, code)})" for index, case in enumerate(rule.cases)
+        ]
         targets = [
             f"{case.number}: lambda e, t0: {format_tuple(map(code.of, case.effect.target.parts))}"
             for case in rule.cases
@@ -36,15 +38,48 @@ def format_guarded_rule(rule: CheckedRule, number: int, row_maker: str, code: Co
     return f"GuardedRule({number}, {functions}, {is_detail})"
 
 
+def _format_case(rule: CheckedRule, index: int, code: Code) -> str:
+    """Return the condition of a case. After a case ``a and b``, such as an exception, ``a`` means ``a and not b``.
+
+    So a denial is ruled out for an excepted object, even if ``a`` cannot be read.
+    """
+    parts = _split_condition(rule.cases[index].when)
+    trees = [part.tree for part in parts]
+    tests = [_format_condition(part, code) for part in parts]
+    if not rule.rule.exceptions or rule.missing_inputs:  # the terms of a doubt no longer say what their trees say
+        return _format_all(tests)
+
+    for earlier in rule.cases[:index]:
+        others = [_format_condition(part, code) for part in _split_condition(earlier.when) if part.tree not in trees]
+        tests.append(f"(not {_format_all(others)})")
+    return _format_all(tests)
+
+
+def _split_condition(term: Term | None) -> list[Term]:
+    """Return the conditions that ``and`` joins."""
+    if term is None:
+        return []
+    return [inner for part in term.parts for inner in _split_condition(part)] if term.operation == "and" else [term]
+
+
+def _format_any(tests: list[str]) -> str:
+    functions = format_tuple(f"lambda: {test}" for test in tests)
+    return f"holds_for_any({functions}, operator.call)"
+
+
+def _format_all(tests: list[str]) -> str:
+    failures = [f"not {test}" for test in tests]
+    return f"(not {_format_any(failures)})"
+
+
 def _format_condition(term: Term | None, code: Code) -> str:
     if term is None:
         return "True"
     if term.operation == "not":
         return f"(not {_format_condition(term.parts[0], code)})"
     if term.operation in ("and", "or"):
-        negation = "not " if term.operation == "and" else ""  # all parts hold if none fails
-        tests = format_tuple(f"lambda: {negation}{_format_condition(part, code)}" for part in term.parts)
-        return f"({negation}holds_for_any({tests}, operator.call))"
+        tests = [_format_condition(part, code) for part in term.parts]
+        return _format_all(tests) if term.operation == "and" else _format_any(tests)
 
     is_quantified = term.operation == "quantifier" and term.data in ("any", "every", "no")
     if not is_quantified or any(loop.running for loop in term.loops):
