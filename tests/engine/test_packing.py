@@ -5,6 +5,8 @@ from dataclasses import replace
 
 import pytest
 
+from podlaw.authoring.parsed_content import content_of
+from podlaw.authoring.variations import of_rule
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.loading import packing
 from podlaw.engine.loading.digest_format import published_digest
@@ -13,7 +15,7 @@ from podlaw.engine.loading.parsed_files import parse_file
 from podlaw.engine.loading.plain_data import meaning, to_data
 from podlaw.engine.syntax.rule_files import RuleFile
 from tests.places import RULES
-from tests.rule_folders import OVERWRITE
+from tests.rule_folders import OVERWRITE, files
 
 
 @pytest.fixture(scope="module")
@@ -21,9 +23,15 @@ def rule():
     return parse_file(RuleFile("equal.yaml", "house/equal.yaml", OVERWRITE.encode())).rule_set.rules[0]
 
 
-@pytest.mark.parametrize("view", [repr, to_data, meaning, published_digest, words_in])
+@pytest.mark.parametrize("view", [repr, to_data, meaning, published_digest, words_in, content_of])
 def test_a_packed_rule_looks_like_its_original(rule, view):
     assert view(unpack(pack(rule))) == view(rule)
+
+
+def test_a_packed_rule_has_the_mutants_of_its_original():
+    text = files("1.0.0", highest=100)["rules.yaml"]
+    rule = parse_file(RuleFile("rules.yaml", "house/rules.yaml", text.encode())).rule_set.rules[0]
+    assert list(of_rule(unpack(pack(rule)), {})) == list(of_rule(rule, {}))
 
 
 def test_a_packed_rule_equals_its_original_in_another_process_too(rule):

@@ -124,6 +124,10 @@ EDITS = {
     "a typo": [Edit("team/hosts.yaml", "pod.host", "pod.hots")],
     "a broken test": [Edit("team/tests.yaml", "", "tests: ours\ncases: 3\n")],
     "facts.yaml": [Edit("team/facts.yaml", "hostname", "nodeName"), Edit("team/facts.yaml", "{host:", "{node:")],
+    "the type of an own field": [
+        Edit("team/facts.yaml", "type: text", "type: quantity"),
+        Edit("team/facts.yaml", "type: quantity", "type: int64"),
+    ],
     "the stage of a rule": [Edit("team/hosts.yaml", "stage: house", "stage: advice")],
     "the order of stages": [Edit("company/policy.yaml", "after:", "before:")],
     "a table": [Edit("company/caps.yaml", "cap: 60", "cap: 30")],
@@ -256,6 +260,26 @@ def test_a_rule_that_moves_to_another_folder_loses_the_internal_words_of_its_old
         (root / "company/near.yaml").rename(root / "team/first.yaml")  # the order of the rules stays
         with pytest.raises(PolicyError, match="`margin` is internal to company"):
             Policy.load(root / "team")
+
+
+def test_a_file_loses_the_internal_words_of_other_folders_with_its_last_replacement(root):
+    replacement = "replace: {bonus: {given: {pod: Pod}, is: pod.priority}}\n"
+    helper = "ruleset: ours\nversion: 1.0.0\ndefine: {wideMargin: {is: margin * 2}}\n"
+    write(root, {"team/ours.yaml": helper + replacement})
+    with cache_in(root / "warm"):
+        Policy.load(root / "team")
+        write(root, {"team/ours.yaml": helper})
+        with pytest.raises(PolicyError, match="`margin` is internal to company"):
+            Policy.load(root / "team")
+
+
+@pytest.mark.long
+def test_an_example_runs_again_after_an_edit_of_the_definition_that_sets_its_field(root):
+    edit(root / "team/facts.yaml", "type: text,", "type: optional text, set to: usualHost,")
+    edit(root / "company/caps.yaml", "define:", """define:\n  usualHost: {given: {pod: Pod}, is: '"x"'}""")
+    edit(root / "team/hosts.yaml", "pod.priority > 20", 'pod.host is present and pod.host = "y"')
+    answers = assert_nothing_is_stale(root / "team", [Edit("company/caps.yaml", '"x"', '"y"')])
+    assert answers["problems"]
 
 
 @pytest.fixture

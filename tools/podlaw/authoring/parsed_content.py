@@ -45,7 +45,7 @@ def _reduce(node: object) -> object:
     if isinstance(node, Tree) and node.form == "fact":
         return _reduce_fact(node)
 
-    class_: type = type(node)
+    class_: type = node.__class__  # unlike `type`, this is the same for a packed node from the cache
     names = list_compared_fields(class_)
     return (class_, *[_reduce(getattr(node, name)) for name in names]) if names else node
 

@@ -135,7 +135,7 @@ def _vary(node: Any, neighbours: Neighbours) -> Iterator[Variation]:
             for variation in _vary(item, neighbours):
                 yield replace(variation, becomes=splice(node, index, variation.becomes))
     elif is_dataclass(node):
-        for vary_node in VARIED.get(type(node), ()):
+        for vary_node in VARIED.get(node.__class__, ()):
             yield from vary_node(node, neighbours)
         yield from _vary_fields(node, neighbours)
 

@@ -106,7 +106,8 @@ class PolicyKeys:
         """Return the key of the collection of rules and definitions that have passed a check.
 
         Each is stored under its digest from ``checker/rule_digests.py``. That covers all that the checker can look up
-        from it: the definitions that it uses, the facts, tables and stages, and the folder that it is written in.
+        from it: the definitions that it uses, the facts with the definitions that they name, the tables and stages,
+        the folder that it is written in, and whether its file replaces something.
         """
         return f"checked {self.folder}"
 

@@ -33,7 +33,8 @@ class _Packed:
     """Stands in for a dataclass with slots, and fills these when the first of them is read.
 
     A subclass names that dataclass as its ``__class__``. So ``==`` sees no difference, and ``dataclasses.replace``
-    returns an ordinary object, which cannot carry the digest of the original.
+    returns an ordinary object, which cannot carry the digest of the original. Only ``type(node)`` differs, so code
+    that walks through rules must use ``isinstance`` or ``node.__class__``.
     """
 
     __slots__ = ()
