@@ -8,7 +8,7 @@ Apart from the differences that the manual names, ``make scheduler`` tolerates o
 - Each rollout that gets stuck must get a warning. Of those that finish, 3% may get a definite warning, and 10% the
   warning "may get stuck".
 
-The manual's results for clusters come from ``SEED=29``, and those for rollouts from ``updates.jsonl.xz``.
+README.md in this folder has the results, and the commands that repeat them.
 
 ``make test`` needs no scheduler, because it grades recorded samples. The first command below grades your last recording
 again, and the other two renew the samples. For those, set ``PODLAW_API_SERVER`` to the folder that
