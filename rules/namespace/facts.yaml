@@ -53,7 +53,7 @@ kinds:
       writtenPod: {type: WrittenPod, path: spec.template.spec, internal: true, about: Its template before any defaults.}
       writtenJobPod: {type: optional WrittenPod, path: spec.jobTemplate.spec.template.spec, internal: true, about: The same for a CronJob.}
       strategy: {type: Strategy, path: spec.strategy, about: How a Deployment replaces its Pods.}
-      updateStrategy: {type: Strategy, path: spec.updateStrategy, about: How a DaemonSet does.}
+      updateStrategy: {type: Strategy, path: spec.updateStrategy, about: How a DaemonSet or StatefulSet replaces its Pods.}
       revisionHistoryLimit: {type: optional int64, path: spec.revisionHistoryLimit, about: How many old revisions it keeps.}
       writtenReplicas: {type: text, path: spec.replicas, reading: number or text, internal: true, about: Its replicas as they are written.}
       minReady: {type: text, path: spec.minReadySeconds, reading: number or text, internal: true, about: How long a new Pod must be ready.}
@@ -76,32 +76,42 @@ kinds:
         internal: true
         about: The labels of the template of a CronJob.
       podManagement: {type: text, path: spec.podManagementPolicy, about: Whether a StatefulSet starts its Pods in order.}
-      firstOrdinal: {type: text, path: spec.ordinals.start, reading: number or text, about: The number of its first Pod.}
-      serviceName: {type: text, path: spec.serviceName, about: Its headless Service.}
+      firstOrdinal:
+        type: text
+        path: spec.ordinals.start
+        reading: number or text
+        about: The ordinal of a StatefulSet's first Pod.
+      serviceName: {type: text, path: spec.serviceName, about: The headless Service of a StatefulSet.}
       podLabels: {type: map of text, path: spec.template.metadata.labels, about: The labels of its template.}
       # Jobs and CronJobs
       ownSettings: {type: JobSettings, path: spec, internal: true, about: The numbers of a Job.}
       jobSettings: {type: JobSettings, path: spec.jobTemplate.spec, internal: true, about: The same for a CronJob.}
       concurrency: {type: text, path: spec.concurrencyPolicy, about: Whether the runs of a CronJob may overlap.}
       schedule: {type: text, path: spec.schedule, about: When a CronJob runs.}
-      successfulJobsKept: {type: optional int64, path: spec.successfulJobsHistoryLimit, about: How many successful Jobs it keeps.}
-      failedJobsKept: {type: optional int64, path: spec.failedJobsHistoryLimit, about: How many failed Jobs it keeps.}
-      jobLifetime: {type: optional int64, path: spec.jobTemplate.spec.ttlSecondsAfterFinished, about: For how many seconds at most.}
+      successfulJobsKept:
+        type: optional int64
+        path: spec.successfulJobsHistoryLimit
+        about: How many successful Jobs a CronJob keeps.
+      failedJobsKept: {type: optional int64, path: spec.failedJobsHistoryLimit, about: How many failed Jobs a CronJob keeps.}
+      jobLifetime:
+        type: optional int64
+        path: spec.jobTemplate.spec.ttlSecondsAfterFinished
+        about: For how many seconds a CronJob's finished Job is kept.
       jobCompletions: {type: optional int64, path: spec.jobTemplate.spec.completions, about: How many Pods of each Job must succeed.}
       lifetime: {type: optional int64, path: spec.ttlSecondsAfterFinished, about: For how many seconds a finished Job is kept.}
       completions: {type: optional int64, path: spec.completions, about: How many Pods of a Job must succeed.}
       # Services
       serviceType: {type: text, path: spec.type, about: The type of a Service.}
-      ports: {type: list of Port, path: spec.ports, about: Its ports.}
+      ports: {type: list of Port, path: spec.ports, about: The ports of a Service.}
       allocatesNodePorts:
         type: optional boolean
         path: spec.allocateLoadBalancerNodePorts
         about: Whether a load balancer gets node ports.
       # Autoscalers
       target: {type: Reference, path: spec.scaleTargetRef, about: What a HorizontalPodAutoscaler scales.}
-      minReplicas: {type: optional int64, path: spec.minReplicas, about: Its minimum.}
-      maxReplicas: {type: optional int64, path: spec.maxReplicas, about: Its maximum.}
-      metrics: {type: list of Metric, path: spec.metrics, about: Its metrics.}
+      minReplicas: {type: optional int64, path: spec.minReplicas, about: The fewest replicas that a HorizontalPodAutoscaler sets.}
+      maxReplicas: {type: optional int64, path: spec.maxReplicas, about: The most replicas that a HorizontalPodAutoscaler sets.}
+      metrics: {type: list of Metric, path: spec.metrics, about: The metrics of a HorizontalPodAutoscaler.}
       keda: {type: optional ScaledObject, path: byKind.ScaledObject.spec, internal: true, about: The spec of a ScaledObject.}
       scaledJob: {type: optional ScaledJob, path: byKind.ScaledJob.spec, internal: true, about: The spec of a ScaledJob.}
       rayScales:
@@ -122,7 +132,7 @@ kinds:
       containerPolicies:
         type: list of ContainerPolicy
         path: byKind.VerticalPodAutoscaler.spec.resourcePolicy.containerPolicies
-        about: Its bounds.
+        about: What a VerticalPodAutoscaler may change in each container.
       updateMode:
         type: text
         path: byKind.VerticalPodAutoscaler.spec.updatePolicy.updateMode
@@ -135,7 +145,7 @@ kinds:
       phase: {type: text, path: byKind.Pod.status.phase, internal: true, about: The phase of a Pod.}
       currentReplicas: {type: int64, path: status.replicas, about: How many Pods a workload has.}
       currentNodes: {type: int64, path: status.currentNumberScheduled, about: How many Pods a DaemonSet has.}
-      desiredNodes: {type: optional int64, path: status.desiredNumberScheduled, about: How many it wants.}
+      desiredNodes: {type: optional int64, path: status.desiredNumberScheduled, about: How many Pods a DaemonSet should have.}
       activePods: {type: int64, path: byKind.Job.status.active, about: How many Pods a Job runs.}
       activeJobs: {type: list of Reference, path: byKind.CronJob.status.active, about: The Jobs that a CronJob runs.}
   JobSettings:
@@ -158,16 +168,26 @@ kinds:
     about: What a VerticalPodAutoscaler may do with a container.
     fields:
       container: {type: text, path: containerName, about: "The container, or * for all others."}
-      mode: {type: text, path: mode, about: Off if it is left alone.}
-      least: {type: quantities, path: minAllowed, about: The lowest requests.}
-      most: {type: quantities, path: maxAllowed, about: The highest requests.}
-      resources: {type: optional list of text, path: controlledResources, about: "What is changed; by default, cpu and memory."}
-      values: {type: text, path: controlledValues, about: RequestsOnly if limits stay.}
+      mode: {type: text, path: mode, about: Off if the autoscaler does not change this container.}
+      least: {type: quantities, path: minAllowed, about: The lowest requests that the autoscaler may set.}
+      most: {type: quantities, path: maxAllowed, about: The highest requests that the autoscaler may set.}
+      resources:
+        type: optional list of text
+        path: controlledResources
+        about: The resources that the autoscaler changes. The default is cpu and memory.
+      values:
+        type: text
+        path: controlledValues
+        about: RequestsOnly if the autoscaler changes only requests. By default, or with RequestsAndLimits, it scales limits too.
   Steps:
     about: The steps of a rolling update as they are written. A string has its quotes.
     fields:
-      surge: {type: text, path: maxSurge, reading: with quotes, about: How many extra Pods there may be.}
-      unavailable: {type: text, path: maxUnavailable, reading: with quotes, about: How many may be missing.}
+      surge: {type: text, path: maxSurge, reading: with quotes, about: How many extra Pods a rollout may create.}
+      unavailable:
+        type: text
+        path: maxUnavailable
+        reading: with quotes
+        about: How many Pods may be unavailable during a rollout.
   WrittenPod:
     about: What a template sets itself.
     fields:
@@ -188,10 +208,22 @@ kinds:
     about: How a workload replaces its Pods.
     fields:
       type: {type: text, path: type, about: "RollingUpdate, Recreate or OnDelete."}
-      maxSurge: {type: optional text, path: rollingUpdate.maxSurge, reading: number or text, about: How many extra Pods there may be.}
-      maxUnavailable: {type: optional text, path: rollingUpdate.maxUnavailable, reading: number or text, about: How many may be missing.}
-      steps: {type: optional Steps, path: rollingUpdate, about: The same as it is written.}
-      partition: {type: text, path: rollingUpdate.partition, reading: number or text, about: How many Pods of a StatefulSet stay old.}
+      maxSurge:
+        type: optional text
+        path: rollingUpdate.maxSurge
+        reading: number or text
+        about: How many extra Pods a rollout may create.
+      maxUnavailable:
+        type: optional text
+        path: rollingUpdate.maxUnavailable
+        reading: number or text
+        about: How many Pods may be unavailable during a rollout.
+      steps: {type: optional Steps, path: rollingUpdate, about: maxSurge and maxUnavailable as the manifest spells them.}
+      partition:
+        type: text
+        path: rollingUpdate.partition
+        reading: number or text
+        about: How many Pods of a StatefulSet keep the old template.
   Port:
     about: A port of a Service.
     fields:
@@ -202,7 +234,11 @@ kinds:
       type: {type: text, path: type, about: "Where it comes from, such as Resource."}
       fields: {type: list of text, path: ["."], reading: names, about: The names of its fields.}
       podTarget: {type: list of text, path: resource.target, reading: names, about: The fields of the target for the whole Pod.}
-      containerTarget: {type: list of text, path: containerResource.target, reading: names, about: Those of the target for one container.}
+      containerTarget:
+        type: list of text
+        path: containerResource.target
+        reading: names
+        about: The fields of the target for one container.
       ofPod: {type: optional ResourceMetric, path: resource, about: A resource of the whole Pod.}
       ofContainer: {type: optional ResourceMetric, path: containerResource, about: A resource of one container.}
   ResourceMetric:
@@ -215,8 +251,8 @@ kinds:
     about: The spec of KEDA's autoscaler.
     fields:
       target: {type: Reference, path: scaleTargetRef, about: What it scales.}
-      minReplicas: {type: int64, path: minReplicaCount, about: Its minimum.}
-      maxReplicas: {type: optional int64, path: maxReplicaCount, about: Its maximum.}
+      minReplicas: {type: int64, path: minReplicaCount, about: The fewest replicas that it sets.}
+      maxReplicas: {type: optional int64, path: maxReplicaCount, about: The most replicas that it sets.}
       triggers: {type: list of Trigger, path: triggers, about: What it scales on.}
   Trigger:
     about: A metric of a ScaledObject.
@@ -248,13 +284,13 @@ kinds:
         type: text
         path: object.spec.terminationGracePeriodSeconds
         reading: number or text
-        about: How long it may take to end.
+        about: How many seconds a Pod may take to terminate.
       podRequests:
         type: quantities
         path: podRequests
         about: The requests of the whole Pod, with its overhead. From 1.38, without swap and pids, which no valid Pod requests.
       podLimits: {type: quantities, path: podLimits, about: "The limits that it declares, even if one container has none."}
-      copies: {type: int64, path: copies, about: How many of it the workload asks for.}
+      copies: {type: int64, path: copies, about: How many such Pods or PVCs the workload asks for.}
       quotaUsage:
         type: quantities
         path: quotaUsage
@@ -398,10 +434,10 @@ kinds:
       quota: {type: text, about: The ResourceQuota. Empty for the whole namespace.}
       resource: {type: text, about: "The resource, such as requests.cpu."}
       hard: {type: optional quantity, about: What the ResourceQuota allows.}
-      atRest: {type: quantity, about: With all replicas.}
+      atRest: {type: quantity, about: The quota that is needed when all replicas run.}
       duringUpdates: {type: quantity, about: "While all workloads are updated, with Helm hooks and kept objects."}
-      atFullScale: {type: quantity, about: With each autoscaler at its maximum.}
-      peak: {type: quantity, about: During updates at full scale.}
+      atFullScale: {type: quantity, about: The quota that is needed with each autoscaler at its maximum.}
+      peak: {type: quantity, about: The quota that is needed during rollouts at that maximum.}
       raiseTo: {type: optional quantity, about: "The peak, if the ResourceQuota allows less or a new one can limit the resource."}
       unsetIn:
         type: optional text

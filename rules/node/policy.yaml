@@ -183,7 +183,7 @@ stages:
   about: The kubelet checks limits on local storage. This happens before it handles node pressure.
   rulesets: [local-storage]
 - stage: localStorageReport
-  about: The same checks with all numbers.
+  about: Reports the usage and the limit of each check on local storage.
   rulesets: [local-storage-report]
 - stage: evictionSettings
   about: The kubelet reads its eviction settings.

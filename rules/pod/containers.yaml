@@ -27,12 +27,12 @@ define:
     is: list of container for container in pod.initContainers where container.sidecar
   title:
     internal: false
-    about: What people call a container.
+    about: The role and the name of a container, such as `container app`.
     given: {container: Container}
     is: container.role + " " + container.name
   role:
     internal: false
-    about: What messages call a container.
+    about: The kind of container as messages name it, such as `init container`.
     given: {container: Container}
     let:
       isInit: any other in pod.initContainers where other = container

@@ -160,15 +160,20 @@ class Vocabulary:
                 yield self._make_definition_word(definition, parameters="")
         yield from self.fields(owner)
 
-    def _make_definition_word(self, definition: Definition, parameters: str) -> Word:
+    def result_type(self, definition: Definition) -> str:
+        """Return the type of a definition's result; "" if it has errors, or applies to no supported version."""
+        if definition.name not in self.checker.sources:
+            return ""
         try:
-            type_ = type_text(self.checker.definition(definition.name, definition.body).body)
+            return type_text(self.checker.definition(definition.name, definition.body).body)
         except ExpressionError:
-            type_ = ""
+            return ""
+
+    def _make_definition_word(self, definition: Definition, parameters: str) -> Word:
         return Word(
             definition.name,
             Role.DEFINITION,
-            type_,
+            self.result_type(definition),
             definition.about,
             definition.place,
             parameters,
