@@ -22,7 +22,7 @@ from podlaw.manifests.events import happened_before, has_created_since, last_see
 from podlaw.manifests.json_path import items_at, text_at
 from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.pod_groups import has_ended, replica_failure
-from podlaw.manifests.rollouts import may_be_creating
+from podlaw.manifests.rollouts import has_expired_without_pods, may_be_creating
 from podlaw.manifests.state import ClusterState
 from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import POD, Owner, Subject
@@ -74,7 +74,10 @@ class RejectionEvents:
         """Return the warning about a stored workload that still lacks Pods, unless its status has the cause."""
         uid = text_at(owner.value, "metadata", "uid")
         event = self._latest.get(uid)
-        if event is None or owner.failure or not is_stored(owner.value) or not may_be_creating(owner):
+        if event is None or owner.failure or not is_stored(owner.value):
+            return None
+        has_expired = has_expired_without_pods(owner) and not self._has_later_run(owner.value)
+        if not has_expired and not may_be_creating(owner):
             return None
         if owner.lacking is None and not shipped_kinds().is_built_in_workload(owner.manifest):
             return None  # only its children could show that the event is out of date, and a file may lack them
@@ -84,6 +87,16 @@ class RejectionEvents:
         if not owner.missing and happened_before(event, self._last_success[uid]):
             return None
         return _quote_rejection("an event", text_at(event, "message"), "Job" if owner.kind == "CronJob" else POD)
+
+    def _has_later_run(self, job: Any) -> bool:
+        """Whether the CronJob of a Job has created another one since."""
+        created = ("metadata", "creationTimestamp")
+        return any(
+            text_at(run, *created) > text_at(job, *created)
+            for reference in items_at(job, "metadata", "ownerReferences")
+            if text_at(reference, "kind") == "CronJob"
+            for run in self._children[text_at(reference, "uid")]
+        )
 
 
 def _find_shortage(pod: Any) -> str:

@@ -2,6 +2,7 @@
 
 from typing import Any, Final
 
+from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.subjects import Owner
 
@@ -12,6 +13,14 @@ ROLLING_KINDS: Final = ("Deployment", "StatefulSet", "DaemonSet")
 def may_be_creating(owner: Owner) -> bool:
     """Whether a workload lacks Pods, does not count them, or may need an extra one for its update."""
     return owner.lacking is None or owner.lacking > 0 or bool(update_progress(owner.manifest))
+
+
+def has_expired_without_pods(owner: Owner) -> bool:
+    """Whether a Job reached its deadline before it got a Pod. A Pod that the deadline ends counts as failed."""
+    if owner.kind != "Job" or any(at(owner.value, ("status", key)) for key in ("active", "failed", "succeeded")):
+        return False
+    conditions = items_at(owner.value, "status", "conditions")
+    return any(text_at(condition, "reason") == "DeadlineExceeded" for condition in conditions)
 
 
 def update_progress(workload: Any) -> str:

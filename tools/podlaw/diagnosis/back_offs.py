@@ -5,7 +5,7 @@ from typing import NamedTuple
 from podlaw.diagnosis.inventory import name_of
 from podlaw.diagnosis.observation import Observation
 from podlaw.diagnosis.questions import retries_by_restart
-from podlaw.diagnosis.symptoms import Topic
+from podlaw.diagnosis.symptoms import Topic, condition
 from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.subjects import EXCEEDED_QUOTA
 
@@ -23,6 +23,6 @@ def find_retry(observation: Observation) -> Retry | None:
     for symptom in observation.symptoms:
         workload = symptom.value
         lacks_quota = symptom.topic is Topic.CREATION and EXCEEDED_QUOTA in symptom.message
-        if lacks_quota and shipped_kinds().is_built_in_workload(workload):
+        if lacks_quota and shipped_kinds().is_built_in_workload(workload) and not condition(workload, "Failed"):
             return Retry(workload["kind"], name_of(workload), retries_by_restart(workload))
     return None

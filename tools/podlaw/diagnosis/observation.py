@@ -27,7 +27,7 @@ from podlaw.manifests.events import happened_before, has_created_since
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.pod_groups import is_stopped
-from podlaw.manifests.rollouts import may_be_creating, update_progress
+from podlaw.manifests.rollouts import has_expired_without_pods, may_be_creating, update_progress
 from podlaw.manifests.subjects import CLAIM, POD, Owner, Subject
 from podlaw.manifests.workloads import subjects_of
 
@@ -158,7 +158,7 @@ class Observation:
         symptoms = list(condition_symptoms(workload))
         # A Deployment has its failures in its status, so a user who may not list events gets an answer about it.
         needs_events = not is_built_in or workload["kind"] != "Deployment" or update_progress(workload)
-        if not symptoms and needs_events and may_be_creating(owner):
+        if has_expired_without_pods(owner) or (not symptoms and needs_events and may_be_creating(owner)):
             symptoms += self._find_failed_creation(workload, children)
         symptoms += self._examine_children(workload, children, has_all_pods=active_count > 0 and not lacks_pods)
 
