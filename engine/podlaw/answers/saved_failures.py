@@ -12,11 +12,7 @@ from typing import Any, Final
 
 from podlaw.answers.answer import Answer, Outcome
 from podlaw.answers.ignoring import is_ignored
-from podlaw.answers.placing.node_filling import leave_fit_open
-from podlaw.answers.placing.running_replicas import find_workloads
 from podlaw.answers.placing.shipped_questions import ask_shipped_rules
-from podlaw.answers.placing.template_changes import is_made_from
-from podlaw.answers.placing.update_warnings import find_room_warnings
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.events import happened_before, has_created_since, last_seen
 from podlaw.manifests.json_path import items_at, text_at
@@ -144,6 +140,8 @@ def with_saved_failures(answers: Iterable[Answer], documents: Documents) -> Iter
         if warning is None or answer.verdict is None or is_ignored(warning.name, documents.ignored):
             continue
         if warning.name == SAVED_SHORTAGE:
+            from podlaw.answers.placing.update_warnings import find_room_warnings
+
             if find_room_warnings(answer.verdict.on_node):  # podlaw has found that itself, with the amounts
                 continue
             pending.append(answer.subject)
@@ -173,6 +171,11 @@ def _withdraw_fits(pending: Iterable[Subject], answers: Iterable[Answer]) -> Non
 
     The scheduler has found no room, so the files lack some Pods of the Nodes. This edits the verdicts.
     """
+    from podlaw.answers.placing.node_filling import leave_fit_open
+    from podlaw.answers.placing.running_replicas import find_workloads
+    from podlaw.answers.placing.template_changes import is_made_from
+    from podlaw.answers.placing.update_warnings import find_room_warnings
+
     pods_by_object = defaultdict(list)
     for pod in pending:
         for key in (pod.object_key, *find_workloads(pod.value)):

@@ -171,13 +171,17 @@ def _write(path: Path, make: Callable[[], Any]) -> None:
 
 def remove_oldest(folder: Path, suffix: str, most: int) -> None:
     """Remove the oldest files with a suffix if a folder has more than ``most``."""
-    paths = list(folder.glob(f"*{suffix}"))
-    if len(paths) <= most:
+    try:
+        with os.scandir(folder) as listing:  # this runs after each write, and pathlib takes several times as long
+            files = [file for file in listing if file.name.endswith(suffix)]
+    except OSError:
+        return
+    if len(files) <= most:
         return
 
     entries = []
-    for path in paths:
+    for file in files:
         with contextlib.suppress(OSError):  # another process removed it
-            entries.append((path.stat().st_mtime, path))
+            entries.append((file.stat().st_mtime, file.path))
     for _, path in sorted(entries)[:-most]:
-        path.unlink(missing_ok=True)
+        Path(path).unlink(missing_ok=True)

@@ -17,7 +17,7 @@ import hashlib
 import marshal
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
-from functools import cached_property
+from functools import cached_property, lru_cache
 from typing import TYPE_CHECKING
 
 from podlaw.engine.loading.plain_data import meaning, to_data
@@ -170,6 +170,7 @@ def parsed_additions_key(files: RuleFiles) -> str:
     return f"parsed additions/{files.folder}"
 
 
+@lru_cache(maxsize=512)  # a load asks twice for each file
 def file_key(file: RuleFile) -> bytes:
     """Return the digest of a file's name and bytes. The parser reads nothing else, not even other files."""
     data = file.data if isinstance(file.data, bytes) else str(file.data).encode()
