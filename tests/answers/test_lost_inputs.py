@@ -3,7 +3,9 @@
 import json
 
 import pytest
+from google.rpc.status_pb2 import Status
 
+from podlaw.answers.answer import RefusedQuestion
 from podlaw.answers.namespaces import Namespaces
 from podlaw.engine import Request
 from podlaw.engine.input_adapter import CONTEXT, InputAdapter
@@ -35,5 +37,9 @@ def test_a_service_is_not_checked_if_its_namespace_has_no_answer():
     reader = Reader("")
     for value in (quota({"services": "0"}), in_shop("Service", "web", {})):
         reader.source(Source("all.json", json.dumps(value).encode()))
-    members = Namespaces(reader.documents.state, [], lambda _: [("", "no time")]).checked()
+
+    def refuse(_):
+        raise RefusedQuestion(Status(message="no time"))
+
+    members = Namespaces([], reader.documents, refuse).checked()
     assert any(member.subject.kind == "Service" and "no time" in member.why_not_checked for member in members), members

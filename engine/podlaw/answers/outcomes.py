@@ -2,19 +2,18 @@
 
 from collections.abc import Sequence
 
-from podlaw.answers.answer import Answer, Outcome
+from podlaw.answers.answer import OUTCOMES, Answer, Outcome
 from podlaw.answers.ignoring import is_ignored
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.notices import Notice
+from podlaw.messages.outcome import decide_admission
 
 
 def overall_outcome(answers: Sequence[Answer], documents: Documents) -> Outcome:
     """Return "rejected" if an object is; "admitted" only if there are objects, and everything was checked."""
     outcomes = {answer.outcome for answer in answers}
-    if Outcome.REJECTED in outcomes:
-        return Outcome.REJECTED
     is_complete = outcomes == {Outcome.ADMITTED} and not documents.errors and not documents.unchecked
-    return Outcome.ADMITTED if is_complete else Outcome.NOT_CHECKED
+    return OUTCOMES[decide_admission(has_rejection=Outcome.REJECTED in outcomes, has_doubt=not is_complete)]
 
 
 def input_warnings(documents: Documents) -> list[Notice]:

@@ -6,7 +6,7 @@ from collections.abc import Iterable, Iterator
 from typing import Final
 
 from podlaw.answers.answer import Answer
-from podlaw.answers.namespaces import APPLY, CONTROLLERS
+from podlaw.answers.namespace_findings import APPLY, CONTROLLERS
 from podlaw.manifests.documents import FILE
 from podlaw.manifests.json_path import steps_of
 from podlaw.manifests.positions import FieldPath, locate

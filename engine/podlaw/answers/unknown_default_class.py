@@ -8,7 +8,9 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion
-from podlaw.answers.namespaces import Member, Namespaces, shortages_among
+from podlaw.answers.namespace_findings import shortages_among
+from podlaw.answers.namespace_members import Member
+from podlaw.answers.namespaces import Namespaces
 from podlaw.manifests.classes import CLASSES, STORAGE_CLASS, default_class, limited_storage_classes
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import changed

@@ -22,8 +22,7 @@ class Outcome(NamedTuple):
     reason: str = ""
 
 
-_ADMITTED: Final = Outcome(pb.ADMISSION_ADMITTED)
-_REJECTED: Final = Outcome(pb.ADMISSION_REJECTED)
+_WITHOUT_REASON: Final = {outcome: Outcome(outcome) for outcome in (pb.ADMISSION_ADMITTED, pb.ADMISSION_REJECTED)}
 
 
 def skipped_ranges(verdict: pb.Verdict | None) -> list[str]:
@@ -51,12 +50,20 @@ def rejections_among(findings: Iterable[pb.Finding]) -> list[pb.Finding]:
     return [finding for finding in findings if finding.severity == pb.SEVERITY_REFUSED]
 
 
+def decide_admission(*, has_rejection: bool, has_doubt: bool) -> "pb.Admission":
+    """Return the outcome of a call, an object or a run. A rejection stands despite a doubt; an admission does not."""
+    if has_rejection:
+        return pb.ADMISSION_REJECTED
+    return pb.ADMISSION_NOT_CHECKED if has_doubt else pb.ADMISSION_ADMITTED
+
+
 def outcome_of(verdict: pb.Verdict | Verdict) -> Outcome:
     """Return the outcome of a verdict."""
-    if is_rejected(verdict):
-        return _REJECTED
-    reason = "; ".join([finding.summary for finding in verdict.findings[:] if finding.name == NOT_CHECKED])
-    return Outcome(pb.ADMISSION_NOT_CHECKED, reason) if reason else _ADMITTED
+    has_rejection = is_rejected(verdict)
+    findings = () if has_rejection else verdict.findings[:]
+    reason = "; ".join([finding.summary for finding in findings if finding.name == NOT_CHECKED])
+    admission = decide_admission(has_rejection=has_rejection, has_doubt=bool(reason))
+    return Outcome(admission, reason) if reason else _WITHOUT_REASON[admission]
 
 
 def is_own(name: str, root: str) -> bool:

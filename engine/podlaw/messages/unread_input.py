@@ -14,10 +14,11 @@ from podlaw.manifests.kubelet_files import unread_thresholds
 from podlaw.manifests.node_spelling import find_misspelt_field
 from podlaw.manifests.state import NOT_CHECKED
 from podlaw.messages.misspelt_constraints import misspelt_constraints
-from podlaw.messages.outcome import has_room, is_rejected
+from podlaw.messages.outcome import is_rejected
 from podlaw.messages.request import admission_inputs, proto_path
 from podlaw.messages.snake_case import UnreadField, snake_case_field, snake_case_on_node
 from podlaw.messages.topics import mark_as_node_note
+from podlaw.messages.withdrawal import withdraw_assurances
 from podlaw.v1 import policy_pb2 as pb
 
 NOT_READ: Final = "node-state/not-read"
@@ -52,15 +53,8 @@ def check_node_state(inputs: Mapping[str, Any], policy: Policy, response: pb.Eva
 
 
 def _withdraw_assurances(response: pb.EvaluateResponse, unread: UnreadField) -> None:
-    """Turn each "fits" and "is not evicted" into "unknown", because the unread field could change it."""
     for pod in (response.verdict.on_node, *response.node_report.pods):
-        if has_room(pod):
-            pod.fit.fits = pb.DECISION_UNKNOWN
-            pod.unknown.add(part="fit", input=proto_path(unread.path), reason=unread.reason)
-        if pod.eviction.evicted == pb.DECISION_NO:
-            pod.eviction.evicted = pod.eviction.first_cycle = pb.DECISION_UNKNOWN
-            pod.eviction.ClearField("message")
-            pod.unknown.add(part="eviction", input=proto_path(unread.path), reason=unread.reason)
+        withdraw_assurances(pod, proto_path(unread.path), unread.reason)
 
 
 def _warn(response: pb.EvaluateResponse, unread: UnreadField, *, is_note: bool = False) -> None:

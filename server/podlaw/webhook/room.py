@@ -7,8 +7,8 @@ from collections import defaultdict
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 
+from podlaw.answers.namespace_findings import shortages_among
 from podlaw.answers.namespace_request import AMOUNTS, evaluated_template, namespace_object, namespace_request
-from podlaw.answers.namespaces import shortages_among
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import Owner, Subject

@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from podlaw.answers.answer import Ask, Outcome
 from podlaw.answers.ignoring import is_ignored
-from podlaw.answers.pipeline import namespaces_of
+from podlaw.answers.namespaces import Namespaces
 from podlaw.cluster.connection import Connection
 from podlaw.cluster.errors import ClusterError
 from podlaw.cluster.resources import NAMESPACES
@@ -97,7 +97,7 @@ def _find_warnings(
     for name in names:
         known = surroundings.get((NAMESPACE, name))  # applying a Namespace keeps the labels that others have set
         surroundings[NAMESPACE, name] = applied(known, injecting[name]) if known else injecting[name]
-    members = namespaces_of(answers, replace(unit, surroundings=surroundings), ask).checked(names)
+    members = Namespaces(answers, replace(unit, surroundings=surroundings), ask).checked(names)
     return {
         member.subject.object_key: [finding for finding in member.findings if finding.name == INJECTED]
         for member in members

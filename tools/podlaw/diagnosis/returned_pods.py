@@ -7,7 +7,7 @@ from typing import Any, Final
 
 from podlaw.answers.answer import Answer, Ask
 from podlaw.answers.namespace_request import AMOUNTS
-from podlaw.answers.pipeline import single_answers
+from podlaw.answers.single_objects import single_answers
 from podlaw.diagnosis.diagnoses import Examination
 from podlaw.diagnosis.inventory import created_at
 from podlaw.manifests.contents import Documents

@@ -8,7 +8,7 @@ from typing import Any, Final
 
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion
 from podlaw.answers.ignoring import drop_ignored
-from podlaw.answers.namespaces import APPLY, CONTROLLERS
+from podlaw.answers.namespace_findings import APPLY, CONTROLLERS
 from podlaw.cluster.errors import UnreadableError
 from podlaw.cluster.resources import CLASS_RESOURCES, LIMIT_RANGES, QUOTAS
 from podlaw.diagnosis.inventory import Inventory, name_of

@@ -6,9 +6,12 @@ from dataclasses import replace
 from functools import partial
 
 from podlaw.answers.answer import Answer
+from podlaw.answers.chart_comparison import ASSUMES_HELM
+from podlaw.answers.empty_amounts import DEPENDS_ON_TOOL_WITH_STEP
 from podlaw.answers.local_client import LocalClient
-from podlaw.answers.pipeline import single_answers, with_namespaces
-from podlaw.answers.readings import ASSUMES_HELM, DEPENDS_ON_TOOL_WITH_STEP, Readings
+from podlaw.answers.namespace_answers import with_namespaces
+from podlaw.answers.single_objects import single_answers
+from podlaw.answers.tool_comparison import ToolComparison
 from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
 from podlaw.fleet.counting import Fact
 from podlaw.fleet.question import Question
@@ -27,9 +30,9 @@ def chart_facts(question: Question, units: Iterable[Documents]) -> set[Fact]:
 
     facts: set[Fact] = set()
     for unit in units:
-        readings = Readings(replace(unit, skipped=Counter()))
+        tools = ToolComparison(replace(unit, skipped=Counter()))
         evaluate_unit = partial(evaluate, side.kubernetes or question.versions.get(unit.name, ""))
-        for answer in readings.find_dependent_on_helm(evaluate_unit):
+        for answer in tools.find_dependent_on_helm(evaluate_unit):
             title = f"{answer.subject.title} in {unit.name}"
             if not answer.refused:
                 facts.add(("unchecked", title, DEPENDS_ON_TOOL_WITH_STEP))

@@ -7,8 +7,8 @@ from typing import Final
 
 from podlaw.answers.ignoring import is_ignored
 from podlaw.answers.local_client import LocalClient
-from podlaw.answers.pipeline import single_answers
 from podlaw.answers.saved_failures import DIED
+from podlaw.answers.single_objects import single_answers
 from podlaw.diagnosis.inventory import created_at
 from podlaw.diagnosis.saved import with_deaths
 from podlaw.diagnosis.saved_workloads import SavedWorkloads

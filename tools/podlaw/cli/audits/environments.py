@@ -5,9 +5,9 @@ from dataclasses import replace
 
 from podlaw.answers.answer import Answer
 from podlaw.answers.local_client import LocalClient
-from podlaw.answers.pipeline import single_answers
-from podlaw.answers.readings import Readings
 from podlaw.answers.single_environments import REJECTED_IN_ENVIRONMENT, with_environment_warnings
+from podlaw.answers.single_objects import single_answers
+from podlaw.answers.tool_comparison import ToolComparison
 from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
 from podlaw.fleet.counting import Fact
 from podlaw.fleet.question import Question
@@ -23,7 +23,7 @@ def environment_facts(question: Question, units: Iterable[Documents]) -> Iterato
     def evaluate(unit: Documents, kubernetes: str) -> Iterator[Answer]:
         return single_answers(unit, pb.EvaluateRequest(kubernetes=kubernetes, time=question.time), ask)
 
-    for unit in (Readings(unit).applied for unit in units):
+    for unit in (ToolComparison(unit).applied for unit in units):
         subjects = [item for item in unit.subjects if (item.namespace, item.place) in unit.possible_environments]
         cluster = unit.name if unit.name in question.versions else ""  # plain files alone form no units
         answers = evaluate(replace(unit, subjects=subjects), side.kubernetes or question.versions.get(cluster, ""))

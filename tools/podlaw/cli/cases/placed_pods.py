@@ -8,8 +8,8 @@ from typing import Any
 
 from podlaw.answers.answer import Answer
 from podlaw.answers.local_client import LocalClient
-from podlaw.answers.pipeline import single_answers
 from podlaw.answers.placing.placement import with_nodes
+from podlaw.answers.single_objects import single_answers
 from podlaw.conformance.whole_call import node_input
 from podlaw.engine import Policy
 from podlaw.manifests.contents import Documents

@@ -10,7 +10,7 @@ from collections.abc import Iterator, Mapping
 from datetime import UTC, date, datetime
 
 from podlaw.answers.local_client import LocalClient
-from podlaw.answers.pipeline import single_answers
+from podlaw.answers.single_objects import single_answers
 from podlaw.cli.evaluation import readable, require_known_version
 from podlaw.cli.output.text import printable, write_errors
 from podlaw.cli.output.unchecked import unchecked_texts

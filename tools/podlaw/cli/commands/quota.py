@@ -13,7 +13,7 @@ from itertools import groupby
 from typing import Final, NamedTuple
 
 from podlaw.answers.answer import Answer
-from podlaw.answers.counted_on_top import WAYS_OUT, namespaces_in_doubt
+from podlaw.answers.double_counting import DOUBLE_COUNTING_ADVICE, namespaces_at_risk
 from podlaw.answers.outcomes import input_warnings
 from podlaw.answers.quota_needs import NamespaceNeeds, caveats, quota_needs, without_idle_copies
 from podlaw.answers.scopes import scopes
@@ -66,8 +66,8 @@ def run(options: argparse.Namespace) -> int:
         return 2
 
     write_errors(doubts_about_setting(documents, options))
-    if any(map(namespaces_in_doubt, documents.units)):
-        write_errors([f"the manifests are counted on top of what the quota reports as used. {WAYS_OUT}"])
+    if any(map(namespaces_at_risk, documents.units)):
+        write_errors([f"the manifests are counted on top of what the quota reports as used. {DOUBLE_COUNTING_ADVICE}"])
     _print_needs(namespaces, notices, options.output)
     if options.output == "text":
         sys.stdout.writelines(f"{line}\n" for line in Style.of(sys.stdout).paragraph(describe_versions(answers), 0))

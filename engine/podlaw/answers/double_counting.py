@@ -1,7 +1,10 @@
-"""Says where a manifest was counted on top of the usage that a quota reports.
+"""Warns where a manifest may count twice: as a new object, and in the usage that a quota reports.
 
 Only an object with a ``uid`` is known to be part of that usage. Any other counts as new, which is twice if it is
 deployed already. Advice to raise the quota or to run fewer replicas would then do harm.
+
+For example, a quota of 3 CPUs reports 2 as used, all by the Deployment in the file. podlaw adds the 2 of the file, and
+finds too little room. That finding is prefixed with its assumption, and the run ends with advice on how to find out.
 """
 
 import json
@@ -18,28 +21,32 @@ from podlaw.manifests.subjects import LIMITING, QUOTA, Subject
 from podlaw.messages.fix_notes import ALTERNATIVE_QUOTA_NEEDED, BESIDE_TABLE, QUOTA_NEEDED
 from podlaw.v1 import policy_pb2 as pb
 
-WAYS_OUT: Final = (
+DOUBLE_COUNTING_ADVICE: Final = (
     "Manifests that are deployed already count twice under a quota with a status. For those, change neither quota "
     "nor replicas yet: ask `kubectl podlaw why -f FILE`, or pass the quota without its status, and all manifests of "
     "the namespace."
 )
 _ASSUMPTION: Final = "counted as new, on top of what the quota reports as used: "
 _QUOTA_STAGE: Final = "resourceQuota"
-_FIX_NOTES: Final = tuple(key + part for key in (QUOTA_NEEDED, ALTERNATIVE_QUOTA_NEEDED) for part in ("", BESIDE_TABLE))
+_FIX_NOTES: Final = tuple(
+    key + suffix for key in (QUOTA_NEEDED, ALTERNATIVE_QUOTA_NEEDED) for suffix in ("", BESIDE_TABLE)
+)
 
 
-def with_assumption_stated(answers: Iterable[Answer], documents: Documents) -> Iterator[Answer]:
+def with_double_counting_notes(answers: Iterable[Answer], documents: Documents) -> Iterator[Answer]:
     """Yield the answers. Findings about such a lack of room begin with the assumption, and the run gets a note."""
-    in_doubt = {unit.name: namespaces_in_doubt(unit) for unit in documents.units}
+    at_risk = {unit.name: namespaces_at_risk(unit) for unit in documents.units}
     for answer in answers:
         subject = answer.subject
-        is_affected = may_be_deployed(subject) or subject.namespace in in_doubt.get(answer.unit, ())
-        if is_affected and _state_in_answer(answer) and WAYS_OUT not in documents.remarks:
-            documents.remarks.append(WAYS_OUT)
+        is_affected = may_be_deployed(subject) or subject.namespace in at_risk.get(answer.unit, ())
+        if is_affected:
+            has_prefix = _prefix_findings_and_fixes(answer)
+            if has_prefix and DOUBLE_COUNTING_ADVICE not in documents.remarks:
+                documents.remarks.append(DOUBLE_COUNTING_ADVICE)
         yield answer
 
 
-def namespaces_in_doubt(unit: Documents) -> set[str]:
+def namespaces_at_risk(unit: Documents) -> set[str]:
     """Return the namespaces with a quota that reports usage, and a Pod or claim that may be a part of it."""
     namespaces = {subject.namespace for subject in unit.subjects if may_be_deployed(subject)}
     return {name for name in namespaces if _keys_in_use(unit.state.constraints_in(name, QUOTA))}
@@ -53,7 +60,7 @@ def may_be_deployed(subject: Subject) -> bool:
     return subject.kind not in LIMITING and has_name and not is_known_to_exist
 
 
-def state_assumption(findings: Iterable[pb.Finding], quotas: Sequence[Subject]) -> bool:
+def prefix_assumption(findings: Iterable[pb.Finding], quotas: Sequence[Subject]) -> bool:
     """Put the assumption before each finding that asks for more of a key in use; return whether there is one."""
     in_use = _keys_in_use(quotas)
     affected = [finding for finding in findings if not in_use.isdisjoint(_keys_to_raise(finding))]
@@ -62,23 +69,24 @@ def state_assumption(findings: Iterable[pb.Finding], quotas: Sequence[Subject]) 
     return bool(affected)
 
 
-def _state_in_answer(answer: Answer) -> bool:
+def _prefix_findings_and_fixes(answer: Answer) -> bool:
+    """Put the assumption before each text of an answer that rests on it; return whether there is one."""
     in_use = _keys_in_use(answer.quotas)
     if not in_use or answer.verdict is None:
         return False
 
-    is_stated = state_assumption(answer.findings, answer.quotas)
+    has_prefix = prefix_assumption(answer.findings, answer.quotas)
     lacks_room_alone = may_be_deployed(answer.subject) and not in_use.isdisjoint(_exceeded_keys(answer.verdict))
     for finding in answer.findings:
         if lacks_room_alone and finding.stage == _QUOTA_STAGE and finding.explanation.bound:
             _prefix(finding)
-            is_stated = True
+            has_prefix = True
         notes = finding.explanation.more
         for key in _FIX_NOTES:
             if notes.get(key):
                 notes[key] = _ASSUMPTION + notes[key]
-                is_stated = True
-    return is_stated
+                has_prefix = True
+    return has_prefix
 
 
 def _prefix(finding: pb.Finding) -> None:

@@ -1,0 +1,33 @@
+"""Reads the findings of the rules about whole namespaces."""
+
+import re
+from collections.abc import Iterable
+from typing import Final, NamedTuple
+
+from podlaw.v1 import policy_pb2 as pb
+
+APPLY: Final = "apply"
+CONTROLLERS: Final = "controllers"
+"""The stages of the findings: what the API server rejects at once, and what runs short later."""
+
+_PATH: Final = re.compile(r"(objects|resourceQuotas|limitRanges)\[(\d+)\]\.?(.*)", re.DOTALL)
+_SHORTAGE: Final = "shortage"
+
+
+class RequestPath(NamedTuple):
+    """A path such as ``objects[2].spec.replicas``: the input ``objects``, position 2, and the field after it."""
+
+    input: str
+    position: int
+    field: str
+
+
+def parse_request_path(text: str) -> RequestPath | None:
+    """Parse the root of a finding or the field of an error; return None if it names no single object."""
+    match = _PATH.match(text)
+    return RequestPath(input=match[1], position=int(match[2]), field=match[3]) if match else None
+
+
+def shortages_among(findings: Iterable[pb.Finding]) -> list[str]:
+    """Return what findings say about room for all replicas, without the advice that follows."""
+    return [finding.explanation.more[_SHORTAGE] for finding in findings if _SHORTAGE in finding.explanation.more]
