@@ -16,7 +16,6 @@ from podlaw.v1 import policy_pb2 as pb
 
 _OLDEST_ASSUMED: Final = "1.34"
 """Earlier API servers drop fields of a Pod, so their rules apply only if somebody names the version."""
-_ASK_START: Final = "name the version that you upgrade from with --from"
 _ADMITTED_OBJECTS: Final = ("pod", "persistentVolumeClaim", "limitRanges", "resourceQuotas")
 
 
@@ -36,10 +35,10 @@ class Version(NamedTuple):
     minor: str = ""
     origin: Origin = Origin.DEFAULT
     notice: str = ""
-    """Set if the rules lack the real version, so that this is only the nearest."""
+    """The warning that the rules lack the real version, so that this is only the nearest."""
     node: str = ""
     doubt: str = ""
-    """What speaks against this version. It is for readers, and fails no run."""
+    """A remark on why this version may be wrong. Unlike a warning, it fails no run."""
 
     @property
     def origin_text(self) -> str:
@@ -87,14 +86,6 @@ class ClusterVersions(NamedTuple):
 DEFAULT_VERSIONS: Final = ClusterVersions()
 
 
-class UpgradeStart(NamedTuple):
-    """The version of the control plane before an upgrade."""
-
-    version: Version
-    objection: str = ""
-    """Set if the version is a guess that is not older than the target. Such a comparison must not get a tick."""
-
-
 def choose_versions(
     minors: Sequence[str] = (), *, named: str = "", server: str = "", nodes: Iterable[Any] = (), configured: str = ""
 ) -> ClusterVersions:
@@ -111,12 +102,12 @@ def choose_versions(
         return ClusterVersions(version, version)
 
     nodes = list(nodes)
-    kubelets = [_kubelet_of(node, minors) for node in nodes]
+    kubelets = [kubelet_of(node, minors) for node in nodes]
     if server:
         minor, notice = nearest_version(server, minors)
         control_plane = Version(without_patch(minor), Origin.SERVER, notice)
     elif configured:
-        version = Version(configured, Origin.NAMED, doubt=_doubt_about_setting(configured, _newest(kubelets)))
+        version = Version(configured, Origin.NAMED, doubt=_doubt_about_setting(configured, newest_of(kubelets)))
         return ClusterVersions(version, version)
     else:
         control_plane = _control_plane_above(kubelets, minors)
@@ -127,54 +118,6 @@ def choose_versions(
     if kubelet.notice and kubelet.minor != control_plane.minor:
         kubelet = kubelet._replace(notice=stand_in_notice(kubelet_version(nodes[0]), kubelet.minor))
     return ClusterVersions(control_plane, kubelet)
-
-
-def start_of_upgrade(  # noqa: PLR0913
-    minors: Sequence[str],
-    target: str,
-    *,
-    named: str = "",
-    server: str = "",
-    nodes: Sequence[Any] = (),
-    configured: str = "",
-    is_audit: bool = False,
-) -> UpgradeStart:
-    """Return where an upgrade to ``target`` starts. The first of ``minors`` is the default of the rules.
-
-    The other arguments rank as in :func:`choose_versions`. But settings and Nodes that have the target already do not
-    show the start, and old Nodes are taken at their word: a newer control plane would hide the first step.
-
-    If all Nodes have the target, the upgrade is over. Only an audit without a setting then starts at the default,
-    because it has always failed for running Pods that the target rejects.
-    """
-    if named or server:
-        return UpgradeStart(choose_versions(minors, named=named, server=server).control_plane)
-
-    target = without_patch(target)
-    remaining = [node for node in nodes if kubelet_version(node) not in ("", target)]
-    if configured and without_patch(configured) != target:
-        start = choose_versions(minors, configured=configured, nodes=remaining).control_plane
-    else:
-        start = _newest(_kubelet_of(node, minors) for node in remaining)
-
-    default = minors[0] if minors else ""
-    upgraded = _newest(_kubelet_of(node, minors) for node in nodes)
-    if not start.minor and (configured or upgraded.minor):
-        is_over = upgraded.minor and (configured or not is_audit)
-        if _is_older(default, target) and not is_over:
-            doubt = f"your input has {target} already, so the comparison starts at the default, {default}: {_ASK_START}"
-            start = Version(doubt=doubt)
-        else:
-            start = upgraded
-
-    minor = without_patch(start.minor) or default
-    if _is_older(minor, target):
-        return UpgradeStart(start)
-    if upgraded.minor == minor == target and not remaining:
-        doubt = f"all Nodes have {target} already, so nothing changes. To compare with an earlier version, add --from"
-        return UpgradeStart(start._replace(doubt=doubt))
-    origin = start.origin_text or "from the settings"
-    return UpgradeStart(start, f"the comparison starts at {minor} ({origin}), not before {target}: {_ASK_START}")
 
 
 def versions_of_request(
@@ -203,29 +146,30 @@ def overruled_kubelet(versions: ClusterVersions, minors: Sequence[str], node: An
     """Return the version of a Node's own kubelet, if it is older than the one that the user has named."""
     if versions.kubelet.origin is not Origin.NAMED:
         return None
-    own, named = _kubelet_of(node, minors), without_patch(versions.kubelet.minor)
+    own, named = kubelet_of(node, minors), without_patch(versions.kubelet.minor)
     return own if own.minor and named in minors and number(own.minor) < number(named) else None
 
 
-def _kubelet_of(node: Any, minors: Sequence[str]) -> Version:
+def kubelet_of(node: Any, minors: Sequence[str]) -> Version:
+    """Return the version of a Node's kubelet, or the nearest of ``minors``."""
     minor, notice = nearest_version(kubelet_version(node), minors)
     return Version(minor, Origin.NODE, notice, text_at(node, "metadata", "name"))
 
 
-def _newest(kubelets: Iterable[Version]) -> Version:
+def newest_of(kubelets: Iterable[Version]) -> Version:
     """Return the newest kubelet, whatever the order; the default if none reports a version."""
     by_name = sorted((kubelet for kubelet in kubelets if kubelet.minor), key=lambda kubelet: kubelet.node)
     return max(by_name, key=lambda kubelet: number(kubelet.minor), default=Version())
 
 
-def _is_older(first: str, second: str) -> bool:
+def is_older(first: str, second: str) -> bool:
     """Whether both texts are versions, and the first has the lower minor version."""
     first_match, second_match = VERSION.fullmatch(first.strip()), VERSION.fullmatch(second.strip())
     return bool(first_match and second_match and number(first_match[1]) < number(second_match[1]))
 
 
 def _doubt_about_setting(configured: str, newest: Version) -> str:
-    if not _is_older(configured, newest.minor):
+    if not is_older(configured, newest.minor):
         return ""
     return (
         f"the settings name Kubernetes {without_patch(configured)}, but {newest.node_title} has {newest.minor}"
@@ -235,8 +179,8 @@ def _doubt_about_setting(configured: str, newest: Version) -> str:
 
 def _control_plane_above(kubelets: Iterable[Version], minors: Sequence[str]) -> Version:
     """A control plane is at least as new as its newest kubelet."""
-    newest = _newest(kubelets)
-    if _is_older(newest.minor, _OLDEST_ASSUMED) and (not minors or _OLDEST_ASSUMED in minors):
+    newest = newest_of(kubelets)
+    if is_older(newest.minor, _OLDEST_ASSUMED) and (not minors or _OLDEST_ASSUMED in minors):
         return Version(_OLDEST_ASSUMED, Origin.ASSUMED, node=newest.node)
     return newest
 

@@ -1,8 +1,13 @@
-"""Lists the fields that a policy's own rules read, which replay compares with what a log has masked."""
+"""Lists the fields that a policy's own rules read, which replay compares with what a log has masked.
+
+For example, a house rule that looks up the label ``team`` of a Pod gives a ``FieldRead`` for the Pod's labels, whose
+use has that one entry. Replay can then trust a log that has masked only other labels.
+"""
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from functools import cache
+from typing import Final, NamedTuple
 
 from podlaw.engine import Policy
 from podlaw.engine.syntax.field_places import FieldPlace, field_places
@@ -10,8 +15,15 @@ from podlaw.engine.syntax.types import TEXT, innermost
 from podlaw.engine.value_reads import RuleUses, Use, find_uses
 from podlaw.v1 import policy_pb2 as pb
 
-_Condition = tuple[tuple[str, ...], tuple[str, ...]]
-"""The operations on which a rule runs, and the inputs that it needs."""
+
+class _Condition(NamedTuple):
+    """The requests for which a rule runs."""
+
+    operations: tuple[str, ...]
+    needed_inputs: tuple[str, ...]
+
+
+_ALWAYS: Final = _Condition(operations=(), needed_inputs=())
 
 
 def field_reads_message(policy: Policy, minor: str) -> pb.FieldReads:
@@ -35,11 +47,12 @@ def _list_fields(policy: Policy, minor: str, *, is_about_node: bool) -> Iterator
     rules = find_uses(policy, minor)
     for place in field_places(policy.outline.fact_schema):
         type_ = place.field.type
-        if innermost(type_).kind:
+        holds_objects = bool(innermost(type_).kind)
+        if holds_objects:  # their own fields are listed instead
             continue
 
         uses = _merge_uses(place, rules, is_about_node=is_about_node)
-        holds_texts = TEXT in (type_, type_.of, type_.entry)
+        holds_texts = TEXT in (type_, type_.of, type_.entry)  # a text, a list of texts, or a map of texts
         if uses or not holds_texts:
             yield pb.FieldRead(
                 input=place.input, path=place.path, about_node=is_about_node, holds_texts=holds_texts, uses=uses
@@ -54,9 +67,9 @@ def _merge_uses(place: FieldPlace, rules: Sequence[RuleUses], *, is_about_node: 
         if use is None:
             continue
         if is_about_node:  # these rules get the Pod of the request under several names, whatever the operation
-            total = merged[(), ()]
+            total = merged[_ALWAYS]
         elif _can_reach(rule, place.input):
-            total = merged[tuple(sorted(rule.operations)), tuple(sorted(rule.needed_inputs))]
+            total = merged[_Condition(tuple(sorted(rule.operations)), tuple(sorted(rule.needed_inputs)))]
         else:
             continue
         total.needs_whole_value |= use.needs_whole_value
@@ -69,4 +82,5 @@ def _merge_uses(place: FieldPlace, rules: Sequence[RuleUses], *, is_about_node: 
 
 
 def _can_reach(rule: RuleUses, input_name: str) -> bool:
+    """Whether a rule reads an input, or reads notes, into which an earlier rule may have copied from any input."""
     return ("input", input_name) in rule.reads or any(kind == "notes" for kind, _ in rule.reads)

@@ -1,10 +1,14 @@
-"""Builds one key for all that a call says about a Pod without a node: its admission, and what any kubelet would do.
+"""Builds the cache key of a request that has the facet ``onNode`` but no node.
+
+Such a request gets the admission of its Pod, and what any kubelet would do with it. The key must cover both:
 
     when: pod.uid is empty
 
 If a rule about nodes reads the UID like this, the key of admission is not enough, because it has no UID. So this module
-widens that key by the fields of each question that the call can ask. The rule only carries the UID, so all UIDs become
-the same text, and the replicas of a workload still share an entry.
+widens that key by the fields of each question that the call can ask. This rule cannot tell two UIDs apart, so they are
+*masked*: all become the same text, and the replicas of a workload still share an entry.
+
+A ``Relevance`` lists the fields that matter to some rules. It reduces the inputs of one request to a ``Relevant``.
 """
 
 from collections.abc import Iterator
@@ -45,17 +49,10 @@ def _build_relevance(policy: Policy, minor: str, operation: str, given: tuple[st
     schema = policy.outline.fact_schema
     admission_inputs = set(given).difference(_NODE_INPUTS)
     admission_key = policy.rules.compiled(minor, None, operation).cache_key
-    handovers = [
-        subpolicy.outline.policy.handover for subpolicy in policy.parts.values() if subpolicy.outline.policy.handover
-    ]
-    if (
-        admission_key is None
-        or len(handovers) != 1
-        or not admission_inputs.issubset(schema.inputs)
-        or _shadows_an_input(policy)
-    ):
+    handover = _find_handover(policy)
+    knows_inputs = admission_inputs.issubset(schema.inputs) and not _shadows_an_input(policy)
+    if admission_key is None or handover is None or not knows_inputs:
         return None
-    (handover,) = handovers
 
     relevance = Relevance(schema, admission_key, admission_inputs)
     available_inputs = {*given, *_REPORT_INPUTS}
@@ -70,10 +67,18 @@ def _build_relevance(policy: Policy, minor: str, operation: str, given: tuple[st
             relevance.widen(name, of_question, name)
         if handover.joins in compiled.reads:  # the admitted Pod joins the list of the node's Pods
             relevance.widen(handover.admitted, of_question, handover.joins)
+
     for name in _NAMES:
         relevance.keep((handover.admitted, "metadata", name))
     relevance.mask(handover.admitted)
     return relevance
+
+
+def _find_handover(policy: Policy) -> Handover | None:
+    """Return how the admitted Pod reaches the rules about nodes; None unless exactly one subpolicy declares that."""
+    declared = (subpolicy.outline.policy.handover for subpolicy in policy.parts.values())
+    handovers = [handover for handover in declared if handover]
+    return handovers[0] if len(handovers) == 1 else None
 
 
 def _shadows_an_input(policy: Policy) -> bool:
@@ -89,5 +94,6 @@ def _list_asked_questions(
     for question, subpolicy in questions(policy):
         is_about_node = subpolicy.outline.policy.handover is not None
         is_asked = is_about_node or question.in_reports or question.name == handover.question
-        if is_asked and not question.as_given and available_inputs.issuperset(question.needs):
+        is_admission_step = question.as_given  # no report has such a question
+        if is_asked and not is_admission_step and available_inputs.issuperset(question.needs):
             yield question, subpolicy

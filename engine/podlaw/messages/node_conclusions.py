@@ -52,6 +52,10 @@ class PodConclusions(Concluded, frozen=True):
     unknown: tuple[Unknown, ...] = ()
     not_modelled: tuple[Unknown, ...] = ()
 
+    def models(self, part: str) -> bool:
+        """Whether the rules model a part of the answer, such as "cgroup", on this kind of node."""
+        return not self.not_modelled or all(unknown.part != part for unknown in self.not_modelled)
+
 
 class FitConclusions(Concluded, frozen=True):
     """Whether a Pod fits.

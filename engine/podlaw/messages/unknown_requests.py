@@ -8,12 +8,11 @@ from podlaw.v1 import policy_pb2 as pb
 UNKNOWN_OVERHEAD: Final = "inputs/unknown-overhead"
 
 _CONCLUSION: Final = "whyRequestsUnknown"
-_INPUT: Final = "runtimeClass"
 
 
 def warn_of_unknown_requests(verdict: pb.Verdict, admission: Verdict | None, asked: pb.EvaluateRequest) -> None:
     """Add a warning if the request names the sum. Other callers get none, because a warning can fail their run."""
-    cause = _find_cause(admission)
+    cause = why_requests_unknown(admission)
     if cause and ("podRequests" in asked.facets or asked.question == "totals"):
         text = f"{cause}: send that class"
         verdict.findings.add(
@@ -21,11 +20,6 @@ def warn_of_unknown_requests(verdict: pb.Verdict, admission: Verdict | None, ask
         )
 
 
-def mark_unknown_requests(pod: pb.PodOnNode, admission: Verdict | None) -> None:
-    """Say the same about the Pod on its node."""
-    if cause := _find_cause(admission):
-        pod.unknown.add(part="requests", input=_INPUT, reason=f"is missing: {cause}")
-
-
-def _find_cause(admission: Verdict | None) -> str:
+def why_requests_unknown(admission: Verdict | None) -> str:
+    """Return why the overhead of the Pod's RuntimeClass is not counted; "" if nothing is left out."""
     return str(admission.conclusions.get(_CONCLUSION, "")) if admission is not None else ""

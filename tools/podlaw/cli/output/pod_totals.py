@@ -9,8 +9,8 @@ from podlaw.cli.output.style import Style
 from podlaw.manifests.json_path import at
 from podlaw.manifests.names import amounts
 from podlaw.manifests.subjects import POD, Subject, container_names
+from podlaw.messages.filling import fill_message
 from podlaw.messages.findings import labelled
-from podlaw.messages.node_report import fill_message
 from podlaw.messages.outcome import rejections_among, skipped_ranges
 from podlaw.messages.readable_amounts import readable_sizes
 from podlaw.messages.request_builder import request_with
