@@ -3,8 +3,10 @@
 If one Pod needs a maximum of 2Gi and another 4Gi, both are advised to raise it to 4Gi.
 """
 
+from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from fractions import Fraction
+from typing import NamedTuple
 
 from podlaw.answers.answer import Answer
 from podlaw.answers.places import add_places
@@ -12,8 +14,15 @@ from podlaw.engine.values.functions import quantity_of
 from podlaw.messages.fix_notes import set_alternative
 from podlaw.v1 import policy_pb2 as pb
 
-FieldKey = tuple[str, int, int, str, bool]
-"""The file, line, column and path of a field, and whether it is to be removed."""
+
+class FieldKey(NamedTuple):
+    """A field in a file, and whether a step sets or removes it."""
+
+    file: str
+    line: int
+    column: int
+    path: str
+    is_removed: bool
 
 
 def size_of(amount: str) -> Fraction:
@@ -24,23 +33,35 @@ def size_of(amount: str) -> Fraction:
 
 def field_key(step: pb.AlternativeStep) -> FieldKey:
     """Return a key that is equal for all steps that set the same field, or that remove it."""
-    return step.place.file, step.place.line, step.place.column, step.path, not step.after
+    return FieldKey(step.place.file, step.place.line, step.place.column, step.path, is_removed=not step.after)
 
 
 def limit_steps(findings: Iterable[pb.Finding]) -> list[pb.AlternativeStep]:
     """Return the steps that change a LimitRange in a file."""
-    return [step for finding in findings for step in finding.alternative_steps if step.root and step.place.file]
+    return [step for finding in findings for step in finding.alternative_steps if _edits_limit_range_file(step)]
+
+
+def _edits_limit_range_file(step: pb.AlternativeStep) -> bool:
+    is_in_limit_range = bool(step.root)  # a step in the rejected object itself has no root
+    return is_in_limit_range and bool(step.place.file)
+
+
+def _find_largest(steps: Iterable[pb.AlternativeStep]) -> dict[FieldKey, pb.AlternativeStep]:
+    """Return the step with the largest amount for each field; among equals, the last."""
+    by_field = defaultdict(list)
+    for step in steps:
+        by_field[field_key(step)].append(step)
+    return {key: max(reversed(group), key=lambda step: size_of(step.after)) for key, group in by_field.items()}
 
 
 def settle_advice(answers: Sequence[Answer]) -> None:
     """Add places to the findings, and let each alternative name the largest amount that any object needs."""
     add_places(answers)
     findings = [finding for answer in answers for finding in answer.findings if limit_steps([finding])]
-    steps = sorted(limit_steps(findings), key=lambda step: size_of(step.after))
-    largest = {field_key(step): step for step in steps}  # the last one wins
+    largest = _find_largest(limit_steps(findings))
 
     def text(step: pb.AlternativeStep) -> str:
-        if not step.root or not step.place.file:
+        if not _edits_limit_range_file(step):
             return step.text
         common = largest[field_key(step)]
         reason = "" if size_of(common.after) == size_of(step.after) else "; another object needs that much"

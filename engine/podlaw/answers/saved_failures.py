@@ -1,5 +1,8 @@
 """Quotes the failure in the status of a saved object. It may be out of date, so it is only a warning.
 
+A *stored* object has a ``uid``, so it comes from a cluster. It is *saved* if podlaw reads it from a file, such as the
+output of `kubectl get`, and *observed* if podlaw has just read it from the cluster itself.
+
 :func:`find_saved_failure` and :class:`RejectionEvents` decide for `evaluate` and `audit`. Evictions and kills are in
 ``diagnosis/saved.py``.
 """
@@ -22,7 +25,6 @@ from podlaw.manifests.rollouts import has_expired_without_pods, may_be_creating
 from podlaw.manifests.state import ClusterState
 from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import POD, Owner, Subject
-from podlaw.messages.outcome import has_room
 from podlaw.v1 import policy_pb2 as pb
 
 SAVED_FAILURE: Final = "status/rejected"
@@ -30,7 +32,6 @@ SAVED_SHORTAGE: Final = "status/unschedulable"
 DIED: Final = "status/died"
 _CREATED: Final = "SuccessfulCreate"
 """The reason of the event in which a built-in controller reports a new Pod or Job."""
-_INCOMPLETE: Final = "is incomplete or out of date: the scheduler has found no room"
 _DETAILS: Final = re.compile(" (?:no new claims to deallocate|preemption:)")
 """Begins the part of the scheduler's message that says what else it has tried."""
 
@@ -148,7 +149,9 @@ def with_saved_failures(answers: Iterable[Answer], documents: Documents) -> Iter
         results[position] = answer.with_findings([warning])
 
     if pending:
-        _withdraw_fits(pending, results)
+        from podlaw.answers.placing.pending_pods import withdraw_fits
+
+        withdraw_fits(pending, results)
     yield from results
 
 
@@ -162,32 +165,5 @@ def _find_failure_of(answer: Answer, state: ClusterState, events: RejectionEvent
             return None
         return find_saved_failure(owner.value, owner.kind) or events.find_failure(owner)
 
-    is_in_cluster = subject.source is None or subject.object_key in state.previous
-    return None if is_in_cluster else find_saved_failure(subject.value, POD)
-
-
-def _withdraw_fits(pending: Iterable[Subject], answers: Iterable[Answer]) -> None:
-    """Do not say that a pending Pod fits, nor that the stored template does from which it was made.
-
-    The scheduler has found no room, so the files lack some Pods of the Nodes. This edits the verdicts.
-    """
-    from podlaw.answers.placing.node_filling import leave_fit_open
-    from podlaw.answers.placing.running_replicas import find_workloads
-    from podlaw.answers.placing.template_changes import is_made_from
-    from podlaw.answers.placing.update_warnings import find_room_warnings
-
-    pods_by_object = defaultdict(list)
-    for pod in pending:
-        for key in (pod.object_key, *find_workloads(pod.value)):
-            pods_by_object[key].append(pod.value)
-
-    for answer in answers:
-        pods = pods_by_object.get(answer.subject.object_key)
-        if not pods or answer.verdict is None or not has_room(answer.verdict.on_node):
-            continue
-        owner = answer.subject.owner
-        is_waiting = owner is None or (
-            is_stored(owner.value) and any(is_made_from(pod, owner.template) for pod in pods)
-        )
-        if is_waiting and not find_room_warnings(answer.verdict.on_node):
-            leave_fit_open(answer.verdict.on_node, pb.Unknown(part="fit", input="node.pods", reason=_INCOMPLETE))
+    is_observed = subject.source is None or subject.object_key in state.previous
+    return None if is_observed else find_saved_failure(subject.value, POD)

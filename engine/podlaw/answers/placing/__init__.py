@@ -5,14 +5,16 @@ Deployment, which runs on ``a``.
 
 1. :mod:`node_files` finds the Nodes, and :mod:`known_nodes` builds the state of each. The running Pod joins that of
    ``a``, under the name that :mod:`pod_identity` gives it.
-2. :mod:`node_choice` puts the DaemonSet on both Nodes, if :mod:`node_eligibility` allows them. One replica of the
-   Deployment takes the place of its running Pod (:mod:`running_replicas`, :mod:`replica_placement`), and the other two
-   fill ``a`` and then ``b`` (:mod:`node_filling`). They get what admission gave to that Pod (:mod:`admitted_template`).
+2. :mod:`node_choice` begins with the DaemonSet, which :mod:`daemon_placement` puts on both Nodes, if
+   :mod:`node_eligibility` allows them. One replica of the Deployment is its running Pod (:mod:`running_replicas`,
+   :mod:`replica_placement`), and the other two fill ``a`` and then ``b`` (:mod:`rollout`, :mod:`node_filling`). They
+   get what admission gave to that Pod (:mod:`admitted_template`).
 3. For each of these tries, :mod:`node_trials` asks the rules. They see one new Pod at a time, so :mod:`node_room` adds
    up what the new Pods take together.
 4. If the Deployment has been edited (:mod:`stored_templates`, :mod:`template_changes`), :mod:`rolling_update` checks
    that each step has room. It gets its numbers from :mod:`update_strategy` and :mod:`update_hosts`, and its words from
    :mod:`update_warnings`.
+5. :mod:`shown_result` chooses the one result that the answer about the Deployment shows.
 
 In large clusters, :mod:`alike_nodes`, :mod:`large_nodes` and :mod:`full_nodes` save requests, as far as
 :mod:`shortcuts` allows.

@@ -1,4 +1,9 @@
-"""Gives a template the containers and requests that admission gave to a running Pod, since new Pods get them too."""
+"""Gives a template the containers and requests that admission gave to a running Pod, since new Pods get them too.
+
+Suppose that the stored template requests 1 CPU, but its Pod only 500m, so a webhook has lowered the request. If the new
+template requests 2 CPUs, its Pods *likely* get 500m again. But the webhook may treat the new amount differently, so the
+*largest* Pod to expect has 2 CPUs.
+"""
 
 from dataclasses import replace
 from fractions import Fraction
@@ -10,11 +15,47 @@ from podlaw.manifests.subjects import Subject, container_names, containers
 
 
 class AdmittedTemplate(NamedTuple):
-    """The Pod that a template is expected to become. Both fields are the same object if that is not in doubt."""
+    """A template, and the Pod that it is expected to become."""
 
+    written: Subject
     likely: Subject
     largest: Subject
     """The Pod if admission does not lower its requests again."""
+
+    @classmethod
+    def unchanged(cls, template: Subject) -> "AdmittedTemplate":
+        """Return a template that admission leaves as it is."""
+        return cls(template, template, template)
+
+    @property
+    def is_changed(self) -> bool:
+        """Whether the likely Pod differs from the template."""
+        return self.likely is not self.written
+
+    @property
+    def may_be_larger(self) -> bool:
+        """Whether the largest Pod differs from the likely one."""
+        return self.largest is not self.likely
+
+
+class _Request(NamedTuple):
+    """One request of a container: as ``written`` now, in the ``original`` template, and in the ``actual`` Pod."""
+
+    written: Fraction | None
+    original: Fraction | None
+    actual: Fraction | None
+
+    def is_set_by_admission(self, *, knows_original: bool, has_limit_ranges: bool) -> bool:
+        """Whether new Pods are likely to get the actual amount too."""
+        if self.original is None:
+            # The Pod got a default. The LimitRanges in the files say better what new Pods get.
+            return self.written is None and not has_limit_ranges
+        return knows_original and self.actual != self.original
+
+    def may_stay_higher(self, *, was_resized: bool) -> bool:
+        """Whether new Pods may keep a higher written amount, because it is new, or a resize has lowered the Pod's."""
+        is_lowered = self.written is not None and self.actual is not None and self.actual < self.written
+        return is_lowered and (self.written != self.original or was_resized)
 
 
 def admit_like(template: Subject, pod: Any, stored: Any, *, has_limit_ranges: bool) -> AdmittedTemplate:
@@ -29,28 +70,22 @@ def admit_like(template: Subject, pod: Any, stored: Any, *, has_limit_ranges: bo
         if name not in running or name not in originals:
             continue
         for resource in _list_requests(running[name]):
-            written, original, actual = (
-                _find_request(one, resource) for one in (container, originals[name], running[name])
+            request = _Request(
+                written=_find_request(container, resource),
+                original=_find_request(originals[name], resource),
+                actual=_find_request(running[name], resource),
             )
-            if original is None:
-                # The Pod got a default. The LimitRanges in the files say better what new Pods get.
-                is_repeated = written is None and not has_limit_ranges
-            else:
-                is_repeated = stored is not None and actual != original
-            if not is_repeated:
-                continue
-
-            likely = _copy_amounts(running[name], resource, likely, path)
-            is_lowered = written is not None and actual is not None and actual < written
-            if not is_lowered or (written == original and not was_resized):
-                largest = _copy_amounts(running[name], resource, largest, path)
+            if request.is_set_by_admission(knows_original=stored is not None, has_limit_ranges=has_limit_ranges):
+                likely = _copy_amounts(running[name], resource, likely, path)
+                if not request.may_stay_higher(was_resized=was_resized):
+                    largest = _copy_amounts(running[name], resource, largest, path)
 
     for key, container in find_added_containers(pod, stored or template.value):
         if container["name"] not in _by_name(template.value):
             likely, largest = _add_container(likely, key, container), _add_container(largest, key, container)
 
     admitted = template if likely == template.value else replace(template, value=likely)
-    return AdmittedTemplate(admitted, admitted if largest == likely else replace(template, value=largest))
+    return AdmittedTemplate(template, admitted, admitted if largest == likely else replace(template, value=largest))
 
 
 def find_added_containers(pod: Any, template: Any) -> list[tuple[str, Any]]:

@@ -1,4 +1,8 @@
-"""Collects the nodes on which new Pods can be placed, each with the Pods that it has already."""
+"""Collects the nodes on which new Pods can be placed, each with the Pods that it has already.
+
+A Pod is on a node if it names that node, or if the node's statistics list it. ``Node.state.pods`` has those of the
+first kind first. The others follow, and ``state.unbound_pods`` counts them.
+"""
 
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
@@ -24,22 +28,20 @@ from podlaw.v1 import policy_pb2 as pb
 _STATISTICS: Final = "node.summary.pods"
 """The input that ``unknown`` names for a Pod without statistics."""
 
-_UNBOUND: Final = ""
-"""Takes the place of a node's name for workloads, and for Pods that name no node."""
-
 
 @dataclass(slots=True)
 class Node:
     """A node before any new Pod arrives."""
 
     name: str
+    """Empty if it is not known."""
     manifest: Any
     """None if only its usage or its Pods are known."""
     state: pb.NodeState
     pods: list[Any] = field(default_factory=list)
-    """The manifests of ``state.pods``, without those at its end that only their statistics put here."""
-    residents: Residents | None = None
-    """A report, if there are too many Pods to ask about each."""
+    """The decoded ``state.pods``, at the same indices, without the unbound ones."""
+    shared_report: Residents | None = None
+    """One report on all its Pods, if there are too many to ask about each."""
     pod_requests: list[Mapping[str, str]] | None = None
     """What each of ``pods`` requests; None until that is needed."""
 
@@ -56,6 +58,8 @@ class KnownNodes:
     seen_findings: set[bytes] = field(default_factory=set)
     """The findings about those files that some Pod has reported."""
     stored_templates: StoredTemplates = field(default_factory=StoredTemplates)
+    first_report: pb.NodeReport | None = None
+    """The report on the first node that has statistics, preferably one with Pods."""
 
 
 class NodeCollector:
@@ -68,14 +72,15 @@ class NodeCollector:
         self._names = PodNames(answer.subject for answer in pods)
         self._pods = pods
 
-        self._pods_by_node: dict[str, list[Answer]] = defaultdict(list)
+        self._pods_by_node: dict[str | None, list[Answer]] = defaultdict(list)
+        """The key is None for workloads, and for Pods that name no node."""
         for answer in pods:
             kubernetes_admits = all(finding.rule.house for finding in answer.refusals)
             if kubernetes_admits or _is_stored(answer.subject):
                 self._pods_by_node[_find_node_of(answer.subject)].append(answer)
 
-    def collect(self, files: NodeManifests, given: pb.NodeState, report: pb.NodeReport) -> KnownNodes:
-        """Return the Nodes in the files, or else the ``given`` node. Fill in ``report`` for the first measured one."""
+    def collect(self, files: NodeManifests, given: pb.NodeState) -> KnownNodes:
+        """Return the Nodes in the files, or else the ``given`` node."""
         nodes = KnownNodes(are_in_files=bool(files.nodes), has_files=bool(files.nodes or files.summaries))
         nodes.stored_templates = StoredTemplates(self._unit.state.objects)
 
@@ -84,16 +89,16 @@ class NodeCollector:
             state = _start_state(given, is_first=not nodes.by_name)
             state.node.manifest = encode(manifest)
             files.add_to(state, name)
-            self._add_node(nodes, Node(name, manifest, state), report)
+            self._add_node(nodes, Node(name, manifest, state))
 
         if not manifests:
             manifest = first_node(self._unit, given)
             state = _start_state(given, is_first=True)
             files.add_to(state, "")
-            self._add_node(nodes, Node(text_at(manifest, "metadata", "name"), manifest, state), report)
+            self._add_node(nodes, Node(text_at(manifest, "metadata", "name"), manifest, state))
         return nodes
 
-    def _add_node(self, nodes: KnownNodes, node: Node, report: pb.NodeReport) -> None:
+    def _add_node(self, nodes: KnownNodes, node: Node) -> None:
         """Add a node, and give it the Pods of the files that are there."""
         state = node.state
         nodes.by_name[node.name] = node
@@ -106,39 +111,38 @@ class NodeCollector:
             node.pods += added
             state.pods.extend(map(_to_message, added))
             nodes.running_pods.update(map(pod_key, added))
-            candidates = self._pods_by_node[_UNBOUND]
+            candidates = self._pods_by_node[None]
         else:
             # Any Pod could be on a node whose name is not known.
             candidates = [pod for pods in self._pods_by_node.values() for pod in pods]
 
         if state.summary or state.metrics:
-            self._add_measured_pods(state, candidates, report)
+            report = self._add_measured_pods(state, candidates)
+            if report is not None and not (nodes.first_report and nodes.first_report.pods):
+                nodes.first_report = report
         if len(state.pods) > MAX_SINGLY:
-            node.residents = self._ask_about_residents(state)
+            node.shared_report = self._ask_for_shared_report(state)
 
-    def _ask_about_residents(self, state: pb.NodeState) -> Residents | None:
+    def _ask_for_shared_report(self, state: pb.NodeState) -> Residents | None:
         """Return one report for all Pods of a node, unless the rules need to be asked about each."""
         if not shortcuts_for(self._pods, self._ask).may_share_fits:
             return None
         report = ask_for_report(self._ask, self._settings, state)
         return Residents(report) if report else None
 
-    def _add_measured_pods(
-        self, state: pb.NodeState, candidates: Sequence[Answer], first_report: pb.NodeReport
-    ) -> None:
-        """Add the candidates that have statistics in the state, which shows that they run on this node."""
+    def _add_measured_pods(self, state: pb.NodeState, candidates: Sequence[Answer]) -> pb.NodeReport | None:
+        """Add the candidates that have statistics in the state, and so run on this node. Return the report on it."""
         pods = [_to_message(self._as_stored(answer)) for answer in candidates]
         report = ask_for_report(self._ask, self._settings, state, pods)
         if report is None:
-            return
-        if not first_report.pods:
-            first_report.CopyFrom(report)
+            return None
 
         measured = {pod.about for pod in report.pods if _has_statistics(pod)}
         for index, pod in enumerate(pods, start=len(state.pods)):
             if f"nodePods[{index}]" in measured:
                 state.pods.append(pod)
                 state.unbound_pods += 1
+        return report
 
     def _as_stored(self, answer: Answer) -> Any:
         """Return a Pod as a cluster would store it: with its defaults, its priority and a name."""
@@ -190,12 +194,12 @@ def _start_state(given: pb.NodeState, *, is_first: bool) -> pb.NodeState:
     return state
 
 
-def _find_node_of(subject: Subject) -> str:
+def _find_node_of(subject: Subject) -> str | None:
     """Return the node that a Pod is bound to or nominated for. The rules decide what a nomination counts for."""
     if subject.owner is not None:
-        return _UNBOUND
+        return None
     nominated = text_at(subject.value, "status", "nominatedNodeName") if _is_stored(subject) else ""
-    return bound_node(subject.value) or nominated
+    return bound_node(subject.value) or nominated or None
 
 
 def _undo_house_rules(pod: Any, written: Subject, verdict: pb.Verdict) -> Any:

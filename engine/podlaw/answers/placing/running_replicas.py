@@ -112,7 +112,7 @@ class RunningReplicas:
     def predict_admission(self, template: Subject, replicas: Sequence[Replica]) -> AdmittedTemplate:
         """Return a template with what admission has done to the newest of its Pods."""
         if not replicas:
-            return AdmittedTemplate(template, template)
+            return AdmittedTemplate.unchanged(template)
         newest = max(replicas, key=lambda replica: text_at(replica.pod, "metadata", "creationTimestamp"))
         stored = self._stored_templates.find(newest.pod)
         return admit_like(template, newest.pod, stored, has_limit_ranges=self._trials.has_limit_ranges(template))

@@ -5,7 +5,7 @@ from collections.abc import Mapping, Sequence
 from fractions import Fraction
 from math import ceil
 from operator import sub
-from typing import Final
+from typing import Final, NamedTuple
 
 from podlaw.answers.placing.known_nodes import Node
 from podlaw.answers.placing.node_filling import NodeSearch
@@ -22,44 +22,48 @@ _STATEFUL_SET: Final = "StatefulSet"
 _MILLI: Final = 1000
 
 
-class UpdatePlanner:
+class UpdatePlanner(NamedTuple):
     """Plans the update of one workload. The ``search`` tries its new Pod on ``nodes``, without the old ones."""
 
-    def __init__(self, search: NodeSearch, nodes: Sequence[Node], trials: NodeTrials, room: SharedRoom) -> None:
-        self._search = search
-        self._nodes = nodes
-        self._trials = trials
-        self._room = room
-        self._requests: dict[str, Fraction] = {}
+    search: NodeSearch
+    nodes: Sequence[Node]
+    trials: NodeTrials
+    room: SharedRoom
+    requests: Mapping[str, Fraction]
+    """What a new Pod requests. All ``Amounts`` list these resources, in this order."""
 
-    def plan(self, owner: Owner, old: Sequence[Replica], kept: Sequence[Replica]) -> RollingUpdate | None:
-        """Return the update that replaces the ``old`` Pods; None if a new Pod has room nowhere."""
-        first = next(filter(has_room, self._search.on_its_own(self._nodes)), None)
-        if first is None:
-            return None
-        self._requests = requested_in(first)
+    @classmethod
+    def for_new_pod(
+        cls, search: NodeSearch, nodes: Sequence[Node], trials: NodeTrials, room: SharedRoom
+    ) -> "UpdatePlanner | None":
+        """Return a planner for the Pod of a search; None if that Pod has room nowhere."""
+        first = next(filter(has_room, search.on_its_own(nodes)), None)
+        return None if first is None else cls(search, nodes, trials, room, requested_in(first))
 
+    def plan(self, owner: Owner, old: Sequence[Replica], kept: Sequence[Replica]) -> RollingUpdate:
+        """Return the update that replaces the ``old`` Pods."""
+        # A Deployment that is also scaled up first adds Pods of its old template.
         scales_first = owner.kind != _STATEFUL_SET
         added_old_pods = max(owner.wanted - len(old) - len(kept), 0) if scales_first else 0
         hosts = self._describe_own_nodes(owner, old, kept)
-        others = [node for node in self._nodes if node.name not in hosts]
+        others = [node for node in self.nodes if node.name not in hosts]
         spare = self._describe_other_nodes(others, list(hosts.values()), owner.wanted - len(kept), added_old_pods)
 
-        requests = self._to_amounts(self._requests)
+        requests = self._to_amounts(self.requests)
         return RollingUpdate([*hosts.values(), *spare], requests, owner.wanted, scales_first=scales_first)
 
     def _describe_own_nodes(self, owner: Owner, old: Sequence[Replica], kept: Sequence[Replica]) -> dict[str, Host]:
         old_pods = defaultdict(list)
         for replica in old:
             pod, node = replica
-            requests = self._to_amounts(to_numbers(self._trials.find_requests(node, pod)))
+            requests = self._to_amounts(to_numbers(self.trials.find_requests(node, pod)))
             old_pods[node.name].append(OldPod(requests, replica.ordinal + 1 if owner.kind == _STATEFUL_SET else 0))
         new_pods = Counter(replica.node.name for replica in kept)
 
-        selected = {node.name for node in self._nodes}
+        selected = {node.name for node in self.nodes}
         hosts = {}
         for name, node in {replica.node.name: replica.node for replica in (*old, *kept)}.items():
-            host = self._describe(self._search.try_on(node), old_pods[name])
+            host = self._describe(self.search.try_on(node), old_pods[name])
             hosts[name] = host._replace(new_pods=new_pods[name], is_open=host.is_open and name in selected)
         return hosts
 
@@ -67,29 +71,39 @@ class UpdatePlanner:
         self, nodes: Sequence[Node], own: Sequence[Host], new_count: int, added_old_pods: int
     ) -> list[Host]:
         """Return further hosts, until all new Pods would have room even if each added old Pod filled one."""
-        requests = self._to_amounts(self._requests)
-        places = [count_places(host, requests) for host in own]
+        requests = self._to_amounts(self.requests)
+        slots = [count_places(host, requests) for host in own]
         # An old Pod may fit on a node that is too full for a new one.
-        results = map(self._search.try_on, nodes) if added_old_pods else self._search.beside_new_pods(nodes)
+        results = map(self.search.try_on, nodes) if added_old_pods else self.search.beside_new_pods(nodes)
 
         hosts = []
-        while sum(sorted(places, reverse=True)[added_old_pods:]) < new_count and (result := next(results, None)):
+        while _slots_left_at_worst(slots, added_old_pods) < new_count:
+            result = next(results, None)
+            if result is None:
+                break
             host = self._describe(result, [])
             if host.is_open and (added_old_pods or count_places(host, requests)):
                 hosts.append(host)
-                places.append(count_places(host, requests))
+                slots.append(count_places(host, requests))
         return hosts
 
     def _describe(self, result: pb.PodOnNode, old_pods: Sequence[OldPod]) -> Host:
         """Return a host with its old Pods, from a trial without them."""
         rows = result.fit.resources
-        room = {row.resource: parse(row.free).exact - self._room.taken(result.node_name, row.resource) for row in rows}
+        room = {row.resource: parse(row.free).exact - self.room.taken(result.node_name, row.resource) for row in rows}
         free = self._to_amounts(room)
         for pod in old_pods:
             free = tuple(map(sub, free, pod.requests))
 
+        # A node that only lacks room stays open, because the update counts room itself. Any other cause closes it.
         is_too_small = any(parse(row.requested).exact > parse(row.free).exact for row in rows)
         return Host(free, tuple(sorted(old_pods)), is_open=has_room(result) or is_too_small)
 
     def _to_amounts(self, by_resource: Mapping[str, Fraction]) -> Amounts:
-        return tuple(ceil(by_resource.get(resource, 0) * _MILLI) for resource in self._requests)
+        return tuple(ceil(by_resource.get(resource, 0) * _MILLI) for resource in self.requests)
+
+
+def _slots_left_at_worst(slots_by_host: Sequence[int], added_old_pods: int) -> int:
+    """Return how many new Pods have room if each added old Pod fills one of the emptiest hosts."""
+    emptiest_first = sorted(slots_by_host, reverse=True)
+    return sum(emptiest_first[added_old_pods:])

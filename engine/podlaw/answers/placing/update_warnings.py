@@ -12,6 +12,7 @@ from podlaw.answers.placing.rolling_update import Ending, RollingUpdate
 from podlaw.answers.placing.running_replicas import Replica
 from podlaw.answers.placing.update_strategy import Strategy
 from podlaw.manifests.subjects import Owner
+from podlaw.messages.outcome import has_room
 from podlaw.messages.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
@@ -67,6 +68,11 @@ def _propose_strategy(update: RollingUpdate, replicas: int, strategy: Strategy) 
 def find_room_warnings(result: pb.PodOnNode) -> list[pb.Finding]:
     """Return the findings which say that a Pod lacks room."""
     return [finding for finding in result.findings if finding.name == TOGETHER or topic_of(finding) == FindingTopic.FIT]
+
+
+def has_room_for_all(result: pb.PodOnNode) -> bool:
+    """Whether a Pod fits, and so do all other replicas of its workload."""
+    return has_room(result) and not find_room_warnings(result)
 
 
 def add_sentence(result: pb.PodOnNode, sentence: str) -> None:

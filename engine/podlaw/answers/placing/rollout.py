@@ -1,0 +1,138 @@
+"""Simulates how the new Pods of a workload replace its running ones, and reserves their room.
+
+Suppose that a node of 2 CPUs runs the only replica of a Deployment, whose request is raised from 1 CPU to 1500m. The
+simulation asks two questions:
+
+1. Do all replicas have room *at the end*? Yes: the old Pod has gone by then.
+2. Does each step on the way have room? No: by default, the new Pod must start before the old one stops. The rollout
+   *stalls*.
+"""
+
+from collections import Counter
+from collections.abc import Sequence
+from contextlib import AbstractContextManager
+from dataclasses import replace
+from typing import NamedTuple
+
+from podlaw.answers.placing.known_nodes import Node
+from podlaw.answers.placing.node_filling import NodeFiller, NodeSearch
+from podlaw.answers.placing.node_room import SharedRoom
+from podlaw.answers.placing.node_trials import NodeTrials, as_further_replica
+from podlaw.answers.placing.rolling_update import Ending, RollingUpdate
+from podlaw.answers.placing.running_replicas import Replica
+from podlaw.answers.placing.update_hosts import UpdatePlanner
+from podlaw.answers.placing.update_strategy import Strategy, find_pinned_ordinals, find_strategy
+from podlaw.answers.placing.update_warnings import (
+    has_room_for_all,
+)
+from podlaw.manifests.subjects import Owner, Subject
+from podlaw.v1 import policy_pb2 as pb
+
+
+class Rollout(NamedTuple):
+    """What becomes of the running Pods of a workload."""
+
+    owner: Owner
+    kept: list[Replica]
+    leaving: list[Replica]
+    """The Pods that have an outdated template, are being deleted, or are on a Node that is no longer selected."""
+    new_count: int
+    """How many new Pods need room."""
+    is_complete: bool
+    """Whether the files have all of its Pods."""
+
+    @property
+    def to_stop(self) -> list[Replica]:
+        """The leaving Pods that run until the rollout stops them."""
+        return [replica for replica in self.leaving if not replica.is_being_deleted]
+
+
+class Stall(NamedTuple):
+    """A rolling update that gets stuck, or may."""
+
+    ending: Ending
+    update: RollingUpdate
+    owner: Owner
+    strategy: Strategy
+
+
+class RolloutOutcome(NamedTuple):
+    """The result of a simulation."""
+
+    new_pod: Subject
+    at_end: pb.PodOnNode
+    """What happens to a new Pod once the leaving ones have gone. It has a warning if some replicas lack room."""
+    replaces_pods: bool
+    stall: Stall | None = None
+
+
+class RolloutSimulator:
+    """Simulates the rollouts of one unit, which all take from the same ``room``."""
+
+    def __init__(self, filler: NodeFiller, trials: NodeTrials, room: SharedRoom) -> None:
+        self._filler = filler
+        self._trials = trials
+        self._room = room
+
+    def simulate(self, admitted: Subject, rollout: Rollout) -> RolloutOutcome:
+        """Let the new Pods take their room. ``admitted`` is the template as admission leaves it."""
+        owner = rollout.owner
+        new_pod = replace(as_further_replica(admitted), owner=owner)
+        nodes = self._filler.find_candidates(new_pod)
+        if not rollout.leaving or not nodes:
+            return RolloutOutcome(new_pod, self._filler.place(new_pod, rollout.new_count), replaces_pods=False)
+
+        search = self._filler.start_search(new_pod)
+        search.remove_pods(rollout.leaving)
+
+        # The steps start from the present room, so they are planned before the new Pods take any.
+        strategy = find_strategy(owner)
+        has_steps = bool(rollout.to_stop) and strategy.max_unavailable < owner.wanted
+        update = None
+        if has_steps and rollout.is_complete:
+            planner = UpdatePlanner.for_new_pod(search, nodes, self._trials, self._room)
+            update = planner.plan(owner, rollout.to_stop, rollout.kept) if planner else None
+
+        with self.replacing(rollout.leaving):
+            at_end = self._fill_nodes(new_pod, search, nodes, rollout)
+
+        # The steps matter only if all replicas have room at the end.
+        if update is None or not has_room_for_all(at_end):
+            return RolloutOutcome(new_pod, at_end, replaces_pods=True)
+        ending = update.find_ending(strategy)
+        stall = None if ending is Ending.FINISHES else Stall(ending, update, owner, strategy)
+        return RolloutOutcome(new_pod, at_end, replaces_pods=True, stall=stall)
+
+    def find_displaced(self, admitted: Subject, rollout: Rollout) -> Replica | None:
+        """Return a Pod of a StatefulSet that a volume may tie to a node where its successor has no room."""
+        if not rollout.to_stop or not (pinned := find_pinned_ordinals(rollout.owner)):
+            return None
+
+        # The Pods below a partition stay as they are, and those above the last ordinal get no successor.
+        leaving = [replica for replica in rollout.leaving if replica.ordinal >= pinned.start]
+        replaced = [replica for replica in leaving if replica.ordinal in pinned]
+        new_pod = as_further_replica(admitted)
+        selected = {node.name for node in self._filler.find_candidates(new_pod)}
+        search = self._filler.start_search(new_pod)
+        search.remove_pods(leaving)
+
+        with self._room.trying():
+            for replica in sorted(replaced, key=lambda replica: replica.ordinal, reverse=True):
+                if replica.node.name not in selected or not self._room.take(search.try_on(replica.node), 1):
+                    return replica
+        return None
+
+    def replacing(self, replicas: Sequence[Replica]) -> AbstractContextManager[None]:
+        """Return a context in which new Pods reuse the room of these replicas."""
+        return self._room.replacing((node.name, self._trials.find_requests(node, pod)) for pod, node in replicas)
+
+    def _fill_nodes(
+        self, new_pod: Subject, search: NodeSearch, nodes: Sequence[Node], rollout: Rollout
+    ) -> pb.PodOnNode:
+        """Give each node as many new Pods as it loses old ones, and fill the nodes in order with the rest."""
+        freed_slots = Counter(replica.node.name for replica in rollout.leaving)
+        missing = rollout.new_count
+        for node in nodes:
+            if node.name in freed_slots:
+                missing -= self._room.take(search.try_on(node), min(freed_slots[node.name], missing))
+        return self._filler.fill(new_pod, search, nodes, missing)
