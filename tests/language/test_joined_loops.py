@@ -3,7 +3,7 @@
 import pytest
 
 from podlaw.engine import Request
-from podlaw.engine.codegen.expressions import SHORT_LIST
+from podlaw.engine.codegen.joins import SHORT_LIST
 from tests.language.small import load
 
 FACTS = """

@@ -7,7 +7,7 @@ import random
 import pytest
 
 from podlaw.engine import PolicyError, Request
-from podlaw.engine.codegen import expressions
+from podlaw.engine.codegen import joins
 from tests.language.small import load
 from tests.second_opinion.policy import second_opinion
 from tests.second_opinion.random_rules import DEFINITIONS, FACTS, definition, inputs, rules
@@ -27,7 +27,7 @@ TEXT, QUANTITY, NUMBER, BOOLEAN = "T", "Q", "N", "B"  # as in the grammar of `ra
 @pytest.fixture(autouse=True)
 def short_lists(monkeypatch):
     """Make joins use both the index and the plain loop."""
-    monkeypatch.setattr(expressions, "SHORT_LIST", 3)
+    monkeypatch.setattr(joins, "SHORT_LIST", 3)
 
 
 def rule_set(definitions, generated_rules):

@@ -76,7 +76,7 @@ class Observer:
             names_by_pass.append(names)
 
         source = compile(writer.functions(), "<rules>", "exec")
-        functions = {**writer.code.namespace, OBSERVER: self}
+        functions = {**writer.module.namespace, OBSERVER: self}
         exec(source, functions)  # noqa: S102 - the source is ours: slots, constants, operators
 
         passes = []
@@ -152,12 +152,10 @@ class ObservedCode(Code):
     def _test(self, term: Term) -> str:
         return f"{OBSERVER}.held({self.constant(site_of(term))}, {super()._test(term)})"
 
-    def joined(
-        self, slot: str, source: Term, where: Term | None, later: frozenset[str] = frozenset()
-    ) -> tuple[str, Term | None]:
-        """Return a loop's source and its whole condition; an index lookup would hide a comparison from the observer."""
-        del slot, later
-        return self.of(source), where
+    def format_source(self, slot: str, source: Term, where: Term | None, inner_slots: Collection[str] = ()) -> str:
+        """Return the whole list; an index lookup would hide a comparison from the observer."""
+        del slot, where, inner_slots
+        return self.of(source)
 
 
 class ObservingWriter(FunctionWriter):
@@ -193,7 +191,7 @@ class ObservingWriter(FunctionWriter):
             # The values of the effect are computed too, because they can contain comparisons.
             effect_only = replace(case, explain=(), when=None)
             self.bind(rule, effect_only, set(written_lets), depth + 1)
-            line(depth + 1, self.needs(effect_only))
+            line(depth + 1, self.format_arguments(effect_only))
             line(depth + 1, "continue")
         return name
 

@@ -4,6 +4,8 @@ Each function takes the environment and the facts of a row, ``t0``. In its code,
 even if the other one cannot be read.
 """
 
+from dataclasses import replace
+
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.codegen.expressions import Code
@@ -14,24 +16,25 @@ from podlaw.engine.syntax.effects import Fill
 def format_guarded_rule(rule: CheckedRule, number: int, row_maker: str, code: Code) -> str:
     """Return the code of the ``GuardedRule`` for a rule, given its number in the pass and its ordinary function."""
     variables = {binding.slot: f"t0[{index}]" for index, binding in enumerate(rule.shape.bindings)}
-    with code.scope(variables, {}):
-        for let in rule.lets:  # a named value is computed only where it is used
-            variables[let.slot] = format_call(*code.function(f"    return {code.of(let.term)}"))
+    code = replace(code, variables=variables)
+    for let in rule.lets:  # a named value is computed only where it is used
+        helper = code.module.add_helper(f"    return {code.of(let.term)}")
+        code = replace(code, variables={**code.variables, let.slot: format_call(helper.name, helper.parameters)})
 
-        loops = []
-        for binding in rule.shape.bindings:
-            source = code.of(binding.source)
-            if binding.backwards:
-                source = f"reversed({source})"
-            loops.append(f"(lambda e, t0: {source}, lambda e, t0: {_format_condition(binding.where, code)})")
-        cases = [
-            f"({case.number}, lambda e, t0: {_format_case(rule, index, code)})" for index, case in enumerate(rule.cases)
-        ]
-        targets = [
-            f"{case.number}: lambda e, t0: {format_tuple(map(code.of, case.effect.target.parts))}"
-            for case in rule.cases
-            if isinstance(case.effect, Fill)
-        ]
+    loops = []
+    for binding in rule.shape.bindings:
+        source = code.of(binding.source)
+        if binding.backwards:
+            source = f"reversed({source})"
+        loops.append(f"(lambda e, t0: {source}, lambda e, t0: {_format_condition(binding.where, code)})")
+    cases = [
+        f"({case.number}, lambda e, t0: {_format_case(rule, index, code)})" for index, case in enumerate(rule.cases)
+    ]
+    targets = [
+        f"{case.number}: lambda e, t0: {format_tuple(map(code.of, case.effect.target.parts))}"
+        for case in rule.cases
+        if isinstance(case.effect, Fill)
+    ]
 
     is_detail = bool(rule.shape.section)
     functions = f"{row_maker}, {format_tuple(loops)}, {format_tuple(cases)}, {{{', '.join(targets)}}}"

@@ -1,0 +1,110 @@
+"""Generates the uses of definitions, and their bodies.
+
+Depending on its :class:`Strategy`, definition 7 is applied to ``v1`` like this:
+
+    MEMO                  m7[v1]
+    CALL, OBJECT_CACHE    d7(e, v1)
+    REQUEST_CACHE         (w1 if (w1 := e.cache[7].get(v1, e)) is not e else e.cache[7].setdefault(v1, d7(e, v1)))
+    INLINE                its body, with v1 in place of the parameter
+
+A body is a single expression, so it assigns its variables in a condition that always holds. If `twice(x)` is `x + x`:
+
+    twice(size(names))    becomes    (wrapped(w1 + w1) if (w1 := len(v1)) is w1 else None)
+
+A `let` of a definition is lazy. That condition only marks it as not yet computed, and its first use computes it.
+"""
+
+from collections.abc import Iterable
+from dataclasses import replace
+
+from podlaw.engine.checker.base import CheckedDefinition
+from podlaw.engine.checker.terms import Term
+from podlaw.engine.codegen.generator import CodeGenerator
+from podlaw.engine.codegen.loops import format_fold
+from podlaw.engine.codegen.module import Strategy
+from podlaw.engine.codegen.writer import format_call
+
+_LAZY_VARIABLE = "({name} if {name} is not ... else ({name} := {value}))"
+"""The use of a `let` whose variable holds ``...`` until it is computed."""
+_LAZY_LIST = "({name}[0] if {name} else {name}.append({value}) or {name}[0])"
+"""The use of a `let` whose variable holds a list, which is empty until it is computed."""
+
+
+def format_application(code: CodeGenerator, term: Term) -> str:
+    """Return the code that applies a definition to its arguments."""
+    definition = code.module.definitions[term.data]
+    arguments = [code.of(argument) for argument in term.parts]
+    match code.module.strategies[definition.name]:
+        case Strategy.MEMO:
+            key = ", ".join(arguments) or "()"
+            return f"m{definition.number}[{key}]"
+        case Strategy.INLINE:
+            return format_body(code, definition, arguments)
+        case Strategy.REQUEST_CACHE:
+            return _format_cached_call(code, definition.number, arguments)
+        case Strategy.CALL | Strategy.OBJECT_CACHE:
+            return format_call(f"d{definition.number}", arguments)
+
+
+def _format_cached_call(code: CodeGenerator, number: int, arguments: list[str]) -> str:
+    """Return the code that calls a definition, unless the environment has its result already."""
+    uses = [code.reused(argument) for argument in arguments]
+    first_uses = [first_use for first_use, _ in uses]
+    later_uses = [later_use for _, later_use in uses]
+    if arguments:
+        cache = f"e.cache[{number}]"
+        key = _format_key(first_uses)
+        key_again = _format_key(later_uses)
+    else:
+        cache = "e.cache"
+        key = key_again = str(number)
+
+    # None is a valid result, so `e` serves as the marker of a missing one.
+    result = code.temporary()
+    is_cached = f"({result} := {cache}.get({key}, e)) is not e"
+    call = format_call(f"d{number}", later_uses)
+    return f"({result} if {is_cached} else {cache}.setdefault({key_again}, {call}))"
+
+
+def _format_key(codes: list[str]) -> str:
+    """Return the code of one value, or of a tuple of several."""
+    if len(codes) == 1:
+        return codes[0]
+    return f"({', '.join(codes)})"
+
+
+def format_statements(code: CodeGenerator, definition: CheckedDefinition) -> str:
+    """Return the statements of the function that computes a definition."""
+    code.module.begin_statement()
+    if definition.body.loops and not definition.lets:
+        return format_fold(code, definition.body)
+    return f"    return {format_body(code, definition, definition.slots)}"
+
+
+def format_body(code: CodeGenerator, definition: CheckedDefinition, arguments: Iterable[str]) -> str:
+    """Return the body of a definition as an expression, with the arguments in place of its parameters."""
+    variables = {}
+    assignments = []  # each is an expression that is always true
+    for slot, argument in zip(definition.slots, arguments, strict=True):
+        first_use, later_use = code.reused(argument)
+        variables[slot] = later_use
+        if first_use != later_use:
+            assignments.append(f"{first_use} is {later_use}")
+
+    lazy_forms = {}
+    has_loops = any(term.loops for term in definition.body.all())
+    for let in definition.lets:
+        if has_loops:
+            # Loops are in helper functions, which can fill a list of their caller, but not assign its variable.
+            lazy_forms[let.slot] = _LAZY_LIST
+            assignments.append(f"not ({let.slot} := [])")
+        else:
+            lazy_forms[let.slot] = _LAZY_VARIABLE
+            variables[let.slot] = code.temporary()
+            assignments.append(f"({variables[let.slot]} := ...)")
+
+    within_definition = replace(code, variables=variables, computed={}, lazy_forms=lazy_forms)
+    body = within_definition.of(definition.body)
+    if not assignments:
+        return body
+    return f"({body} if {' and '.join(assignments)} else None)"

@@ -1,0 +1,69 @@
+"""Finds the outermost loop of a shape in which each value can be computed, so that inner loops need not repeat it.
+
+The *level* of a statement is the number of loops around it. For example:
+
+    for each: {container: pod.containers, resource: keys of container.limits}
+
+    pod.name = "web"                  level 0, before both loops
+    container.name = "app"            level 1
+    container.limits[resource] > 0    level 2
+"""
+
+from collections.abc import Sequence
+
+from podlaw.engine.checker.checked_rules import CheckedLet
+from podlaw.engine.checker.scope import known_present
+from podlaw.engine.checker.terms import Term
+from podlaw.engine.codegen.conditions import Test
+from podlaw.engine.codegen.plan import RowPlan
+from podlaw.engine.syntax.types import TEXT
+
+
+class Hoisting:
+    """Tells which guards and values of a shape belong to each level."""
+
+    def __init__(self, rows: RowPlan, lets: Sequence[CheckedLet]) -> None:
+        self._rows = rows
+        self._lets = lets
+        self._slot_levels: dict[str, int] = {}
+        """By the variable of a loop, the level from which it is bound."""
+        self._presence_levels: dict[str, int] = {}
+        """By the identity of a value, the level from which a `where` ensures that it is present."""
+        for level, binding in enumerate(rows.shape.bindings, 1):
+            self._slot_levels[binding.slot] = level
+            if binding.where is not None:
+                for identity in known_present(binding.where, holds=True):
+                    self._presence_levels.setdefault(identity, level)
+
+    def guards_at(self, level: int) -> list[Test]:
+        """Return the tests that all rules of the shape need, and that become known at a level."""
+        return [test for test in self._rows.guards if self._find_level(test.term) == level]
+
+    def values_at(self, level: int) -> list[Term]:
+        """Return what to compute at a level, before the next loop begins."""
+        sources = [binding.source for binding in self._rows.shape.bindings]
+        invariant_sources = list(filter(self._is_invariant, sources)) if level == 0 else []
+
+        candidates = [let.term for let in self._lets]
+        candidates += self._rows.columns.values()
+        candidates += filter(_is_computed_texts, sources[level + 1 :])
+        return invariant_sources + [term for term in candidates if self._find_level(term) == level]
+
+    def _find_level(self, term: Term) -> int:
+        """Return the first level at which a term's variables are bound, and its parts are tested for presence."""
+        levels = [self._slot_levels.get(slot, 0) for slot in term.slots()]
+        if self._presence_levels:
+            levels += [self._presence_levels.get(subterm.identity(), 0) for subterm in term.all()]
+        return max(levels, default=0)
+
+    def _is_invariant(self, source: Term) -> bool:
+        """Whether a list is defined by inputs that are present, so that it can be computed before all loops."""
+        if source.operation != "apply":
+            return False
+        present = self._rows.shape.inputs
+        return all(argument.operation == "input" and argument.data in present for argument in source.parts)
+
+
+def _is_computed_texts(source: Term) -> bool:
+    """Whether a function computes a list of texts, as `split` does."""
+    return source.operation == "call" and source.type.of == TEXT
