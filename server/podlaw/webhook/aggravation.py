@@ -2,7 +2,7 @@
 
 A *violation* is a rule that denies for one row of its ``for each``, such as one container and resource. It is excused
 if the stored object has it too, if no comparison that it shows is further from its bound, and if the update has no
-hazard (see ``engine/hazards.py``) whose effect these comparisons could hide.
+hazard (see ``engine/hazards/``) whose effect these comparisons could hide.
 """
 
 import operator

@@ -1,0 +1,125 @@
+"""Abstract values: what is known about the value of a term without any object at hand.
+
+pod.containers      is the facts at spec.containers; adding a container raises its ``length``
+container.limits    has four ``influences``: a limit goes up, goes down, is added, or is removed
+["cpu", "memory"]   has two ``constants``, and nothing influences it
+"""
+
+from fractions import Fraction
+from typing import NamedTuple
+
+from podlaw.engine.checker.terms import Term
+from podlaw.engine.hazards.influences import SAME_RESOURCE, Influence, Influences, Link, both_ways, for_resource
+from podlaw.engine.syntax.facts import Field
+from podlaw.engine.syntax.outline import ANY_RESOURCE, Hazard, Move
+from podlaw.engine.syntax.types import QUANTITIES, innermost
+
+
+class FactPath(NamedTuple):
+    """Where a fact is in an object; see :class:`Hazard`."""
+
+    kind: str
+    path: tuple[str, ...] = ()
+    row: str = ""
+
+
+class Value(NamedTuple):
+    """What is known about the value of a term. For a list, all but ``length`` is about its elements."""
+
+    influences: Influences = frozenset()
+    length: Influences = frozenset()
+    """What makes a list longer or shorter."""
+    facts: frozenset[FactPath] = frozenset()
+    """The facts of an object that it can be."""
+    fields: frozenset[tuple[str, "Value"]] = frozenset()
+    """The fields of a fact that a rule has made."""
+    constants: frozenset[str | Fraction | None] = frozenset((None,))
+    """The texts or numbers that it can be; None stands for any."""
+    may_be_negative: bool = False
+
+    @property
+    def number(self) -> Fraction | None:
+        """The number, if it is always the same one."""
+        first, *others = self.constants
+        return first if isinstance(first, Fraction) and not others else None
+
+    @property
+    def resources(self) -> list[str]:
+        """The resources that it can name, as the key of a resource list."""
+        return [text if isinstance(text, str) else ANY_RESOURCE for text in self.constants]
+
+    def all_influences(self) -> Influences:
+        """Return whatever can change anything about the value."""
+        return self.influences.union(self.length, *(value.all_influences() for _, value in self.fields))
+
+
+def read_field(owner: FactPath, field: Field) -> Value:
+    """Return the value of a field of an object. Like 0, an absent amount is lower than all others."""
+    path = owner.path if field.path == (".",) else owner.path + field.path
+
+    def influences(resource: str, *moves: str, link: Link) -> Influences:
+        changes = (Hazard(owner.kind, path, resource, move, row=owner.row) for move in moves)
+        return frozenset(Influence(change, change.move in (Move.UP, Move.ADDED), link) for change in changes)
+
+    if field.type == QUANTITIES or field.type.numeric:
+        resource = SAME_RESOURCE if field.type == QUANTITIES else ""
+        return Value(influences(resource, Move.UP, Move.DOWN, Move.ADDED, Move.REMOVED, link=Link.DIRECT))
+    if field.type.kind:
+        return Value(facts=frozenset([owner._replace(path=path)]))
+    if innermost(field.type).kind:
+        length = influences("", Move.ADDED, Move.REMOVED, link=Link.COMPUTED)
+        return Value(length=length, facts=frozenset([FactPath(owner.kind, path)]))
+    return Value()
+
+
+def merge(*values: Value) -> Value:
+    """Return a value that is one of several."""
+    if not values:
+        return Value()
+    return Value(
+        influences=frozenset().union(*(value.influences for value in values)),
+        length=frozenset().union(*(value.length for value in values)),
+        facts=frozenset().union(*(value.facts for value in values)),
+        fields=frozenset().union(*(value.fields for value in values)),
+        constants=frozenset().union(*(value.constants for value in values)),
+        may_be_negative=any(value.may_be_negative for value in values),
+    )
+
+
+def element_of(collection: Value, term: Term) -> Value:
+    """Return the value of an element. In a list of lists, the lengths of both levels are not told apart."""
+    element = term.type.of or term.type.entry
+    return collection if element and element.of else collection._replace(length=frozenset())
+
+
+def rising_with(*operands: Value) -> Value:
+    """Return a value that rises with each of its operands."""
+    value = merge(*operands)
+    influences = frozenset(
+        influence._replace(link=Link.COMPUTED) if influence.link is Link.DIRECT else influence
+        for influence in value.influences
+    )
+    return value._replace(influences=influences, constants=frozenset((None,)))
+
+
+def opaque(*operands: Value) -> Value:
+    """Return a value that depends on its operands in an unknown way. It can contain their facts."""
+    value = rising_with(*operands)
+    influences = both_ways(for_resource(value.all_influences(), ANY_RESOURCE))
+    return value._replace(influences=influences, length=influences, may_be_negative=bool(influences))
+
+
+def with_default(value: Value) -> Value:
+    """Return a value that another one replaces if it is absent. That one can be higher or lower."""
+    return value._replace(influences=value.influences | both_ways(presence_of(value)))
+
+
+def presence_of(value: Value) -> Influences:
+    """Return what makes a value present or absent. The direction is known only if the value is the amount itself."""
+    presence = set()
+    for influence in value.influences:
+        if influence.adds_or_removes and influence.link is Link.DIRECT:
+            presence.add(influence)
+        elif influence.adds_or_removes or influence.link is Link.TESTED:
+            presence |= both_ways([influence])
+    return frozenset(presence)
