@@ -1,9 +1,11 @@
 """Finds the influences on a comparison or test from the values of its operands.
 
-limit > 8Gi            rises if the limit goes up, and ends above 8Gi
-limit > request        rises if the limit goes up, or the request goes down
-limit = request        can rise or fall with any change of either
-request is absent      rises if the request is removed, which is a switch
+For example:
+
+    limit > 8Gi            rises if the limit goes up, and ends above 8Gi
+    limit > request        rises if the limit goes up, or the request goes down
+    limit = request        can rise or fall with any change of either
+    request is absent      rises if the request is removed, which is a switch
 """
 
 from fractions import Fraction

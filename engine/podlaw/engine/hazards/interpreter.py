@@ -3,6 +3,9 @@
 In `limit - request`, for example, the method ``_binary`` keeps the influences on `limit`, and negates those on
 `request`. The result rises if the limit goes up, or the request goes down.
 
+In `sum of limit for container in pod.containers`, a further container raises the ``length`` of the list, and
+``_aggregate`` turns that into an influence that raises the sum. For `min of`, it would lower the result.
+
 An operation or function without a case here is ``opaque``: each change counts in both directions. So a new one is safe
 without a change of this file.
 """
@@ -96,7 +99,10 @@ class Interpreter(TermWalker[Value]):
         return opaque(*parts)
 
     def _operands(self, term: Term, known: Variables) -> list[Value]:
-        return [self.of(operand, known) for operand in term.parts]
+        values = []
+        for operand in term.parts:  # a comprehension would take a further frame of the stack for each level
+            values.append(self.of(operand, known))
+        return values
 
     # Built-in definitions count differently from the author's own terms.
 
@@ -107,9 +113,9 @@ class Interpreter(TermWalker[Value]):
     def _as_condition(self, term: Term, influences: Iterable[Influence]) -> Value:
         """Return the value of a condition with these influences."""
         if self._is_house(term):
-            return Value(frozenset(influence._replace(link=Link.TESTED) for influence in influences))
+            return Value(influences=frozenset(influence._replace(link=Link.TESTED) for influence in influences))
         # A built-in definition only classifies amounts, as for the QoS class. It sets no bounds to stay within.
-        return Value(frozenset(influence for influence in influences if influence.link is Link.TESTED))
+        return Value(influences=frozenset(influence for influence in influences if influence.link is Link.TESTED))
 
     def _as_extreme(self, term: Term, value: Value) -> Value:
         """Return a maximum or a minimum. A built-in one, such as a Pod's total, is an amount in its own right."""
@@ -148,11 +154,12 @@ class Interpreter(TermWalker[Value]):
         values = [value for field_name, value in owner.fields if field_name == name]
         values += [read_field(fact, field) for fact in owner.facts if field.path]
         # A change that selects another owner can move the field either way.
-        return merge(*values, Value(both_ways(owner.influences)))
+        return merge(*values, Value(influences=both_ways(owner.influences)))
 
     def _index(self, term: Term, known: Variables) -> Value:
         collection, key = self._operands(term, known)
         influences = [for_resource(collection.influences, resource) for resource in key.resources]
+        # A change that selects another entry can move the value either way.
         choice = both_ways(key.influences | collection.length)
         return element_of(collection, term.parts[0])._replace(influences=choice.union(*influences))
 
@@ -181,7 +188,7 @@ class Interpreter(TermWalker[Value]):
             case name, [number] if name in _RISING:
                 return rising_with(number)
             case "size", [elements]:
-                return Value(elements.length)
+                return Value(influences=elements.length)
             case "larger", _:
                 return self._as_extreme(term, merge(*arguments))
             case "smaller", _:
@@ -189,7 +196,7 @@ class Interpreter(TermWalker[Value]):
             case "replaced", [amounts, others]:
                 return merge(amounts, with_default(others))
             case "only" | "without", [amounts, names]:
-                return merge(amounts, Value(both_ways(names.all_influences())))
+                return merge(amounts, Value(influences=both_ways(names.all_influences())))
         if reads_whole_facts(term):
             arguments += self._read_all_fields(merge(*arguments).facts)
         return opaque(*arguments)
@@ -231,7 +238,7 @@ class Interpreter(TermWalker[Value]):
     def _if(self, term: Term, known: Variables) -> Value:
         condition, *branches = self._operands(term, known)
         value = merge(*branches)
-        choice = both_ways(condition.influences)
+        choice = both_ways(condition.influences)  # either branch can be the higher one
         return value._replace(influences=value.influences | choice, length=value.length | choice)
 
     # Conditions
@@ -245,12 +252,12 @@ class Interpreter(TermWalker[Value]):
         return self._as_condition(term, of_test(term, value))
 
     def _not(self, term: Term, known: Variables) -> Value:
-        return Value(negate(self.of(term.parts[0], known).influences))
+        return Value(influences=negate(self.of(term.parts[0], known).influences))
 
     def _or(self, term: Term, known: Variables) -> Value:
         """No alternative is a switch: the condition may have held before the change, because of another one."""
         influences = merge(*self._operands(term, known)).influences
-        return Value(frozenset(influence.with_change(is_switch=False) for influence in influences))
+        return Value(influences=frozenset(influence.with_change(is_switch=False) for influence in influences))
 
     def _and(self, term: Term, known: Variables) -> Value:
         """In `amount > 0 and amount < 1`, the first operand only asks whether the amount is set."""
@@ -264,7 +271,7 @@ class Interpreter(TermWalker[Value]):
                 influences |= as_switches(influence for influence in value.influences if influence.adds_or_removes)
             else:
                 influences |= value.influences
-        return Value(influences)
+        return Value(influences=influences)
 
     def _is_test_for_zero(self, term: Term, known: Variables) -> bool:
         if term.operation != "compare" or term.data not in (">", "!="):
@@ -293,7 +300,7 @@ class Interpreter(TermWalker[Value]):
         inner, length = self._enter_loops(term, known)
         length |= hide_tests(self.of_condition(term.where, inner))
         if term.data == "count":
-            return Value(length)
+            return Value(influences=length)
 
         element = self.of(term.parts[-1], inner)
         if term.parts[-1].optional:  # an absent element is left out
@@ -302,11 +309,12 @@ class Interpreter(TermWalker[Value]):
             case "list":
                 return element._replace(length=element.length | length)
             case "sum":
-                return rising_with(element, Value(both_ways(length) if element.may_be_negative else length))
+                of_further_elements = both_ways(length) if element.may_be_negative else length
+                return rising_with(element, Value(influences=of_further_elements))
             case "max":
-                return self._as_extreme(term, merge(element, Value(length)))
+                return self._as_extreme(term, merge(element, Value(influences=length)))
             case "min":
-                return self._as_extreme(term, merge(element, Value(negate(length))))
+                return self._as_extreme(term, merge(element, Value(influences=negate(length))))
         # `map of`
         influences = for_resource(element.influences, ANY_RESOURCE) | length
         return rising_with(element._replace(influences=influences))._replace(length=length)
@@ -321,5 +329,5 @@ class Interpreter(TermWalker[Value]):
             length |= source.length
             if loop.running_of is not None:
                 counted = both_ways(source.length | self.of_condition(loop.running_where, inner))
-                inner[loop.running] = rising_with(self.of(loop.running_of, inner), Value(counted))
+                inner[loop.running] = rising_with(self.of(loop.running_of, inner), Value(influences=counted))
         return inner, length

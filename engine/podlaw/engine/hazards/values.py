@@ -1,8 +1,10 @@
 """Abstract values: what is known about the value of a term without any object at hand.
 
-pod.containers      is the facts at spec.containers; adding a container raises its ``length``
-container.limits    has four ``influences``: a limit goes up, goes down, is added, or is removed
-["cpu", "memory"]   has two ``constants``, and nothing influences it
+For example:
+
+    pod.containers      is the facts at spec.containers; adding a container raises its ``length``
+    container.limits    has four ``influences``: a limit goes up, goes down, is added, or is removed
+    ["cpu", "memory"]   has two ``constants``, and nothing influences it
 """
 
 from fractions import Fraction
