@@ -14,8 +14,8 @@ from tests.rule_folders import edit, write
 
 @pytest.mark.long
 def test_the_shipped_definitions_leave_half_of_each_limit(policy, monkeypatch):
-    monkeypatch.setattr("podlaw.engine.checker.calls.MAX_UNFOLDED", MAX_UNFOLDED // 2)
-    monkeypatch.setattr("podlaw.engine.checker.calls.MAX_LEVELS", MAX_LEVELS // 2)
+    monkeypatch.setattr("podlaw.engine.checker.size_limits.MAX_UNFOLDED", MAX_UNFOLDED // 2)
+    monkeypatch.setattr("podlaw.engine.checker.size_limits.MAX_LEVELS", MAX_LEVELS // 2)
     assert check_policy(policy.rules.tree, {})
 
 

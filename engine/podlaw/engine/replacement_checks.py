@@ -7,7 +7,8 @@ reads ``oldPod``, no LimitRange applies to a new Pod.
 from collections.abc import Iterator
 
 from podlaw.engine.checker.checked_rules import CheckedRule
-from podlaw.engine.checker.replacement_reads import OriginalReads, Replacement, find_replacements
+from podlaw.engine.checker.replacement_reads import Replacement, find_replacements
+from podlaw.engine.checker.rules import RuleChecker
 from podlaw.engine.compiler import lower_needed, lower_policy
 from podlaw.engine.errors import Problem
 from podlaw.engine.loading.policy_tree import PolicyTree
@@ -41,13 +42,13 @@ def _find_disabled_rules(
 ) -> Iterator[tuple[Replacement, str, CheckedRule]]:
     """Yield each replacement with an object that it needs, and a rule that no longer runs without that object."""
     lowered = lower_needed(tree, minor, None, "")
-    originals = OriginalReads(lowered.checker)
+    originals = RuleChecker(lowered.checker, use_originals=True)
 
     at_hand: dict[int, set[str]] = {}  # by rule, the objects that a request had whenever it took effect
     at_hand_with_notes: dict[str, set[str]] = {}
     for rule in lowered.rules:
         objects = _find_required_inputs(tree, rule.stage, is_subpolicy=is_subpolicy)
-        objects |= originals.completed(rule).shape.inputs
+        objects |= originals.with_accesses(rule).shape.inputs
         for binding in rule.shape.bindings:
             if binding.source.operation == "notes":
                 objects |= at_hand_with_notes.get(binding.source.data, set())

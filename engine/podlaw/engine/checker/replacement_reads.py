@@ -2,40 +2,44 @@
 
 The shipped rules were written for what the originals read. Whatever a replacement reads beyond that needs the
 safeguards of a house rule, and all of those get it from :func:`find_replacements`.
+
+Suppose that `rank` was `pod.priority`, and a folder replaces it with `pod.rank + size(oldPod.containers)`. That adds
+the reads ``("input", "oldPod")`` and ``("Pod", "containers")``. It also *needs* `oldPod`: without that input, the rules
+that use `rank` no longer apply.
 """
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
-from podlaw.engine.checker.checked_rules import CheckedRule
+from podlaw.engine.checker.checked_rules import Access, CheckedRule
 from podlaw.engine.checker.dependencies import applied
 from podlaw.engine.checker.expressions import Checker
+from podlaw.engine.checker.replacements import find_replaced, written_name
 from podlaw.engine.checker.rules import RuleChecker
 from podlaw.engine.syntax.effects import Deny
 from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.rule_tree import Definition
-from podlaw.engine.values.own_names import REPLACED
 
 
 class Replacement(NamedTuple):
     """A replacement, with what it ``reads`` and the objects that it ``needs`` beyond those of its original."""
 
     definition: Definition
-    reads: set[tuple[str, str]]
+    reads: set[Access]
     needs: set[str]
     users: list[CheckedRule]
 
     @property
     def name(self) -> str:
         """The name that it replaces, even if a later folder has replaced it in turn."""
-        return self.definition.name.rstrip(REPLACED)
+        return written_name(self.definition.name)
 
 
 def find_replacements(checker: Checker, rules: Sequence[CheckedRule]) -> Iterator[Replacement]:
     """Yield the checked replacements, each with those of some rules that use it, also through other definitions."""
-    names = [name for name in checker.definitions if name + REPLACED in checker.sources]
-    if not names:
+    replaced = {name: hidden for name in checker.definitions if (hidden := find_replaced(name, checker.sources))}
+    if not replaced:
         return
 
     uses = {name: {use.data for use in applied(one.body)} for name, one in checker.definitions.items() if one}
@@ -44,29 +48,24 @@ def find_replacements(checker: Checker, rules: Sequence[CheckedRule]) -> Iterato
         for rule in rules
     ]
     rule_checker = RuleChecker(checker)
-    for name in names:
-        reads, needs = rule_checker.read_by(name)
-        original_reads, original_needs = rule_checker.read_by(name + REPLACED)
-        if name + REPLACED not in uses[name]:
+    for name, hidden_name in replaced.items():
+        after = rule_checker.find_reads(name)
+        if hidden_name in uses[name]:
+            before = rule_checker.find_reads(hidden_name)
+        else:
             # It does not call what it replaces, so it alone answers for all that the first original lacks.
-            original_reads, original_needs = OriginalReads(checker).read_by(name)
-        users = [rule for rule, used in zip(rules, used_by_rule, strict=True) if name in used]
-        yield Replacement(checker.sources[name], reads - original_reads, needs - original_needs, users)
-
-
-class OriginalReads(RuleChecker):
-    """Finds what rules and definitions would read if nothing were replaced."""
-
-    def read_by(self, name: str) -> tuple[set[tuple[str, str]], set[str]]:
-        """Return what the first original of a definition reads, and which facts it needs."""
-        while name + REPLACED in self.checker.sources:
-            name += REPLACED
-        return super().read_by(name)
+            before = RuleChecker(checker, use_originals=True).find_reads(name)
+        yield Replacement(
+            checker.sources[name],
+            reads=after.accesses - before.accesses,
+            needs=after.required_inputs - before.required_inputs,
+            users=[rule for rule, used in zip(rules, used_by_rule, strict=True) if name in used],
+        )
 
 
 def with_added_reads(rules: list[CheckedRule], checker: Checker) -> list[CheckedRule]:
     """Return the rules with their ``added_reads``."""
-    added: dict[int, frozenset[tuple[str, str]]] = {}
+    added: dict[int, frozenset[Access]] = {}
     for replacement in find_replacements(checker, rules):
         for rule in replacement.users:
             added[id(rule)] = added.get(id(rule), frozenset()) | replacement.reads
@@ -79,7 +78,7 @@ def with_added_reads(rules: list[CheckedRule], checker: Checker) -> list[Checked
 
 def _find_deciding_rules(rules: Sequence[CheckedRule]) -> Iterator[CheckedRule]:
     """Yield the rules that reject or change an object, or leave something that such a rule reads."""
-    needed: set[tuple[str, str]] = set()
+    needed: set[Access] = set()
     for rule in reversed(rules):
         effects = [case.effect for case in rule.cases]
         rejects = any(isinstance(effect, Deny) and effect.kind != "warn" for effect in effects)

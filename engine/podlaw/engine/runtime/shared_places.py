@@ -1,4 +1,4 @@
-"""Finds all facts that hold one amount of an object; ``checker/shared_places.py`` lists the fields to look for."""
+"""Finds all facts that hold one amount of an object; ``checker/field_aliases.py`` lists the fields to look for."""
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple

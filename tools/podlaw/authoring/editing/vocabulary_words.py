@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from enum import Enum, auto
 from typing import Any, TypeVar
 
-from podlaw.engine.checker.base import settle
+from podlaw.engine.checker.base import with_default_type
 from podlaw.engine.checker.expressions import Checker
 from podlaw.engine.checker.functions import FUNCTIONS
 from podlaw.engine.checker.scope import Scope
@@ -74,7 +74,7 @@ class Vocabulary:
         for minor in reversed(tree.policy.minors):  # the default version is listed first, and takes precedence
             definitions.update(tree.definitions(minor))
         self.checker = Checker(self.schema, definitions, tree.tables(), tree.replacing_files)
-        self.checker.unsure = 1  # a value has its type, whether or not the rule has tested that it is present
+        self.checker.recovery_depth = 1  # a value has its type, whether or not the rule has tested that it is present
 
         fact_names = [*self.schema.inputs, *self.schema.notes, *self.schema.conclusions]
         field_names = [name for kind in self.schema.kinds.values() for name in kind.fields]
@@ -95,7 +95,7 @@ class Vocabulary:
         """Return an expression with its type, None if it has errors."""
         try:
             parsed = self.resolve_names(parse(Text(expression, NOWHERE)))
-            return settle(self.checker.term(parsed, scope))
+            return with_default_type(self.checker.term(parsed, scope))
         except ExpressionError:
             return None
 

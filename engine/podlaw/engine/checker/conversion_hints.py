@@ -1,0 +1,92 @@
+"""Hints for a value that has the wrong type, or may be absent."""
+
+from podlaw.engine.checker.errors import article
+from podlaw.engine.checker.terms import Term
+from podlaw.engine.syntax.types import (
+    BOOL,
+    EXACT,
+    FLOAT64,
+    INT64,
+    NUMBER,
+    QUANTITIES,
+    QUANTITY,
+    TEXT,
+    Type,
+    entry_of,
+    fits,
+)
+
+_DEFAULTS = {TEXT: '""', BOOL: "false", QUANTITY: "0", INT64: "0", EXACT: "0"}
+"""What an absent value can count as, as a hint shows it."""
+_FROM_ANY = {
+    TEXT: "write `text({0})`",
+    BOOL: "compare it with something",
+    QUANTITY: "write an amount, such as `1Gi`",
+    QUANTITIES: "write amounts by resource, such as `container.limits`",
+}
+"""By the type that is expected, the hint for a value of any other type."""
+_CASTS = {
+    (EXACT, QUANTITY): "compute with the quantity itself, as in `limit / 2` or `limit * 0.9`, or write `1Mi * ({0})`",
+    (FLOAT64, QUANTITY): "compute with the quantity itself, as in `limit / 2` or `limit * 0.9`",
+    (INT64, QUANTITY): "multiply a quantity by it, as in `1Mi * ({0})`, or write `decimalQuantity({0})`",
+    (TEXT, QUANTITY): "write `quantity({0})`, which is absent if the text is none",
+    (QUANTITY, INT64): "write `value({0})`, or `milliValue({0})` for thousandths",
+    (QUANTITY, EXACT): "write `amount({0})`",
+    (QUANTITY, FLOAT64): "write `float64(value({0}))`",
+    (INT64, FLOAT64): "write `float64({0})`",
+    (INT64, EXACT): "write `exact({0})`",
+    (FLOAT64, INT64): "write `int64({0})`",
+}
+"""By the type that a value has and the one that is expected, what to write."""
+_CONVERSIONS = {
+    frozenset((QUANTITY, INT64)): (
+        "compare quantities with quantities, or take `value(...)` or `milliValue(...)` of the quantity"
+    ),
+    frozenset((QUANTITY, EXACT)): "take `amount(...)` of the quantity, or compute without `amount`: `limit * 0.9`",
+    frozenset((INT64, FLOAT64)): "write `float64(...)` of the int64",
+    frozenset((INT64, EXACT)): "write `exact(...)` of the int64",
+}
+"""The hints for two operands whose types differ."""
+
+
+def suggest_presence_test(term: Term) -> str:
+    """Return what to write for a value that may be absent."""
+    default = "[]" if term.type.of else _DEFAULTS.get(term.type, "...")
+    return f"test `{term.tree} is present` first, or write `{term.tree} otherwise {default}`"
+
+
+def conversion_hint(term: Term, expected: Type) -> str:
+    """Return what to write to get a value of the expected type from a term."""
+    if (term.type, expected) == (TEXT, QUANTITY) and term.operation == "constant":
+        return f"write an amount without quotes: `{term.data}`"
+    if expected.of is not None and fits(term.type, expected.of):
+        return f"write `[{term.tree}]`"
+    if term.type.of is not None and expected.of is None:
+        return f"name its elements with `for each`, or write `item({term.tree}, 0)`"
+    if entry_of(term.type) == expected:
+        key = "memory" if expected == QUANTITY else "name"
+        return f'name one entry, such as `{term.tree}["{key}"]`'
+    if term.type.kind and not expected.kind:
+        return f"write one of its fields, such as `{term.tree}.name`"
+    general = _FROM_ANY.get(expected, f"write {article(expected)}")
+    return _CASTS.get((term.type, expected), general).format(term.tree)
+
+
+def suggest_common_type(operator: str, left: Type, right: Type) -> str:
+    """Return a hint on how to convert values of two types to a common one."""
+    both = frozenset((left, right))
+    if both in _CONVERSIONS:
+        return _CONVERSIONS[both]
+    if right.of == left and operator in ("=", "!="):
+        return "write `in` or `not in`"
+    if TEXT in both and QUANTITY in both:
+        return "write an amount without quotes: `8Gi`; `quantity(...)` reads one from a text"
+    if TEXT in both and operator == "+":
+        return "write `text(...)` of what is not a text"
+    if TEXT in both and any(type_.kind for type_ in both):
+        return "compare a field of it, such as its name"
+    if TEXT in both and both & {NUMBER, INT64, BOOL}:
+        return 'write a text in quotes, such as `"1"` or `"true"`, and other values without'
+    if any(entry_of(type_) in both for type_ in both):
+        return 'name one entry, as in `container.limits["memory"]`'
+    return "write two values of one type"

@@ -1,0 +1,185 @@
+"""Checks definitions, their uses, and the named values of `let`.
+
+    define:
+      isApp: {given: {container: Container}, is: container.name = "app"}
+
+A definition is checked once, when it is first needed. Each use, such as `container.isApp`, then checks only its
+arguments, and becomes an ``apply`` term with the type of the body.
+
+A folder can replace a definition of the policy that it extends; see ``replacements.py``.
+"""
+
+from collections.abc import Iterable, Iterator
+from contextlib import contextmanager
+from dataclasses import replace
+from functools import cached_property
+
+from podlaw.engine.checker.base import CheckedDefinition, CheckerBase, with_default_type
+from podlaw.engine.checker.checked_rules import CheckedLet
+from podlaw.engine.checker.errors import fail
+from podlaw.engine.checker.replacements import find_original, find_replaced, written_name
+from podlaw.engine.checker.scope import Scope, Variable
+from podlaw.engine.checker.size_limits import SizeLimits, check_depth
+from podlaw.engine.checker.terms import Term
+from podlaw.engine.errors import Place, Problem
+from podlaw.engine.syntax import types
+from podlaw.engine.syntax.expression_tree import ExpressionError, Tree
+from podlaw.engine.syntax.reader import type_hint
+from podlaw.engine.syntax.rule_tree import Definition
+from podlaw.engine.syntax.types import NOTHING, Type
+from podlaw.engine.values.wording import plural
+
+
+class DefinitionChecker(CheckerBase):
+    """The part of the checker for definitions and named values."""
+
+    @cached_property
+    def limits(self) -> SizeLimits:
+        """The sizes of the definitions and named values that are checked so far."""
+        return SizeLimits(self.sources, self.extended_folders)
+
+    # Named values
+
+    def lets(
+        self, pairs: Iterable[tuple[str, Tree]], scope: Scope, problems: list[Problem]
+    ) -> tuple[tuple[CheckedLet, ...], Scope]:
+        """Check the values of `let`, and return them with the scope that knows them. Errors go to ``problems``."""
+        checked = []
+        for name, tree in pairs:
+            slot = self.slot()
+            try:
+                term = with_default_type(self.term(tree, scope))
+                self.limits.add_let(slot, term)
+            except ExpressionError as error:
+                problems += error.problems
+                # Its uses then repeat this error, instead of reporting an unknown name.
+                variable = Variable(Term("constant", NOTHING, optional=False, tree=tree), violation=error.problems[0])
+            else:
+                checked.append(CheckedLet(slot, term))
+                use = Term("variable", term.type, term.optional, tree, data=slot, definition=term)
+                variable = Variable(use, tree, scope)
+            scope = scope.with_variable(name, variable)
+        return tuple(checked), scope
+
+    # Definitions
+
+    def definition(self, name: str, place_of: Tree) -> CheckedDefinition:
+        """Return a definition, which is checked on first use. A recursive one is reported at the use ``place_of``."""
+        if checked := self.definitions.get(name):
+            return checked
+        if name in self.definition_stack:
+            raise fail(place_of, f"`{name}` is defined by itself", "a definition may only use others")
+        if name in self.definition_errors:
+            raise ExpressionError(*self.definition_errors[name])
+
+        self.definitions[name] = None  # keeps the definitions in the order of their first use
+        try:
+            with self._enter_definition(name):
+                checked = self._check_definition(self.sources[name])
+        except ExpressionError as error:
+            del self.definitions[name]
+            self.definition_errors[name] = error.problems
+            raise
+        self.definitions[name] = checked
+        return checked
+
+    @contextmanager
+    def _enter_definition(self, name: str) -> Iterator[None]:
+        # The result serves all uses, so an error around this one must not make the check lenient.
+        outer_recovery_depth = self.recovery_depth
+        self.recovery_depth = 0
+        self.depth += 1  # a definition takes as much of Python's stack as a level of an expression
+        self.definition_stack.append(name)
+        try:
+            yield
+        finally:
+            self.definition_stack.pop()
+            self.depth -= 1
+            self.recovery_depth = outer_recovery_depth
+
+    def _check_definition(self, source: Definition) -> CheckedDefinition:
+        scope = Scope()
+        parameters = []
+        for name, type_name in source.given:
+            type_, is_optional = self._resolve_type(type_name, source.given_at.get(name, source.place))
+            parameter = Term("variable", type_, is_optional, source.body, data=self.slot())
+            parameters.append(parameter)
+            scope = scope.with_variable(name, Variable(parameter))
+
+        lets, body = self._check_body(source, scope)
+        if replaced := find_replaced(source.name, self.sources):
+            # This is a replacement, and the rules that use it were written for the type of the original.
+            original = self.definition(replaced, source.body).body
+            body = self.convert_to(body, original.type)
+            if not original.optional:
+                body = self.require_present(body)
+        body = with_default_type(body)
+        self.limits.add_definition(source.name, body)
+
+        self.definition_count += 1
+        slots = tuple(parameter.data for parameter in parameters)
+        parameter_types = tuple(parameter.type for parameter in parameters)
+        return CheckedDefinition(source.name, self.definition_count, slots, parameter_types, body, lets)
+
+    def _check_body(self, source: Definition, scope: Scope) -> tuple[tuple[CheckedLet, ...], Term]:
+        """Check the `let` and the `is` of a definition, and report the errors of both."""
+        problems: list[Problem] = []
+        lets, scope = self.lets(source.lets, scope, problems)
+        try:
+            body = self.term(source.body, scope)
+        except ExpressionError as error:
+            raise ExpressionError(*problems, *error.problems) from error
+        if problems:
+            raise ExpressionError(*problems)
+
+        if lets:
+            check_depth(lets, body)
+        return lets, body
+
+    def _resolve_type(self, words: str, place: Place) -> tuple[Type, bool]:
+        """Return the type that words such as `optional list of text` name, and whether it is optional."""
+        name = words.removeprefix("optional ")
+        type_ = types.named(name, self.fact_schema.kinds)
+        if type_ is None:
+            element_name = name.rpartition(" of ")[2]
+            hint = type_hint(element_name, [*types.BASIC, *self.fact_schema.kinds])
+            raise ExpressionError(place.problem(f"`{name}` is not a type", hint, written=name))
+        return type_, words.startswith("optional ")
+
+    # Uses of definitions
+
+    def apply(self, name: str, arguments: tuple[Term, ...], tree: Tree) -> Term:
+        """Return the term of a definition applied to arguments; a constant is inlined."""
+        self.check_offered(name, self.sources[name], tree.place)
+        if self.sources[name].replaces:
+            name = self._resolve_own_name(name)
+        definition = self.definition(name, tree)
+        parameters = self.sources[name].given
+
+        # Rules test whether the original is absent, and must stay valid if a replacement always has a value.
+        may_be_absent = self.definition(find_original(name, self.sources), tree).body.optional
+        is_constant = not parameters and definition.body.operation == "constant"
+        if is_constant and may_be_absent == definition.body.optional:
+            return replace(definition.body, tree=tree)
+
+        if len(arguments) != len(parameters):
+            message = f"`{name}` takes {plural(len(parameters), 'value')}, not {len(arguments)}"
+            names = ", ".join(parameter for parameter, _ in parameters)
+            raise fail(tree, message, f"write `{name}({names})`" if names else f"write `{name}`")
+
+        checked = []
+        for argument, parameter_type, (_, type_name) in zip(arguments, definition.kinds, parameters, strict=True):
+            converted = self.convert_to(argument, parameter_type)
+            if not type_name.startswith("optional "):
+                converted = self.require_present(converted)
+            checked.append(converted)
+        return Term("apply", definition.body.type, may_be_absent, tree, parts=tuple(checked), data=name)
+
+    def _resolve_own_name(self, name: str) -> str:
+        """Return the definition that a name means here: within a replacement, its own name means what it replaces."""
+        if not self.definition_stack:
+            return name
+        current = self.definition_stack[-1]
+        if written_name(current) != name:
+            return name
+        return find_replaced(current, self.sources) or name
