@@ -18,7 +18,7 @@ from typing import Any, NamedTuple
 
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.terms import Term
-from podlaw.engine.codegen.expressions import PYTHON_COMPARISONS, Code
+from podlaw.engine.codegen.expressions import PYTHON_COMPARISONS, ExpressionCode
 from podlaw.engine.codegen.functions import FunctionWriter
 from podlaw.engine.codegen.rows import used_lets
 from podlaw.engine.compiler import lower_needed
@@ -136,7 +136,7 @@ def site_of(term: Term) -> Site:
     return Site(place.file, place.line, place.column, str(term.data), term.tree.written)
 
 
-class ObservedCode(Code):
+class ObservingCode(ExpressionCode):
     """Writes expressions whose comparisons record their outcome; no loop becomes an index lookup."""
 
     def _compare(self, term: Term) -> str:
@@ -161,7 +161,7 @@ class ObservedCode(Code):
 class ObservingWriter(FunctionWriter):
     """Writes the functions that observe the rules of passes."""
 
-    code_type = ObservedCode
+    code_type = ObservingCode
 
     def observer(self, name: str, rule: CheckedRule) -> str:
         """Write the function that records, for each row of a rule, which of its cases applies, and return its name."""

@@ -17,14 +17,14 @@ from podlaw.engine.checker.checked_rules import CheckedBinding
 from podlaw.engine.checker.scope import known_present
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.codegen.conditions import Test
-from podlaw.engine.codegen.expressions import Code
+from podlaw.engine.codegen.expressions import ExpressionCode
 from podlaw.engine.codegen.writer import CodeBlock
 
 
 class BlockWriter:
     """Writes into one block. Opening a `for` or an `if` returns another writer, for its body."""
 
-    def __init__(self, block: CodeBlock, code: Code, local_names: dict[str, str]) -> None:
+    def __init__(self, block: CodeBlock, code: ExpressionCode, local_names: dict[str, str]) -> None:
         self.block = block
         self.code = code
         """Generates expressions with the variables that this block knows."""
@@ -82,14 +82,14 @@ class BlockWriter:
         """Return a writer that knows the same variables, for a block that is not merged with any other."""
         return BlockWriter(CodeBlock(), self.code, self._local_names)
 
-    def _open(self, header: str, code: Code) -> "BlockWriter":
+    def _open(self, header: str, code: ExpressionCode) -> "BlockWriter":
         return BlockWriter(self.block.within(header), code, self._local_names)
 
     def _name_local(self, content: str) -> str:
         return self._local_names.setdefault(content, f"t{len(self._local_names)}")
 
 
-def _assume(code: Code, condition: Term, *, holds: bool) -> Code:
+def _assume(code: ExpressionCode, condition: Term, *, holds: bool) -> ExpressionCode:
     """Return a generator to which a condition is a constant, and which knows the values that it proves present."""
     present = code.present
     if not condition.optional:

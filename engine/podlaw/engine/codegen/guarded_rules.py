@@ -8,12 +8,12 @@ from dataclasses import replace
 
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.terms import Term
-from podlaw.engine.codegen.expressions import Code
+from podlaw.engine.codegen.expressions import ExpressionCode
 from podlaw.engine.codegen.writer import format_call, format_tuple
 from podlaw.engine.syntax.effects import Fill
 
 
-def format_guarded_rule(rule: CheckedRule, number: int, row_maker: str, code: Code) -> str:
+def format_guarded_rule(rule: CheckedRule, number: int, row_maker: str, code: ExpressionCode) -> str:
     """Return the code of the ``GuardedRule`` for a rule, given its number in the pass and its ordinary function."""
     variables = {binding.slot: f"t0[{index}]" for index, binding in enumerate(rule.shape.bindings)}
     code = replace(code, variables=variables)
@@ -41,7 +41,7 @@ def format_guarded_rule(rule: CheckedRule, number: int, row_maker: str, code: Co
     return f"GuardedRule({number}, {functions}, {is_detail})"
 
 
-def _format_case(rule: CheckedRule, index: int, code: Code) -> str:
+def _format_case(rule: CheckedRule, index: int, code: ExpressionCode) -> str:
     """Return the condition of a case. After a case ``a and b``, such as an exception, ``a`` means ``a and not b``.
 
     So a denial is ruled out for an excepted object, even if ``a`` cannot be read.
@@ -75,7 +75,7 @@ def _format_all(tests: list[str]) -> str:
     return f"(not {_format_any(failures)})"
 
 
-def _format_condition(term: Term | None, code: Code) -> str:
+def _format_condition(term: Term | None, code: ExpressionCode) -> str:
     if term is None:
         return "True"
     if term.operation == "not":
