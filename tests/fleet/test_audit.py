@@ -15,7 +15,7 @@ import pytest
 import yaml
 
 from bench.fleet import fleet
-from podlaw.cli.audits import inputs
+from podlaw.cli.audits import plain_files
 from podlaw.cli.commands import audit as command
 from podlaw.fleet import files, journal
 from podlaw.repositories import sources
@@ -602,7 +602,7 @@ def test_half_a_character(podlaw, tmp_path):
 def test_a_folder_with_too_many_files(podlaw, tmp_path, monkeypatch):
     """It is not cut off without a word."""
     monkeypatch.setattr(sources, "MAX_FILES", 2)
-    monkeypatch.setattr(inputs, "MAX_FILES", 2)
+    monkeypatch.setattr(plain_files, "MAX_FILES", 2)
     for number in range(4):
         (tmp_path / f"{number}.json").write_text("{}")
     ran = podlaw("audit", "-f", tmp_path)

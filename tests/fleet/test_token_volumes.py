@@ -4,7 +4,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from podlaw.fleet.objects import decoded
+from podlaw.fleet.decoding import decoded
 
 
 @pytest.mark.parametrize(("end", "expected"), [("b7x2q", "xxxxx"), ("admin", "admin"), ("b7x2q-own", "b7x2q-own")])

@@ -21,7 +21,11 @@ _UNSUPPLIED: Final = "rules find it empty, so their answers may be wrong"
 
 def warn_of_folders(options: argparse.Namespace) -> bool:
     """Write the warnings about the rules folders of a command; return whether a file may have lost rules."""
-    if getattr(options, "server", None) or "log_level" in options:  # a server warns in its own log
+    # Each kind of command is known by an option that only it has.
+    is_server = "log_level" in options  # `serve` and `webhook`
+    is_check = "renew_lock" in options  # `rules check`
+    reads_manifests = "filename" in options
+    if is_server or getattr(options, "server", None):  # a server warns in its own log
         return False
 
     unparsed: set[Problem] = set()
@@ -33,9 +37,9 @@ def warn_of_folders(options: argparse.Namespace) -> bool:
                 continue
             loaded = _load(folder)
             unparsed.update(unparsed_files(folder, loaded.files))
-            if loaded.files.extends and "filename" in options:  # the command answers about manifests
+            if loaded.files.extends and reads_manifests:
                 other_warnings += _input_warnings(loaded)
-            other_warnings += _change_warnings(loaded, is_check="renew_lock" in options)
+            other_warnings += _change_warnings(loaded, is_check=is_check)
 
     write_errors(f"warning: {warning}" for warning in (*sorted(unparsed), *dict.fromkeys(other_warnings)))
     return bool(unparsed)
@@ -63,6 +67,8 @@ def _input_warnings(loaded: "LoadedFolder") -> list[str]:
 def _change_warnings(loaded: "LoadedFolder", *, is_check: bool) -> list[str]:
     """Return warnings if a folder has other rules for what Kubernetes does, or a change does not work as it seems.
 
+    A *simulation* is a folder that changes what Kubernetes does, such as how a LimitRange fills in defaults. A *partial
+    edit* reaches only some of the rules that it concerns, and a *disabling replacement* switches rules off.
     ``rules check`` prints the partial edits itself, with their source lines.
     """
     try:

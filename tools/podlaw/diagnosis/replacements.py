@@ -8,7 +8,7 @@ from podlaw.cluster.resources import PODS
 from podlaw.diagnosis.diagnoses import Diagnosis
 from podlaw.diagnosis.inventory import Inventory
 from podlaw.diagnosis.updates import namespaces_limited_anew
-from podlaw.fleet.replacements import Replacement, preview_replacements
+from podlaw.fleet.replacements import Replacement, add_quota_usage, preview_replacements
 from podlaw.manifests.contents import Documents
 from podlaw.v1 import policy_pb2 as pb
 
@@ -22,7 +22,9 @@ def replacements_in(unit: Documents, inventory: Inventory, wanted: pb.EvaluateRe
         for namespace in sorted(namespaces_limited_anew(unit, inventory))
         for pod in inventory.listing(PODS, namespace).where(("metadata", "namespace"), namespace)
     )
-    return preview_replacements(unit, pods, inventory.cluster.name, wanted, ask)
+    replacements = preview_replacements(unit, pods, inventory.cluster.name, wanted, ask)
+    add_quota_usage(replacements, unit.state)
+    return replacements
 
 
 def rejected_among(replacements: Sequence[Replacement], answers: Sequence[Answer]) -> Iterator[Diagnosis]:

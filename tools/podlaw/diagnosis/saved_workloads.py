@@ -1,6 +1,14 @@
 """Finds out from saved objects what has become of a workload since one of its Pods died.
 
 `why` follows owner references for that. Saved objects often lack the ReplicaSets and Jobs, so this goes by names.
+
+An audit leaves out a failure that is over:
+
+- A container's kill is over if the container runs again, and the kill was more than a day ago.
+- An eviction, or a rejection by the kubelet, is over if the workload has a ready Pod or is scaled to zero, and the
+  failure was more than a day ago. An eviction is also over once the fix has been rolled out.
+- The eviction or kill of a Job's Pod is over if the Job has succeeded since, or a later run of its CronJob has.
+- An event about a Pod that could not be created is over if the workload has all its Pods, or has created one since.
 """
 
 from collections import defaultdict

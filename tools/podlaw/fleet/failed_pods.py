@@ -2,59 +2,62 @@
 
 That depends on the other Pods of a workload, on its template and on events. These can be anywhere in the files, so they
 are read once more, and sorted by namespace.
-
-An audit leaves out a failure that is over:
-
-- A container's kill is over if the container runs again, and the kill was more than a day ago.
-- An eviction, or a rejection by the kubelet, is over if the workload has a ready Pod or is scaled to zero, and the
-  failure was more than a day ago. An eviction is also over once the fix has been rolled out.
-- The eviction or kill of a Job's Pod is over if the Job has succeeded since, or a later run of its CronJob has.
-- An event about a Pod that could not be created is over if the workload has all its Pods, or has created one since.
 """
 
 from collections.abc import Collection, Iterable, Iterator
 from itertools import accumulate
 from pathlib import Path
-from typing import Any, Final
+from typing import Final
 
 import re2
 
-from podlaw.fleet.counting import Fact
+from podlaw.fleet.decoding import objects_in
 from podlaw.fleet.files import Part, records
-from podlaw.fleet.namespace_files import ObjectWriter, file_of, load_objects, looks_like_owned_pod, namespace_of
-from podlaw.fleet.objects import objects_in
+from podlaw.fleet.namespace_files import (
+    Objects,
+    ObjectWriter,
+    file_of,
+    load_objects,
+    looks_like_owned_pod,
+    namespace_of,
+)
 from podlaw.fleet.question import Place
+from podlaw.fleet.rows import TroubledWorkload
 from podlaw.manifests.names import workload_name
 from podlaw.manifests.subjects import POD
 
 _PREFIX: Final = re2.compile(rb"generateName[\"']?\s*:\s*[\"']?([\w.-]+)")
 
 
-def objects_around(
-    troubled: Collection[Fact], parts: Iterable[Part], folder: Path
-) -> Iterator[tuple[Place, list[tuple[dict[str, Any], str]]]]:
+def read_troubled_namespaces(
+    troubled: Collection[TroubledWorkload], parts: Iterable[Part], folder: Path
+) -> Iterator[tuple[Place, Objects]]:
     """Yield the namespace of each ``troubled`` workload with its Pods, and with the objects of other kinds.
 
-    ``folder`` has the files that :func:`~podlaw.fleet.namespaces.sort_objects` has written, which get these Pods.
+    The Pods are added to the files that :func:`~podlaw.fleet.namespace_sorting.sort_objects` wrote to ``folder``.
     """
-    workloads = {fact[:3] for fact in troubled}
-    names = {name.encode(errors="replace") for fact in troubled for name in fact[2:]}
+    workloads = {(workload.cluster, workload.namespace, workload.name) for workload in troubled}
+    names = {workload.name for workload in troubled} | {workload.generate_name for workload in troubled}
+    encoded_names = {name.encode(errors="replace") for name in names}
     writer = ObjectWriter()
     for part in parts:
         for record in records(part):
-            if _is_other_pod(record.data, names):
+            if _is_other_pod(record.data, encoded_names):
                 continue
             for value, kind in objects_in(record, part):
                 if kind == POD and (part.cluster, namespace_of(value), workload_name(value, POD).name) in workloads:
                     writer.append(file_of((part.cluster, namespace_of(value)), folder), value, kind)
     writer.flush()
 
-    for place in sorted({(cluster, namespace) for cluster, namespace, _ in workloads}):
-        yield place, load_objects(file_of(place, folder))
+    for key in sorted({(cluster, namespace) for cluster, namespace, _ in workloads}):
+        yield key, load_objects(file_of(key, folder))
 
 
 def _is_other_pod(text: bytes, names: Collection[bytes]) -> bool:
-    """Whether a text is a Pod of none of the named workloads. Decoding it would take far longer."""
+    """Whether a text is a Pod of none of the named workloads. Decoding it would take far longer.
+
+    A Pod with ``generateName: web-7d9-`` can belong to ``web``, ``web-7d9`` or ``web-7d9-``.
+    """
     prefix = _PREFIX.search(text) if looks_like_owned_pod(text) else None
     if prefix is None:
         return False

@@ -1,4 +1,4 @@
-"""Turns the interim facts of a tally into remarks. They depend on all parts, so they wait for the sum.
+"""Turns the interim rows of a tally into remarks. They depend on all parts, so they wait for the sum.
 
 What to say is decided in ``answers``, for `evaluate` as well.
 """
@@ -6,29 +6,29 @@ What to say is decided in ``answers``, for `evaluate` as well.
 from collections import Counter
 from collections.abc import Container, Iterable, Iterator
 from pathlib import Path
-from typing import Final
+from typing import Final, NamedTuple
 
 from podlaw.answers.ignoring import is_ignored
 from podlaw.answers.run_remarks import Coverage, advise_on_limit_ranges, describe_uncovered
 from podlaw.answers.saved_failures import RejectionEvents
 from podlaw.conformance.log_lines import describe_missing
 from podlaw.engine import Policy
-from podlaw.fleet.counting import (
-    GAP,
-    IN_NAMESPACE,
-    MISSING_CALL,
-    REJECTION_EVENT,
-    RUNNING,
-    SAVED,
-    Fact,
-    ReportedText,
-    Tally,
-)
-from podlaw.fleet.failed_pods import objects_around
+from podlaw.fleet.failed_pods import read_troubled_namespaces
 from podlaw.fleet.files import Part
 from podlaw.fleet.namespace_files import Objects, file_of, load_objects, read_objects
 from podlaw.fleet.objects import title_in_audit
 from podlaw.fleet.question import Question
+from podlaw.fleet.rows import (
+    RUNNING,
+    CheckedNamespace,
+    FindingRow,
+    ReportedText,
+    Row,
+    RowKind,
+    Tally,
+    TroubledWorkload,
+    in_cluster,
+)
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.kinds import kinds_of
 from podlaw.manifests.names import counted, workload_name
@@ -38,53 +38,65 @@ from podlaw.server.decision_gaps import Gap, count_missing
 _WITHOUT_DEFAULTS: Final = "Stored Pods count without the defaults that they once got."
 
 
-def take_facts(tally: Tally, kind: str) -> Counter[Fact]:
-    """Remove the facts of a kind from a tally, and return their fields."""
-    return Counter({fact[1:]: tally.pop(fact) for fact in list(tally) if fact[0] == kind})
+class _Failure(NamedTuple):
+    """What a status or an event reports about a workload."""
+
+    workload: str
+    text: str
+
+
+def take_rows(tally: Tally, kind: str) -> Counter[Row]:
+    """Remove the rows of a kind from a tally, and return their fields."""
+    return Counter({row[1:]: tally.pop(row) for row in list(tally) if row[0] == kind})
 
 
 def add_remarks(
     tally: Tally, question: Question, parts: Iterable[Part], folder: Path, live_clusters: Container[str]
 ) -> None:
-    """Replace the interim facts about statuses, namespaces and gaps by warnings and notes.
+    """Replace the interim rows about statuses, namespaces and gaps by warnings and notes.
 
-    ``folder`` has the files that :func:`~podlaw.fleet.namespaces.sort_objects` has written.
+    ``folder`` has the files that :func:`~podlaw.fleet.namespace_sorting.sort_objects` has written.
     """
-    failures = list(take_facts(tally, SAVED))
-    failures += _quote_events(take_facts(tally, REJECTION_EVENT), question, parts, folder)
+    failures = list(map(_Failure._make, take_rows(tally, RowKind.SAVED)))
+    failures += _quote_events(take_rows(tally, RowKind.REJECTION_EVENT), question, parts, folder)
 
-    rejected = {fact[2] for fact in tally if fact[0] == "refused"}
+    rejected = {FindingRow(*row).workload for row in tally if row[0] == RowKind.REJECTED}
     for workload, text in failures:
         if workload not in rejected:  # its rejection says more
-            tally["warning", workload, ReportedText(text)] = 1
+            tally[RowKind.WARNING, workload, ReportedText(text)] = 1
 
     # A live cluster has told which constraints it has.
-    in_files = [fact for fact in take_facts(tally, IN_NAMESPACE) if fact[0] not in live_clusters]
-    tally.update(("note", text) for text in _describe_coverage(in_files, question) if text)
+    checked = map(CheckedNamespace._make, take_rows(tally, RowKind.IN_NAMESPACE))
+    in_files = [namespace for namespace in checked if namespace.cluster not in live_clusters]
+    tally.update((RowKind.NOTE, text) for text in _describe_coverage(in_files, question) if text)
 
-    gaps = [Gap(int(count), int(total), server_id) for count, total, server_id in take_facts(tally, GAP).elements()]
+    gaps = [
+        Gap(int(count), int(total), server_id) for count, total, server_id in take_rows(tally, RowKind.GAP).elements()
+    ]
     if missing_calls := count_missing(gaps):
-        tally[(MISSING_CALL,)] = missing_calls
-        tally["note", describe_missing(missing_calls)] = 1
+        tally[(RowKind.MISSING_CALL,)] = missing_calls
+        tally[RowKind.NOTE, describe_missing(missing_calls)] = 1
 
 
-def _quote_events(places: Iterable[Fact], question: Question, parts: Iterable[Part], folder: Path) -> Iterator[Fact]:
+def _quote_events(
+    namespaces: Iterable[Row], question: Question, parts: Iterable[Part], folder: Path
+) -> Iterator[_Failure]:
     """Yield each workload of some namespaces whose rejected Pod only an event shows, with the warning."""
     suspects = set()
-    for cluster, namespace in places:
+    for cluster, namespace in namespaces:
         for pod, _ in _find_rejected_pods(load_objects(file_of((cluster, namespace), folder)), namespace, question):
             prefix = text_at(pod.value, "metadata", "generateName")
-            suspects.add((cluster, namespace, workload_name(pod.value, POD).name, prefix))
+            suspects.add(TroubledWorkload(cluster, namespace, workload_name(pod.value, POD).name, prefix))
     if not suspects:
         return
 
     # Only the running Pods show whether an event is out of date, and those files lack them.
-    for (cluster, namespace), objects in objects_around(suspects, parts, folder):
-        for _, (title, text) in _find_rejected_pods(objects, namespace, question):
-            yield title + (f" in {cluster}" if cluster else ""), text
+    for (cluster, namespace), objects in read_troubled_namespaces(suspects, parts, folder):
+        for _, failure in _find_rejected_pods(objects, namespace, question):
+            yield _Failure(in_cluster(failure.workload, cluster), failure.text)
 
 
-def _find_rejected_pods(objects: Objects, namespace: str, question: Question) -> Iterator[tuple[Subject, Fact]]:
+def _find_rejected_pods(objects: Objects, namespace: str, question: Question) -> Iterator[tuple[Subject, _Failure]]:
     """Yield the Pod of each workload that has such an event, with the title of the workload and the warning."""
     documents = read_objects(objects, namespace, kinds_of(Policy.load(question.sides[-1].rules)))
     events = RejectionEvents(documents.state.objects)
@@ -93,11 +105,11 @@ def _find_rejected_pods(objects: Objects, namespace: str, question: Question) ->
             continue
         warning = events.find_failure(subject.owner)
         if warning is not None and not is_ignored(warning.name, question.ignored):
-            yield subject, (title_in_audit(subject.owner.value, subject.owner.kind), warning.summary)
+            yield subject, _Failure(title_in_audit(subject.owner.value, subject.owner.kind), warning.summary)
 
 
-def _describe_coverage(namespaces: list[Fact], question: Question) -> Iterator[str]:
-    """Yield what the files lack for some namespaces, each a cluster, a name and the source of its Pods."""
+def _describe_coverage(namespaces: list[CheckedNamespace], question: Question) -> Iterator[str]:
+    """Yield what the files lack for some namespaces."""
     states = question.states()
     coverages = {}
     for cluster, name, _ in namespaces:
@@ -113,6 +125,6 @@ def _describe_coverage(namespaces: list[Fact], question: Question) -> Iterator[s
         clause = describe_uncovered(f"{uncovered:,} of {counted(len(coverages), 'namespace')}")
         yield f"{clause[0].upper()}{clause[1:]}."
 
-    has_stored_pods = any(source == RUNNING for *_, source in namespaces)
+    has_stored_pods = any(namespace.source == RUNNING for namespace in namespaces)
     if has_stored_pods and not any(coverage.has_limit_range for coverage in coverages.values()):
         yield _WITHOUT_DEFAULTS

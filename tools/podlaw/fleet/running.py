@@ -6,9 +6,10 @@ from typing import NamedTuple
 
 from podlaw.engine.cache import no_garbage
 from podlaw.fleet.answers import Answers
-from podlaw.fleet.counting import Tally, count
+from podlaw.fleet.counting import count
 from podlaw.fleet.files import Part
 from podlaw.fleet.question import Question
+from podlaw.fleet.rows import Tally
 from podlaw.processes import ProcessPool
 
 

@@ -1,37 +1,13 @@
-"""Sums up a tally: what is refused or changes, by cause, by namespace and by workload.
-
-A tally counts *facts*, which are tuples such as ``("answered", "Pod")``: a kind, then the fields in :data:`FIELDS`.
-The *source* of a fact says whether its Pods are running, or only planned in the template of a workload.
-"""
+"""Sums up a tally: what is refused or changes, by cause, by namespace and by workload."""
 
 import hashlib
 import json
 from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
-from typing import Any, Final
+from typing import Any
 
-from podlaw.fleet.counting import MISSING_CALL, RUNNING, Fact, Tally
-
-FIELDS: Final = {
-    "answered": ("kind",),
-    **dict.fromkeys(
-        ("refused", "also refused", "admitted", "changed", "warned", "house warning", "also house warning"),
-        ("source", "workload", "rule", "reason", "namespace"),
-    ),
-    "refused before": ("workload",),
-    "class": ("before", "after"),
-    "reserved": ("source", "namespace", "resource", "side"),
-    "failed": ("place", "object", "reason"),
-    "unchecked": ("workload", "reason"),
-    "warning": ("place", "reason"),
-    "note": ("text",),
-    MISSING_CALL: (),
-    "left": ("reason",),
-    **dict.fromkeys(("over", "near"), ("node", "pod", "part", "used", "limit")),
-    "first": ("node", "pod", "signals"),
-}
-"""The names of the fields of each kind of fact."""
+from podlaw.fleet.rows import FIELDS, RUNNING, Row, RowKind, Tally
 
 
 @dataclass(frozen=True, slots=True)
@@ -48,20 +24,20 @@ class Finding:
     """Whether another finding counts the same Pods."""
 
 
-def facts(tally: Tally, kind: str) -> list[Fact]:
-    """Return the fields of all facts of a kind, sorted."""
-    return sorted(fact[1:] for fact in tally if fact[0] == kind)
+def fields_of(tally: Tally, kind: str) -> list[Row]:
+    """Return the fields of all rows of a kind, sorted."""
+    return sorted(row[1:] for row in tally if row[0] == kind)
 
 
 def number(tally: Tally, kind: str) -> int:
-    """Return how often facts of a kind were found."""
-    return sum(count for fact, count in tally.items() if fact[0] == kind)
+    """Return how often rows of a kind were found."""
+    return sum(count for row, count in tally.items() if row[0] == kind)
 
 
 def is_complete(tally: Tally) -> bool:
     """Whether there are objects, and all were checked."""
-    kinds = {fact[0] for fact in tally}
-    return "answered" in kinds and not kinds & {"failed", "unchecked", MISSING_CALL}
+    kinds = {row[0] for row in tally}
+    return RowKind.ANSWERED in kinds and not kinds & {RowKind.ERROR, RowKind.NOT_CHECKED, RowKind.MISSING_CALL}
 
 
 def findings(tally: Tally, kind: str) -> list[Finding]:
@@ -70,10 +46,10 @@ def findings(tally: Tally, kind: str) -> list[Finding]:
     A workload has as many Pods as run, or as it wants if those are more.
     """
     by_workload: dict[str, dict[str, list[Finding]]] = {}
-    for (fact_kind, *fields), count in tally.items():
-        if fact_kind in (kind, f"also {kind}"):
+    for (row_kind, *fields), count in tally.items():
+        if row_kind in (kind, f"also {kind}"):
             source, workload, rule, reason, *namespace = fields
-            finding = Finding(workload, rule, reason, count, "".join(namespace), is_further=fact_kind != kind)
+            finding = Finding(workload, rule, reason, count, "".join(namespace), is_further=row_kind != kind)
             by_workload.setdefault(workload, {}).setdefault(source, []).append(finding)
 
     counted: list[Finding] = []
@@ -104,7 +80,7 @@ def reserved(tally: Tally, side: int) -> dict[str, Counter[str]]:
     """
     totals: dict[str, dict[str, Counter[str]]] = {}
     for (kind, *fields), count in tally.items():
-        if kind == "reserved" and fields[-1] == str(side):
+        if kind == RowKind.REQUESTS and fields[-1] == str(side):
             source, namespace, resource, _ = fields
             totals.setdefault(namespace, {}).setdefault(source, Counter())[resource] += count
     return {name: sources.get(RUNNING) or next(iter(sources.values())) for name, sources in totals.items()}
@@ -116,6 +92,6 @@ def digest(tally: Tally) -> str:
 
 
 def lines(tally: Tally) -> Iterator[dict[str, Any]]:
-    """Yield all facts as JSON values, sorted."""
+    """Yield all rows as JSON values, sorted."""
     for (kind, *fields), count in sorted(tally.items()):
         yield {"fact": kind, **dict(zip(FIELDS[kind], fields, strict=True)), "count": count}

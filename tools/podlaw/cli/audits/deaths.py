@@ -13,11 +13,11 @@ from podlaw.diagnosis.inventory import created_at
 from podlaw.diagnosis.saved import with_deaths
 from podlaw.diagnosis.saved_workloads import SavedWorkloads
 from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
-from podlaw.fleet.counting import Fact, ReportedText
-from podlaw.fleet.failed_pods import objects_around
+from podlaw.fleet.failed_pods import read_troubled_namespaces
 from podlaw.fleet.files import Part
 from podlaw.fleet.namespace_files import read_objects
 from podlaw.fleet.question import Question
+from podlaw.fleet.rows import RemarkRow, ReportedText, Row, RowKind, TroubledWorkload, in_cluster
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.kinds import kinds_of
 from podlaw.manifests.stored_pods import reports_trouble
@@ -28,35 +28,38 @@ _MAX_PODS: Final = 20
 """How many of the newest troubled Pods of a workload are examined. A node under pressure can leave thousands."""
 
 
-def death_facts(question: Question, troubled: Collection[Fact], parts: Sequence[Part], folder: Path) -> Iterator[Fact]:
-    """Yield a warning for each of the ``troubled`` workloads of a tally whose Pods have died."""
+def death_rows(
+    question: Question, troubled: Collection[TroubledWorkload], parts: Sequence[Part], folder: Path
+) -> Iterator[Row]:
+    """Yield a warning for each of the ``troubled`` workloads whose Pods have died.
+
+    The Pods are read again from ``parts``, the pieces of the input files. ``folder`` is the temporary folder.
+    """
     if is_ignored(DIED, question.ignored):
         return
     (side,) = question.sides
     policy = Policy.load(side.rules)
     ask = LocalClient(policy, errors=(EvaluationFault, RequestError, UnsupportedRequest)).ask
 
-    for (cluster, namespace), objects in objects_around(troubled, parts, folder):
+    for (cluster, namespace), objects in read_troubled_namespaces(troubled, parts, folder):
         documents = read_objects(objects, namespace, kinds_of(policy))
         workloads = SavedWorkloads(documents.state.objects)
         documents.subjects = list(_find_troubled_pods(documents, workloads))
-        wanted = pb.EvaluateRequest(
+        template = pb.EvaluateRequest(
             kubernetes=side.kubernetes or question.versions.get(cluster, ""), time=question.time
         )
-        answers = list(single_answers(documents, wanted, ask))
+        answers = list(single_answers(documents, template, ask))
 
         causes: dict[str, str] = {}
         for answer in with_deaths(answers, documents, ask, skips_history=True):
             workload = workloads.workload_of(answer.subject.value)
             for warning in (finding for finding in answer.findings if finding.name == DIED):
-                causes.setdefault(
-                    f"{workload.kind} {namespace}/{workload.name}", warning.explanation.more["beforeStep"]
-                )
+                cause = warning.explanation.more["beforeStep"]  # the warning without its advice
+                causes.setdefault(f"{workload.kind} {namespace}/{workload.name}", cause)
 
-        in_cluster = f" in {cluster}" if cluster else ""
         for title, cause in causes.items():
             text = f"{cause.rstrip('. ')}. `kubectl podlaw why` says what to change"
-            yield "warning", title + in_cluster, ReportedText(text)
+            yield RemarkRow(RowKind.WARNING, in_cluster(title, cluster), ReportedText(text))
 
 
 def _find_troubled_pods(documents: Documents, workloads: SavedWorkloads) -> Iterator[Subject]:

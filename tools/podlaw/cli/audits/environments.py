@@ -1,4 +1,8 @@
-"""Finds the workloads of an audit that one environment alone rejects, with the code that `evaluate` uses."""
+"""Finds the workloads of an audit that one environment alone rejects, with the code that `evaluate` uses.
+
+A workload that belongs to no environment gets the constraints of all, such as ``limits/dev`` and ``limits/prod``. It
+may then pass only because a default of dev supplies the request that the quota of prod requires.
+"""
 
 from collections.abc import Iterable, Iterator
 from dataclasses import replace
@@ -9,13 +13,13 @@ from podlaw.answers.single_environments import REJECTED_IN_ENVIRONMENT, with_env
 from podlaw.answers.single_objects import single_answers
 from podlaw.answers.tool_comparison import ToolComparison
 from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
-from podlaw.fleet.counting import Fact
 from podlaw.fleet.question import Question
+from podlaw.fleet.rows import RemarkRow, Row, RowKind, in_cluster
 from podlaw.manifests.contents import Documents
 from podlaw.v1 import policy_pb2 as pb
 
 
-def environment_facts(question: Question, units: Iterable[Documents]) -> Iterator[Fact]:
+def environment_rows(question: Question, units: Iterable[Documents]) -> Iterator[Row]:
     """Yield the warnings about the units of a repository. Their exported files no longer tell the environments."""
     (side,) = question.sides
     ask = LocalClient(Policy.load(side.rules), errors=(EvaluationFault, RequestError, UnsupportedRequest)).ask
@@ -23,11 +27,18 @@ def environment_facts(question: Question, units: Iterable[Documents]) -> Iterato
     def evaluate(unit: Documents, kubernetes: str) -> Iterator[Answer]:
         return single_answers(unit, pb.EvaluateRequest(kubernetes=kubernetes, time=question.time), ask)
 
-    for unit in (ToolComparison(unit).applied for unit in units):
-        subjects = [item for item in unit.subjects if (item.namespace, item.place) in unit.possible_environments]
+    for unit in units:
+        applied = ToolComparison(unit).applied  # as `kubectl apply` sends it
         cluster = unit.name if unit.name in question.versions else ""  # plain files alone form no units
-        answers = evaluate(replace(unit, subjects=subjects), side.kubernetes or question.versions.get(cluster, ""))
-        for answer in with_environment_warnings(answers, unit, evaluate):
+        version = side.kubernetes or question.versions.get(cluster, "")
+        answers = evaluate(_select_unassigned(applied), version)
+        for answer in with_environment_warnings(answers, applied, evaluate):
             for finding in answer.findings:
                 if finding.name == REJECTED_IN_ENVIRONMENT:
-                    yield "warning", answer.subject.title + (f" in {cluster}" if cluster else ""), finding.summary
+                    yield RemarkRow(RowKind.WARNING, in_cluster(answer.subject.title, cluster), finding.summary)
+
+
+def _select_unassigned(unit: Documents) -> Documents:
+    """Return a unit with only the objects that could be deployed to several environments."""
+    subjects = [item for item in unit.subjects if (item.namespace, item.place) in unit.possible_environments]
+    return replace(unit, subjects=subjects)

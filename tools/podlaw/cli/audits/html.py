@@ -6,40 +6,41 @@ from typing import Final
 from podlaw.cli.audits.text import Units, classes, groups, requests
 from podlaw.cli.audits.text import notes as notes_of
 from podlaw.cli.output.text import printable
-from podlaw.fleet.counting import Tally
-from podlaw.fleet.summary import FIELDS, facts, number
+from podlaw.fleet.rows import FIELDS, RowKind, Tally
+from podlaw.fleet.summary import fields_of, number
 from podlaw.page.tables import Table, page
 
 _MAX_ROWS: Final = 1000
 """How many rows a table has at most."""
 
 _TITLES: Final = {
-    "over": "Pods over a limit on disk space",
-    "near": "Pods near a limit on disk space",
-    "first": "Pods that are evicted first if their node runs short",
-    "failed": "objects without an answer",
-    "unchecked": "objects that are not checked",
-    "warning": "warnings about manifests",
+    RowKind.OVER_LIMIT: "Pods over a limit on disk space",
+    RowKind.NEAR_LIMIT: "Pods near a limit on disk space",
+    RowKind.EVICTED_FIRST: "Pods that are evicted first if their node runs short",
+    RowKind.ERROR: "objects without an answer",
+    RowKind.NOT_CHECKED: "objects that are not checked",
+    RowKind.WARNING: "warnings about manifests",
 }
 
 
 def html(tally: Tally, units: Units, sides: int, notes: Sequence[str] = ()) -> str:
-    """Return the page about a tally, the counted facts of an audit. ``sides`` is 2 for a comparison, else 1."""
+    """Return the page about a tally, the counted rows of an audit. ``sides`` is 2 for a comparison, else 1."""
     totals = [*requests(tally, units, sides), *classes(tally), *notes_of(tally), *notes]
     return page("podlaw audit", map(printable, totals), _tables(tally, sides))
 
 
 def _tables(tally: Tally, sides: int) -> Iterator[Table]:
-    """Yield a table for each group of findings, then one for each other kind of fact that occurs."""
+    """Yield a table for each group of findings, then one for each other kind of row that occurs."""
     for kind, title, findings in groups(tally, sides):
         if findings:
             rows = [(f"{finding.count:,}", finding.workload, finding.reason, finding.rule) for finding in findings]
-            yield _table(title, ("count", "workload", "reason", "rule"), rows, is_bad=kind == "refused")
+            yield _table(title, ("count", "workload", "reason", "rule"), rows, is_bad=kind == RowKind.REJECTED)
 
     for kind, noun in _TITLES.items():
-        fact_rows = [(f"{tally[kind, *fact]:,}", *fact) for fact in facts(tally, kind)]
-        if fact_rows:
-            yield _table(f"{number(tally, kind):,} {noun}", ("count", *FIELDS[kind]), fact_rows, is_bad=kind == "over")
+        cells = [(f"{tally[kind, *row]:,}", *row) for row in fields_of(tally, kind)]
+        if cells:
+            title = f"{number(tally, kind):,} {noun}"
+            yield _table(title, ("count", *FIELDS[kind]), cells, is_bad=kind == RowKind.OVER_LIMIT)
 
 
 def _table(title: str, headings: Sequence[str], rows: Sequence[Sequence[str]], *, is_bad: bool) -> Table:

@@ -6,26 +6,29 @@ from dataclasses import replace
 from typing import Any
 
 from podlaw.diagnosis.namespace_sidecars import describe_sidecar
-from podlaw.fleet.counting import Fact, Tally
-from podlaw.fleet.namespaces import SortedObjects, namespace_tally
+from podlaw.fleet.namespace_sorting import SortedObjects
+from podlaw.fleet.namespaces import namespace_tally
 from podlaw.fleet.question import Place, Question
+from podlaw.fleet.rows import Row, RowKind, Tally
 from podlaw.messages.injected_sidecars import INJECTED
 
 
 def sidecar_notes(
     question: Question, namespaces: Mapping[Place, Any], objects: SortedObjects, known: Tally, processes: int
-) -> list[Fact]:
+) -> list[Row]:
     """Check some namespaces again with their Namespace objects, and return the new warnings about sidecars as notes."""
     around = dict(question.around)
-    for place, namespace in namespaces.items():
-        around[place] = {**around.get(place, {}), "namespace": namespace}
-    files = {place: file for place, file in objects.files.items() if place in namespaces}
+    for key, namespace in namespaces.items():
+        around[key] = {**around.get(key, {}), "namespace": namespace}
+    files = {key: file for key, file in objects.files.items() if key in namespaces}
     tally = namespace_tally(replace(question, around=around), objects._replace(files=files), processes)
 
     names_by_warning = defaultdict(set)
     for kind, *fields in tally.keys() - known.keys():
-        if kind == "warned":
+        if kind == RowKind.NAMESPACE_WARNING:
             _source, _workload, rule, warning, name = fields
             if rule == INJECTED:
                 names_by_warning[warning].add(name)
-    return [("note", f"{describe_sidecar(sorted(names), text)}.") for text, names in sorted(names_by_warning.items())]
+    return [
+        (RowKind.NOTE, f"{describe_sidecar(sorted(names), text)}.") for text, names in sorted(names_by_warning.items())
+    ]

@@ -1,6 +1,6 @@
 """What ``podlaw audit`` prints: a summary that fits a screen.
 
-``FIELDS`` in :mod:`podlaw.fleet.summary` lists what a tally counts. ``sides`` is 2 if the audit compares an old and a
+:mod:`podlaw.fleet.rows` lists what a tally counts. ``sides`` is 2 if the audit compares an old and a
 new setup, else 1.
 """
 
@@ -10,8 +10,8 @@ from typing import Final, NamedTuple
 
 from podlaw.cli.nodes.text import size
 from podlaw.cli.output.style import Style
-from podlaw.fleet.counting import Fact, LimitTitle, ObjectTitle, ReportedText, Tally
-from podlaw.fleet.summary import FIELDS, Finding, facts, findings, is_complete, number, pod_count, reserved
+from podlaw.fleet.rows import FindingRow, LimitTitle, ObjectTitle, ReportedText, Row, RowKind, Tally
+from podlaw.fleet.summary import Finding, fields_of, findings, is_complete, number, pod_count, reserved
 from podlaw.manifests.names import counted
 from podlaw.manifests.skipped import describe_skipped
 
@@ -26,28 +26,18 @@ _CROSS: Final = "refused"
 _EXCLAMATION_MARK: Final = "warning"
 _QUESTION_MARK: Final = "error"
 
-# Kinds of facts in a tally.
-_REJECTED: Final = "refused"
-_NEWLY_ADMITTED: Final = "admitted"
-_CHANGED: Final = "changed"
-_HOUSE_WARNING: Final = "house warning"
-_NAMESPACE_WARNING: Final = "warned"
-_OBJECT_WARNING: Final = "warning"
-_SKIPPED: Final = "left"
-_QOS_CHANGE: Final = "class"
-
 _SIGNS_OF_GROUPS: Final = {
-    _REJECTED: _CROSS,
-    _NEWLY_ADMITTED: _TICK,
-    _CHANGED: _EXCLAMATION_MARK,
-    _HOUSE_WARNING: _EXCLAMATION_MARK,
-    _NAMESPACE_WARNING: _EXCLAMATION_MARK,
+    RowKind.REJECTED: _CROSS,
+    RowKind.NEWLY_ADMITTED: _TICK,
+    RowKind.CHANGED: _EXCLAMATION_MARK,
+    RowKind.HOUSE_WARNING: _EXCLAMATION_MARK,
+    RowKind.NAMESPACE_WARNING: _EXCLAMATION_MARK,
 }
-_TITLES_FOR_ONE_SIDE: Final = {_REJECTED: "would be rejected if {they_were} created again"}
+_TITLES_FOR_ONE_SIDE: Final = {RowKind.REJECTED: "would be rejected if {they_were} created again"}
 _TITLES_FOR_TWO_SIDES: Final = {
-    _REJECTED: "that {are} admitted now would be rejected",
-    _NEWLY_ADMITTED: "that {are} rejected now would be admitted",
-    _CHANGED: "would be different",
+    RowKind.REJECTED: "that {are} admitted now would be rejected",
+    RowKind.NEWLY_ADMITTED: "that {are} rejected now would be admitted",
+    RowKind.CHANGED: "would be different",
 }
 
 
@@ -58,11 +48,11 @@ class _RemarkHeading(NamedTuple):
 
 
 _REMARK_HEADINGS: Final = {
-    "failed": _RemarkHeading(_QUESTION_MARK, "object", " without an answer"),
-    "unchecked": _RemarkHeading(_QUESTION_MARK, "object", " not checked"),
-    _OBJECT_WARNING: _RemarkHeading(_EXCLAMATION_MARK, "warning"),
+    RowKind.ERROR: _RemarkHeading(_QUESTION_MARK, "object", " without an answer"),
+    RowKind.NOT_CHECKED: _RemarkHeading(_QUESTION_MARK, "object", " not checked"),
+    RowKind.WARNING: _RemarkHeading(_EXCLAMATION_MARK, "warning"),
 }
-"""The kinds of facts that get only a count and examples."""
+"""The kinds of rows that get only a count and examples."""
 
 Units = Mapping[str, str]
 """The unit of each resource, such as ``bytes``."""
@@ -74,8 +64,8 @@ def summary(tally: Tally, style: Style, units: Units, sides: int) -> Iterator[st
         if group:
             is_undeserved_tick = _SIGNS_OF_GROUPS[kind] == _TICK and not is_complete(tally)
             yield style.heading(_QUESTION_MARK if is_undeserved_tick else _SIGNS_OF_GROUPS[kind], title)
-            yield from _group_lines(group, style, _MAX_REJECTIONS if kind == _REJECTED else _MAX_LISTED)
-        elif kind == _REJECTED and not number(tally, _NAMESPACE_WARNING):
+            yield from _group_lines(group, style, _MAX_REJECTIONS if kind == RowKind.REJECTED else _MAX_LISTED)
+        elif kind == RowKind.REJECTED and not number(tally, RowKind.NAMESPACE_WARNING):
             yield _no_rejection_heading(tally, title, style)
 
     for text in (*requests(tally, units, sides), *classes(tally)):
@@ -83,7 +73,9 @@ def summary(tally: Tally, style: Style, units: Units, sides: int) -> Iterator[st
     yield from _node_lines(tally, style)
     yield from _remark_lines(tally, style)
 
-    skipped = [describe_skipped(tally[_SKIPPED, reason], reason) for (reason,) in facts(tally, _SKIPPED)]
+    skipped = [
+        describe_skipped(tally[RowKind.SKIPPED, reason], reason) for (reason,) in fields_of(tally, RowKind.SKIPPED)
+    ]
     if skipped:
         yield from style.paragraph(f"Skipped: {', '.join(skipped)}", indent=0, hanging=2)
     yield from style.paragraph(" ".join(notes(tally)), indent=0, hanging=2)
@@ -91,7 +83,7 @@ def summary(tally: Tally, style: Style, units: Units, sides: int) -> Iterator[st
 
 def notes(tally: Tally) -> list[str]:
     """Return the sentences about the audit as a whole."""
-    return [text for (text,) in facts(tally, "note")]
+    return [text for (text,) in fields_of(tally, RowKind.NOTE)]
 
 
 def _under_heading(text: str, style: Style) -> Iterator[str]:
@@ -102,58 +94,59 @@ def _no_rejection_heading(tally: Tally, title: str, style: Style) -> str:
     """Say that nothing is rejected. This gets a tick only if everything was checked, without a warning."""
     if not is_complete(tally):
         sign = _QUESTION_MARK
-    elif number(tally, _OBJECT_WARNING):
+    elif number(tally, RowKind.WARNING):
         sign = _EXCLAMATION_MARK
     else:
         sign = _TICK
-    return style.heading(sign, title if number(tally, "answered") else "No Pod or PVC was checked")
+    return style.heading(sign, title if number(tally, RowKind.ANSWERED) else "No Pod or PVC was checked")
 
 
 def _remark_lines(tally: Tally, style: Style) -> Iterator[str]:
     """Yield a count and examples for errors, for unchecked objects and for warnings."""
     already_shown = set(_house_warnings(tally))
     for kind, heading in _REMARK_HEADINGS.items():
-        remarks = facts(tally, kind)
-        if kind == _OBJECT_WARNING:
-            remarks = [fact for fact in remarks if fact not in already_shown]
+        remarks = fields_of(tally, kind)
+        if kind == RowKind.WARNING:
+            remarks = [fields for fields in remarks if fields not in already_shown]
         if remarks:
-            count = sum(tally[kind, *fact] for fact in remarks)
+            count = sum(tally[kind, *fields] for fields in remarks)
             yield style.heading(heading.sign, f"{counted(count, heading.noun)}{heading.suffix}: -o jsonl lists all")
-            for example in _choose_examples(remarks) if kind == _OBJECT_WARNING else remarks[:1]:
+            for example in _choose_examples(remarks) if kind == RowKind.WARNING else remarks[:1]:
                 yield from _under_heading(": ".join(field for field in example if field), style)
 
 
-def _choose_examples(warnings: Sequence[Fact]) -> list[Fact]:
-    """Return a few warnings with different texts, first those about what a cluster has reported."""
-    by_text: dict[str, Fact] = {}
-    for warning in sorted(warnings, key=lambda warning: not isinstance(warning[1], ReportedText)):
-        by_text.setdefault(warning[1], warning)
+def _choose_examples(warnings: Sequence[Row]) -> list[Row]:
+    """Return a few titles and texts of warnings, all different, first those about what a cluster has reported."""
+    reported = [(title, text) for title, text in warnings if isinstance(text, ReportedText)]
+    by_text: dict[str, Row] = {}
+    for title, text in (*reported, *warnings):
+        by_text.setdefault(text, (title, text))
     return list(by_text.values())[:_MAX_LISTED]
 
 
-def _house_warnings(tally: Tally) -> Iterator[Fact]:
+def _house_warnings(tally: Tally) -> Iterator[Row]:
     """Yield the workload and reason of each house warning. A tally also has these among the warnings about objects."""
-    for kind in (_HOUSE_WARNING, f"also {_HOUSE_WARNING}"):
-        for fact in facts(tally, kind):
-            fields = dict(zip(FIELDS[kind], fact, strict=False))
-            yield fields["workload"], fields["reason"]
+    for kind in (RowKind.HOUSE_WARNING, RowKind.ALSO_HOUSE_WARNING):
+        for fields in fields_of(tally, kind):
+            row = FindingRow(kind, *fields)
+            yield row.workload, row.reason
 
 
-def groups(tally: Tally, sides: int) -> Iterator[tuple[str, str, list[Finding]]]:
+def groups(tally: Tally, sides: int) -> Iterator[tuple[RowKind, str, list[Finding]]]:
     """Yield each kind of findings with a title and the findings."""
     predicates = _TITLES_FOR_TWO_SIDES if sides > 1 else _TITLES_FOR_ONE_SIDE
     for kind, predicate in predicates.items():
         group = findings(tally, kind)
         yield kind, _group_title(group, predicate), group
 
-    if on_trial := findings(tally, _HOUSE_WARNING):
+    if on_trial := findings(tally, RowKind.HOUSE_WARNING):
         count = pod_count(on_trial)
         subject = "1 Pod or PVC gets" if count == 1 else f"{count:,} Pods and PVCs get"
-        yield _HOUSE_WARNING, f"{subject} warnings of house rules, such as those on trial", on_trial
+        yield RowKind.HOUSE_WARNING, f"{subject} warnings of house rules, such as those on trial", on_trial
 
-    if warned := findings(tally, _NAMESPACE_WARNING):
+    if warned := findings(tally, RowKind.NAMESPACE_WARNING):
         noun = "new warning" if sides > 1 else "warning"
-        yield _NAMESPACE_WARNING, f"{counted(len(warned), noun)} about namespaces", warned
+        yield RowKind.NAMESPACE_WARNING, f"{counted(len(warned), noun)} about namespaces", warned
 
 
 def _group_title(group: list[Finding], predicate: str) -> str:
@@ -254,21 +247,26 @@ def _format_amount(resource: str, thousandths: int, units: Units) -> str:
 
 def classes(tally: Tally) -> Iterator[str]:
     """Yield how many Pods get another QoS class."""
-    moves = [f"{tally[_QOS_CHANGE, old, new]:,} {old} -> {new}" for old, new in facts(tally, _QOS_CHANGE)]
+    moves = [
+        f"{tally[RowKind.QOS_CHANGE, old, new]:,} {old} -> {new}" for old, new in fields_of(tally, RowKind.QOS_CHANGE)
+    ]
     if moves:
         yield f"QoS classes: {', '.join(moves)}"
 
 
 def _node_lines(tally: Tally, style: Style) -> Iterator[str]:
     """Yield which Pods use too much local storage, and which are evicted first."""
-    for kind, sign, state in (("over", _CROSS, "over a limit"), ("near", _EXCLAMATION_MARK, "near a limit")):
-        usages = facts(tally, kind)
+    for kind, sign, state in (
+        (RowKind.OVER_LIMIT, _CROSS, "over a limit"),
+        (RowKind.NEAR_LIMIT, _EXCLAMATION_MARK, "near a limit"),
+    ):
+        usages = fields_of(tally, kind)
         if usages:
             yield style.heading(sign, f"Local storage: {len(usages):,} {state}")
             for node, pod, part, used, limit in usages[:_MAX_LISTED]:
                 yield from _under_heading(f"{node}: {pod}, {part}: {used} of {limit}", style)
 
-    evicted_first = facts(tally, "first")
+    evicted_first = fields_of(tally, RowKind.EVICTED_FIRST)
     if evicted_first:
         yield "Evicted first if a node runs short; -o jsonl lists all:"
         for node, pod, signals in evicted_first[:_MAX_LISTED]:

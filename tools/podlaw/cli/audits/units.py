@@ -9,53 +9,61 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import chain
 from pathlib import Path
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from podlaw.answers.ignoring import is_ignored
 from podlaw.answers.unit_versions import starts_of_units, version_to_render
 from podlaw.cli.cluster_version import common_minors
 from podlaw.cli.project import settings_for
-from podlaw.fleet.files import COMPRESSED
+from podlaw.cli.rules_folder import named_folders
+from podlaw.fleet.rows import Row, RowKind
 from podlaw.manifests.contents import OTHER_FILE, Documents
 from podlaw.manifests.decoder import encode
-from podlaw.manifests.documents import FILE, Reader
 from podlaw.manifests.empty_amounts import is_sent_by_helm, with_zeros
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.misspellings import DUPLICATE_KEY, UNKNOWN_KIND
 from podlaw.manifests.notices import Notice
 from podlaw.manifests.read_error import ReadError
 from podlaw.manifests.state import is_surrounding
-from podlaw.manifests.subjects import LIMITING, Source, Subject
+from podlaw.manifests.subjects import LIMITING, Subject
 from podlaw.repositories.discovery import MARKERS
 from podlaw.repositories.gitops import is_deployer
 from podlaw.repositories.reading import read
 from podlaw.repositories.settings import Settings
 from podlaw.repositories.sources import SUFFIXES, inside
 
-_HEAD_BYTES: Final = 64 * 1024
-"""How much of a file is read to guess what it contains."""
 _MAX_PLAIN_BYTES: Final = 16 * 1024 * 1024
 """Above this total size, plain files count as the export of a cluster, which must not be held in memory."""
 
 
-def read_repository(options: argparse.Namespace) -> tuple[Sequence[str], Documents]:
-    """Return the paths of ``-f`` that form a repository, if any do, and what had to be read to find that out."""
+class Repository(NamedTuple):
+    """The result of looking for a repository among the paths of ``-f``."""
+
+    paths: Sequence[str]
+    """The paths that form it; empty if all are plain files."""
+    documents: Documents
+    """What had to be read to find that out."""
+
+
+def read_repository(options: argparse.Namespace) -> Repository:
+    """Read the paths of ``-f`` as a repository, if they look like one."""
     paths = [path for path in map(Path, options.filename or ()) if path.is_dir() or path.suffix in SUFFIXES]
     may_have_units = any(path.is_dir() or path.name in MARKERS for path in paths)
     if options.nodes or not may_have_units:
-        return (), Documents()
+        return Repository(paths=(), documents=Documents())
 
     settings = settings_for(options)
     listings = {path: _list_files(path) for path in paths}
     files = [file for file in chain.from_iterable(listings.values()) if file.is_file()]
     if not _looks_like_repository(files, settings):
-        return (), Documents()
+        return Repository(paths=(), documents=Documents())
 
     names = [str(path) for path in paths if listings[path]]
     documents = _read_units(names, settings, options)
-    if documents.summed_units or settings.exclude or any(map(is_deployer, documents.state.objects)):
-        return names, documents
-    return (), documents
+    has_units = bool(documents.summed_units)
+    has_gitops_objects = any(map(is_deployer, documents.state.objects))  # such as an Application of Argo CD
+    is_repository = has_units or has_gitops_objects or settings.exclude
+    return Repository(names if is_repository else (), documents)
 
 
 def _list_files(path: Path) -> Sequence[Path]:
@@ -79,9 +87,9 @@ def _read_units(names: Sequence[str], settings: Settings, options: argparse.Name
     if not (new.depends_on_version and options.after):
         return new
 
-    minors = common_minors(options.rules or [None])
-    starts = starts_of_units(new, minors, options.after, named, settings.kubernetes, is_audit=True)
-    old = read(names, "", replace(settings, kubernetes=version_to_render(starts)))
+    minors = common_minors(named_folders(options))
+    from_versions = starts_of_units(new, minors, options.after, named, settings.kubernetes, is_audit=True)
+    old = read(names, "", replace(settings, kubernetes=version_to_render(from_versions)))
     old.unchecked.extend(_compare_renderings(old, new))
     return old
 
@@ -141,52 +149,23 @@ def _audited_objects(unit: Documents) -> Iterator[Subject]:
             yield subject
 
 
-def unanswered_facts(documents: Documents) -> Iterator[tuple[str, ...]]:
-    """Yield the facts of a tally about what was not read or not checked."""
+def unanswered_rows(documents: Documents) -> Iterator[Row]:
+    """Yield the rows of a tally about what was not read or not checked."""
     for error in map(ReadError.of, documents.errors):
-        yield "failed", error.place, "", error.reason
+        yield RowKind.ERROR, error.place, "", error.reason
     for notice in documents.unchecked:
-        yield "unchecked", notice.label, notice.text
+        yield RowKind.NOT_CHECKED, notice.label, notice.text
     for name, units in documents.shared_namespaces:
-        yield "unchecked", f"Namespace {name}", f"{len(units)} units share its quota: `podlaw evaluate` adds them up"
+        yield (
+            RowKind.NOT_CHECKED,
+            f"Namespace {name}",
+            f"{len(units)} units share its quota: `podlaw evaluate` adds them up",
+        )
 
     # What causes these warnings is not exported, so the audit would not find it again.
     for notice in documents.warnings:
         if notice.name in (DUPLICATE_KEY, UNKNOWN_KIND) and not is_ignored(notice.name, documents.ignored):
-            yield "warning", notice.place, notice.text
+            yield RowKind.WARNING, notice.place, notice.text
 
     for _ in range(documents.skipped[OTHER_FILE]):
-        yield "left", OTHER_FILE
-
-
-def set_aside(file: Path, reader: Reader) -> bool:
-    """Keep a file out of the audit if it is a template, or neither a manifest nor a decision log.
-
-    Return whether it is set aside. The reader then records the reason.
-    """
-    if file.suffix not in SUFFIXES or file.stat().st_size > FILE.size:
-        return False
-    with file.open("rb") as stream:
-        head = stream.read(_HEAD_BYTES)
-        if _is_clearly_input(head):
-            return False
-        source = Source(str(file), head + stream.read(), is_discovered=True)
-
-    # A reader keeps all that it sees, so try the file on a new one first.
-    trial = Reader("")
-    trial.source(source)
-    if trial.documents.errors or trial.documents.state.objects:
-        return False
-
-    reader.source(source)
-    return True
-
-
-def _is_clearly_input(head: bytes) -> bool:
-    """Whether the start of a file shows that it is a decision log, a compressed file or a plain manifest."""
-    if b'"expect"' in head or head.startswith(tuple(COMPRESSED.values())):
-        return True
-    may_be_template = len(head) < _HEAD_BYTES and any(sign in head for sign in (b"{{", b"%", b"$"))
-    if may_be_template:
-        return False
-    return b"apiVersion" in head or b"containers" in head
+        yield RowKind.SKIPPED, OTHER_FILE

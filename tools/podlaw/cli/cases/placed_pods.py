@@ -19,27 +19,35 @@ from podlaw.v1 import policy_pb2 as pb
 
 def node_inputs(documents: Documents, policy: Policy, kubernetes: str) -> dict[int, dict[str, Any]]:
     """Return the input of a case for each placed Pod: the Pod and the state of its node, by ``id(subject)``."""
-    client = LocalClient(policy)
-    requests_by_result: dict[tuple[str, bytes], pb.EvaluateRequest] = {}
+    recorder = _Recorder(policy)
+    template = pb.EvaluateRequest(kubernetes=kubernetes)
+    answers = single_answers(documents, template, recorder.ask)
+    for _ in with_nodes(answers, documents, recorder.ask, wanted=template, on_placed=recorder.keep_chosen_request):
+        pass  # only the requests are needed, not the answers
+    return recorder.inputs_by_subject
 
-    def ask(message: pb.EvaluateRequest) -> pb.EvaluateResponse:
-        response = client.ask(message)
+
+class _Recorder:
+    """Evaluates requests, and keeps the one that placed each Pod."""
+
+    def __init__(self, policy: Policy) -> None:
+        self.inputs_by_subject: dict[int, dict[str, Any]] = {}
+        self._policy = policy
+        self._client = LocalClient(policy)
+        self._attempts: dict[tuple[str, bytes], pb.EvaluateRequest] = {}
+        """The requests about the Pod that is being placed, by their results."""
+
+    def ask(self, request: pb.EvaluateRequest) -> pb.EvaluateResponse:
+        response = self._client.ask(request)
         if response.verdict.HasField("on_node"):
-            requests_by_result.setdefault(_result_key(response.verdict.on_node), message)
+            self._attempts.setdefault(_result_key(response.verdict.on_node), request)
         return response
 
-    inputs_by_subject = {}
-
-    def keep_call(answer: Answer) -> None:
-        if answer.verdict is not None and (message := requests_by_result.get(_result_key(answer.verdict.on_node))):
-            inputs = engine_request(message, policy).inputs
-            inputs_by_subject[id(answer.subject)] = {"pod": inputs["pod"], **node_input(inputs, message.node)}
-        requests_by_result.clear()
-
-    wanted = pb.EvaluateRequest(kubernetes=kubernetes)
-    # The answers are not needed: consuming them runs the two functions above.
-    list(with_nodes(single_answers(documents, wanted, ask), documents, ask, wanted=wanted, on_placed=keep_call))
-    return inputs_by_subject
+    def keep_chosen_request(self, answer: Answer) -> None:
+        if answer.verdict is not None and (request := self._attempts.get(_result_key(answer.verdict.on_node))):
+            inputs = engine_request(request, self._policy).inputs
+            self.inputs_by_subject[id(answer.subject)] = {"pod": inputs["pod"], **node_input(inputs, request.node)}
+        self._attempts.clear()
 
 
 def _result_key(result: pb.PodOnNode) -> tuple[str, bytes]:

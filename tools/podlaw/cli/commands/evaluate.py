@@ -6,8 +6,9 @@ from functools import partial
 from typing import Final
 
 from podlaw.answers.answer import Answer
-from podlaw.cli.evaluation import readable, show
-from podlaw.cli.output.evaluate_text import screen
+from podlaw.cli.evaluation import show
+from podlaw.cli.manifest_input import read_manifests
+from podlaw.cli.output.evaluate_text import report_lines
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.weights import without_minor_warnings
 from podlaw.manifests.contents import Documents
@@ -26,9 +27,9 @@ def run(options: argparse.Namespace) -> int:
     if options.verbose >= EXPLAIN:
         return _explain(options)
 
-    documents = _fix_files(options) if getattr(options, "fix", False) else readable(options)
-    wanted = pb.EvaluateRequest(advice=True, orders=options.orders)
-    return show(documents, options, wanted, partial(_text_lines, options))
+    documents = _fix_files(options) if getattr(options, "fix", False) else read_manifests(options)
+    template = pb.EvaluateRequest(advice=True, orders=options.orders)
+    return show(documents, options, template, partial(_text_lines, options))
 
 
 def _explain(options: argparse.Namespace) -> int:
@@ -52,9 +53,9 @@ def _text_lines(
 ) -> Iterable[str]:
     """Return the screen. Without ``-v`` or ``--strict``, minor warnings are only counted."""
     if options.verbose or getattr(options, "strict", False):
-        return screen(answers, documents, style, options.verbose)
+        return report_lines(answers, documents, style, options.verbose)
 
     shown = [without_minor_warnings(answer) for answer in answers]
     all_warnings = sum(len(answer.warnings) for answer in answers)
     shown_warnings = sum(len(answer.warnings) for answer in shown)
-    return screen(shown, documents, style, 0, minor=all_warnings - shown_warnings)
+    return report_lines(shown, documents, style, 0, hidden_warnings=all_warnings - shown_warnings)

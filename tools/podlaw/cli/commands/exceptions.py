@@ -11,7 +11,8 @@ from datetime import UTC, date, datetime
 
 from podlaw.answers.local_client import LocalClient
 from podlaw.answers.single_objects import single_answers
-from podlaw.cli.evaluation import readable, require_known_version
+from podlaw.cli.evaluation import require_known_version
+from podlaw.cli.manifest_input import read_manifests
 from podlaw.cli.output.text import printable, write_errors
 from podlaw.cli.output.unchecked import unchecked_texts
 from podlaw.cli.rules_folder import rules_folder
@@ -37,7 +38,7 @@ def run(options: argparse.Namespace) -> int:
     documents = None
     users = None
     if options.filename:
-        documents = readable(options)
+        documents = read_manifests(options)
         if documents is None:
             return 2
         users = _find_users(policy, documents)
@@ -80,9 +81,9 @@ def _find_users(policy: Policy, documents: Documents) -> Users:
         for case in source.rule.cases:
             places[source.rule_set.name, source.rule.name, case.number, case.place.line] = case.place
 
-    wanted = pb.EvaluateRequest(kubernetes=documents.kubernetes, trace=pb.TRACE_LEVEL_FIRINGS)
+    template = pb.EvaluateRequest(kubernetes=documents.kubernetes, trace=pb.TRACE_LEVEL_FIRINGS)
     users: dict[Place, list[str]] = defaultdict(list)
-    for answer in require_known_version(single_answers(documents, wanted, LocalClient(policy).ask)):
+    for answer in require_known_version(single_answers(documents, template, LocalClient(policy).ask)):
         if answer.verdict is None:
             continue
         fired = [firing.rule for firing in answer.verdict.trace]

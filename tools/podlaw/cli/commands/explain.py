@@ -9,7 +9,9 @@ from typing import Final
 from podlaw.answers.answer import Answer, Ask, Outcome, RefusedQuestion
 from podlaw.answers.outcomes import input_warnings
 from podlaw.answers.unit_versions import describe_versions
-from podlaw.cli.evaluation import client_for, readable, show
+from podlaw.cli.evaluation import client_for, show
+from podlaw.cli.manifest_input import read_manifests
+from podlaw.cli.output.admission_steps import Lines, declared_lines, plain_lines, quota_room_lines, section
 from podlaw.cli.output.amount_table import amount_tables
 from podlaw.cli.output.closing import namespace_advice
 from podlaw.cli.output.conclusions import kubernetes_message, main_conclusions, speaker
@@ -18,12 +20,12 @@ from podlaw.cli.output.mistakes import error_lines
 from podlaw.cli.output.on_node import volume_lines
 from podlaw.cli.output.origins import origin_text
 from podlaw.cli.output.pod_totals import default_lines, storage_lines, stored_defaults, total_lines
+from podlaw.cli.output.repeats import RepeatFilter
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.unchecked import notice_lines, unchecked_lines
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.kubelet_files import CONFIGURATION
-from podlaw.manifests.names import counted
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, POD
 from podlaw.messages.findings import contradiction, labelled
 from podlaw.messages.fix_notes import fix_advice, own_changes
@@ -32,14 +34,11 @@ from podlaw.v1 import policy_pb2 as pb
 _SIGNS: Final = {Outcome.ADMITTED: "admitted", Outcome.REJECTED: "refused", Outcome.NOT_CHECKED: "error"}
 _OPPOSITES: Final = {"<": ">=", ">=": "<", ">": "<=", "<=": ">", "=": "!=", "!=": "="}
 
-Lines = Iterator[tuple[int, str]]
-"""Lines with their indentation depth."""
-
 
 def run(options: argparse.Namespace) -> int:
     """Print an explanation of each answer; return the same status as ``evaluate``."""
-    wanted = pb.EvaluateRequest(trace=pb.TRACE_LEVEL_FIRINGS, advice=True)
-    return show(readable(options), options, wanted, partial(_text_lines, options))
+    template = pb.EvaluateRequest(trace=pb.TRACE_LEVEL_FIRINGS, advice=True)
+    return show(read_manifests(options), options, template, partial(_text_lines, options))
 
 
 def _text_lines(
@@ -94,7 +93,7 @@ def _overview(answer: Answer, ask: Ask, style: Style, kubelet_config: str, *, ha
 
     if verdict.conclusions.qos_class:
         yield from _whole_pod_lines(answer, verdict, ask, style, kubelet_config)
-    for _, room in _quota_room_lines(answer):
+    for _, room in quota_room_lines(answer):
         yield from style.paragraph(f"ResourceQuota {room}", 2, 2)
 
     yield from _outcome_lines(answer, style)
@@ -116,7 +115,7 @@ def _whole_pod_lines(answer: Answer, verdict: pb.Verdict, ask: Ask, style: Style
 def _outcome_lines(answer: Answer, style: Style) -> Iterator[str]:
     """Yield the outcome with its findings; nothing for a LimitRange or ResourceQuota that is fine."""
     indented_style = replace(style, width=style.width - 2)
-    findings = finding_lines(answer, indented_style, 0)
+    findings = finding_lines(answer, indented_style, 0, RepeatFilter())
     if answer.subject.kind in LIMITING and not findings and not answer.reason:
         return
 
@@ -152,8 +151,8 @@ def explanation(answer: Answer, style: Style, *, has_doubt: bool = False) -> Ite
     reported = [finding for finding in answer.refusals if finding.reported]
     unreported = [finding for finding in answer.refusals if not finding.reported]
     sections = {
-        "Not checked": _plain_lines([answer.reason]),
-        "In the manifest": _declared_lines(verdict.values),
+        "Not checked": plain_lines([answer.reason]),
+        "In the manifest": declared_lines(verdict.values),
         "Added": _origin_lines(verdict.values),
         "Removed": _origin_lines(verdict.removed),
         "LimitRanges": _limit_range_lines(answer),
@@ -169,79 +168,10 @@ def explanation(answer: Answer, style: Style, *, has_doubt: bool = False) -> Ite
     yield ""
 
 
-def steps(answer: Answer, style: Style) -> Iterator[str]:
-    """Yield how an object got its amounts and what Kubernetes says about them, without rules and checks."""
-    if answer.verdict is None:
-        return
-
-    values = answer.verdict.values
-    by_kubernetes = [finding for finding in answer.refusals if finding.reported and not finding.rule.house]
-    messages = dict.fromkeys(kubernetes_message(finding) for finding in by_kubernetes)
-    sections = {
-        "In the manifest": _declared_lines(values),
-        "Added": _short_origin_lines(values),
-        "Left in ResourceQuotas": _quota_room_lines(answer),
-        "Kubernetes says": _plain_lines(messages),
-        "House rules say": ((0, finding.message) for finding in answer.refusals if finding.rule.house),
-    }
-    for title, lines in sections.items():
-        yield from section(title, lines, style)
-
-
-def _plain_lines(texts: Iterable[str]) -> Lines:
-    """Return a line for each text that is not empty."""
-    return ((0, text) for text in texts if text)
-
-
-def _short_origin_lines(values: Iterable[pb.Value]) -> Lines:
-    """Yield the values that rules added, with one line for each container and source."""
-    groups: dict[tuple[str, str], list[str]] = {}
-    for value in values:
-        origin = value.origin
-        if origin.kind == pb.ORIGIN_KIND_DECLARED:
-            continue
-        if origin.source.startswith("limitRanges["):
-            source = f"filled by LimitRange {origin.source_name}"
-        else:
-            source = origin_text(origin)
-        groups.setdefault((value.subject, source), []).append(f"{value.list} {value.resource} {value.value}")
-
-    for (subject, source), amounts in groups.items():
-        yield 0, f"{subject}: {', '.join(amounts)}, {source}"
-
-
-def _quota_room_lines(answer: Answer) -> Lines:
-    """Yield how many such objects fit into each ResourceQuota."""
-    if answer.verdict is None or "quotaRoom" not in answer.verdict.conclusions.more:
-        return
-    noun = "such Pod" if answer.subject.kind == POD else "such PVC"
-    for quota, room in sorted(answer.verdict.conclusions.more["quotaRoom"].entries.items()):
-        yield 0, f"{quota} allows {counted(int(room), noun)}"
-
-
-def section(title: str, lines: Lines, style: Style) -> Iterator[str]:
-    """Yield a title and the lines below it; nothing without lines."""
-    body = list(lines)
-    if body:
-        yield f"  {style.painted(title, 'bold')}"
-    for depth, text in body:
-        yield from style.paragraph(text, 4 + 2 * depth, 2)
-
-
 def _limit_range_lines(answer: Answer) -> Lines:
     for limit_range in answer.applied_ranges:
         if limit_range is not answer.subject:
             yield 0, f"{limit_range.name}  {limit_range.place}"
-
-
-def _declared_lines(values: Iterable[pb.Value]) -> Lines:
-    """Yield a line for each container and list with what the manifest contains."""
-    lists: dict[tuple[str, str], list[str]] = {}
-    for value in values:
-        if value.origin.kind == pb.ORIGIN_KIND_DECLARED:
-            lists.setdefault((value.subject, value.list), []).append(f"{value.resource} {value.value}")
-    for (subject, name), amounts in lists.items():
-        yield 0, f"{subject}: {name} {', '.join(amounts)}"
 
 
 def _origin_lines(values: Iterable[pb.Value]) -> Lines:

@@ -18,7 +18,8 @@ from podlaw.answers.outcomes import input_warnings
 from podlaw.answers.quota_needs import NamespaceNeeds, caveats, quota_needs, without_idle_copies
 from podlaw.answers.scopes import scopes
 from podlaw.answers.unit_versions import describe_versions, nodes_of_units
-from podlaw.cli.evaluation import client_for, doubts_about_setting, readable
+from podlaw.cli.evaluation import client_for, version_setting_warnings
+from podlaw.cli.manifest_input import read_manifests
 from podlaw.cli.output.data import yaml_text
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import printable, printable_json, write_errors
@@ -55,7 +56,7 @@ class _Row(NamedTuple):
 
 def run(options: argparse.Namespace) -> int:
     """Print the needs; return 2 without any amounts if part of the input has an error."""
-    documents = readable(options)
+    documents = read_manifests(options)
     if documents is None or documents.errors:
         return 2
 
@@ -65,7 +66,7 @@ def run(options: argparse.Namespace) -> int:
         write_errors(_format_notices(notices) or ["nothing in the input needs quota"])
         return 2
 
-    write_errors(doubts_about_setting(documents, options))
+    write_errors(version_setting_warnings(documents, options))
     if any(map(namespaces_at_risk, documents.units)):
         write_errors([f"the manifests are counted on top of what the quota reports as used. {DOUBLE_COUNTING_ADVICE}"])
     _print_needs(namespaces, notices, options.output)

@@ -6,7 +6,8 @@ from typing import Final
 
 from podlaw.cli.cluster_version import server_version
 from podlaw.cli.connecting import connection_for
-from podlaw.cli.live import Live, add_surroundings, kinds_read
+from podlaw.cli.live_constraints import add_cluster_scoped, add_constraints, kinds_read
+from podlaw.cli.live_reader import Live
 from podlaw.cli.nodes.files import NodeFiles, NodeFilesError, NodeSources
 from podlaw.cli.output.text import write_errors
 from podlaw.cluster.errors import ClusterError
@@ -71,7 +72,9 @@ def live_inputs(options: argparse.Namespace) -> tuple[NodeSources, Documents]:
         files.done()
 
         for unit in workloads.units:
-            add_surroundings(unit, live, kinds_read([options.rules], ""))
+            kinds_of_rules = kinds_read([options.rules], "")
+            add_constraints(unit, live, is_everywhere=False)
+            add_cluster_scoped(unit, live, kinds_of_rules, is_everywhere=False)
         write_errors(live.errors)
         return node_sources(options), workloads
     except ClusterError as error:

@@ -1,4 +1,12 @@
-"""Formats the report on a node as text: chooses the paragraphs and their order, and adds warnings and unknowns."""
+"""Formats the report on a node as text: chooses the paragraphs and their order, and adds warnings and unknowns.
+
+A finding of the rules appears in one of two ways:
+
+- With `-v`, or without measurements, :func:`remarks` lists all warnings above the tables of Pods.
+- Otherwise, :func:`_brief_notes` shows all those of house rules, and the first few of :func:`_other_warnings`.
+
+Throughout, ``fields`` are the keys of ``_FIELD_NOUNS`` to mention if they are unknown.
+"""
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Iterator, Sequence
@@ -18,14 +26,14 @@ from podlaw.messages.outcome import UNUSABLE
 from podlaw.messages.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
-_PARTS: Final = {
+_FIELD_NOUNS: Final = {
     "eviction": "eviction",
     "nodePressure": "node pressure",
     "ranks": "a rank",
     "cgroup": "the cgroup",
     "swap": "swap",
 }
-"""The parts of the answer about a Pod that can be unknown, with the words for them."""
+"""The fields of the answer about a Pod that can be unknown, with the words for them."""
 
 _MAX_WARNINGS: Final = 3
 _WITHOUT_POD: Final = "statistics/without-pod"
@@ -63,7 +71,7 @@ def _screen_with_measurements(
         yield cause_text.order()
 
     if is_verbose:
-        yield from _all_tables(details, report, _PARTS, style)
+        yield from _all_tables(details, report, _FIELD_NOUNS, style)
         yield from map(storage_lines, _running_pods(details, report))
     else:
         yield _brief_notes(details, report, cause_text)
@@ -89,11 +97,11 @@ def _screen_without_measurements(
         yield order_lines(running, details.signals[0])
 
     # If the usage of the Pods gives some answer, mention unknown ranks only with -v or --signal.
-    parts = set(_PARTS)
+    fields = set(_FIELD_NOUNS)
     has_answer = any(pod.ranks or pod.storage.used for pod in running)
     if has_answer and not is_verbose and not details.asked_signal:
-        parts.remove("ranks")
-    yield from _all_tables(details, report, parts, style)
+        fields.remove("ranks")
+    yield from _all_tables(details, report, fields, style)
 
     if details.lacks_pods:
         yield [f"Next: {ASK_FOR_PODS}"]
@@ -107,9 +115,9 @@ def _running_pods(details: Details, report: pb.NodeReport) -> list[pb.PodOnNode]
     return [pod for pod in report.pods if pod_name(pod) not in details.finished]
 
 
-def _all_tables(details: Details, report: pb.NodeReport, parts: Collection[str], style: Style) -> Iterator[_Paragraph]:
-    """Yield the paragraphs about all Pods; their heading says which of the ``parts`` are unknown."""
-    yield _heading_lines(details, report, parts)
+def _all_tables(details: Details, report: pb.NodeReport, fields: Collection[str], style: Style) -> Iterator[_Paragraph]:
+    """Yield the paragraphs about all Pods; their heading says which of the ``fields`` are unknown."""
+    yield _heading_lines(details, report, fields)
     yield pod_table(report, details, style)
     yield [f"  {name} was evicted: {message}" for name, message in details.evicted.items() if name in details.finished]
 
@@ -119,12 +127,12 @@ def _all_tables(details: Details, report: pb.NodeReport, parts: Collection[str],
     yield rank_table(running, details.signals, style)
 
 
-def _heading_lines(details: Details, report: pb.NodeReport, parts: Collection[str]) -> Iterator[str]:
+def _heading_lines(details: Details, report: pb.NodeReport, fields: Collection[str]) -> Iterator[str]:
     status = status_line(details, report)
     yield f"node {report.name}, {status}" if report.name else status
     if details.default_settings and report.pressures:  # without measurements, no threshold plays a part
         yield f"  the kubelet's defaults, assumed unless the node shows otherwise: {amounts(details.default_settings)}"
-    yield from (f"  {remark}" for remark in remarks(details, report, parts))
+    yield from (f"  {remark}" for remark in remarks(details, report, fields))
 
 
 def forecast(report: pb.NodeReport) -> Iterator[str]:
@@ -141,7 +149,7 @@ def status_line(details: Details, report: pb.NodeReport) -> str:
     return f"Kubernetes {details.kubernetes}{details.version_remark}; conditions: {conditions}"
 
 
-def remarks(details: Details, report: pb.NodeReport, parts: Collection[str] = _PARTS) -> Iterator[str]:
+def remarks(details: Details, report: pb.NodeReport, fields: Collection[str] = _FIELD_NOUNS) -> Iterator[str]:
     """Yield what there is to say about the node as a whole, and about the input."""
     if details.not_ready:
         yield details.not_ready
@@ -153,7 +161,7 @@ def remarks(details: Details, report: pb.NodeReport, parts: Collection[str] = _P
     yield from details.unanswered
     yield from (f"warning: {finding.summary}" for finding in report.findings if finding.name != UNUSABLE)
     yield from _house_warnings_about_pods(report)
-    yield from _unknown_lines(details, report, parts)
+    yield from _unknown_lines(details, report, fields)
 
 
 def _brief_notes(details: Details, report: pb.NodeReport, cause_text: CauseText) -> Iterator[str]:
@@ -180,12 +188,12 @@ def _other_warnings(details: Details, report: pb.NodeReport, cause_text: CauseTe
     """Yield the input errors, doubts and warnings that the rest of the brief screen does not cover."""
     yield from details.unanswered
 
-    parts = ["nodePressure", "swap"]
+    fields = ["nodePressure", "swap"]
     if cause_text.is_calm and not any(map(_lacks_statistics, report.pods)):
-        parts.append("eviction")
+        fields.append("eviction")
     if not cause_text.has_order and not all(map(_lacks_statistics, report.pods)):
-        parts.append("ranks")
-    yield from _unknown_lines(details, report, parts)
+        fields.append("ranks")
+    yield from _unknown_lines(details, report, fields)
 
     for finding in report.findings:
         if finding.rule.house or finding.name == UNUSABLE or topic_of(finding) == FindingTopic.MISSING_STATISTICS:
@@ -204,23 +212,23 @@ def _house_warnings_about_pods(report: pb.NodeReport) -> Iterator[str]:
         yield from (f"warning: {pod_name(pod)}: {labelled(finding)}" for finding in pod.findings if finding.rule.house)
 
 
-def _unknown_lines(details: Details, report: pb.NodeReport, parts: Collection[str]) -> Iterator[str]:
-    """Yield which of the ``parts`` are unknown for how many Pods, with one line for each cause."""
+def _unknown_lines(details: Details, report: pb.NodeReport, fields: Collection[str]) -> Iterator[str]:
+    """Yield which of the ``fields`` are unknown for how many Pods, with one line for each cause."""
     # An unusable input has its own warning, and nobody can supply the result of deleting images in advance.
     skipped_inputs = {finding.field for finding in report.findings if finding.name == UNUSABLE}
     if any(pressure.state == RECLAIMING for pressure in report.pressures):
         skipped_inputs.add("node.summaryAfterReclaim")
 
-    parts_by_cause: dict[str, list[str]] = defaultdict(list)
+    fields_by_cause: dict[str, list[str]] = defaultdict(list)
     pods_by_cause: dict[str, set[str]] = defaultdict(set)
     for pod in report.pods:
         for unknown in pod.unknown:
-            if unknown.part in parts and unknown.input not in skipped_inputs:
+            if unknown.part in fields and unknown.input not in skipped_inputs:
                 cause = details.names.cause(unknown)
-                parts_by_cause[cause].append(unknown.part)
+                fields_by_cause[cause].append(unknown.part)
                 pods_by_cause[cause].add(pod.about)
 
     for cause, pods in pods_by_cause.items():
-        nouns = [_PARTS[part] for part in dict.fromkeys(parts_by_cause[cause])]
+        nouns = [_FIELD_NOUNS[field] for field in dict.fromkeys(fields_by_cause[cause])]
         verb = "are" if len(nouns) > 1 else "is"
         yield f"{' and '.join(nouns)} {verb} unknown for {counted(len(pods), 'Pod')}: {cause}"

@@ -1,4 +1,4 @@
-"""What commands print. Start at :func:`.evaluate_text.screen` for text, and at :mod:`.formats` for all other formats.
+"""What commands print. Start at :mod:`.evaluate_text` for text, and at :mod:`.formats` for all other formats.
 
 Functions named ``*_lines`` produce lines without line ends, and share these parameters:
 

@@ -13,6 +13,14 @@ class Block(NamedTuple):
     size: int = 1
 
 
+class Section(NamedTuple):
+    """A list in a report. ``noun`` is what its blocks stand for, as in "and 3 more objects"."""
+
+    blocks: Sequence[Block]
+    max_blocks: int
+    noun: str = "object"
+
+
 def height(lines: Iterable[str]) -> int:
     """Return how many rows lines take; a heading can take several."""
     return sum(line.count("\n") + 1 for line in lines)
@@ -40,3 +48,14 @@ def fitted(
             yield f"  and {counted(omitted, f'more {noun}')}: -v shows all"
             return
         yield from lines
+
+
+def fit_sections(sections: Iterable[Section], detail: int, room: int) -> list[str]:
+    """Return the lines of several lists. Each may take an equal share of the rows that are still free."""
+    nonempty = [section for section in sections if section.blocks]
+    lines: list[str] = []
+    for index, section in enumerate(nonempty):
+        share = (room - height(lines)) // (len(nonempty) - index)
+        share -= 1  # a list that is cut needs a row to say so
+        lines += fitted(section.blocks, detail, section.max_blocks, share, section.noun)
+    return lines

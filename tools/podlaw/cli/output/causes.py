@@ -2,6 +2,9 @@
 
 A report shows one object of each group: the one that *needs the most*, which means that its fix asks for the largest
 amounts. *Copies* are objects with the same kind, name, causes and fix, such as a Deployment in several overlays.
+
+For example, web has a cpu limit of 3 and api one of 4, but a LimitRange allows at most 2. Raising that maximum would
+admit both, so they form one group. The report shows api, because it needs the larger maximum.
 """
 
 from collections import defaultdict
@@ -17,14 +20,14 @@ from podlaw.messages.readable_amounts import readable_sizes
 from podlaw.v1 import policy_pb2 as pb
 
 
-class Warned(NamedTuple):
-    """One entry in the list of warnings: an object, and warnings that it shares with ``others`` more objects."""
+class WarningGroup(NamedTuple):
+    """One entry in the list of warnings: an object, and warnings that it may share with other objects."""
 
     answer: Answer
     findings: list[pb.Finding]
-    others: int
+    other_count: int
     """How many other objects the entry stands for."""
-    unlike: Sequence[tuple[Answer, pb.Finding]] = ()
+    other_quota_warnings: Sequence[tuple[Answer, pb.Finding]] = ()
     """The warnings of those other objects that are about the same quota, but have another text."""
 
 
@@ -36,12 +39,23 @@ class _Warning(NamedTuple):
     finding: pb.Finding
 
 
+class _ChangeKey(NamedTuple):
+    """What the objects of a group have in common: their problems, and what has to change."""
+
+    problems: frozenset[tuple[str, str]]
+    """The name and the resource of each rejection."""
+    limit_range_fields: frozenset[Hashable] = frozenset()
+    quota_amounts: frozenset[Hashable] = frozenset()
+    own_places: frozenset[Hashable] = frozenset()
+    own_changes: frozenset[str] = frozenset()
+
+
 def causes_of(answer: Answer) -> list[pb.Finding]:
     """Return the rejections that Kubernetes reports, or that a fix solves."""
     return [finding for finding in answer.refusals if finding.reported or finding.changes]
 
 
-def lines_of(answer: Answer) -> tuple[str, ...]:
+def source_lines_of(answer: Answer) -> tuple[str, ...]:
     """Return the lines that the findings about an object point at, as ``file:line``."""
     findings = causes_of(answer) or answer.warnings
     places = {(finding.place.file, finding.place.line) for finding in findings if finding.place.file}
@@ -70,7 +84,7 @@ def rejection_groups(answers: Sequence[Answer]) -> list[list[Answer]]:
     """
     by_change: dict[Hashable, list[Answer]] = defaultdict(list)
     for position, answer in enumerate(answers):
-        key = position if _needs_own_entry(answer) else _change_key(answer)
+        key: Hashable = position if _needs_own_entry(answer) else _change_key(answer)
         by_change[key].append(answer)
 
     with_copies: dict[Hashable, list[Answer]] = defaultdict(list)
@@ -83,28 +97,28 @@ def rejection_groups(answers: Sequence[Answer]) -> list[list[Answer]]:
 
 def _needs_own_entry(answer: Answer) -> bool:
     """Whether an object has answers for `--orders` to show, or no line to group it by."""
-    return answer.orders is not None or not lines_of(answer)
+    return answer.orders is not None or not source_lines_of(answer)
 
 
-def _change_key(answer: Answer) -> Hashable:
+def _change_key(answer: Answer) -> _ChangeKey:
     """Return a key that objects share if they have the same problems, and the same change solves them."""
     causes = causes_of(answer)
     problems = frozenset((finding.name, finding.explanation.resource) for finding in causes)
 
     # The change can be made in a LimitRange,
     if steps := limit_steps(causes):
-        return problems, frozenset(map(field_key, steps))
+        return _ChangeKey(problems, limit_range_fields=frozenset(map(field_key, steps)))
 
     # or only in a ResourceQuota,
     quotas = frozenset(_quota_key(answer, finding) for finding in answer.findings) - {None}
     changed_paths = frozenset(change.path for finding in causes for change in finding.changes)
     if quotas and not changed_paths:
-        return problems, quotas
+        return _ChangeKey(problems, quota_amounts=quotas)
 
     # or else in the lines of the object itself.
     places = frozenset((finding.place.file, finding.place.line, finding.place.column) for finding in causes)
     summaries = frozenset(finding.summary for finding in causes)
-    return problems, places, changed_paths or summaries
+    return _ChangeKey(problems, own_places=places, own_changes=changed_paths or summaries)
 
 
 def _copy_key(answer: Answer) -> Hashable:
@@ -119,7 +133,7 @@ def _copy_key(answer: Answer) -> Hashable:
     return name, texts, new_amounts
 
 
-def _quota_key(answer: Answer, finding: pb.Finding) -> Hashable:
+def _quota_key(answer: Answer, finding: pb.Finding) -> tuple[str, str] | None:
     """Identify the amount of a ResourceQuota that a finding asks to raise; None if there is none."""
     quota = quota_of(answer, finding)
     return (quota.place, finding.explanation.resource) if quota else None
@@ -133,29 +147,29 @@ def _needed_amounts(answer: Answer) -> list[Fraction]:
     return list(map(size_of, amounts))
 
 
-def warning_groups(answers: Iterable[Answer]) -> list[Warned]:
+def warning_groups(answers: Iterable[Answer]) -> list[WarningGroup]:
     """Return the entries for the list of warnings, in the order of the input.
 
     Each cause appears once, under the object that needs the most. Causes that affect the same objects share an entry.
     """
-    entries: dict[tuple[int, ...], Warned] = {}  # by the positions of their objects, starting with the shown one
+    entries: dict[tuple[int, ...], WarningGroup] = {}  # by the positions of their objects, starting with the shown one
     warnings: list[_Warning] = []
     for position, answer in enumerate(answers):
         if answer.orders is not None:  # it has its own answers for `--orders` to show
-            entries[(position,)] = Warned(answer, answer.warnings, others=0)
+            entries[(position,)] = WarningGroup(answer, answer.warnings, other_count=0)
         else:
             warnings += (_Warning(position, answer, finding) for finding in answer.warnings)
 
     for group in _group_by_cause(warnings):
         shown = max(group, key=lambda warning: size_of(warning.finding.explanation.at_least))
         other_positions = sorted({warning.position for warning in group} - {shown.position})
-        key = (shown.position, *other_positions)
-        entry = entries.get(key, Warned(shown.answer, [], len(other_positions)))
-        entries[key] = entry._replace(
+        positions = (shown.position, *other_positions)
+        entry = entries.get(positions, WarningGroup(shown.answer, [], len(other_positions)))
+        entries[positions] = entry._replace(
             findings=[*entry.findings, shown.finding],
-            unlike=[*entry.unlike, *_differing_quota_warnings(group, shown)],
+            other_quota_warnings=[*entry.other_quota_warnings, *_differing_quota_warnings(group, shown)],
         )
-    return [entries[key] for key in sorted(entries)]
+    return [entries[positions] for positions in sorted(entries)]
 
 
 def _group_by_cause(warnings: Iterable[_Warning]) -> list[list[_Warning]]:

@@ -2,11 +2,12 @@
 
 from collections.abc import Iterator
 
+from podlaw.cli.output.repeats import Line, Once
 from podlaw.cli.output.text import printable
 
 
-def table_lines(table: str, namespace: str, printed: set[str]) -> Iterator[str]:
-    """Yield a table, unless it is in ``printed``, which collects what a screen shows only once.
+def table_lines(table: str, namespace: str) -> Iterator[Line]:
+    """Yield a table, which a report shows once for each namespace.
 
     Rules write a table as one text, with ";" between rows and "," between cells. The first row is the header.
     """
@@ -15,19 +16,14 @@ def table_lines(table: str, namespace: str, printed: set[str]) -> Iterator[str]:
     if not body or any(len(row) != len(header) for row in body):
         return
 
-    key = f"{namespace}/{table}"
-    if key in printed:
-        return
-    printed.add(key)
-
     # A first column that repeats one value is dropped, and that value heads the next column.
     first_column = {row[0] for row in body}
     if len(header) > 1 and len(first_column) == 1:
         rows = [row[1:] for row in rows]
         rows[0][0] = f"{header[0]} {first_column.pop()}"
 
-    for line in align_columns(rows):
-        yield f"    {line}".rstrip()
+    lines = [f"    {line}".rstrip() for line in align_columns(rows)]
+    yield Once(f"{namespace}/{table}", lines)
 
 
 def align_columns(rows: list[list[str]]) -> list[str]:

@@ -8,8 +8,8 @@ from typing import Final, NamedTuple
 from podlaw.answers.advice import settle_advice
 from podlaw.answers.answer import AFTER_ERROR, Answer
 from podlaw.answers.outcomes import input_warnings
+from podlaw.cli.output.advice_text import fix_text
 from podlaw.cli.output.causes import causes_of
-from podlaw.cli.output.evaluate_text import fix_text
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.notices import Notice
 from podlaw.manifests.read_error import ReadError

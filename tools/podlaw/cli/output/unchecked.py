@@ -9,7 +9,7 @@ from dataclasses import replace
 from typing import Final
 
 from podlaw.answers.answer import Answer
-from podlaw.cli.output.blocks import Block, and_more, fitted
+from podlaw.cli.output.blocks import Block, Section, and_more, fitted
 from podlaw.cli.output.style import Style
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.notices import UNUSED_CONSTRAINTS, Notice
@@ -19,15 +19,17 @@ _MAX_GROUPS: Final = 10
 """How many different notices are listed without `-v`."""
 
 
-def unchecked_lines(
-    answers: Iterable[Answer], documents: Documents, style: Style, detail: int, room: int | None = None
-) -> Iterator[str]:
+def unchecked_lines(answers: Iterable[Answer], documents: Documents, style: Style, detail: int) -> Iterator[str]:
     """Yield what was not checked although it has no error."""
+    return notice_lines("error", unchecked_notices(answers, documents, detail), style, detail)
+
+
+def unchecked_notices(answers: Iterable[Answer], documents: Documents, detail: int) -> list[Notice]:
+    """Return a notice for each file and object that was not checked although it has no error."""
     # Unused constraints come first, because other notices follow from them.
     unchecked = sorted(documents.unchecked, key=lambda notice: notice.name != UNUSED_CONSTRAINTS)
     unchecked += _notices_of_answers(list(answers), documents, detail)
-    notices = (replace(notice, text=f"not checked: {notice.text}") for notice in unchecked)
-    return notice_lines("error", notices, style, detail, room)
+    return [replace(notice, text=f"not checked: {notice.text}") for notice in unchecked]
 
 
 def _notices_of_answers(answers: Sequence[Answer], documents: Documents, detail: int) -> Iterator[Notice]:
@@ -65,16 +67,20 @@ def left_open_by_neighbours(answers: Sequence[Answer], documents: Documents) -> 
     return {id(quota) for quota in open_quotas if quota.unit not in incomplete_units}
 
 
-def notice_lines(
-    sign: str, notices: Iterable[Notice], style: Style, detail: int, room: int | None = None
-) -> Iterator[str]:
-    """Yield one entry for all notices with the same text. Without ``detail``, it names only the first object."""
+def notice_lines(sign: str, notices: Iterable[Notice], style: Style, detail: int) -> Iterator[str]:
+    """Yield the lines of :func:`notice_section`."""
+    section = notice_section(sign, notices, style, detail)
+    return fitted(section.blocks, detail, section.max_blocks)
+
+
+def notice_section(sign: str, notices: Iterable[Notice], style: Style, detail: int) -> Section:
+    """Return one entry for all notices with the same text. Without ``detail``, it names only the first object."""
     groups: dict[str, list[Notice]] = {}
     for notice in notices:
         groups.setdefault(notice.text, []).append(notice)
 
     blocks = [Block(_group_lines(sign, group, style, detail), _count_objects(group)) for group in groups.values()]
-    return fitted(blocks, detail, _MAX_GROUPS, room)
+    return Section(blocks, _MAX_GROUPS)
 
 
 def _group_lines(sign: str, group: list[Notice], style: Style, detail: int) -> Iterator[str]:

@@ -1,0 +1,37 @@
+"""What ``podlaw audit`` has collected before it checks anything.
+
+Each file belongs to a cluster. Its name is the context for a live cluster, the unit (such as a chart) for a repository,
+and "" for plain files.
+"""
+
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Any
+
+from podlaw.fleet.nodes import Node
+from podlaw.fleet.rows import Row
+from podlaw.manifests.contents import Documents
+
+
+@dataclass(frozen=True, slots=True)
+class Inputs:
+    """Files with objects, each with the name of its cluster, and what else is known about clusters."""
+
+    files: list[tuple[str, str]] = field(default_factory=list)
+    versions: dict[str, str] = field(default_factory=dict)
+    """The Kubernetes version of each cluster."""
+    summaries: dict[Node, Path] = field(default_factory=dict)
+    """Files with the statistics of nodes, by cluster and node name."""
+    missing_objects: dict[tuple[str, str, str], str] = field(default_factory=dict)
+    """Why objects cannot be read, by cluster, kind and namespace."""
+    unanswered: list[Row] = field(default_factory=list)
+    """Rows for the tally about what is in none of the files, such as a node without statistics."""
+    kubelet_configs: dict[Node, Any] = field(default_factory=dict)
+    unit_nodes: dict[str, list[Any]] = field(default_factory=dict)
+    """The Nodes of each unit of a repository, including shared ones."""
+    units_of_no_environment: list[Documents] = field(default_factory=list)
+    """The units with workloads that get the constraints of several environments at once."""
+    rendered_units: list[Documents] = field(default_factory=list)
+    """The units of a repository, as they were before their export."""
+    injecting_namespaces: dict[tuple[str, str], Any] = field(default_factory=dict)
+    """The Namespaces of live clusters that may ask for a sidecar, by cluster and name."""

@@ -1,0 +1,147 @@
+"""Adds what a cluster applies to the objects that are evaluated: its constraints, classes and Namespaces.
+
+What a failure to read means depends on the kind:
+
+- Without the LimitRanges, or an object of :data:`RELATED_KINDS` that the rules read, an object gets no answer.
+- Without the ResourceQuotas, or the list of a kind of class, the answers that depend on them count as not checked.
+"""
+
+from collections.abc import Container, Iterable
+from dataclasses import replace
+from itertools import chain, product
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from podlaw.cli.live_reader import Live
+from podlaw.cli.rules_folder import rules_folder
+from podlaw.cluster.connection import Connection
+from podlaw.cluster.resources import CLASS_RESOURCES, LIMIT_RANGES, NAMESPACES, PRIORITY_CLASSES, QUOTAS, Resource
+from podlaw.engine import Policy, Request, RequestError
+from podlaw.engine.inspection import house_inputs, inputs_needed
+from podlaw.manifests.classes import PRIORITY_CLASS, RUNTIME_CLASS
+from podlaw.manifests.contents import Documents
+from podlaw.manifests.state import SURROUNDINGS
+from podlaw.manifests.subjects import QUOTA, Source, Subject
+from podlaw.repositories.reading import read_sources
+
+
+class RelatedKind(NamedTuple):
+    """A kind that rules can read beside the evaluated object."""
+
+    input_name: str
+    resource: Resource
+
+
+RELATED_KINDS: Final = {
+    "Namespace": RelatedKind("namespace", NAMESPACES),
+    "PriorityClass": RelatedKind("priorityClass", PRIORITY_CLASSES),
+}
+
+
+def kinds_read(folders: Iterable[Path | None], *versions: str) -> set[str]:
+    """Return the :data:`RELATED_KINDS` that the rules of any folder read in any of these Kubernetes versions."""
+    inputs: set[str] = set()
+    try:
+        policies = [Policy.load(rules_folder(folder)) for folder in folders]
+        for policy, version in product(policies, versions):
+            inputs |= inputs_needed(policy, Request({}, version))
+    except RequestError:  # an unknown version, which the answers will report
+        return set()
+
+    if not any("priorityClass" in house_inputs(policy) for policy in policies):
+        inputs.discard("priorityClass")  # for the shipped rules, `_add_classes` reads the classes that matter
+    return {kind for kind, related in RELATED_KINDS.items() if related.input_name in inputs}
+
+
+def add_constraints(documents: Documents, live: Live, *, is_everywhere: bool) -> None:
+    """Add the LimitRanges and ResourceQuotas of the cluster; one in a file replaces the stored one with its name."""
+    namespaces = sorted({subject.namespace for subject in documents.subjects})
+    if is_everywhere and namespaces:
+        namespaces = [""]  # one listing covers them all
+
+    for namespace in namespaces:
+        if not _try_to_add_all(documents, live, LIMIT_RANGES, namespace):
+            documents.subjects = [
+                _withhold_answer(subject, "the LimitRanges of its namespace")
+                if namespace in ("", subject.namespace)
+                else subject
+                for subject in documents.subjects
+            ]
+        if not _try_to_add_all(documents, live, QUOTAS, namespace):
+            documents.state.mark_missing(QUOTA, "the ResourceQuotas of its namespace cannot be read", namespace)
+
+
+def _try_to_add_all(documents: Documents, live: Live, resource: Resource, namespace: str) -> bool:
+    """Add the stored objects of a resource; return whether all of them could be read."""
+    errors_before = len(live.errors)
+    _add_stored(documents, live.all(resource, namespace))
+    return len(live.errors) == errors_before
+
+
+def _add_stored(documents: Documents, sources: Iterable[Source]) -> None:
+    """Add the objects of the cluster, except for those in namespaces without a subject."""
+    namespaces = {subject.namespace for subject in documents.subjects}
+    for stored in read_sources(sources).state.objects:
+        if stored.kind in SURROUNDINGS or stored.namespace in namespaces:
+            documents.state.add_stored(stored)
+
+
+def add_cluster_scoped(documents: Documents, live: Live, kinds_of_rules: set[str], *, is_everywhere: bool) -> None:
+    """Add the classes and Namespaces that matter; ``kinds_of_rules`` is the result of :func:`kinds_read`."""
+    _add_classes(documents, live.cluster, kinds_of_rules)
+    _add_rule_inputs(documents, live, kinds_of_rules, is_everywhere=is_everywhere)
+
+
+def _missing_references(documents: Documents, kinds: Container[str]) -> set[tuple[str, str]]:
+    """Return the kind and name of each object of these kinds that a subject refers to, and the documents lack."""
+    state = documents.state
+    references = {key for subject in documents.subjects for key in state.references(subject)}
+    return {(kind, name) for kind, name in references - state.surroundings.keys() if kind in kinds}
+
+
+def _add_classes(documents: Documents, cluster: Connection, kinds_of_rules: set[str]) -> None:
+    """Add the classes that can change an answer. If they cannot be read, only those answers are not checked."""
+    state = documents.state
+    missing = _missing_references(documents, (PRIORITY_CLASS, RUNTIME_CLASS))
+    kinds = {kind for kind, _ in missing}
+    for subject in documents.subjects:
+        kinds.update(state.deciding_classes(subject))
+    if PRIORITY_CLASS in kinds_of_rules:
+        kinds.add(PRIORITY_CLASS)
+
+    for kind in sorted(kinds):
+        attempt = Live(cluster)  # keeps its errors apart, since they do not fail the run
+        _add_stored(documents, attempt.all(CLASS_RESOURCES[kind]))
+        if attempt.errors:
+            state.mark_missing(kind, attempt.errors[0])
+            continue
+
+        # The listing is complete, so a class that is still missing does not exist.
+        state.listed_classes.add(kind)
+        for missing_kind, name in missing - state.surroundings.keys():
+            if missing_kind == kind:
+                state.add_missing_class(kind, name)
+
+
+def _add_rule_inputs(documents: Documents, live: Live, kinds_of_rules: set[str], *, is_everywhere: bool) -> None:
+    """Add the Namespaces and PriorityClasses that the rules read; one in a file replaces the stored one."""
+    missing = _missing_references(documents, kinds_of_rules)
+    resources = {kind: related.resource for kind, related in RELATED_KINDS.items()}
+    if is_everywhere:
+        missing_kinds = {kind for kind, _ in missing}
+        responses = [live.all(resources[kind]) for kind in sorted(missing_kinds)]
+    else:
+        responses = [live.one(resources[kind], name) for kind, name in sorted(missing)]
+    _add_stored(documents, chain.from_iterable(responses))
+
+    still_missing = missing - documents.surroundings.keys()
+    for kind, name in sorted(still_missing):
+        documents.subjects = [
+            _withhold_answer(subject, f"its {kind}") if (kind, name) in documents.state.references(subject) else subject
+            for subject in documents.subjects
+        ]
+
+
+def _withhold_answer(subject: Subject, what: str) -> Subject:
+    """Return a subject without an answer, because something cannot be read: "admitted" could be wrong."""
+    return subject if subject.error else replace(subject, error=f"no answer, because {what} cannot be read")

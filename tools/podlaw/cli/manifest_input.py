@@ -1,0 +1,84 @@
+"""Reads the manifests of a command, and reports errors. It is an error too if there is nothing to evaluate."""
+
+import argparse
+from collections.abc import Sequence
+from dataclasses import replace
+from typing import Final
+
+from podlaw.answers.answer import Answer, Outcome
+from podlaw.cli.output.text import write_errors
+from podlaw.cli.project import settings_for
+from podlaw.manifests.contents import Documents
+from podlaw.manifests.read_error import ReadError
+from podlaw.manifests.subjects import LIMITING
+from podlaw.repositories.reading import read
+
+_NOTHING_CHECKED: Final = "nothing that creates Pods was checked"
+
+
+def read_manifests(options: argparse.Namespace) -> Documents | None:
+    """Read the manifests that the options name and report errors; return None if there is nothing to evaluate."""
+    return report_input_errors(read(options.filename, options.namespace, settings_for(options)), options)
+
+
+def report_input_errors(documents: Documents, options: argparse.Namespace) -> Documents | None:
+    """Print the errors of reading, and return the documents, or None if there is nothing more to print.
+
+    Having nothing to evaluate is an error too, which this adds to ``documents.errors``.
+    """
+    write_errors(documents.errors)
+    has_subjects = documents.subjects and not documents.emptiness
+    if has_subjects or documents.has_variables or getattr(options, "allow_empty", False):
+        return documents
+
+    # There is nothing to evaluate, so any subjects are constraints.
+    for unit in documents.units:
+        unit.subjects = [
+            replace(constraint, unchecked="there is no Pod or PVC to apply it to") for constraint in unit.subjects
+        ]
+    if not documents.errors:
+        documents.errors += _explain_emptiness(documents)
+        write_errors(documents.errors)
+
+    if getattr(options, "output", "text") != "text":
+        return documents  # the other formats include the errors
+    has_report = documents.subjects or documents.unchecked or documents.warnings
+    return documents if has_report else None
+
+
+def _explain_emptiness(documents: Documents) -> list[str]:
+    """Return the errors that say why there is nothing to evaluate."""
+    if documents.commented_out and not documents.subjects:
+        return [ReadError(file, "is empty", file) for file in documents.commented_out]
+    if documents.emptiness:
+        return [f"nothing to evaluate: {documents.emptiness}"]
+    if documents.unchecked:
+        return [f"nothing to evaluate: {_NOTHING_CHECKED}"]
+    if documents.skipped_kinds:
+        return [f"nothing to evaluate, only {documents.skipped_kinds}"]
+    return ["nothing to evaluate"]
+
+
+def report_missing_verdict(answers: Sequence[Answer], documents: Documents, options: argparse.Namespace) -> None:
+    """Add and print an error if no Pod or PVC has a verdict, because units do not render or lack constraints."""
+    # --strict fails anyway, and --changed evaluates only a part of the input.
+    if documents.errors or any(getattr(options, name, None) for name in ("allow_empty", "strict", "changed")):
+        return
+
+    decided = (answer for answer in answers if answer.outcome is not Outcome.NOT_CHECKED)
+    has_verdict = any(answer.refused or answer.subject.kind not in LIMITING for answer in decided)
+    if not has_verdict and _has_unit_with_unknown_constraints(documents):
+        documents.errors.append(f"nothing to evaluate: {_NOTHING_CHECKED}")
+        write_errors(documents.errors)
+
+
+def _has_unit_with_unknown_constraints(documents: Documents) -> bool:
+    """Whether a unit does not render, or has no constraints and may need those of another."""
+    # A doubt about a single file must not fail the run.
+    doubts_about_files = {missing.reason for unit in documents.units for missing in unit.missing_constraints}
+    for unit in documents.units:
+        limited_namespaces = {subject.namespace for subject in unit.subjects if subject.kind in LIMITING}
+        for (_, namespace), reason in unit.state.missing_objects.items():
+            if namespace not in limited_namespaces and reason not in doubts_about_files:
+                return True
+    return False

@@ -1,0 +1,54 @@
+"""Formats the admitted objects of a report: a line for each, or one for all."""
+
+from collections.abc import Iterator, Sequence
+
+from podlaw.answers.answer import Answer, Outcome
+from podlaw.cli.output.style import Style
+from podlaw.cli.output.weights import sign_of
+from podlaw.manifests.contents import Documents
+from podlaw.manifests.names import counted
+from podlaw.manifests.subjects import LIMITING
+
+
+def admitted_lines(answers: Sequence[Answer], documents: Documents, style: Style) -> Iterator[str]:
+    """Yield a line for each admitted object, with its QoS class."""
+    usual_sign = _sign_of_admitted(answers, documents)
+    may_lack_namespace = bool(documents.suggested_namespaces)
+    for answer in answers:
+        if answer.verdict is None or answer.outcome is not Outcome.ADMITTED:
+            continue
+
+        if answer.warnings:
+            sign = sign_of(answer.warnings)
+        elif may_lack_namespace and answer.subject.namespace == "default":
+            sign = "warning"  # the constraints in the input were not applied to it
+        else:
+            sign = usual_sign
+
+        qos_class = answer.verdict.conclusions.qos_class
+        title = f"{answer.label}  {qos_class}" if qos_class else answer.label
+        yield style.heading(sign, title, answer.subject.place)
+
+
+def admitted_count_lines(
+    answers: Sequence[Answer], documents: Documents, style: Style, *, has_earlier_entries: bool
+) -> Iterator[str]:
+    """Yield one line for all admitted objects, if there are any."""
+    admitted = [answer for answer in answers if answer.outcome is Outcome.ADMITTED]
+    if not admitted:
+        return
+
+    follows_entries = len(admitted) < len(answers) or documents.unchecked or has_earlier_entries
+    noun = "other" if follows_entries else "object"
+    has_warnings = any(answer.warnings for answer in admitted)
+    sign = "warning" if has_warnings else _sign_of_admitted(answers, documents)
+    yield style.heading(sign, f"{counted(len(admitted), noun)} would be admitted", "-v shows more")
+
+
+def _sign_of_admitted(answers: Sequence[Answer], documents: Documents) -> str:
+    """Return the sign for admitted objects. They get no tick after an error, or if only constraints were checked."""
+    if documents.errors or any(answer.has_error for answer in answers):
+        return "error"
+    has_unchecked = documents.unchecked or any(answer.reason for answer in answers)
+    only_constraints = all(answer.subject.kind in LIMITING for answer in answers if answer.outcome is Outcome.ADMITTED)
+    return "error" if has_unchecked and only_constraints else "admitted"

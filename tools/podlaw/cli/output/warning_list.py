@@ -1,0 +1,79 @@
+"""Formats the objects that have warnings, but are not rejected.
+
+::
+
+    ! Deployment default/web                                             shop.yaml:7
+      ResourceQuota budget allows 2 of 3 replicas. Raise requests.cpu of quota ...
+      The quota is in shop.yaml:5
+"""
+
+from collections.abc import Iterator, Sequence
+from typing import Final
+
+from podlaw.answers.answer import Answer
+from podlaw.cli.output.blocks import Block, Section, and_more, fitted
+from podlaw.cli.output.budget import budget_lines
+from podlaw.cli.output.causes import WarningGroup, warning_groups
+from podlaw.cli.output.finding_text import capitalize, detail_lines, finding_table_lines, place_lines
+from podlaw.cli.output.orders import order_lines
+from podlaw.cli.output.repeats import Line, RepeatFilter
+from podlaw.cli.output.style import Style
+from podlaw.cli.output.weights import is_shortage, sign_of
+from podlaw.messages.findings import beside_table
+
+MAX_WARNED: Final = 10
+"""How many objects with warnings are listed without `-v`."""
+_MAX_OTHER_NEEDS: Final = 3
+
+
+def warning_section(answers: Sequence[Answer], style: Style, detail: int, repeats: RepeatFilter) -> Section:
+    """Return the list of warnings; without ``detail``, each cause once."""
+    warned = [answer for answer in answers if _is_listed_with_warnings(answer)]
+    if detail:
+        groups = [WarningGroup(answer, answer.warnings, other_count=0) for answer in warned]
+    else:
+        groups = warning_groups(warned)
+    # Shortages of quota come first, because the end of the list may be cut.
+    groups.sort(key=lambda group: not any(map(is_shortage, group.findings)))
+
+    blocks = [Block(repeats.apply(warning_entry(group, style, detail)), size=group.other_count + 1) for group in groups]
+    return Section(blocks, MAX_WARNED)
+
+
+def _is_listed_with_warnings(answer: Answer) -> bool:
+    if answer.verdict is None or answer.refused:
+        return False
+    return bool(answer.warnings) or answer.orders is not None
+
+
+def warning_entry(group: WarningGroup, style: Style, detail: int) -> Iterator[Line]:
+    """Yield the heading and the warnings of the object that stands for a group."""
+    answer = group.answer
+    sign = "warning" if answer.why_not_checked and not group.findings else sign_of(group.findings)
+    yield style.heading(sign, answer.label + and_more(group.other_count), answer.subject.place)
+
+    for finding in group.findings:
+        # A warning about the eviction or kill of a saved Pod comes in two parts, so that its next step starts a line.
+        parts = finding.explanation.more
+        yield from style.paragraph(capitalize(parts.get("beforeStep") or beside_table(finding)), indent=2)
+        yield from style.paragraph(parts.get("nextStep", ""), indent=2)
+        yield from finding_table_lines(finding, answer)
+        yield from budget_lines(answer, finding, style)
+        if detail:
+            yield from detail_lines(finding, style)
+
+    yield from place_lines(answer, group.findings, style)
+    yield from order_lines(answer, style)
+    yield from _other_need_lines(group, style)
+
+
+def _other_need_lines(group: WarningGroup, style: Style) -> Iterator[str]:
+    """Return the lines about the other objects of a group whose warning about the quota reads differently."""
+    texts: dict[tuple[str, str], str] = {}
+    for answer, finding in group.other_quota_warnings:
+        texts.setdefault((answer.label, answer.subject.place), beside_table(finding))
+    paragraphs = (
+        style.paragraph(f"Also {label} in {place}: {text}", indent=2, hanging=2)
+        for (label, place), text in texts.items()
+    )
+    return fitted(list(map(Block, paragraphs)), detail=0, most=_MAX_OTHER_NEEDS)
