@@ -2,7 +2,7 @@
 
 from typing import Any
 
-from podlaw.engine.runtime.effects import Action
+from podlaw.engine.runtime.actions import Action
 from podlaw.engine.verdict import Comparison
 
 

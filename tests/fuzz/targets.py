@@ -7,8 +7,9 @@ from functools import cache
 from podlaw.engine import Policy, Request, RequestError
 from podlaw.engine.errors import NOWHERE
 from podlaw.engine.runtime.fact_reader import RecordReader
-from podlaw.engine.runtime.facts import FactRecord, Reading
+from podlaw.engine.runtime.facts import FactRecord
 from podlaw.engine.runtime.json_patch import Patches
+from podlaw.engine.runtime.read_errors import ReadErrors
 from podlaw.engine.syntax import expression_parser, yaml_nodes
 from podlaw.engine.syntax.expression_tree import ExpressionError
 from podlaw.engine.values.quantity import Quantity, QuantityError, QuantityTooLarge, parse_untrimmed
@@ -142,9 +143,9 @@ def fact_readers(data):
     """Generated readers give the facts and errors of the careful one."""
 
     def outcome(own):
-        reading = Reading()
-        pod = own.read({"pod": pod_of(data)}, reading)["pod"]
-        return reading.violations, reading.first_refused(), reading.violations or own.restored(pod), content(pod)
+        errors = ReadErrors()
+        pod = own.read({"pod": pod_of(data)}, errors)["pod"]
+        return errors.violations, errors.first_refused(), errors.violations or own.restorer.restore(pod), content(pod)
 
     assert outcome(reader(True)) == outcome(reader(False))
 
@@ -153,7 +154,7 @@ def patches(data):
     """The patch from the log of effects is the one that comparing the objects gives."""
     with contextlib.suppress(RequestError):
         made = shipped().evaluate(Request({"pod": pod_of(data), "limitRanges": [DEFAULTS]})).patches
-        assert not isinstance(made, Patches) or made["pod"] == made.compared("pod")
+        assert not isinstance(made, Patches) or made["pod"] == made.by_comparison("pod")
 
 
 SEEDS = {

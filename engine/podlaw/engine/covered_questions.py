@@ -9,7 +9,7 @@ from itertools import takewhile
 from typing import Final
 
 from podlaw.engine.policy import Policy
-from podlaw.engine.runtime.effects import Action
+from podlaw.engine.runtime.actions import Action
 from podlaw.engine.runtime.passes import CompiledPolicy
 
 _REPORTING: Final = frozenset(("deny", "warn", "refuse"))

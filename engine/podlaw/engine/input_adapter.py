@@ -10,7 +10,7 @@ from functools import cached_property
 from typing import Any
 
 from podlaw.engine.runtime.fact_reader import RecordReader
-from podlaw.engine.runtime.facts import Reading
+from podlaw.engine.runtime.read_errors import ReadErrors
 from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.outline import Outline
 from podlaw.engine.values.own_names import unqualified
@@ -62,9 +62,9 @@ class InputAdapter:
         return inputs
 
     def _can_read(self, name: str, value: Any) -> bool:
-        reading = Reading()
-        self._reader.read({name: value}, reading)
-        return not reading.violations
+        errors = ReadErrors()
+        self._reader.read({name: value}, errors)
+        return not errors.violations
 
     @cached_property
     def _reader(self) -> RecordReader:

@@ -4,26 +4,27 @@ from collections.abc import Callable
 from typing import Any
 
 from podlaw.engine.errors import FieldViolation
-from podlaw.engine.runtime.facts import FactRecord, Reading
+from podlaw.engine.runtime.facts import FactRecord
 from podlaw.engine.runtime.field_readers import absent_value, field_reader
+from podlaw.engine.runtime.read_errors import ReadErrors
 from podlaw.engine.syntax.facts import Field
 
 
-class _OwnReading(Reading):
+class _OwnFieldErrors(ReadErrors):
     """Words errors without blame, since the declaration may be what is wrong."""
 
-    def wrong(self, place: str, wanted: str, reason: str = "") -> None:
-        self.found[FieldViolation(place, f"is not {wanted}", reason)] = None
+    def wrong(self, path: str, expected: str, reason: str = "") -> None:
+        self.invalid[FieldViolation(path, f"is not {expected}", reason)] = None
 
 
-def read_own_field(record: FactRecord, declared: Field, reading: Reading, read: Callable[[Reading], None]) -> None:
+def read_own_field(record: FactRecord, declared: Field, errors: ReadErrors, read: Callable[[ReadErrors], None]) -> None:
     """Call ``read``, which sets a field of a fact. After an error, empty the field and mark it as unreadable."""
-    own_reading = _OwnReading(steps=reading.steps)
-    read(own_reading)
-    reading.long += own_reading.long
-    if own_reading.found:
+    own_errors = _OwnFieldErrors(steps=errors.steps)
+    read(own_errors)
+    errors.oversized += own_errors.oversized
+    if own_errors.invalid:
         setattr(record, record.attributes[declared.name], absent_value(declared))
-        record.mark_unreadable(declared.name, own_reading.violations[0])
+        record.mark_unreadable(declared.name, own_errors.violations[0])
 
 
 def has_written_amounts(record: FactRecord, declared: Field, written: Any) -> bool:
@@ -31,5 +32,5 @@ def has_written_amounts(record: FactRecord, declared: Field, written: Any) -> bo
 
     Kubernetes does not respell such a value: the environment variable ``PORT=8000`` must not become ``8k``.
     """
-    as_read = field_reader(declared, as_given=True)(written, declared.path, record, Reading())
+    as_read = field_reader(declared, as_given=True)(written, declared.path, record, ReadErrors())
     return bool(as_read == getattr(record, record.attributes[declared.name]))

@@ -13,16 +13,19 @@ from dataclasses import dataclass
 from functools import partial
 from typing import Any, Final
 
+from podlaw.engine.runtime.actions import CaseRun, Facts
+from podlaw.engine.runtime.aliases import amount_of
+from podlaw.engine.runtime.amount_effects import find_aliased_amount, remove_amount, set_amount
 from podlaw.engine.runtime.context import Environment
-from podlaw.engine.runtime.effects import CaseRun, Effects, UndecidedCase
-from podlaw.engine.runtime.shared_places import amount_of
+from podlaw.engine.runtime.effect_handlers import HANDLERS
+from podlaw.engine.runtime.effects import Effects, UndecidedCase
+from podlaw.engine.runtime.finding_effects import record_passed_check
 from podlaw.engine.values.unreadable import UNKNOWN_RESULT, UnreadableField, readable_fact
 
 SETTING_EFFECTS: Final = frozenset(("fill", "copy", "overwrite", "remove"))
 
-_Facts = tuple[Any, ...]
-_Condition = Callable[[Environment, _Facts], bool]
-_Source = Callable[[Environment, _Facts], Iterable[Any]]
+_Condition = Callable[[Environment, Facts], bool]
+_Source = Callable[[Environment, Facts], Iterable[Any]]
 
 
 @dataclass(frozen=True, slots=True)
@@ -50,13 +53,13 @@ class GuardedRule:
                 for case, error in self._find_possible_cases(environment, facts, row_error):
                     run = steps_of.cases[self.number, case]
                     cause = error if isinstance(error, UnreadableField) else first_error
-                    apply = partial(self._leave_undecided, cause) if error else getattr(Effects, run.action.kind)
+                    apply = partial(self._leave_undecided, cause) if error else HANDLERS[run.action.kind]
                     steps.append((self.number, apply, run, facts))
         agenda += [(order, partial(self._try_effect, apply), run, facts) for order, apply, run, facts in steps]
 
     def _list_rows(
-        self, environment: Environment, facts: _Facts, error: Exception | None
-    ) -> Iterator[tuple[_Facts, Exception | None]]:
+        self, environment: Environment, facts: Facts, error: Exception | None
+    ) -> Iterator[tuple[Facts, Exception | None]]:
         """Yield the rows that begin with some facts, each with the reason if it is not certain to be a row."""
         if len(facts) == len(self.loops):
             environment.rows_before += 1
@@ -77,7 +80,7 @@ class GuardedRule:
                 yield from self._list_rows(environment, (*facts, element), error or reason)
 
     def _find_possible_cases(
-        self, environment: Environment, facts: _Facts, error: Exception | None
+        self, environment: Environment, facts: Facts, error: Exception | None
     ) -> Iterator[tuple[int, Exception | None]]:
         """Yield the cases that can be the first to hold for a row, each with the reason if that is not certain."""
         for number, condition in self.cases:
@@ -88,28 +91,28 @@ class GuardedRule:
                 if reason is None:
                     return
 
-    def _try_effect(self, apply: Callable[..., None], effects: Effects, run: CaseRun, facts: _Facts) -> None:
+    def _try_effect(self, apply: Callable[..., None], effects: Effects, run: CaseRun, facts: Facts) -> None:
         """Apply an effect, unless its message, value or target is unreadable."""
         try:
-            if apply in (Effects.fill, Effects.remove):
+            if apply in (set_amount, remove_amount):
                 target, *_ = self.targets[run.action.reference.case](effects.environment, facts)
                 readable_fact(target, run.action.within or run.action.field, needs_value=False)
             apply(effects, run, facts)
         except UnreadableField as error:
-            if apply is not Effects.note_held:  # the check has passed, and only the trace lacks its details
+            if apply is not record_passed_check:  # the check has passed, and only the trace lacks its details
                 self._leave_undecided(error, effects, run, facts)
 
-    def _leave_undecided(self, cause: UnreadableField, effects: Effects, run: CaseRun, facts: _Facts) -> None:
+    def _leave_undecided(self, cause: UnreadableField, effects: Effects, run: CaseRun, facts: Facts) -> None:
         action = run.action
         if action.missing_inputs:  # a doubt matches wherever it could
-            getattr(effects, action.kind)(run, facts)
+            HANDLERS[action.kind](effects, run, facts)
         elif action.kind not in SETTING_EFFECTS or self._may_set_value(effects, run, facts):
             root = cause.fact.root
             is_known = any(case.action is action and case.fact.root == root for case in effects.undecided_cases)
             if not is_known:  # one row for each object is enough to name the cause
                 effects.undecided_cases += (UndecidedCase(action, cause.fact, cause.name, self.is_detail),)
 
-    def _may_set_value(self, effects: Effects, run: CaseRun, facts: _Facts) -> bool:
+    def _may_set_value(self, effects: Effects, run: CaseRun, facts: Facts) -> bool:
         """Whether a case would change its target. A default does not if the target has a value already."""
         action = run.action
         if action.reference.file in effects.skipped_files:
@@ -124,11 +127,11 @@ class GuardedRule:
             return True
         key = keys[0] if keys else None
         if action.shared:
-            return effects.shared_place(action, target, key).holders()[0].amount is None
+            return find_aliased_amount(effects, action, target, key).aliases()[0].amount is None
         return amount_of(target, action.field, key) is None
 
 
-def _test(condition: _Condition, environment: Environment, facts: _Facts) -> tuple[bool, Exception | None]:
+def _test(condition: _Condition, environment: Environment, facts: Facts) -> tuple[bool, Exception | None]:
     """Return whether a condition may hold, and the reason if that is unknown."""
     try:
         return condition(environment, facts), None

@@ -21,7 +21,7 @@ class FieldType(NamedTuple):
     """One row of the table."""
 
     reader: Literal["scalar", "quantity", "quantities", "map", "list", "object", "objects"]
-    """Selects the function in ``runtime/field_readers.py`` or, for objects, in ``runtime/fact_reader.py``."""
+    """Selects the function in ``runtime/field_readers.py`` or, for objects, in ``validating_reader.py``."""
     if_missing: Any
     """The value of a missing field that is not optional. An empty object has the missing value in each field."""
 

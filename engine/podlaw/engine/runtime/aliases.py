@@ -1,4 +1,9 @@
-"""Finds all facts that hold one amount of an object; ``checker/field_aliases.py`` lists the fields to look for."""
+"""Finds the *aliases* of an amount: all fields that read it from the same path of an object.
+
+Suppose that a folder declares the field ``ownLimits`` at ``spec.resources.limits``. Then ``pod.ownLimits["memory"]``
+and ``pod.resources.limits["memory"]`` are one amount in the JSON, but two values in the facts. A house rule that sets
+one of them must set both. ``checker/field_aliases.py`` lists the fields to look for.
+"""
 
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple
@@ -11,7 +16,7 @@ from podlaw.engine.syntax.types import QUANTITIES, QUANTITY
 from podlaw.engine.values.quantity import Quantity
 
 
-class Holder(NamedTuple):
+class AmountField(NamedTuple):
     """A field of a fact that is a single amount, or one entry of a resource list."""
 
     owner: FactRecord
@@ -31,13 +36,13 @@ def amount_of(owner: FactRecord, field: str, key: str | None) -> Quantity | None
     return amount
 
 
-class SharedPlace:
-    """The place of an effect's target in its object."""
+class AliasedAmount:
+    """The amount that an effect sets or removes, with all its aliases."""
 
     def __init__(
-        self, reader: RecordReader, inputs: Mapping[str, Any], target: Holder, fields: Sequence[tuple[str, str]]
+        self, reader: RecordReader, inputs: Mapping[str, Any], target: AmountField, fields: Sequence[tuple[str, str]]
     ) -> None:
-        """``fields`` are the kinds and names of those that may share the place, the main one first."""
+        """``fields`` are the kinds and names of those that may be aliases, the main one first."""
         self._reader = reader
         self._target = target
         self._fields = fields
@@ -55,35 +60,35 @@ class SharedPlace:
             for attribute, path in fact.nested:
                 name = attribute.removeprefix("f_")
                 is_missing = getattr(fact, attribute) is None and (fact.kind, name) in self._fields
-                if is_missing and _leads_into(path, steps) and not self._reader.created(fact, name):
+                if is_missing and _leads_into(path, steps) and not self._reader.create_fact(fact, name):
                     return False
         return True
 
-    def holders(self) -> list[Holder]:
-        """Return the holders of the amount, the main one first."""
+    def aliases(self) -> list[AmountField]:
+        """Return the aliases of the amount, the main one first."""
         facts = self._walk(self._object, self._steps)
-        found = [holder for fact, steps in facts for holder in self._holders_in(fact, steps)]
+        found = [alias for fact, steps in facts for alias in self._aliases_in(fact, steps)]
         if self._target not in found:  # it belongs to a fact that a rule has made
             return [self._target]
-        return sorted(found, key=lambda holder: self._fields.index((holder.owner.kind, holder.field)))
+        return sorted(found, key=lambda alias: self._fields.index((alias.owner.kind, alias.field)))
 
     def remove_from_sources(self) -> None:
         """Remove a single amount from the JSON of each fact around it, or the returned object would still have it."""
         for fact, steps in self._walk(self._object, self._steps):
             fact.source = without_field(fact.source, [str(step) for step in steps])
 
-    def _holders_in(self, fact: FactRecord, steps: Steps) -> Iterator[Holder]:
+    def _aliases_in(self, fact: FactRecord, steps: Steps) -> Iterator[AmountField]:
         for kind, name in self._fields:
             if kind != fact.kind:
                 continue
             field = self._reader.fact_schema.kinds[kind].fields[name]
             if field.type == QUANTITY and field.path == steps:
-                yield Holder(fact, name, None)
+                yield AmountField(fact, name, None)
             elif field.type == QUANTITIES and field.path == steps[:-1]:
-                yield Holder(fact, name, str(steps[-1]))
+                yield AmountField(fact, name, str(steps[-1]))
 
     def _walk(self, fact: FactRecord | None, steps: Steps) -> Iterator[tuple[FactRecord, Steps]]:
-        """Yield each fact that contains the place, with the steps from there."""
+        """Yield each fact that contains the amount, with the steps from there."""
         if fact is None:
             return
         yield fact, steps

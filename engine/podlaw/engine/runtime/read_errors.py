@@ -1,0 +1,111 @@
+"""Collects the errors that are found while a request is read into facts."""
+
+from dataclasses import dataclass, field
+from typing import Any, NamedTuple
+
+from podlaw.engine.errors import FieldViolation
+from podlaw.engine.runtime.facts import FactRecord, Steps, format_steps
+
+
+class RefusedQuantity(NamedTuple):
+    """A quantity that Kubernetes cannot parse. These sort in the order of the object's text."""
+
+    position: list[int]
+    stage: str
+    path: str
+    message: str
+    """What Kubernetes says."""
+    summary: str
+
+
+class OversizedField(NamedTuple):
+    """A list or map with too many entries. It is read whole, and is an error only if rules read it."""
+
+    kind: str
+    path: str
+    violation: FieldViolation
+
+
+@dataclass(slots=True)
+class ReadErrors:
+    """The errors in one request: invalid values, and quantities that Kubernetes rejects.
+
+    In its methods, ``field_steps`` lead to a field within its fact. ``expected`` completes the message "must be ...".
+    """
+
+    invalid: dict[FieldViolation, None] = field(default_factory=dict)
+    """The invalid values, as an ordered set."""
+    refused: list[RefusedQuantity] = field(default_factory=list)
+    refused_stage: str = ""
+    """The stage that rejects a malformed quantity of the current input; "" if that makes the request invalid."""
+    key_positions: dict[int, dict[str, int]] = field(default_factory=dict)
+    """The position of each key, by the id of a JSON object."""
+    oversized: tuple[OversizedField, ...] = ()
+    steps: dict[FactRecord, Steps] | None = None
+    """The steps to each fact within its object, once one is read field by field."""
+
+    @property
+    def violations(self) -> list[FieldViolation]:
+        """Return the invalid values; each is reported once, even if two facts read the same path."""
+        return list(self.invalid)
+
+    def wrong(self, path: str, expected: str, reason: str = "") -> None:
+        """Record a value of the wrong type, or one that is too large."""
+        self.invalid[FieldViolation(path, f"must be {expected}", reason)] = None
+
+    def too_many(self, record: FactRecord, field_steps: Steps | str, expected: str) -> None:
+        """Record a list or map with too many entries."""
+        path = format_steps(field_steps)
+        violation = FieldViolation(f"{record.root}.{record.at((path,))}", f"must be {expected}", "TOO_MANY")
+        self.oversized += (OversizedField(record.kind, path, violation),)
+
+    def refuse(
+        self, record: FactRecord, field_steps: Steps | str, key: str | None, message: str, shown: str = ""
+    ) -> None:
+        """Record a quantity that Kubernetes rejects: a denial for some inputs, an invalid request for others.
+
+        ``message`` is that of Kubernetes, and ``shown`` replaces it for people.
+        """
+        path = record.at((format_steps(field_steps),), key)
+        problem = f"is not a quantity: {shown or message}"
+        if not self.refused_stage:
+            self.invalid[FieldViolation(f"{record.root}.{path}", problem)] = None
+            return
+
+        steps = self.steps_to(record) + ((field_steps,) if isinstance(field_steps, str) else field_steps)
+        if key is not None:
+            steps += (key,)
+        whole_object = record.top.source if record.top else None
+        position = self._locate_in_text(whole_object, steps)
+        self.refused.append(RefusedQuantity(position, self.refused_stage, path, message, f"{path} {problem}"))
+
+    def steps_to(self, record: FactRecord) -> Steps:
+        """Return the steps to a fact within its object."""
+        return self.steps.get(record, ()) if self.steps else ()
+
+    def record_steps(self, record: FactRecord, steps: Steps) -> None:
+        """Record where a fact is within its object."""
+        if self.steps is None:
+            self.steps = {}
+        self.steps[record] = steps
+
+    def first_refused(self) -> RefusedQuantity | None:
+        """Return the rejected quantity that comes first in the text, which is the one that Kubernetes reports."""
+        return min(self.refused, default=None)
+
+    def _locate_in_text(self, value: Any, steps: Steps) -> list[int]:
+        """Return the position of a value on each level of its object: sorting by it gives the order of the text."""
+        order = []
+        for step in steps:
+            if isinstance(step, int):
+                order.append(step)
+                value = value[step]
+            elif not isinstance(value, dict) or step not in value:
+                break
+            else:
+                key_positions = self.key_positions.get(id(value))
+                if key_positions is None:
+                    key_positions = self.key_positions[id(value)] = {name: number for number, name in enumerate(value)}
+                order.append(key_positions[step])
+                value = value[step]
+        return order

@@ -1,0 +1,147 @@
+"""Applies the effects that store a result: `conclude`, `note`, `remember`, `rank` and `choose`.
+
+A *conclusion*, such as the QoS class, goes into the answer. A *note* is a fact for later rules, and a *memory* is a
+fact for the next evaluation. `rank` and `choose` collect entries from many rows, so their results are stored only at
+the end of the pass.
+"""
+
+from collections import Counter
+from itertools import groupby
+from operator import itemgetter
+from typing import Any
+
+from podlaw.engine.runtime.actions import Action, CaseRun, Facts
+from podlaw.engine.runtime.conclusions import written
+from podlaw.engine.runtime.effects import Effects, titled
+from podlaw.engine.runtime.facts import FactRecord
+from podlaw.engine.values.functions import shown
+from podlaw.engine.values.rankings import RankEntry, Ranking
+
+_SORT_KEYS = itemgetter(0)
+"""Returns the sort keys of a ``RankEntry``."""
+_RANKED_FACT = itemgetter(1)
+
+
+def conclude(effects: Effects, run: CaseRun, facts: Facts) -> None:
+    """Set conclusions, or entries of them: keep the first value, the last one, or a list of all."""
+    assignments, comparisons = run.compute(effects.environment, facts)
+    effects.changed = True
+    conclusions = effects.environment.conclusions
+    keep = run.action.keep
+    for name, key, value in assignments:
+        if key is None:
+            target, entry = conclusions, name
+        else:
+            target = conclusions.setdefault(name, {})
+            entry = key
+
+        if keep == "each":
+            target.setdefault(entry, []).append(value)
+        elif entry not in target or keep == "last":
+            # A map is copied, because other rules may add entries to the conclusion.
+            target[entry] = {**value} if type(value) is dict else value
+
+    if effects.tracing:
+        names, text = _describe_conclusions(assignments)
+        effects.record_firing(run.action, facts, comparisons, target=names, value=text)
+
+
+def _describe_conclusions(assignments: tuple[tuple[str, str | None, Any], ...]) -> tuple[str, str]:
+    """Return for the trace the names of some conclusions and, if there is only one, its value."""
+    names = ", ".join(name if key is None else f"{name}[{key}]" for name, key, _ in assignments)
+    if len(assignments) != 1:
+        return names, ""
+    _, _, value = assignments[0]
+    return names, shown(value)
+
+
+def note(effects: Effects, run: CaseRun, facts: Facts) -> None:
+    """Leave a fact for later rules."""
+    fact, comparisons = run.compute(effects.environment, facts)
+    add_note(effects, run.action, fact)
+    if effects.tracing:
+        effects.record_firing(run.action, facts, comparisons)
+
+
+def add_note(effects: Effects, action: Action, fields: FactRecord | dict[str, Any]) -> None:
+    """Append a new fact, or one made of these fields, to the notes that a case names."""
+    if action.note is None:
+        return
+    name, kind = action.note
+    effects.changed = True
+    notes = effects.environment.notes[name]
+    fact = effects.environment.fact(kind, fields, 0) if isinstance(fields, dict) else fields
+    fact.position = len(notes)
+    notes.append(fact)
+
+
+def remember(effects: Effects, run: CaseRun, facts: Facts) -> None:
+    """Save a fact for the next evaluation, as the object that it will be read from.
+
+    The fact lasts only until that evaluation, unless a rule remembers it again.
+    """
+    fields, comparisons = run.compute(effects.environment, facts)
+    if run.action.note is not None:
+        name, kind = run.action.note
+        effects.changed = True
+        memories = effects.environment.conclusions.setdefault(name, [])
+        memories.append(written(effects.fact_schema.kinds[kind], fields))
+    if effects.tracing:
+        effects.record_firing(run.action, facts, comparisons)
+
+
+def rank(effects: Effects, run: CaseRun, facts: Facts) -> None:
+    """Add a fact to a ranking."""
+    action = run.action
+    effects.rankings.setdefault((action.into, action.ties), []).append(run.compute(effects.environment, facts))
+    if effects.tracing:
+        effects.record_firing(action, facts)
+
+
+def choose(effects: Effects, run: CaseRun, facts: Facts) -> None:
+    """Add a possible outcome."""
+    preferred, value, comparisons = run.compute(effects.environment, facts)
+    effects.choices.setdefault(run.action.into, []).append((preferred, value))
+    effects.has_new_choices = True
+    if effects.tracing:
+        effects.record_firing(run.action, facts, comparisons)
+
+
+def store_rankings(effects: Effects) -> None:
+    """Sort and store the rankings of a pass. Facts with equal keys keep their order."""
+    for (name, name_of_ties), entries in effects.rankings.items():
+        entries.sort(key=_SORT_KEYS)
+        _store_list(effects, name, Ranking(entries))
+        if name_of_ties:
+            effects.environment.conclusions[name_of_ties] = _find_ties(entries)
+    effects.rankings.clear()
+
+
+def store_choices(effects: Effects) -> None:
+    """Store each possible outcome once, those of earlier passes first. If some are preferred, drop the others."""
+    for name, outcomes in effects.choices.items():
+        preferred = [value for is_preferred, value in outcomes if is_preferred]
+        chosen = preferred or [value for _, value in outcomes]
+        _store_list(effects, name, list(dict.fromkeys(chosen)))
+    effects.has_new_choices = False
+
+
+def _store_list(effects: Effects, name: str, values: list[Any]) -> None:
+    """Store a list as notes or as a conclusion."""
+    effects.changed = True
+    target = effects.environment.notes if name in effects.environment.notes else effects.environment.conclusions
+    target[name] = values
+
+
+def _find_ties(entries: list[RankEntry]) -> dict[str, list[str]]:
+    """Return the ties of a ranking: the sorted names of facts with equal keys, by the name of the first."""
+    counts = Counter(map(_SORT_KEYS, entries))
+    if len(counts) == len(entries):
+        return {}
+
+    ties = {}
+    tied_entries = [entry for entry in entries if counts[_SORT_KEYS(entry)] > 1]
+    for _, group in groupby(tied_entries, key=_SORT_KEYS):
+        names = [titled(_RANKED_FACT(entry)) for entry in group]
+        ties[names[0]] = sorted(names)
+    return ties
