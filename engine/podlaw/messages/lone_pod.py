@@ -15,6 +15,8 @@ from collections.abc import Iterator
 from functools import lru_cache
 from typing import Final
 
+from podlaw.engine.cache_key.field_usage import FieldUsage
+from podlaw.engine.cache_key.follow_ups import FollowUps, ForwardedInput
 from podlaw.engine.cache_key.relevance import Relevance, Relevant
 from podlaw.engine.inspection import questions
 from podlaw.engine.policy import Policy
@@ -54,7 +56,7 @@ def _build_relevance(policy: Policy, minor: str, operation: str, given: tuple[st
     if admission_key is None or handover is None or not knows_inputs:
         return None
 
-    relevance = Relevance(schema, admission_key, admission_inputs)
+    forwarded = []
     available_inputs = {*given, *_REPORT_INPUTS}
     for question, subpolicy in _list_asked_questions(policy, handover, available_inputs):
         if minor not in subpolicy.minors:
@@ -62,16 +64,15 @@ def _build_relevance(policy: Policy, minor: str, operation: str, given: tuple[st
         compiled = subpolicy.rules.compiled(minor, question, subpolicy.operations[0])
         if compiled.cache_key is None:
             return None
-        of_question = Relevance(subpolicy.outline.fact_schema, compiled.cache_key, available_inputs)
+        usage = FieldUsage(subpolicy.outline.fact_schema, compiled.cache_key, available_inputs)
         for name in compiled.reads.union(question.needs) & admission_inputs:
-            relevance.widen(name, of_question, name)
+            forwarded.append(ForwardedInput(name, name, usage))
         if handover.joins in compiled.reads:  # the admitted Pod joins the list of the node's Pods
-            relevance.widen(handover.admitted, of_question, handover.joins)
+            forwarded.append(ForwardedInput(handover.admitted, handover.joins, usage))
 
-    for name in _NAMES:
-        relevance.keep((handover.admitted, "metadata", name))
-    relevance.mask(handover.admitted)
-    return relevance
+    name_paths = [(handover.admitted, "metadata", name) for name in _NAMES]
+    follow_ups = FollowUps(forwarded, kept_paths=name_paths, masked_input=handover.admitted)
+    return Relevance(schema, admission_key, admission_inputs, follow_ups)
 
 
 def _find_handover(policy: Policy) -> Handover | None:

@@ -8,6 +8,17 @@ projection turns ``{"spec": {"priorityClassName": "high", "hostname": "a"}}`` in
 
 A projection runs for every request, even one with a cached response. It is generated code, which saves a call of a
 function for each member of the object.
+
+For ``Members({"name": WHOLE})``, the code is:
+
+    def project(v0):
+        if type(v0) is dict and v0:
+            kept0 = {}
+            if 'name' in v0:
+                v1 = v0['name']
+                kept0['name'] = v1
+            v0 = kept0 or ...  # see _NOT_EMPTY
+        return v0
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
@@ -20,7 +31,7 @@ from podlaw.engine.runtime.field_readers import has_only, is_text, is_text_map
 class Members(NamedTuple):
     """What matters of an object. If all its ``names`` do, the other members become null; else they are left out."""
 
-    parts: Mapping[str, "Part"]
+    by_name: Mapping[str, "Selection"]
     names: bool = False
     only: tuple[str, ...] = ()
     """If there are any, it also matters whether the object has a value under any other key."""
@@ -29,10 +40,10 @@ class Members(NamedTuple):
 class Elements(NamedTuple):
     """What matters of each object in a list."""
 
-    part: "Part"
+    element: "Selection"
 
 
-Part = Members | Elements | Callable[[Any], bool] | None
+Selection = Members | Elements | Callable[[Any], bool] | None
 """What matters of a value: some of its content, everything (``WHOLE``), or only its validity.
 
 In the last case, it is ``is_text`` or ``is_text_map``. A valid value is left out, and an invalid one stays.
@@ -52,43 +63,50 @@ _OTHER_KEY: Final = "\0"
 """Stands for the keys besides ``Members.only``, which may have been left out."""
 
 
-def merge_parts(part: Part, other: Part) -> Part:
-    """Return a part that covers two others."""
-    if isinstance(part, Members) and isinstance(other, Members):
-        members = {**part.parts, **other.parts}
-        for name in part.parts.keys() & other.parts.keys():
-            members[name] = merge_parts(part.parts[name], other.parts[name])
-        names = part.names or other.names
-        only = part.only or other.only
+def merge_selections(selection: Selection, other: Selection) -> Selection:
+    """Return a selection that covers two others."""
+    if isinstance(selection, Members) and isinstance(other, Members):
+        members = {**selection.by_name, **other.by_name}
+        for name in selection.by_name.keys() & other.by_name.keys():
+            members[name] = merge_selections(selection.by_name[name], other.by_name[name])
+        names = selection.names or other.names
+        only = selection.only or other.only
         if only and (names or other.only not in ((), only)):
             return WHOLE  # one stand-in for the other keys cannot serve both
         return Members(members, names, only)
-    if isinstance(part, Elements) and isinstance(other, Elements):
-        return Elements(merge_parts(part.part, other.part))
-    return part if part is other else WHOLE
+    if isinstance(selection, Elements) and isinstance(other, Elements):
+        return Elements(merge_selections(selection.element, other.element))
+    return selection if selection is other else WHOLE
 
 
-def apply_changes(whole: Any, part: Any, changed: Any) -> Any:
-    """Return a ``whole`` JSON value with the changes by which rules turned its projection ``part`` into ``changed``."""
-    if part is whole:
+def nest(selection: Selection, steps: tuple[str, ...]) -> Selection:
+    """Return what matters of an object in which some keys lead to a selection."""
+    for step in reversed(steps):
+        selection = Members({step: selection})
+    return selection
+
+
+def apply_changes(whole: Any, reduced: Any, changed: Any) -> Any:
+    """Return a ``whole`` JSON value with the changes by which rules turned its ``reduced`` form into ``changed``."""
+    if reduced is whole:
         return changed  # nothing was left out
-    if type(part) is list:
-        return list(map(apply_changes, whole, part, changed))
-    if type(part) is not dict:
+    if type(reduced) is list:
+        return list(map(apply_changes, whole, reduced, changed))
+    if type(reduced) is not dict:
         return whole  # the projection has a stand-in here
     # Rules have removed a member if they saw it, and it is gone.
-    result = {name: value for name, value in whole.items() if name in changed or name not in part}
+    result = {name: value for name, value in whole.items() if name in changed or name not in reduced}
     for name, value in changed.items():
-        if name not in part:
+        if name not in reduced:
             result[name] = value
         elif name in whole:
-            result[name] = apply_changes(whole[name], part[name], value)
+            result[name] = apply_changes(whole[name], reduced[name], value)
     return result
 
 
-def compile_projection(part: Part) -> Projection:
+def compile_projection(selection: Selection) -> Projection:
     """Return a function that returns what matters of a value."""
-    body = *_write_value(part, 0), "return v0"
+    body = *_write_value(selection, 0), "return v0"
     return _compile("\n".join(("def project(v0):", *_indent(body))))
 
 
@@ -100,57 +118,57 @@ def _compile(source: str) -> Projection:
     return project
 
 
-def _write_value(part: Part, depth: int) -> Iterator[str]:
+def _write_value(selection: Selection, depth: int) -> Iterator[str]:
     """Yield the lines that reduce a value. At depth 2, they collect what matters of ``v2`` in ``kept2``."""
     if depth > _MAX_DEPTH:
         return
     value, element, kept = f"v{depth}", f"v{depth + 1}", f"kept{depth}"
-    if isinstance(part, Elements):
+    if isinstance(selection, Elements):
         yield f"if type({value}) is list:"
         yield f" {kept} = []"
         yield f" for {element} in {value}:"
-        yield from _indent(_write_value(part.part, depth + 1), levels=2)
+        yield from _indent(_write_value(selection.element, depth + 1), levels=2)
         yield f"  {kept}.append({element})"
         yield f" {value} = {kept}"
-    elif isinstance(part, Members):
+    elif isinstance(selection, Members):
         yield f"if type({value}) is dict and {value}:"
-        if part.names:
+        if selection.names:
             yield f" {kept} = dict.fromkeys({value})"
         else:
             yield f" {kept} = {{}}"
-        yield from _indent(_write_members(part, depth))
-        if part.only:
-            yield f" if not has_only({value}, {part.only!r}): {kept}[{_OTHER_KEY!r}] = True"
+        yield from _indent(_write_members(selection, depth))
+        if selection.only:
+            yield f" if not has_only({value}, {selection.only!r}): {kept}[{_OTHER_KEY!r}] = True"
         yield f" {value} = {kept} or {_NOT_EMPTY!r}"
 
 
 def _write_members(members: Members, depth: int) -> Iterator[str]:
     value = f"v{depth}"
-    if members.names or len(members.parts) <= 1:  # the order cannot change, so members can be looked up directly
-        for name, subpolicy in members.parts.items():
+    if members.names or len(members.by_name) <= 1:  # the order cannot change, so members can be looked up directly
+        for name, selection in members.by_name.items():
             yield f"if {name!r} in {value}:"
-            yield from _indent(_write_member(name, subpolicy, depth))
+            yield from _indent(_write_member(name, selection, depth))
         return
     yield f"for name in {value}:"
-    if whole_members := {name for name, subpolicy in members.parts.items() if subpolicy is WHOLE}:
+    if whole_members := {name for name, selection in members.by_name.items() if selection is WHOLE}:
         yield f" if name in {whole_members!r}: kept{depth}[name] = {value}[name]; continue"
-    for name, subpolicy in members.parts.items():
-        if subpolicy is not WHOLE:
+    for name, selection in members.by_name.items():
+        if selection is not WHOLE:
             yield f" if name == {name!r}:"
-            yield from _indent(_write_member(name, subpolicy, depth), levels=2)
+            yield from _indent(_write_member(name, selection, depth), levels=2)
             yield "  continue"
 
 
-def _write_member(name: str, part: Part, depth: int) -> Iterator[str]:
+def _write_member(name: str, selection: Selection, depth: int) -> Iterator[str]:
     member, target = f"v{depth + 1}", f"kept{depth}[{name!r}]"
     yield f"{member} = v{depth}[{name!r}]"
-    if callable(part):
-        is_valid = f"{member} is None or {part.__name__}({member})"
-        if part is is_text:  # most texts are ASCII, and need no call
+    if callable(selection):
+        is_valid = f"{member} is None or {selection.__name__}({member})"
+        if selection is is_text:  # most texts are ASCII, and need no call
             is_valid = f"type({member}) is str and {member}.isascii() or {is_valid}"
         yield f"if not ({is_valid}): {target} = {member}"
     else:
-        yield from _write_value(part, depth + 1)
+        yield from _write_value(selection, depth + 1)
         yield f"{target} = {member}"
 
 

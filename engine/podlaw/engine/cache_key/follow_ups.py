@@ -1,0 +1,93 @@
+"""Extends the cache key of admission to the questions that follow it, so that one entry holds all their answers.
+
+A call about a Pod also asks what a kubelet would do with it. Those rules read more fields, which the key must cover
+too. If they read the Pod's UID but neither show it nor test its spelling, all UIDs can be *masked*: replaced with the
+same text. ``messages/lone_pod.py`` lists the questions.
+"""
+
+from collections.abc import Iterator, Sequence
+from typing import Final, Literal, NamedTuple
+
+from podlaw.engine.cache_key.field_usage import FieldUsage, Path
+from podlaw.engine.cache_key.projection import WHOLE, Elements, Selection, merge_selections, nest
+from podlaw.engine.syntax.types import TEXT
+
+_TextUse = Literal["passed on", "shown", "tested"]
+"""What rules do with a text. Only in the last case can its spelling decide something; see ``carried_texts.py``."""
+
+
+class ForwardedInput(NamedTuple):
+    """An input of admission that a follow-up question gets too."""
+
+    name: str
+    forwarded_as: str
+    """The question's name for it, or the list that it joins, as ``pod`` joins ``nodePods``."""
+    usage: FieldUsage
+    """What the rules of the question use."""
+
+    def select(self) -> Selection:
+        """Return what matters of the input to the question."""
+        selection = self.usage.select_input(self.forwarded_as)
+        if self.forwarded_as != self.name and isinstance(selection, Elements):
+            return selection.element
+        return selection
+
+    def classify_uses(self, steps: Path) -> Iterator[_TextUse]:
+        """Yield what the question does with a text of the input, once for each field through which it reads it."""
+        is_shown = self.usage.cache_key.carried
+        for source in self.usage.find_sources((self.forwarded_as, *steps)):
+            if source is None or source not in is_shown:
+                yield "tested"
+            else:
+                yield "shown" if is_shown[source] else "passed on"
+
+
+class FollowUps(NamedTuple):
+    """What the follow-up questions of a call need."""
+
+    inputs: Sequence[ForwardedInput] = ()
+    kept_paths: Sequence[Path] = ()
+    """The values that the key covers whatever the rules read."""
+    masked_input: str = ""
+    """The input in which texts may be masked."""
+
+    def widen(self, name: str, selection: Selection) -> Selection:
+        """Return what matters of an input to admission, which is ``selection``, or to any question."""
+        for forwarded in self.inputs:
+            if forwarded.name == name:
+                selection = merge_selections(selection, forwarded.select())
+        for path in self.kept_paths:
+            if path[0] == name:
+                selection = merge_selections(selection, nest(WHOLE, path[1:]))
+        return selection
+
+    def is_forwarded(self, name: str) -> bool:
+        """Whether any question gets an input."""
+        return any(forwarded.name == name for forwarded in self.inputs)
+
+    def is_tested(self, path: Path) -> bool:
+        """Whether any question can decide something by the spelling of the text at a path."""
+        return "tested" in self._classify_uses(path)
+
+    def find_masked_paths(self, admission: FieldUsage) -> Iterator[Path]:
+        """Yield the paths of the texts that admission ignores, and that the questions only pass on."""
+        if not self.masked_input:
+            return
+        kind = admission.schema.inputs[self.masked_input].type.name
+        for field in admission.schema.kinds[kind].fields.values():
+            path = self.masked_input, *field.path
+            accepts_any_text = field.type == TEXT and not field.words and not field.reading
+            if not field.path or not accepts_any_text or path in self.kept_paths:
+                continue
+            if not admission.reads_text(path) and self._classify_uses(path) == {"passed on"}:
+                yield path
+
+    def _classify_uses(self, path: Path) -> set[_TextUse]:
+        uses: set[_TextUse] = set()
+        for forwarded in self.inputs:
+            if forwarded.name == path[0]:
+                uses.update(forwarded.classify_uses(path[1:]))
+        return uses
+
+
+NO_FOLLOW_UPS: Final = FollowUps()
