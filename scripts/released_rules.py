@@ -14,6 +14,7 @@ from pathlib import Path
 from podlaw.engine import simulations
 from podlaw.engine.copies import fingerprints as copied_parts
 from podlaw.engine.loading import house_rules, released_copies
+from podlaw.engine.loading.declarations import list_declarations
 from podlaw.engine.loading.loader import load
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax import internal_words
@@ -53,7 +54,7 @@ def main() -> None:
         for part in (tree, *tree.parts.values()):
             fingerprints.update(map(house_rules.fingerprint, part.rules()))
             by_name = definitions.setdefault(part.policy.name, {})
-            for rule_set, declared in released_copies.list_declarations(part.rule_sets.values()):
+            for rule_set, declared in list_declarations(part.rule_sets.values()):
                 by_name.setdefault(declared.name, set()).add(released_copies.fingerprint(rule_set, declared))
             for rule_set in part.rule_sets.values():
                 known = parts.setdefault(rule_set.name, {}).setdefault(rule_set.version, set())

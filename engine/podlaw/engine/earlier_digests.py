@@ -11,7 +11,7 @@ from functools import lru_cache
 from pathlib import Path
 from typing import Final
 
-from podlaw.engine.loading.extension import OWN
+from podlaw.engine.loading.chain import path_in_chain
 from podlaw.engine.loading.parsed_files import parse_file
 from podlaw.engine.policy import Policy
 
@@ -30,7 +30,7 @@ def earlier_digests(policy: Policy) -> frozenset[str]:
     for depth, folder in enumerate((*files.extended_folders(), files), start=1):
         for file in folder.files:
             if digest := parse_file(file).digest:
-                own_files[OWN * depth + file.path] = digest
+                own_files[path_in_chain(file.path, depth)] = digest
 
     releases = json.loads(_RELEASED.read_bytes()).values()
     listings = (json.dumps(shipped_files | own_files, sort_keys=True) for shipped_files in releases)

@@ -149,7 +149,7 @@ class SharedModuleKeys:
         if not tree.extends or tree.unshipped or tree.replacing_files:
             return None
         extended = [rule_set for rule_set in tree.visible_rule_sets if not tree.is_added(rule_set.place.file)]
-        if any(map(tree.has_added_subpolicies, extended)):
+        if any(map(tree.has_added_declarations, extended)):
             return None
 
         stages = [(stage.name, stage.of) for stage in tree.policy.stages if stage.of]

@@ -9,8 +9,9 @@ from dataclasses import dataclass
 
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.copies.fingerprints import Part, digest_by_minor, find_differing_minors, find_source, group_parts
+from podlaw.engine.loading.declarations import list_declarations
 from podlaw.engine.loading.policy_tree import PolicyTree
-from podlaw.engine.loading.released_copies import is_released, is_released_name, list_declarations
+from podlaw.engine.loading.released_copies import is_released, is_released_name
 from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.internal_words import folder_of
 from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet

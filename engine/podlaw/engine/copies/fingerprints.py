@@ -11,8 +11,8 @@ from functools import cache
 from pathlib import Path
 from typing import Final
 
+from podlaw.engine.loading.declarations import list_declarations
 from podlaw.engine.loading.digest_format import published_digest
-from podlaw.engine.loading.released_copies import list_declarations
 from podlaw.engine.loading.replacing import explained_rules
 from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet
 from podlaw.engine.syntax.tables import Table

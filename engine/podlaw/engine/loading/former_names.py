@@ -5,9 +5,9 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
+from podlaw.engine.loading.declarations import FACTS
 from podlaw.engine.loading.parsed_files import ParsedFile
 from podlaw.engine.loading.qualifying import rename_in_yaml, rewritten
-from podlaw.engine.loading.shadowing import FACTS
 from podlaw.engine.syntax.expression_tree import Tree
 from podlaw.engine.syntax.reader import Reader
 from podlaw.engine.syntax.rule_tree import Definition

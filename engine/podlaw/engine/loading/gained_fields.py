@@ -2,6 +2,11 @@
 
 A rule must give a value to every field. If a later release or another folder adds ``owner`` to the kind ``Team``, then
 ``Team(name: "a")`` is read as ``Team(name: "a", owner: "")``. The same goes for a fact under ``note`` or ``remember``.
+
+That happens in both directions of a chain:
+
+- A *gained* field belongs to the extended policy, and may be newer than the folder. The folder's rules may lack it.
+- An *added* field is one that a folder declares for an extended kind. The rules of the extended policy lack it.
 """
 
 from collections.abc import Collection, Mapping
@@ -9,6 +14,7 @@ from dataclasses import replace
 from typing import Any, Final
 
 from podlaw.engine.errors import Place
+from podlaw.engine.loading.original_names import OriginalNames
 from podlaw.engine.loading.qualifying import rewritten
 from podlaw.engine.syntax import types
 from podlaw.engine.syntax.effects import Assignment, NewFact, fact_left
@@ -65,6 +71,11 @@ def may_construct(rule_set: RuleSet, kinds: Collection[str]) -> bool:
     if any(fact_left(case.effect) for rule in rule_set.rules for case in rule.cases):
         return True  # a note does not name its kind
     return any(word in kinds for tree in expressions(rule_set, Tree, without=("examples",)) for word in tree.words())
+
+
+def gained_fields(fields: Mapping[str, Collection[str]], original: OriginalNames) -> dict[str, list[str]]:
+    """Return those fields of the extended policy that it has not always had, by kind."""
+    return {kind: [name for name in names if not original.has_field(kind, name)] for kind, names in fields.items()}
 
 
 def added_fields(old: FactSchema, new: FactSchema) -> dict[str, list[str]]:

@@ -35,6 +35,11 @@ class ParsedFile:
     fact_schema: FactSchema | None = None
     """What a ``facts.yaml`` declares, if it has no problems on its own, and nothing has been merged into it."""
 
+    @property
+    def affects_answers(self) -> bool:
+        """False for a file of tests or examples, which has no digest."""
+        return bool(self.digest)
+
 
 Parse = Callable[[RuleFile], ParsedFile]
 Files = dict[str, ParsedFile]

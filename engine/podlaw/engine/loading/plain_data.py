@@ -44,11 +44,11 @@ def encode(value: Any, encoding: Encoding) -> Any:
     if class_ is tuple or class_ is list:
         if not value:
             return []
-        return [part if type(part) in _PLAIN else encode(part, encoding) for part in value]
+        return [item if type(item) in _PLAIN else encode(item, encoding) for item in value]
     if class_ is dict:
         return {key: encode(item, encoding) for key, item in value.items()}
     if class_ is Quantity:
-        _, (parsed,) = value.__reduce__()
+        _, (parsed,) = value.__reduce__()  # as for pickle, this gives the argument that recreates the quantity
         mantissa, exponent, scale, is_big, notation, kept = parsed
         return _QUANTITY, mantissa, exponent, scale, is_big, notation.value, kept
     return _generate_converter(class_, encoding)(value)
@@ -69,7 +69,7 @@ def from_data(data: Any) -> Any:
 
 
 def meaning(*values: Any, without: frozenset[str] = frozenset()) -> bytes:
-    """Return the digest of values; their places in files do not affect it, nor the fields that ``without`` names."""
+    """Return a structural digest of values, which ignores their places in files and the fields in ``without``."""
     return _digest_data(encode(values, _digest_encoding(without)))
 
 
@@ -95,7 +95,10 @@ def _digest_encoding(without: frozenset[str]) -> Encoding:
 
 @cache
 def _generate_converter(class_: Any, encoding: Encoding) -> Callable[[Any], Any]:
-    """Generate :func:`encode` for one dataclass, as a single expression without a loop over its fields."""
+    """Generate :func:`encode` for one dataclass, as a single expression without a loop over its fields.
+
+    For ``Place``, it is in effect ``lambda value: ("engine.errors:Place", encode(value.file), ...)``.
+    """
     left_out = encoding.left_out
     if class_.__name__ in left_out:
         return lambda _: None

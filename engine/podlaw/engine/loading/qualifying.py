@@ -11,8 +11,9 @@ from operator import is_
 from typing import Any
 
 from podlaw.engine.errors import Place
+from podlaw.engine.loading.declarations import FACTS
 from podlaw.engine.loading.parsed_files import ParsedFile
-from podlaw.engine.loading.shadowing import FACTS, Shadows
+from podlaw.engine.loading.shadowing import Shadows
 from podlaw.engine.syntax.effects import Choose, Conclude, NewFact, Rank
 from podlaw.engine.syntax.expression_tree import Tree
 from podlaw.engine.syntax.rule_files import MANIFEST

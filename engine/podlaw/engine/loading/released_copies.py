@@ -3,22 +3,27 @@
 To replace a rule, an author copies its file, with the definitions. In that release, these copies meant the shipped
 definitions, so a replacement reached all rules. That must stay so after the shipped text has been rewritten.
 
-- The copy of a public definition is dropped, so its name means the shipped one.
-- The copy of an internal one stays for the copied rules, because the shipped one may mean something else by now.
+For example, a copied file may have these four definitions:
+
+    definition            its original   the author has   result
+    `total`               is public      not touched it   dropped, so the name means today's shipped `total`
+    `helper`              is internal    not touched it   kept, because today's `helper` may mean something else
+    `limit`               is either      edited it        kept as the folder's own; see ``shadowing.py``
+    `fits`, using `limit` is either      not touched it   counts as edited too
 """
 
 import json
-from collections.abc import Iterable, Iterator, Mapping, Set
+from collections.abc import Iterable, Iterator, Set
 from dataclasses import replace
 from enum import Enum, auto
 from functools import cache
 from pathlib import Path
-from typing import Final, TypeVar
+from typing import Final, NamedTuple, TypeVar
 
+from podlaw.engine.loading.declarations import find_dependents, list_declarations
 from podlaw.engine.loading.digest_format import published_digest
-from podlaw.engine.loading.parsed_files import ParsedFile
-from podlaw.engine.loading.shadowing import Shadows, used_words
-from podlaw.engine.syntax.internal_words import folder_of
+from podlaw.engine.loading.parsed_files import Files
+from podlaw.engine.loading.shadowing import Shadows
 from podlaw.engine.syntax.rule_tree import Definition, RuleSet
 from podlaw.engine.syntax.tables import Table
 from podlaw.engine.values.own_names import unqualified
@@ -26,26 +31,29 @@ from podlaw.engine.values.own_names import unqualified
 RELEASED: Final = Path(__file__).parents[1] / "syntax" / "schema" / "released_definitions.json"
 """The fingerprints of all releases, by policy and name; ``python -m scripts.released_rules`` writes them."""
 
-_ADAPTED: Final = frozenset(("countedLimits", "limitOfMemory", "memoryCap", "memoryLimit"))
-"""Internal definitions that keep their meaning only in their new text, because a word in the old one has changed."""
+_DROPPED_ALTHOUGH_INTERNAL: Final = frozenset(("countedLimits", "limitOfMemory", "memoryCap", "memoryLimit"))
+"""A word in the old text of these definitions has changed its meaning, so only their new text does what that did."""
 
-Files = Mapping[str, ParsedFile]
 Declared = TypeVar("Declared", Definition, Table)
 
 
 class Dropping(Enum):
-    """Which unedited copies are dropped. Evaluations drop the public ones; ``lock_digests.py`` needs the other ways."""
+    """Which unedited copies are dropped."""
 
     NONE = auto()
+    """For a folder that does not extend the shipped rules, and for some locks; see ``legacy_locks.py``."""
     PUBLIC = auto()
+    """For evaluations, as in the example above."""
     ALL = auto()
+    """Only for ``legacy_locks.py``."""
 
 
-def list_declarations(rule_sets: Iterable[RuleSet | None]) -> Iterator[tuple[RuleSet, Definition | Table]]:
-    """Yield the tables, and each version of the definitions under ``define``."""
-    for rule_set in filter(None, rule_sets):
-        yield from ((rule_set, definition) for definition in rule_set.definitions if not definition.replaces)
-        yield from ((rule_set, table) for table in rule_set.tables)
+class Copies(NamedTuple):
+    """The shipped names that a folder repeats."""
+
+    unedited: Set[str]
+    edited: Set[str]
+    """The folder, or one that it extends, gives these another meaning."""
 
 
 def fingerprint(rule_set: RuleSet, declared: Definition | Table) -> str:
@@ -71,65 +79,68 @@ def _load_released() -> dict[str, dict[str, list[str]]]:
     return fingerprints
 
 
-def sort_copies(base: Files, written: Files, shadows: Shadows, edited_before: Set[str]) -> tuple[set[str], set[str]]:
-    """Return the names of a folder's unedited copies, and the shipped names to which it gives another meaning.
+def classify_copies(
+    written: Iterable[RuleSet],
+    shipped: Iterable[tuple[RuleSet, Definition | Table]],
+    policy: str,
+    shadows: Shadows,
+    edited_before: Set[str],
+) -> Copies:
+    """Find out which of a folder's definitions and tables are unedited copies.
 
-    :param written: the files of the folder, before anything in them is renamed.
-    :param edited_before: the second result for the folders that this one extends.
+    :param written: the rule sets of the folder, before anything in them is renamed.
+    :param shipped: today's definitions and tables of the ``policy``, each with its rule set.
+    :param edited_before: the names that the extended folders have edited.
     """
-    declarations = list(list_declarations(file.rule_set for file in written.values()))
+    declarations = list(list_declarations(written))
     names = {declared.name for _, declared in declarations}
-    current = {fingerprint(*entry) for entry in _list_shipped(base, shadows) if entry[1].name in names}
-    released = _load_released().get(shadows.policy, {})
+    todays_fingerprints = {fingerprint(rule_set, declared) for rule_set, declared in shipped if declared.name in names}
+    released_fingerprints = _load_released().get(policy, {})
 
-    copies = set(names)
-    for rule_set, declared in declarations:
-        has_original = fingerprint(rule_set, declared) in current.union(released.get(declared.name, ()))
-        if not has_original or rule_set.name in shadows.rule_sets:
-            copies.discard(declared.name)
+    def has_original(rule_set: RuleSet, declared: Definition | Table) -> bool:
+        known = todays_fingerprints.union(released_fingerprints.get(declared.name, ()))
+        return rule_set.name not in shadows.rule_sets and fingerprint(rule_set, declared) in known
+
+    # A definition is declared once for each range of Kubernetes versions, and all of those must be unchanged.
+    verbatim = names - {declared.name for rule_set, declared in declarations if not has_original(rule_set, declared)}
 
     # An edited helper counts even if no shipped definition has its name any more.
-    clashing = set(map(unqualified, shadows.kinds.union(*shadows.words.values())))
-    clashing |= names & released.keys()
-    edited = (clashing - copies) | edited_before
+    repeated = _list_shadowing_names(shadows) | (names & released_fingerprints.keys())
+    directly_edited = (repeated - verbatim) | edited_before
 
-    while True:
-        copies -= edited
-        remaining = (declared for _, declared in declarations if declared.name in copies)
-        users = {declared.name for declared in remaining if not edited.isdisjoint(used_words(declared))}
-        if not users:
-            return copies, edited
-        edited |= users
+    verbatim_copies = [declared for _, declared in declarations if declared.name in verbatim]
+    edited = directly_edited | {user.name for user in find_dependents(verbatim_copies, directly_edited)}
+    return Copies(unedited=verbatim - edited, edited=edited)
 
 
-def _list_shipped(base: Files, shadows: Shadows) -> Iterator[tuple[RuleSet, Definition | Table]]:
-    for rule_set, declared in list_declarations(file.rule_set for file in base.values()):
-        if folder_of(declared.place.file) == shadows.root:
-            yield rule_set, declared
+def _list_shadowing_names(shadows: Shadows) -> set[str]:
+    """Return the shadowing names that expressions can use, as the author has written them."""
+    return {unqualified(name) for names in (shadows.kinds, *shadows.words.values()) for name in names}
 
 
-def drop_copies(
-    base: Files, added: Files, shadows: Shadows, copies: Set[str], dropping: Dropping
-) -> dict[str, ParsedFile]:
-    """Return the files of a folder without the unedited ``copies`` that mean the shipped definitions."""
-    dropped = set(copies)
+def drop_copies(folder: Files, shipped: Iterable[Definition | Table], unedited: Set[str], dropping: Dropping) -> Files:
+    """Return the files of a folder without those ``unedited`` copies that mean the shipped definitions."""
+    dropped = set(unedited)
     if dropping is Dropping.PUBLIC:
-        shipped = [declared for _, declared in _list_shipped(base, shadows)]
-        dropped &= {declared.name for declared in shipped if not declared.internal_to or declared.name in _ADAPTED}
+        dropped &= {declared.name for declared in shipped if _keeps_its_meaning(declared)}
 
-    files = dict(added)
-    for path, file in added.items():
+    files = dict(folder)
+    for path, file in folder.items():
         if rule_set := file.rule_set:
-            definitions = tuple(_keep_declarations(rule_set.definitions, copies, dropped))
-            tables = tuple(_keep_declarations(rule_set.tables, copies, dropped))
+            definitions = tuple(_keep_declarations(rule_set.definitions, unedited, dropped))
+            tables = tuple(_keep_declarations(rule_set.tables, unedited, dropped))
             files[path] = replace(file, rule_set=replace(rule_set, definitions=definitions, tables=tables))
     return files
 
 
-def _keep_declarations(declarations: Iterable[Declared], copies: Set[str], dropped: Set[str]) -> Iterator[Declared]:
+def _keeps_its_meaning(shipped: Definition | Table) -> bool:
+    return not shipped.internal_to or shipped.name in _DROPPED_ALTHOUGH_INTERNAL
+
+
+def _keep_declarations(declarations: Iterable[Declared], unedited: Set[str], dropped: Set[str]) -> Iterator[Declared]:
     for declared in declarations:
         name = unqualified(declared.name)
-        if name not in copies or (isinstance(declared, Definition) and declared.replaces):
+        if name not in unedited or (isinstance(declared, Definition) and declared.replaces):
             yield declared
         elif name not in dropped:
             # Its users may be dropped, or be in other shipped files, so `rules check` must not call it unused.

@@ -26,7 +26,7 @@ def _find_unread_columns(tree: PolicyTree) -> list[Table]:
         return []
 
     readers = (
-        rule_set for rule_set in tree.rule_sets.values() if not tree.extends or tree.has_added_subpolicies(rule_set)
+        rule_set for rule_set in tree.rule_sets.values() if not tree.extends or tree.has_added_declarations(rule_set)
     )
     words = words_in(*readers)
     return [column for column in columns if column.column_name not in words]
