@@ -61,7 +61,8 @@ def _find_unreliable_keys(tree: PolicyTree, rule: Rule) -> Iterator[str]:
     """Yield the sort keys of a ranking that may be wrong for notes, the facts that other rules create.
 
     A note lacks the fields that the folder adds to its kind. That spoils a key that reads one, and all keys after it.
-    The last key is ``none``, which stands for a tie.
+    The last key is ``none``, which stands for a tie. So if a ranking sorts by ``priority``, ``team`` and ``usage``, and
+    the folder has added ``team``, the result is ``team``, ``usage`` and ``none``.
     """
     noted_kinds = {innermost(note.type).name for note in tree.fact_schema.notes.values()}
     empty_fields = {name for kind, name in tree.added_fields if kind in noted_kinds}
@@ -77,9 +78,10 @@ def _find_unreliable_keys(tree: PolicyTree, rule: Rule) -> Iterator[str]:
     for case in rule.cases:
         if not isinstance(case.effect, Rank):
             continue
-        keys = case.effect.labelled()
-        for index, (_, expression, _, _) in enumerate(keys):
-            words_read = reached(words_in(expression), words_behind)
-            if empty_fields.intersection(words_read):
-                yield from (name or str(key) for _, key, name, _ in keys[index:])
-                yield "none"
+        is_spoiled = False
+        for _direction, expression, name, _wording in case.effect.labelled():
+            is_spoiled = is_spoiled or not empty_fields.isdisjoint(reached(words_in(expression), words_behind))
+            if is_spoiled:
+                yield name or str(expression)
+        if is_spoiled:
+            yield "none"

@@ -1,6 +1,6 @@
 """Lists the replacements of a folder, and finds those that switch rules off.
 
-A rule does not run without each object that it reads, even through a definition. So if a replacement of ``appliesTo``
+A rule does not run without each input that it reads, even through a definition. So if a replacement of ``appliesTo``
 reads ``oldPod``, no LimitRange applies to a new Pod.
 """
 
@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.replacement_reads import Replacement, find_replacements
 from podlaw.engine.checker.rules import RuleChecker
-from podlaw.engine.compiler import lower_needed, lower_policy
+from podlaw.engine.compiler import Lowered, lower_needed, lower_policy
 from podlaw.engine.errors import Problem
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.minors import distinct, unlike
@@ -26,7 +26,7 @@ def list_replacements(tree: PolicyTree) -> Iterator[Replacement]:
 
 
 def find_disabling_replacements(main: PolicyTree) -> list[Problem]:
-    """Return a problem for each object that a replacement needs, and without which one of its users used to run."""
+    """Return a problem for each input that a replacement needs, and without which one of its users used to run."""
     problems: dict[tuple[object, str], Problem] = {}
     for tree in (main, *main.parts.values()):
         if not any(replacement.needs for replacement in list_replacements(tree)):
@@ -40,28 +40,35 @@ def find_disabling_replacements(main: PolicyTree) -> list[Problem]:
 def _find_disabled_rules(
     tree: PolicyTree, minor: str, *, is_subpolicy: bool
 ) -> Iterator[tuple[Replacement, str, CheckedRule]]:
-    """Yield each replacement with an object that it needs, and a rule that no longer runs without that object."""
+    """Yield each replacement with the name of an input that it needs, and a rule that no longer runs without it."""
     lowered = lower_needed(tree, minor, None, "")
-    originals = RuleChecker(lowered.checker, use_originals=True)
-
-    at_hand: dict[int, set[str]] = {}  # by rule, the objects that a request had whenever it took effect
-    at_hand_with_notes: dict[str, set[str]] = {}
-    for rule in lowered.rules:
-        objects = _find_required_inputs(tree, rule.stage, is_subpolicy=is_subpolicy)
-        objects |= originals.with_accesses(rule).shape.inputs
-        for binding in rule.shape.bindings:
-            if binding.source.operation == "notes":
-                objects |= at_hand_with_notes.get(binding.source.data, set())
-        for kind, name in rule.writes:
-            if kind == "notes":
-                at_hand_with_notes[name] = objects & at_hand_with_notes.get(name, objects)
-        at_hand[id(rule)] = objects
-
+    guaranteed = _find_guaranteed_inputs(lowered, is_subpolicy=is_subpolicy)
     for replacement in find_replacements(lowered.checker, lowered.rules):
         deciding_first = sorted(replacement.users, key=lambda rule: not rule.added_reads)
         for rule in deciding_first:
-            for name in replacement.needs - at_hand[id(rule)]:
+            for name in replacement.needs - guaranteed[id(rule)]:
                 yield replacement, name, rule
+
+
+def _find_guaranteed_inputs(lowered: Lowered, *, is_subpolicy: bool) -> dict[int, set[str]]:
+    """Return the inputs that a request had whenever a rule took effect without the replacements, by the rule's id.
+
+    Notes pass inputs on. If every rule that leaves a note needs ``oldPod``, so does a rule that loops over these notes.
+    """
+    originals = RuleChecker(lowered.checker, use_originals=True)
+    by_rule = {}
+    by_note: dict[str, set[str]] = {}
+    for rule in lowered.rules:
+        inputs = _find_required_inputs(lowered.tree, rule.stage, is_subpolicy=is_subpolicy)
+        inputs |= originals.with_accesses(rule).shape.inputs
+        for binding in rule.shape.bindings:
+            if binding.source.operation == "notes":
+                inputs |= by_note.get(binding.source.data, set())
+        for kind, name in rule.writes:
+            if kind == "notes":
+                by_note[name] = inputs & by_note.get(name, inputs)
+        by_rule[id(rule)] = inputs
+    return by_rule
 
 
 def _find_required_inputs(tree: PolicyTree, stage_name: str, *, is_subpolicy: bool) -> set[str]:

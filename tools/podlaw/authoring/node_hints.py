@@ -4,8 +4,8 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from podlaw.engine import EvaluationFault, Policy, Problem, Request, RequestError
-from podlaw.engine.copies.comparison import CopiedPart, find_used_words, list_copied_parts
-from podlaw.engine.copies.fingerprints import Part
+from podlaw.engine.copies.comparison import CopiedDeclaration, find_used_words, list_copies
+from podlaw.engine.copies.fingerprints import Declaration
 from podlaw.engine.errors import Place, UnsupportedRequest
 from podlaw.engine.loading.digest_format import published_digest
 from podlaw.engine.loading.node_denials import CANNOT_REJECT, WRITE_WARN, denies, is_about_node
@@ -88,7 +88,7 @@ def _find_storage_edits(tree: PolicyTree) -> Iterator[Place]:
     removals = [off for off in tree.switched_off if off.name == _STORAGE_RULE and not off.originals]
     if not copies and not removals:
         return
-    edits = [part for part in list_copied_parts(tree) if part.edited_minors]
+    edits = [part for part in list_copies(tree) if part.edited_minors]
     if any(edit.rule_set.name == _REPORT for edit in edits):
         return  # the author has adapted the report
 
@@ -99,16 +99,16 @@ def _find_storage_edits(tree: PolicyTree) -> Iterator[Place]:
     followed.discard("isOver")  # the report reads a field of this name, not the definition
     for edit in edits:
         if edit.rule_set.name == _STORAGE and edit.name not in followed and _may_change_evictions(edit):
-            yield edit.forms[0].place
+            yield edit.variants[0].place
 
 
-def _may_change_evictions(edit: CopiedPart) -> bool:
+def _may_change_evictions(edit: CopiedDeclaration) -> bool:
     if not edit.is_rule:
         return True
-    return edit.name == _STORAGE_RULE and _digest_conditions(edit.forms) != _digest_conditions(edit.originals)
+    return edit.name == _STORAGE_RULE and _digest_conditions(edit.variants) != _digest_conditions(edit.originals)
 
 
-def _digest_conditions(forms: Sequence[Part]) -> list[str]:
+def _digest_conditions(forms: Sequence[Declaration]) -> list[str]:
     """Return what decides whether a rule takes effect, without its messages."""
     digests = []
     for rule in forms:

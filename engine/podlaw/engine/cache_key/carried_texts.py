@@ -8,8 +8,9 @@ If a volume gets another name, this rule gives the same warning with that name i
 cache key need not cover its spelling. With ``when: volume.name = "data"``, the spelling would decide.
 
 ``string_uses.py`` looks at one term at a time. That is too strict for the rules about nodes, which pass names through
-definitions, lists and conclusions, so this module follows a text wherever it flows. Any use that is not listed here
-counts as a decision, so a new operation of the language is safe without a change.
+definitions, lists and conclusions, so this module follows a text wherever it flows. This is a taint analysis: the text
+is the source, and each use of its spelling is a sink. Any use that is not listed here counts as a sink, so a new
+operation of the language is safe without a change.
 """
 
 from collections import defaultdict
@@ -41,7 +42,7 @@ _UNRELATED: Final = frozenset((_Content.NOTHING, _Content.OTHER))
 _COMPARABLE: Final = frozenset((_Content.NOTHING, _Content.TEXT))
 """Whether two such values are equal does not change if the text is renamed everywhere."""
 
-_Holder = str | tuple[str, str]
+_Storage = str | tuple[str, str]
 """Where a value is kept: the slot of a variable, ``(kind, field)``, ``("conclusions", name)`` or
 ``("definition", name)``.
 """
@@ -80,7 +81,7 @@ class _Flow:
         self._definitions = definitions
         self._kinds = schema.kinds
 
-        self._contents = defaultdict[_Holder, _Content](lambda: _Content.NOTHING)
+        self._contents = defaultdict[_Storage, _Content](lambda: _Content.NOTHING)
         self._used_definitions: set[str] = set()
         self._kinds_with_text = {self._source_kind}
         self._has_grown = True
@@ -98,11 +99,11 @@ class _Flow:
             for name in sorted(self._used_definitions):
                 self._store(("definition", name), self._visit(self._definitions[name].body))
 
-    def _store(self, holder: _Holder, content: _Content) -> None:
+    def _store(self, storage: _Storage, content: _Content) -> None:
         """Add to what a variable, field, conclusion or definition can contain."""
-        merged = _merge(self._contents[holder], content)
-        if merged is not self._contents[holder]:
-            self._contents[holder] = merged
+        merged = _merge(self._contents[storage], content)
+        if merged is not self._contents[storage]:
+            self._contents[storage] = merged
             self._has_grown = True
 
     def _visit_rule(self, rule: CheckedRule) -> None:
@@ -214,7 +215,8 @@ class _Flow:
                 _require(len(path) <= 1)
                 self.is_shown = True
             else:
-                _require(content is _Content.TEXT and path[1:] == self._source_path)
+                path_within_patch = path[1:]
+                _require(content is _Content.TEXT and path_within_patch == self._source_path)
             self._store((kind, name), content)
             if kind not in self._kinds_with_text:
                 self._kinds_with_text.add(kind)

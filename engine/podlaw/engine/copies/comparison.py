@@ -1,14 +1,23 @@
 """Tells what an author has edited in the copy of a rule file from what only came along with it.
 
-The merged rules cannot show that: if one definition is edited, the loader renames it in all parts that use it
+The merged rules cannot show that: if one definition is edited, the loader renames it in all declarations that use it
 (``loading/shadowing.py``). So the files are compared as they were written.
+
+Suppose that a folder copies a file with one rule and two definitions, and edits one definition for Kubernetes 1.38.
+That gives three :class:`CopiedDeclaration` objects, of which only one has ``edited_minors``: ``("1.38",)``.
 """
 
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 
 from podlaw.engine.checker.dependencies import words_in
-from podlaw.engine.copies.fingerprints import Part, digest_by_minor, find_differing_minors, find_source, group_parts
+from podlaw.engine.copies.fingerprints import (
+    Declaration,
+    digest_by_minor,
+    find_differing_minors,
+    find_source,
+    group_variants,
+)
 from podlaw.engine.loading.declarations import list_declarations
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.released_copies import is_released, is_released_name
@@ -19,15 +28,16 @@ from podlaw.engine.syntax.tables import Table
 
 
 @dataclass(frozen=True, slots=True)
-class CopiedPart:
+class CopiedDeclaration:
     """A rule, definition or table that a folder has copied from a policy that it extends."""
 
     name: str
     """For a rule, the name of its findings."""
     rule_set: RuleSet
     """The folder's file."""
-    forms: Sequence[Part]
-    originals: Sequence[Part]
+    variants: Sequence[Declaration]
+    """Its text for each range of Kubernetes versions; most have only one."""
+    originals: Sequence[Declaration]
     """Empty if only an earlier release had this definition or table."""
     edited_minors: tuple[str, ...]
     """The Kubernetes versions for which the author has changed its text."""
@@ -37,7 +47,7 @@ class CopiedPart:
     @property
     def is_rule(self) -> bool:
         """Whether it is a rule, rather than a definition or table."""
-        return isinstance(self.forms[0], Rule)
+        return isinstance(self.variants[0], Rule)
 
     @property
     def file(self) -> str:
@@ -45,35 +55,35 @@ class CopiedPart:
         return self.rule_set.place.file
 
 
-def list_copied_parts(tree: PolicyTree) -> list[CopiedPart]:
-    """Return the copied parts of all folders in the chain, beginning with those of the first folder."""
-    parts = tree.known_copies
-    if parts is None:  # comparing is slow, and a check asks several times
-        parts = _compare_folders(tree)
-        object.__setattr__(tree, "known_copies", parts)
-    return list(parts)
+def list_copies(tree: PolicyTree) -> list[CopiedDeclaration]:
+    """Return the copied declarations of all folders in the chain, beginning with those of the first folder."""
+    declarations = tree.known_copies
+    if declarations is None:  # comparing is slow, and a check asks several times
+        declarations = _compare_folders(tree)
+        object.__setattr__(tree, "known_copies", declarations)
+    return list(declarations)
 
 
-def _compare_folders(tree: PolicyTree) -> list[CopiedPart]:
+def _compare_folders(tree: PolicyTree) -> list[CopiedDeclaration]:
     subpolicies = tree, *tree.parts.values()
-    loaded_files = {rule_set.place.file for subpolicy in subpolicies for rule_set in subpolicy.rule_sets.values()}
+    unmerged_files = {rule_set.place.file for subpolicy in subpolicies for rule_set in subpolicy.rule_sets.values()}
     written = [rule_set for rule_set in tree.written if tree.is_added(rule_set.place.file)]
 
     # A file that replaces rules is merged into its original. What the other files use was written for them.
-    added = [rule_set for rule_set in written if rule_set.place.file in loaded_files]
-    new_rules = [(rule_set.rules, rule_set.explain, tuple(rule_set.replacements)) for rule_set in added]
+    new_rule_sets = [rule_set for rule_set in written if rule_set.place.file in unmerged_files]
+    new_rules = [(rule_set.rules, rule_set.explain, tuple(rule_set.replacements)) for rule_set in new_rule_sets]
     own_words = find_used_words(written, *new_rules)
 
-    parts: list[CopiedPart] = []
+    declarations: list[CopiedDeclaration] = []
     for rule_set in written:
         base = _list_extended(tree, rule_set)
         original = next((candidate for candidate in base if candidate.name == rule_set.name), None)
-        adds_rules = bool(rule_set.rules) and rule_set.place.file in loaded_files
+        adds_rules = bool(rule_set.rules) and rule_set.place.file in unmerged_files
         if original and not adds_rules and not rule_set.replacements:
-            parts += _compare_copy(rule_set, original, base, tree.policy.minors)
+            declarations += _compare_copy(rule_set, original, base, tree.policy.minors)
         else:
-            parts += _compare_namesakes(rule_set, base, own_words, tree.policy.minors)
-    return parts
+            declarations += _compare_namesakes(rule_set, base, own_words, tree.policy.minors)
+    return declarations
 
 
 def _list_extended(tree: PolicyTree, rule_set: RuleSet) -> Sequence[RuleSet]:
@@ -84,55 +94,63 @@ def _list_extended(tree: PolicyTree, rule_set: RuleSet) -> Sequence[RuleSet]:
 
 def _compare_copy(
     copy: RuleSet, original: RuleSet, base: Sequence[RuleSet], minors: Sequence[str]
-) -> Iterator[CopiedPart]:
-    """Yield the parts of a file that has the name of an extended rule set, without the author's own helpers."""
+) -> Iterator[CopiedDeclaration]:
+    """Yield the declarations of a file that has the name of an extended rule set, without the author's own helpers."""
     source = find_source(copy, original, minors)
-    original_parts = group_parts(original)
-    for name, forms in group_parts(copy).items():
-        originals = original_parts.get(name) or _find_namesake(forms[0], base)
-        if originals and not _compare_forms(forms, originals, minors):
-            yield CopiedPart(name, copy, forms, originals, ())
+    originals_by_name = group_variants(original)
+    for name, variants in group_variants(copy).items():
+        originals = originals_by_name.get(name) or _find_namesake(variants[0], base)
+        if originals and not _compare_variants(variants, originals, minors):
+            yield CopiedDeclaration(name, copy, variants, originals, ())
         elif originals or is_released_name(name):
-            edited_minors = find_differing_minors(forms, source, minors)
-            yield CopiedPart(name, copy, forms, originals, edited_minors, is_outdated=not edited_minors)
+            edited_minors = find_differing_minors(variants, source, minors)
+            yield CopiedDeclaration(name, copy, variants, originals, edited_minors, is_outdated=not edited_minors)
 
 
 def _compare_namesakes(
     rule_set: RuleSet, base: Sequence[RuleSet], own_words: set[str], minors: Sequence[str]
-) -> Iterator[CopiedPart]:
+) -> Iterator[CopiedDeclaration]:
     """Yield the definitions and tables of any other file that seem meant to change those of the extended policy."""
-    declared = {part.name for _, part in list_declarations([rule_set]) if not is_released(rule_set, part)}
+    declared = {
+        declaration.name for _, declaration in list_declarations([rule_set]) if not is_released(rule_set, declaration)
+    }
     candidates = declared - own_words
-    for name, forms in group_parts(rule_set).items():
-        if name in candidates and (originals := _find_namesake(forms[0], base)):
-            yield CopiedPart(name, rule_set, forms, originals, _compare_forms(forms, originals, minors))
+    for name, variants in group_variants(rule_set).items():
+        if name in candidates and (originals := _find_namesake(variants[0], base)):
+            yield CopiedDeclaration(name, rule_set, variants, originals, _compare_variants(variants, originals, minors))
 
 
-def _compare_forms(forms: Sequence[Part], originals: Sequence[Part], minors: Sequence[str]) -> tuple[str, ...]:
-    """Return the Kubernetes versions in which two parts differ."""
-    now = digest_by_minor(forms, minors)
+def _compare_variants(
+    variants: Sequence[Declaration], originals: Sequence[Declaration], minors: Sequence[str]
+) -> tuple[str, ...]:
+    """Return the Kubernetes versions in which two declarations differ."""
+    now = digest_by_minor(variants, minors)
     before = digest_by_minor(originals, minors)
     return tuple(minor for minor in minors if now[minor] != before[minor])
 
 
-def _find_namesake(copy: Part, base: Sequence[RuleSet]) -> list[Part]:
-    """Return the forms of the table, or of the definition with the same parameter types, that has a copy's name."""
-    namesakes = [part for _, part in list_declarations(base) if part.name == copy.name and _is_alike(part, copy)]
+def _find_namesake(copy: Declaration, base: Sequence[RuleSet]) -> list[Declaration]:
+    """Return the variants of the table, or of the definition with the same parameter types, that has a copy's name."""
+    namesakes = [
+        declaration
+        for _, declaration in list_declarations(base)
+        if declaration.name == copy.name and _is_alike(declaration, copy)
+    ]
     if not namesakes:
         return []
     # Several subpolicies can define a name. The subfolder of the copy tells which one is meant.
-    nearest = max(namesakes, key=lambda part: _get_subfolder(part) == _get_subfolder(copy))
-    return [part for part in namesakes if part.place.file == nearest.place.file]
+    nearest = max(namesakes, key=lambda declaration: _get_subfolder(declaration) == _get_subfolder(copy))
+    return [declaration for declaration in namesakes if declaration.place.file == nearest.place.file]
 
 
-def _is_alike(first: Part, second: Part) -> bool:
+def _is_alike(first: Declaration, second: Declaration) -> bool:
     if isinstance(first, Definition) and isinstance(second, Definition):
         return [type_ for _, type_ in first.given] == [type_ for _, type_ in second.given]
     return isinstance(first, Table) and isinstance(second, Table)
 
 
-def _get_subfolder(part: Part) -> str:
-    return part.place.file.split("/")[1]
+def _get_subfolder(declaration: Declaration) -> str:
+    return declaration.place.file.split("/")[1]
 
 
 def find_used_words(rule_sets: Iterable[RuleSet], *users: object) -> set[str]:

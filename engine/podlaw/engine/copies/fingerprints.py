@@ -21,43 +21,43 @@ from podlaw.engine.values.minors import covers
 RELEASED: Final = Path(__file__).parents[1] / "syntax" / "schema" / "released_parts.json"
 """The fingerprints of all releases, by rule set and version; ``python -m scripts.released_rules`` writes them."""
 
-Part = Rule | Definition | Table
+Declaration = Rule | Definition | Table
 
 
-def group_parts(rule_set: RuleSet) -> dict[str, list[Part]]:
-    """Return the forms that each part has for different Kubernetes versions. A rule has the name of its findings."""
-    forms: dict[str, list[Part]] = {}
+def group_variants(rule_set: RuleSet) -> dict[str, list[Declaration]]:
+    """Return each declaration's variants for different Kubernetes versions. A rule has the name of its findings."""
+    variants: dict[str, list[Declaration]] = {}
     for rule in explained_rules(rule_set):
-        forms.setdefault(rule.finding(rule_set.name), []).append(rule)
+        variants.setdefault(rule.finding(rule_set.name), []).append(rule)
     for _, declared in list_declarations([rule_set]):
-        forms.setdefault(declared.name, []).append(declared)
-    return forms
+        variants.setdefault(declared.name, []).append(declared)
+    return variants
 
 
-def select_active(forms: Sequence[Part], minor: str) -> list[Part]:
-    """Return the forms that apply to a Kubernetes version; rules keep only their cases for that version."""
-    active: list[Part] = []
-    for form in forms:
-        if not isinstance(form, Table) and not covers(form.since, form.until, minor):
+def select_active(variants: Sequence[Declaration], minor: str) -> list[Declaration]:
+    """Return the variants that apply to a Kubernetes version; rules keep only their cases for that version."""
+    active: list[Declaration] = []
+    for variant in variants:
+        if not isinstance(variant, Table) and not covers(variant.since, variant.until, minor):
             continue
-        if isinstance(form, Rule):
-            cases = (replace(case, number=0) for case in form.cases if covers(case.since, case.until, minor))
-            active.append(replace(form, cases=tuple(cases)))
+        if isinstance(variant, Rule):
+            cases = (replace(case, number=0) for case in variant.cases if covers(case.since, case.until, minor))
+            active.append(replace(variant, cases=tuple(cases)))
         else:
-            active.append(form)
+            active.append(variant)
     return active
 
 
-def digest_by_minor(forms: Sequence[Part], minors: Sequence[str]) -> dict[str, str]:
-    """Return a short digest of a part for each Kubernetes version. Comments, ``about`` and examples do not count."""
-    return {minor: published_digest(forms[0].name, select_active(forms, minor))[:8] for minor in minors}
+def digest_by_minor(variants: Sequence[Declaration], minors: Sequence[str]) -> dict[str, str]:
+    """Return a short digest for each Kubernetes version. Comments, ``about`` and examples do not count."""
+    return {minor: published_digest(variants[0].name, select_active(variants, minor))[:8] for minor in minors}
 
 
 def list_fingerprints(rule_set: RuleSet, minors: Sequence[str]) -> set[str]:
-    """Return ``DIGEST`` for each part that is the same in all Kubernetes versions, and ``DIGEST@MINOR`` for others."""
+    """Return ``DIGEST`` for each declaration that is the same in all Kubernetes versions, else ``DIGEST@MINOR``."""
     fingerprints: set[str] = set()
-    for forms in group_parts(rule_set).values():
-        digests = digest_by_minor(forms, minors)
+    for variants in group_variants(rule_set).values():
+        digests = digest_by_minor(variants, minors)
         if len(set(digests.values())) == 1:
             fingerprints.update(digests.values())
         else:
@@ -65,9 +65,9 @@ def list_fingerprints(rule_set: RuleSet, minors: Sequence[str]) -> set[str]:
     return fingerprints
 
 
-def find_differing_minors(forms: Sequence[Part], known: Set[str], minors: Sequence[str]) -> tuple[str, ...]:
-    """Return the Kubernetes versions for which a part is not among the ``known`` fingerprints."""
-    digests = digest_by_minor(forms, minors)
+def find_differing_minors(variants: Sequence[Declaration], known: Set[str], minors: Sequence[str]) -> tuple[str, ...]:
+    """Return the Kubernetes versions for which a declaration is not among the ``known`` fingerprints."""
+    digests = digest_by_minor(variants, minors)
     return tuple(minor for minor, digest in digests.items() if known.isdisjoint((digest, f"{digest}@{minor}")))
 
 

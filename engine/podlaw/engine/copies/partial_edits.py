@@ -1,5 +1,9 @@
 """Warns about edits that reach only some of the rules that they concern, and says what to write instead.
 
+- An author edits the definition ``classResources`` in a copied file, but rules in other files still use the original.
+- An author edits a rule that only reports a total, but other rules compute that total from its definition.
+- An author changes a rule that sets a default, but another rule sets the same default at another step.
+
 The loader cannot simply apply them everywhere, because folders of earlier releases must keep their answers.
 The warnings do not change the exit status, even with ``--strict``. A server logs them as the event ``partial edit``.
 """
@@ -7,9 +11,9 @@ The warnings do not change the exit status, even with ``--strict``. A server log
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
-from podlaw.engine.copies.comparison import CopiedPart, find_used_words, list_copied_parts
+from podlaw.engine.copies.comparison import CopiedDeclaration, find_used_words, list_copies
 from podlaw.engine.copies.edits import Edit, find_unedited_rules, list_edits
-from podlaw.engine.copies.fingerprints import Part, group_parts
+from podlaw.engine.copies.fingerprints import Declaration, group_variants
 from podlaw.engine.copies.users import UserIndex
 from podlaw.engine.copies.varying_units import check_varying_units
 from podlaw.engine.errors import Problem
@@ -25,24 +29,24 @@ _MAX_FILES: Final = 8
 
 def find_partial_edits(tree: PolicyTree) -> list[Problem]:
     """Return a warning for each such edit in the folders of a chain."""
-    parts = list_copied_parts(tree)
-    warnings = list(_check_repeated_defaults(tree, parts))
-    for edit in list_edits(tree, parts):
+    declarations = list_copies(tree)
+    warnings = list(_check_repeated_defaults(tree, declarations))
+    for edit in list_edits(tree, declarations):
         if edit.missed:
             warnings.append(_describe_missed_rules(tree, edit))
-        elif edit.part.is_rule:
-            warnings += _check_reporting_rule(tree, edit.part)
-        for form in edit.part.forms:
-            if isinstance(form, Rule):
-                warnings += check_varying_units(form)
+        elif edit.declaration.is_rule:
+            warnings += _check_reporting_rule(tree, edit.declaration)
+        for variant in edit.declaration.variants:
+            if isinstance(variant, Rule):
+                warnings += check_varying_units(variant)
     return sorted(warnings)
 
 
 def _describe_missed_rules(tree: PolicyTree, edit: Edit) -> Problem:
     effect = "reaches only the rules in your folder" if edit.minors else "has no effect"
     rules = _summarize(use.rule for use in edit.missed)
-    message = f"your edit of `{edit.part.name}` {effect}: the original is still used by {rules}"
-    return edit.part.forms[0].place.problem(message, _advise(tree, edit))
+    message = f"your edit of `{edit.declaration.name}` {effect}: the original is still used by {rules}"
+    return edit.declaration.variants[0].place.problem(message, _advise(tree, edit))
 
 
 def _summarize(rules: Iterable[str]) -> str:
@@ -52,7 +56,7 @@ def _summarize(rules: Iterable[str]) -> str:
 
 def _advise(tree: PolicyTree, edit: Edit) -> str:
     """Return the simplest way to give an edited definition or table its full effect."""
-    original = edit.part.originals[0]
+    original = edit.declaration.originals[0]
     subpolicy = _find_subpolicy(tree, original)
     if isinstance(original, Definition) and not original.internal_to:
         return f"move it {_locate_replacement(subpolicy)}"
@@ -74,49 +78,49 @@ def _advise(tree: PolicyTree, edit: Edit) -> str:
 def _find_whole_copies(tree: PolicyTree) -> set[str]:
     """Return the files of which the folder already has every rule, definition and table."""
     own = [rule_set for rule_set in tree.written if tree.is_own(rule_set.place.file)]
-    names = {name for rule_set in own for name in group_parts(rule_set)}
-    return {rule_set.place.file for rule_set in tree.written if names.issuperset(group_parts(rule_set))}
+    names = {name for rule_set in own for name in group_variants(rule_set)}
+    return {rule_set.place.file for rule_set in tree.written if names.issuperset(group_variants(rule_set))}
 
 
 def _locate_replacement(subpolicy: str) -> str:
     return f"under `replace:` in a file without rules, {f'in {subpolicy}/' if subpolicy else 'beside policy.yaml'}"
 
 
-def _find_subpolicy(tree: PolicyTree, original: Part) -> str:
+def _find_subpolicy(tree: PolicyTree, original: Declaration) -> str:
     for name, subpolicy in tree.parts.items():
         if any(rule_set.place.file == original.place.file for rule_set in subpolicy.rule_sets.values()):
             return name
     return ""
 
 
-def _list_public_neighbours(tree: PolicyTree, original: Part) -> list[Definition]:
-    """Return the public definitions in the file of a part."""
+def _list_public_neighbours(tree: PolicyTree, original: Declaration) -> list[Definition]:
+    """Return the public definitions in the file of a declaration."""
     rule_sets = (rule_set for rule_set in tree.written if rule_set.place.file == original.place.file)
     return [definition for rule_set in rule_sets for definition in rule_set.definitions if not definition.internal_to]
 
 
-def _find_public_users(tree: PolicyTree, original: Part) -> Iterable[str]:
-    file = [rule_set for rule_set in tree.written if rule_set.place.file == original.place.file]
+def _find_public_users(tree: PolicyTree, original: Declaration) -> Iterable[str]:
+    rule_sets = [rule_set for rule_set in tree.written if rule_set.place.file == original.place.file]
     public = _list_public_neighbours(tree, original)
-    return dict.fromkeys(user.name for user in public if original.name in find_used_words(file, user))
+    return dict.fromkeys(user.name for user in public if original.name in find_used_words(rule_sets, user))
 
 
-def _check_reporting_rule(tree: PolicyTree, part: CopiedPart) -> Iterator[Problem]:
+def _check_reporting_rule(tree: PolicyTree, declaration: CopiedDeclaration) -> Iterator[Problem]:
     """Warn about an edit of a rule that only puts the value of a public definition into the answer."""
-    if not part.originals:
+    if not declaration.originals:
         return  # the loader reports it
-    original = part.originals[0]
-    lost_words = _list_reported_words(original) - _list_reported_words(part.forms[0])
+    original = declaration.originals[0]
+    lost_words = _list_reported_words(original) - _list_reported_words(declaration.variants[0])
     public = {definition.name: definition for definition in _list_public_neighbours(tree, original)}
     for name in sorted(lost_words & public.keys()):
-        uses = UserIndex(tree).find_uses(public[name], part.edited_minors)
-        if others := [use.rule for use in uses if use.rule != part.name]:
-            message = f"your edit of {part.name} does not change `{name}`, which is used by {_summarize(others)}"
+        uses = UserIndex(tree).find_uses(public[name], declaration.edited_minors)
+        if others := [use.rule for use in uses if use.rule != declaration.name]:
+            message = f"your edit of {declaration.name} does not change `{name}`, which is used by {_summarize(others)}"
             where = _locate_replacement(_find_subpolicy(tree, original))
-            yield part.forms[0].place.problem(message, f"make the change in `{name}` instead, {where}")
+            yield declaration.variants[0].place.problem(message, f"make the change in `{name}` instead, {where}")
 
 
-def _list_reported_words(rule: Part) -> set[str]:
+def _list_reported_words(rule: Declaration) -> set[str]:
     """Return ``total`` for a rule that always concludes ``pod.total``."""
     if not isinstance(rule, Rule) or rule.when is not None or len(rule.cases) != 1:
         return set()
@@ -126,13 +130,13 @@ def _list_reported_words(rule: Part) -> set[str]:
     return {line.value.word for line in case.effect.conclusions if line.value.form == "field"}
 
 
-def _check_repeated_defaults(tree: PolicyTree, parts: Sequence[CopiedPart]) -> Iterator[Problem]:
+def _check_repeated_defaults(tree: PolicyTree, declarations: Sequence[CopiedDeclaration]) -> Iterator[Problem]:
     """Warn if a folder changes or switches off only some of the rules that set the same default.
 
     Kubernetes calls some functions at several steps. Each step has its own rule set, whose rule names that function as
     its ``source``.
     """
-    unedited = find_unedited_rules(parts)
+    unedited = find_unedited_rules(declarations)
     changed = {off.name: off.replaced_at for off in tree.switched_off if off.replaced_at and off.name not in unedited}
     for names in _group_defaults(tree):
         touched = [name for name in names if name in changed]

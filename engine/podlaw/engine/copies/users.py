@@ -7,7 +7,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator
 from typing import NamedTuple
 
-from podlaw.engine.copies.fingerprints import Part, select_active
+from podlaw.engine.copies.fingerprints import Declaration, select_active
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.replacing import explained_rules
 from podlaw.engine.syntax.expression_tree import Tree, expressions
@@ -32,9 +32,9 @@ class UserIndex:
     def __init__(self, tree: PolicyTree) -> None:
         """Each subpolicy is indexed when it is first needed."""
         self._trees = {"": tree, **tree.parts}
-        self._indexes: dict[str, dict[str, list[tuple[str, Part]]]] = {}
+        self._indexes: dict[str, dict[str, list[tuple[str, Declaration]]]] = {}
 
-    def find_uses(self, written: Part, minors: Collection[str], *, only_values: bool = False) -> list[Use]:
+    def find_uses(self, written: Declaration, minors: Collection[str], *, only_values: bool = False) -> list[Use]:
         """Return the uses of a definition or table. With ``only_values``, ``keys of TABLE`` is not a use."""
         uses: list[Use] = []
         for subpolicy, tree in self._trees.items():
@@ -43,11 +43,11 @@ class UserIndex:
                     uses += self._trace_users(subpolicy, loaded, minor, only_values=only_values)
         return uses
 
-    def _trace_users(self, subpolicy: str, target: Part, minor: str, *, only_values: bool) -> Iterator[Use]:
+    def _trace_users(self, subpolicy: str, target: Declaration, minor: str, *, only_values: bool) -> Iterator[Use]:
         if subpolicy not in self._indexes:
             self._indexes[subpolicy] = _index_words(self._trees[subpolicy])
 
-        waiting: list[tuple[Part, frozenset[str]]] = [(target, frozenset())]
+        waiting: list[tuple[Declaration, frozenset[str]]] = [(target, frozenset())]
         visited: set[tuple[str, frozenset[str]]] = set()
         while waiting:
             used, files = waiting.pop(0)
@@ -64,20 +64,22 @@ class UserIndex:
                     waiting.append((user, all_files))
 
 
-def _find_loaded(tree: PolicyTree, written: Part) -> Part | None:
+def _find_loaded(tree: PolicyTree, written: Declaration) -> Declaration | None:
     """Return a definition or table as the loader has named it; None if the policy does not have it."""
     for rule_set in tree.visible_rule_sets:
-        parts: list[Part] = [*rule_set.definitions, *rule_set.tables]
+        parts: list[Declaration] = [*rule_set.definitions, *rule_set.tables]
         for part in parts:
             if part.place.file == written.place.file and unqualified(part.name) == written.name:
                 return part
     return None
 
 
-def _index_words(tree: PolicyTree) -> dict[str, list[tuple[str, Part]]]:
+def _index_words(tree: PolicyTree) -> dict[str, list[tuple[str, Declaration]]]:
     index = defaultdict(list)
     for rule_set in tree.visible_rule_sets:
-        users: list[tuple[str, Part]] = [(rule.finding(rule_set.name), rule) for rule in explained_rules(rule_set)]
+        users: list[tuple[str, Declaration]] = [
+            (rule.finding(rule_set.name), rule) for rule in explained_rules(rule_set)
+        ]
         users += [(definition.name, definition) for definition in rule_set.definitions]
         for name, user in users:
             for word in {node.word for node in _list_nodes(user)}:
@@ -85,11 +87,11 @@ def _index_words(tree: PolicyTree) -> dict[str, list[tuple[str, Part]]]:
     return index
 
 
-def _list_nodes(part: Part) -> list[Tree]:
+def _list_nodes(part: Declaration) -> list[Tree]:
     return [node for tree in expressions(part, Tree, without=("examples",)) for node in tree.walk()]
 
 
-def _refers_to(user: Part, used: Part, *, only_values: bool) -> bool:
+def _refers_to(user: Declaration, used: Declaration, *, only_values: bool) -> bool:
     """Whether a part names a definition or table, rather than a variable or field with the same name."""
     nodes = _list_nodes(user)
     mentions = [node for node in nodes if node.word == used.name]
@@ -103,7 +105,7 @@ def _refers_to(user: Part, used: Part, *, only_values: bool) -> bool:
     return "name" in forms and unqualified(used.name) not in _list_variables(user, nodes)
 
 
-def _list_variables(part: Part, nodes: list[Tree]) -> set[str]:
+def _list_variables(part: Declaration, nodes: list[Tree]) -> set[str]:
     names = {loop.name for node in nodes for loop in node.loops}
     if isinstance(part, Rule):
         names.update(dict(part.lets), (binding.loop.name for binding in part.bindings))
