@@ -18,10 +18,10 @@ from collections.abc import Iterable, Mapping, Sequence
 from enum import IntEnum, auto
 from typing import Final
 
-from podlaw.engine.cache_key.key_fields import Source
 from podlaw.engine.checker.base import CheckedDefinition
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.terms import Term
+from podlaw.engine.runtime.cache_key_fields import Source
 from podlaw.engine.syntax.effects import Conclude, Deny, Effect, Leave
 from podlaw.engine.syntax.expression_tree import expressions
 from podlaw.engine.syntax.facts import FactSchema

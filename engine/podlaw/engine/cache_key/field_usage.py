@@ -7,8 +7,8 @@ The compiler knows that a rule reads ``("Container", "name")``. In a request, th
 from collections.abc import Collection, Iterator
 from typing import Final
 
-from podlaw.engine.cache_key.key_fields import CacheKeyFields, Source
 from podlaw.engine.cache_key.projection import WHOLE, Elements, Members, Selection, merge_selections, nest
+from podlaw.engine.runtime.cache_key_fields import CacheKeyFields, Source
 from podlaw.engine.runtime.field_readers import is_text, is_text_map
 from podlaw.engine.syntax.facts import FactSchema, Field, reachable
 from podlaw.engine.syntax.types import TEXT, Type, map_of

@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from podlaw.engine.cache_key.field_usage import FieldUsage, Path
 from podlaw.engine.cache_key.follow_ups import FollowUps
-from podlaw.engine.cache_key.key_fields import Source
+from podlaw.engine.runtime.cache_key_fields import Source
 
 _EVERY_REQUEST: Final = frozenset[str]()
 """An empty set of inputs, which every request has."""
