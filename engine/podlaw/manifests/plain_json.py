@@ -19,6 +19,7 @@ from podlaw.manifests.scalars import MAX_DIGITS, number
 _decode: Final = msgspec.json.Decoder(dict, float_hook=number).decode
 _encode: Final = msgspec.json.Encoder(decimal_format="number").encode
 _encode_roughly: Final = msgspec.json.Encoder(enc_hook=str).encode
+"""Only for comparing marks: it writes a number that it does not know as a string."""
 
 _NOT_IN_OUTLINE: Final = bytes(set(range(256)) - set(b':-{}[]"'))
 _NOT_MARKS: Final = bytes(set(range(256)) - set(b":-{["))
@@ -26,7 +27,8 @@ _BRACKETS_TO_BRACES: Final = bytes.maketrans(b"[]", b"{}")
 _ESCAPED_MARK: Final = re.compile(rb"\\u00(?:3a|2d|[57]b)", re.IGNORECASE)
 _FOUR_DIGITS: Final = re.compile(rb"[0-9]{4}")
 _DIGITS_TO_ZEROS: Final = bytes.maketrans(b"123456789", b"0" * 9)
-_LONG_NUMBER: Final = b"0" * (MAX_DIGITS // 4)
+_SAMPLE_STEP: Final = MAX_DIGITS // 4
+_LONG_NUMBER: Final = b"0" * _SAMPLE_STEP
 _EXPONENT: Final = re.compile(rb"e(?<=\de)[-+\d]+(?:[],}]|$)")
 
 
@@ -41,30 +43,41 @@ def decode(data: bytes, plain_size: int = decoder.REQUEST.size) -> dict[str, Any
 
 
 def _decode_plain(data: bytes) -> dict[str, Any] | None:
-    """Return the decoded object; None if ``decoder`` might read it differently, or reject it.
-
-    Encoding it again shows what msgspec has dropped: a repeated key loses its colon, and `-0` its sign.
-    """
-    # A number of more than MAX_DIGITS digits shows as four digits in a row in this sample, which is quick to search.
-    sample = data[:: MAX_DIGITS // 4]
-    if _FOUR_DIGITS.search(sample) and _LONG_NUMBER in data.translate(_DIGITS_TO_ZEROS):
-        return None
-    if b"\\" in data and _ESCAPED_MARK.search(data):  # once decoded, it could make up for a lost mark
+    """Return the decoded object; None if ``decoder`` might read it differently, or reject it."""
+    if _may_have_long_number(data) or _has_escaped_mark(data):
         return None
 
-    max_depth = decoder.REQUEST.depth
     outline = _outline(data)
     marks = outline.translate(None, _NOT_MARKS)
-    if marks.count(b"{") + marks.count(b"[") > max_depth and not _is_within(outline, max_depth):
+    max_depth = decoder.REQUEST.depth
+    opening_brackets = marks.count(b"{") + marks.count(b"[")
+    if opening_brackets > max_depth and not _is_within(outline, max_depth):
         return None
 
     try:
         value = _decode(data)
     except (ValueError, msgspec.DecodeError):
         return None
+
+    # Encoding it again shows what msgspec has dropped: {"a":1,"a":2} loses a colon, and {"a":-0} its sign.
     encoded = _encode_roughly(value)
     is_intact = encoded == data or encoded.translate(None, _NOT_MARKS) == marks
     return value if is_intact else None
+
+
+def _may_have_long_number(data: bytes) -> bool:
+    """Whether a number may have more than ``MAX_DIGITS`` digits.
+
+    Such a number spans four steps of the sample, so the sample has four digits in a row. It is quick to search, and
+    only a match makes it necessary to look at all bytes.
+    """
+    sample = data[::_SAMPLE_STEP]
+    return _FOUR_DIGITS.search(sample) is not None and _LONG_NUMBER in data.translate(_DIGITS_TO_ZEROS)
+
+
+def _has_escaped_mark(data: bytes) -> bool:
+    r"""Whether an escape could make up for a lost mark, as the escaped colon in ``{"a":1,"a":"\u003a"}`` does."""
+    return b"\\" in data and _ESCAPED_MARK.search(data) is not None
 
 
 def is_within(data: bytes, levels: int) -> bool:
@@ -79,12 +92,17 @@ def _outline(data: bytes) -> bytes:
 
 
 def _is_within(outline: bytes, levels: int) -> bool:
-    """Whether the brackets outside of quotes are balanced, and nested to at most so many levels."""
+    """Whether the brackets outside of quotes are balanced, and nested to at most so many levels.
+
+    The outline ``{"":["]"]}`` becomes ``{""{"}"}}``, and without its strings ``{{}}``, which has two levels.
+    """
     braces = outline.translate(_BRACKETS_TO_BRACES, b":-")
-    if braces.count(b'""') * 2 == braces.count(b'"'):  # no string contains a bracket
+    are_strings_empty = braces.count(b'""') * 2 == braces.count(b'"')
+    if are_strings_empty:  # the usual case: no string contains a bracket
         braces = braces.translate(None, b'"')
     else:
-        braces = b"".join(braces.replace(b'""', b"").split(b'"')[::2])  # every other piece is inside a string
+        pieces = braces.replace(b'""', b"").split(b'"')
+        braces = b"".join(pieces[::2])  # every other piece is inside a string
 
     while braces and levels:
         braces = braces.replace(b"{}", b"")  # this removes the innermost level

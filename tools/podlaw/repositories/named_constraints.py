@@ -9,6 +9,7 @@ A named folder without workloads counts like a file. Its subfolders for environm
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import chain
 from pathlib import Path
+from typing import NamedTuple
 
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.documents import KUSTOMIZATIONS
@@ -21,42 +22,53 @@ from podlaw.repositories.settings import Settings
 from podlaw.repositories.sources import file_source, sources
 
 
-def named_files(
-    names: Sequence[str], layout: InputLayout, plain: Documents, units: Iterable[Path]
-) -> tuple[set[str], list[Source]]:
-    """Return the labels of the files that are meant for all units, and the sources of those without workloads.
+class CommonFiles(NamedTuple):
+    """The plain files that are meant for all units."""
 
-    ``plain`` is the unit that the files were read into, and ``units`` are the paths of the others.
+    labels: set[str]
+    without_workloads: list[Source]
+    """Those that have objects, but no Pods or claims."""
+
+
+def find_common_files(
+    names: Sequence[str], layout: InputLayout, plain: Documents, unit_paths: Iterable[Path]
+) -> CommonFiles:
+    """Return the named files, and those in named folders that have neither a workload nor another unit.
+
+    ``plain`` is the unit that the files were read into, and ``unit_paths`` are the paths of the others.
     """
-    paths = {source.label: real(source.label) for source in layout.plain_sources}
     workloads = (subject for subject in plain.subjects if subject.kind not in LIMITING)
-    with_workloads = {subject.source.label for subject in workloads if subject.source}
-    with_objects = {subject.source.label for subject in plain.state.objects if subject.source}
+    workload_labels = {subject.source.label for subject in workloads if subject.source}
+    real_paths = {source.label: real(source.label) for source in layout.plain_sources}
+    workload_paths = [real_paths[label] for label in workload_labels if label in real_paths]
+    common_paths = _names_containing_none(names, [*unit_paths, *workload_paths])
 
-    # A named folder counts like a named file, unless it has a workload or another unit.
-    workload_paths = [*units, *(paths[label] for label in with_workloads if label in paths)]
-    shared_paths = set(map(real, names)) - {above for path in workload_paths for above in (path, *path.parents)}
-
-    named = {}
+    common = {}
     for name, source in layout.plain:
-        if not source.is_discovered or real(name) in shared_paths or is_within(paths[source.label], shared_paths):
-            named[source.label] = source
+        if not source.is_discovered or real(name) in common_paths or is_within(real_paths[source.label], common_paths):
+            common[source.label] = source
 
-    without_workloads = with_objects - with_workloads
-    return set(named), [source for label, source in named.items() if label in without_workloads]
+    other_labels = {subject.source.label for subject in plain.state.objects if subject.source} - workload_labels
+    return CommonFiles(set(common), [source for label, source in common.items() if label in other_labels])
 
 
-def used_constraints(
-    names: Sequence[str], layout: InputLayout, files: Files, taken: Iterable[Path]
+def _names_containing_none(names: Iterable[str], paths: Iterable[Path]) -> set[Path]:
+    """Return the named files and folders that have none of the paths at or below them."""
+    containing = {above for path in paths for above in (path, *path.parents)}
+    return set(map(real, names)) - containing
+
+
+def find_kustomized_constraints(
+    names: Sequence[str], layout: InputLayout, files: Files, declared_paths: Iterable[Path]
 ) -> Iterator[tuple[str, Source]]:
     """Yield the named files that hold only constraints, but are no plain files since a kustomization uses them.
 
-    Yield none if a kustomization file is named too. The paths in ``taken`` belong to units in ``podlaw.yaml``.
+    Yield none if a kustomization file is named too. The ``declared_paths`` belong to units in ``podlaw.yaml``.
     """
     if any(Path(name).name in KUSTOMIZATIONS for name in names):
         return
     already_plain = {real(source.label) for source in layout.plain_sources}
-    declared = set(taken)
+    declared = set(declared_paths)
 
     for name in names:
         path = real(name)

@@ -2,12 +2,21 @@
 
 All files are one unit, except for *separate* folders, such as ``dev`` and ``prod`` with the same objects, and files
 that go to different clusters.
+
+Some files are *common*, which means that their constraints are offered to all units:
+
+    *configured*   listed under ``limitRanges`` or ``namespaces`` in podlaw.yaml
+    *named*        ``-f limits.yaml``, or in ``-f limits`` if that folder has no workloads
+
+A common file for ``dev`` is still kept from a unit for ``prod``, unless it is *picked*: configured, or named so that no
+choice of environment is left, as in ``-f limits/dev``.
 """
 
 from collections import defaultdict
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from itertools import chain
 from pathlib import Path
+from typing import NamedTuple
 
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.read_error import ReadError
@@ -19,22 +28,29 @@ from podlaw.repositories.discovery import InputLayout
 from podlaw.repositories.environments import environments
 from podlaw.repositories.files import real
 from podlaw.repositories.folder_names import environments_in
-from podlaw.repositories.named_constraints import configured_sources, named_files
-from podlaw.repositories.shared_constraints import Shared
-from podlaw.repositories.units import PLAIN, UnitReader
+from podlaw.repositories.named_constraints import CommonFiles, configured_sources, find_common_files
+from podlaw.repositories.shared_constraints import SharedConstraints
+from podlaw.repositories.units import PLAIN, UnitReader, Units
+
+
+class PlainUnits(NamedTuple):
+    """The units of plain files, and for each the names of those in the folders around it."""
+
+    units: list[Documents]
+    outer_names: Mapping[str, Iterable[str]]
 
 
 class PlainFiles:
     """The plain files of the input, and those that the settings name under ``limitRanges`` and ``namespaces``."""
 
-    def __init__(self, layout: InputLayout, reader: UnitReader) -> None:
+    def __init__(self, names: Sequence[str], layout: InputLayout, reader: UnitReader) -> None:
+        self._names = names
         self._layout = layout
         self._reader = reader
         self._settings = reader.settings
         self._configured = configured_sources(reader.settings)
-        self._outer_units: dict[str, dict[str, None]] = {}
 
-    def read_units(self, destinations: Mapping[Path, set[str]]) -> list[Documents]:
+    def read_units(self, destinations: Mapping[Path, set[str]]) -> PlainUnits:
         """Return the unit ``plain files``, then one for each separate folder or cluster.
 
         ``destinations`` has the clusters that each file is deployed to, if there are several.
@@ -43,7 +59,7 @@ class PlainFiles:
         pooled = self._reader.read(sources, PLAIN)
         separate = environments(pooled)
         if not separate and not destinations:
-            return [pooled]
+            return PlainUnits([pooled], outer_names={})
 
         groups, outer_units = _group_by_folder([*sources, *self._follow_links(separate)], separate)
         clusters = split_by_cluster(groups, outer_units, destinations, PLAIN)
@@ -51,25 +67,16 @@ class PlainFiles:
         units = {name: self._reader.read(group, name) for name, group in logged(groups.items(), len(groups), "read")}
         for name, unit_clusters in clusters.items():
             units[name].clusters = unit_clusters
-        self._outer_units = outer_units
-        return list(units.values())
+        return PlainUnits(list(units.values()), outer_units)
 
-    def inherit_constraints(self, units: Sequence[Documents]) -> None:
-        """Give each unit the constraints of the units around it."""
-        shared = {unit.name: Shared(unit, unit.state.objects, unit.errors, unit.missing_constraints) for unit in units}
-        for unit in units:
-            for outer in (unit.part_of, *self._outer_units.get(unit.part_of or unit.name, ())):
-                if outer in shared:  # a folder without files of its own is not a unit
-                    shared[outer].give(unit)
-
-    def find_picked_files(self, names: Sequence[str], plain_unit: Documents) -> set[str]:
+    def find_picked_files(self, plain_unit: Documents) -> set[str]:
         """Return the files that apply to all environments, because the user has picked them.
 
         ``-f apps limits/dev`` picks the constraints of one environment, while ``-f apps limits`` picks none.
         """
-        named, _ = self._find_named_files(names, plain_unit)
+        named = self._find_named_files(plain_unit).labels
         configured = {real(source.label) for source in self._configured}
-        arguments = set(map(real, names))
+        arguments = set(map(real, self._names))
 
         picked = {source.label for source in self._configured}
         for label in {subject.file for subject in plain_unit.subjects if subject.kind in LIMITING}:
@@ -78,19 +85,21 @@ class PlainFiles:
                 picked.add(label)
         return picked
 
-    def _find_named_files(self, names: Sequence[str], plain_unit: Documents) -> tuple[set[str], list[Source]]:
+    def _find_named_files(self, plain_unit: Documents) -> CommonFiles:
         declared = [real(path) for unit in self._settings.units for path in unit.paths]
-        return named_files(names, self._layout, plain_unit, self._layout.rendered + declared)
+        return find_common_files(self._names, self._layout, plain_unit, self._layout.rendered + declared)
 
-    def find_common_constraints(self, names: Sequence[str], plain_unit: Documents) -> Shared:
+    def find_common_constraints(self, plain_unit: Documents) -> SharedConstraints:
         """Return what applies to all units: the settings, named files, and named folders that only hold constraints."""
-        named, without_workloads = self._find_named_files(names, plain_unit)
+        named, without_workloads = self._find_named_files(plain_unit)
         objects = [subject for subject in plain_unit.state.objects if subject.source and subject.source.label in named]
         errors = [error for error in plain_unit.errors if ReadError.of(error).file in named]
         all_missing = [missing for missing in plain_unit.missing_constraints if missing.file in named]
 
+        # The configured files give their Namespaces and classes here, and their constraints below.
         configured = self._reader.read(self._configured)
         objects += [subject for subject in configured.state.objects if subject.kind not in LIMITING]
+        errors += configured.errors
 
         # Constraints without a namespace apply in all, unless workloads are in their file or an option names one.
         sources = list(self._configured)
@@ -98,8 +107,9 @@ class PlainFiles:
             sources += without_workloads
         everywhere = self._reader.read(sources, namespace=EVERYWHERE)
         objects += chain(*everywhere.limit_ranges.values(), *everywhere.quotas.values())
+        all_missing += everywhere.missing_constraints
 
-        return Shared(plain_unit, objects, errors + configured.errors, all_missing + everywhere.missing_constraints)
+        return SharedConstraints(plain_unit, objects, errors, all_missing)
 
     def _collect_sources(self) -> list[Source]:
         sources = [self._excuse_emptiness(source) for source in self._layout.plain_sources]
@@ -134,6 +144,19 @@ class PlainFiles:
             for source in sources_below[target]:
                 label = str(link / real(source.label).relative_to(target))
                 yield source._replace(label=label, is_discovered=True)
+
+
+def inherit_constraints(units: Units) -> None:
+    """Give each plain unit the constraints of the unit that it was split from, and of those around it."""
+    shared = {
+        unit.name: SharedConstraints(unit, unit.state.objects, unit.errors, unit.missing_constraints)
+        for unit in units.plain
+    }
+    for unit in units.plain:
+        outer_names = units.outer_names.get(unit.split_from or unit.name, ())
+        for name in (unit.split_from, *outer_names):
+            if name in shared:  # a folder without files of its own is not a unit
+                shared[name].apply_to(unit)
 
 
 def _is_picked(file: Path, arguments: Container[Path]) -> bool:

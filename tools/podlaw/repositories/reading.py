@@ -12,7 +12,7 @@ from podlaw.repositories.assembly import Assembly
 from podlaw.repositories.named_constraints import configured_sources
 from podlaw.repositories.patches import full_path, patch_files
 from podlaw.repositories.settings import Settings
-from podlaw.repositories.shared_constraints import Shared
+from podlaw.repositories.shared_constraints import SharedConstraints
 
 
 def read(
@@ -46,7 +46,9 @@ def read_sources(given: Iterable[Source], namespace: str = "", settings: Setting
     if settings is not None:
         configured = read_sources(configured_sources(settings), EVERYWHERE)
         reader.documents.errors += configured.errors
-        Shared(configured, configured.state.objects, (), configured.missing_constraints).give(reader.documents)
+        SharedConstraints(configured, configured.state.objects, (), configured.missing_constraints).apply_to(
+            reader.documents
+        )
         reader.documents.ignored = settings.ignored
         reader.documents.kubernetes = settings.kubernetes
         reader.documents.state.user = settings.user

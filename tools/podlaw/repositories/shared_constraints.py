@@ -1,13 +1,9 @@
-"""Lets constraints, Namespaces and classes apply outside of the unit that defines them.
-
-If some are missing, for example because a file could not be read, that is passed on too. The objects in their namespace
-then cannot count as admitted.
-"""
+"""Lets constraints, Namespaces and classes apply outside of the unit that defines them."""
 
 from collections import defaultdict
 from collections.abc import Container, Iterable, Sequence
 from dataclasses import replace
-from functools import cache, partial
+from functools import cache
 from itertools import chain
 
 from podlaw.answers.answer import AFTER_ERROR
@@ -16,10 +12,10 @@ from podlaw.manifests.json_path import changed
 from podlaw.manifests.missing_constraints import MissingConstraints
 from podlaw.manifests.state import EVERYWHERE, NAMESPACE, ClusterState, is_surrounding
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, Subject
-from podlaw.repositories.clusters import are_apart
+from podlaw.repositories.unapplied_constraints import copy_missing, state_lacking
 
 
-class Shared:
+class SharedConstraints:
     """The constraints, Namespaces and classes that one unit, the owner, shares with other units.
 
     A unit that has its own object with the same name keeps that one.
@@ -35,13 +31,16 @@ class Shared:
         """``errors`` and ``all_missing`` are those of the files that the objects come from."""
         self._owner = owner
         self._has_errors = bool(errors)
-        self._state = _state_lacking(all_missing)
+        self._state = state_lacking(all_missing)
 
         self._objects = [subject for subject in objects if subject.kind in LIMITING or is_surrounding(subject)]
         for subject in self._objects:
             self._state.add(subject)
-        self._get_objects = cache(partial(shared_by_namespace, self._objects))
-        self._by_namespace = self._get_objects(frozenset())
+        self._objects_without = cache(self._group_objects)  # many units have the same foreign paths
+        self._by_namespace = self._objects_without(frozenset())
+
+    def _group_objects(self, foreign_paths: frozenset[str]) -> dict[str, list[Subject]]:
+        return shared_by_namespace(self._objects, foreign_paths)
 
     @property
     def places(self) -> set[str]:
@@ -53,16 +52,19 @@ class Shared:
         """Where the constraints without a namespace are defined."""
         return {subject.place for subject in self._objects if subject.namespace == EVERYWHERE}
 
-    def give(self, unit: Documents) -> None:
-        """Add to a unit the shared objects of its namespaces, except foreign ones, and mark the missing ones."""
+    def apply_to(self, unit: Documents) -> None:
+        """Add to a unit the shared objects of its namespaces, except foreign ones, and mark the missing ones.
+
+        The owner learns which of its constraints are ``used_elsewhere``.
+        """
         with_workloads = unit.used_namespaces
         with_objects = {subject.namespace for subject in unit.state.objects}
-        given = self._get_objects(frozenset(unit.foreign))
+        given = self._objects_without(frozenset(unit.foreign_paths))
         _add_objects(unit.state, given, (with_workloads | with_objects) - {EVERYWHERE})
         self._mark_as_used(with_workloads, given)
         self._mark_as_used(with_workloads, self._by_namespace)  # a foreign constraint is not in the wrong namespace
 
-        _copy_missing(self._state, unit)
+        copy_missing(self._state, unit)
         if self._has_errors:
             unit.state.mark_missing(LIMIT_RANGE, AFTER_ERROR)
 
@@ -70,7 +72,7 @@ class Shared:
         """Keep the owner from reporting as unused the constraints that apply to these namespaces."""
         for namespace in (*namespaces, EVERYWHERE):
             for subject in by_namespace.get(namespace, ()):
-                self._owner.shared.add(subject.place)
+                self._owner.used_elsewhere.add(subject.place)
 
 
 def shared_by_namespace(objects: Iterable[Subject], foreign: Container[str]) -> dict[str, list[Subject]]:
@@ -116,48 +118,3 @@ def give_outer_constraints(original: Documents, variant: Documents) -> None:
     for constraint in chain(*original.limit_ranges.values(), *original.quotas.values()):
         if id(constraint.source) not in rendered_ids:
             variant.state.add_stored(constraint)
-
-
-def pass_on_missing_constraints(units: Sequence[Documents], unlisted: Sequence[Documents]) -> None:
-    """Tell units of the missing constraints that probably concern them; the first unit is that of the plain files.
-
-    These are the ones of plain and unlisted files, and those that apply to nothing in their own unit.
-    """
-    plain_unit, *other_units = units
-    all_missing = [(owner, missing) for owner in (plain_unit, *unlisted) for missing in owner.missing_constraints]
-    for owner in other_units:
-        all_missing.extend(
-            (owner, missing) for missing in owner.missing_constraints if not _is_for_own_objects(missing, owner)
-        )
-
-    # Units in the same clusters lack the same constraints, so these are collected only once.
-    by_clusters: dict[frozenset[str], ClusterState] = {}
-    for unit in units:
-        if unit.clusters not in by_clusters:
-            relevant = (missing for owner, missing in all_missing if not are_apart(owner, unit))
-            by_clusters[unit.clusters] = _state_lacking(relevant)
-        _copy_missing(by_clusters[unit.clusters], unit)
-
-
-def _is_for_own_objects(missing: MissingConstraints, unit: Documents) -> bool:
-    workloads = (subject for subject in unit.subjects if subject.kind not in LIMITING)
-    return any(missing.namespace in (EVERYWHERE, workload.namespace) for workload in workloads)
-
-
-def _state_lacking(all_missing: Iterable[MissingConstraints]) -> ClusterState:
-    state = ClusterState()
-    for missing in all_missing:
-        state.mark_missing(LIMIT_RANGE, missing.reason, missing.namespace)
-    return state
-
-
-def _copy_missing(outside: ClusterState, unit: Documents) -> None:
-    """Copy what is missing to those namespaces of a unit that have Pods or claims, and lack nothing so far."""
-    reasons = {
-        name: outside.missing_constraints_in(name)
-        for name in unit.used_namespaces
-        if not unit.state.missing_constraints_in(name)
-    }
-    for namespace, reason in reasons.items():
-        if reason:
-            unit.state.mark_missing(LIMIT_RANGE, reason, namespace)

@@ -1,6 +1,6 @@
 """Renders and reads the files of a unit, and notes what cannot be checked."""
 
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import closing
 from dataclasses import replace
 from itertools import chain
@@ -28,12 +28,14 @@ _CRD: Final = "CustomResourceDefinition"
 """Objects of this kind are most of the text in many renderings, and no answer depends on them."""
 
 
-class Unit(NamedTuple):
+class UnitPlan(NamedTuple):
     """What is deployed together, before it is read: the folders to render, and the plain files."""
 
     settings: UnitSettings
     jobs: list[RenderJob]
     plain: list[Source]
+    deployer_files: tuple[Path, ...] = ()
+    """The files of the Application or HelmRelease that the settings come from. Changing them affects the unit."""
 
     @property
     def name(self) -> str:
@@ -41,8 +43,50 @@ class Unit(NamedTuple):
         return self.settings.name
 
 
+PlanFilter = Callable[[Sequence[UnitPlan]], list[UnitPlan]]
+"""Selects the plans that must be rendered; with ``--changed``, these may be fewer than all."""
+
+
+class Units(NamedTuple):
+    """The units of the input."""
+
+    plain: list[Documents]
+    """The units of plain files. The first is always :data:`PLAIN`."""
+    outer_names: Mapping[str, Iterable[str]]
+    """For each of these, the units in the folders around it, the innermost first."""
+    plans: list[UnitPlan]
+    """The plans of all other units."""
+    rendered: list[Documents]
+    """The results of the plans that had to be rendered."""
+
+    @property
+    def all(self) -> list[Documents]:
+        """The units that have been read."""
+        return self.plain + self.rendered
+
+    @property
+    def jobs(self) -> list[RenderJob]:
+        """The jobs of all plans."""
+        return [job for plan in self.plans for job in plan.jobs]
+
+    def with_plan(self, plan: UnitPlan) -> "Units":
+        """Return a copy with a further plan."""
+        return self._replace(plans=[*self.plans, plan])
+
+    def with_rendered(self, units: Iterable[Documents]) -> "Units":
+        """Return a copy with further rendered units."""
+        return self._replace(rendered=[*self.rendered, *units])
+
+    def without(self, plan: UnitPlan) -> "Units":
+        """Return a copy without a plan and its result."""
+        return self._replace(
+            plans=[other for other in self.plans if other is not plan],
+            rendered=[unit for unit in self.rendered if unit.name != plan.name],
+        )
+
+
 class UnitReader:
-    """Turns units into documents. ``new_reader`` makes a reader for a namespace; ``namespace`` is the default one."""
+    """Turns plans into documents. ``new_reader`` makes a reader for a namespace; ``namespace`` is the default one."""
 
     def __init__(
         self, discovery: Discovery, renderer: Renderer, new_reader: Callable[[str], Reader], namespace: str
@@ -53,7 +97,7 @@ class UnitReader:
         self._renderer = renderer
         self._new_reader = new_reader
 
-        self.renderings: list[Content] = []
+        self._renderings: list[Content] = []
         """What each successful job has produced."""
         self.failed: set[Path] = set()
         """The folders that do not render."""
@@ -91,22 +135,27 @@ class UnitReader:
         reader.source(source)
         return reader.documents
 
-    def render(self, units: Sequence[Unit]) -> Iterator[Documents]:
+    def render(self, plans: Sequence[UnitPlan]) -> Iterator[Documents]:
         """Yield the documents of each unit. Later units are rendered while the first are read."""
-        jobs = [job for unit in units for job in unit.jobs]
+        jobs = [job for plan in plans for job in plan.jobs]
         with closing(self._renderer.render(jobs)) as results:
-            for unit in units:
-                yield self._read_results(unit, [next(results) for _ in unit.jobs])
+            for plan in plans:
+                yield self._read_results(plan, [next(results) for _ in plan.jobs])
 
-    def _read_results(self, unit: Unit, results: Sequence[list[Source] | RenderError]) -> Documents:
-        results = [self._note_installer(job, result) for job, result in zip(unit.jobs, results, strict=True)]
-        sources = list(unit.plain)
+    def renderings_of(self, units: Units) -> list[Content]:
+        """Return what the jobs of these units have produced, without the charts that releases have replaced."""
+        current = {id(unit) for unit in units.all}
+        return [content for content in self._renderings if id(content.unit) in current]
+
+    def _read_results(self, plan: UnitPlan, results: Sequence[list[Source] | RenderError]) -> Documents:
+        results = [self._note_installer(job, result) for job, result in zip(plan.jobs, results, strict=True)]
+        sources = list(plan.plain)
         for result in results:
             if not isinstance(result, RenderError):
                 sources += result
-        documents = self.read(sources, unit.name, unit.settings.namespace)
+        documents = self.read(sources, plan.name, plan.settings.namespace)
 
-        for job, result in zip(unit.jobs, results, strict=True):
+        for job, result in zip(plan.jobs, results, strict=True):
             if isinstance(result, RenderError):
                 self._note_failure(job, result, documents)
             else:
@@ -130,7 +179,7 @@ class UnitReader:
 
     def _note_success(self, job: RenderJob, rendered: set[Source], documents: Documents) -> None:
         subjects = [subject for subject in documents.subjects if subject.source in rendered]
-        self.renderings.append(Content(job.folder, subjects, documents, job.unit))
+        self._renderings.append(Content(job.folder, subjects, documents, job.unit))
 
         folder = self._files.label(job.folder)
         if not rendered:

@@ -1,17 +1,30 @@
 """Reports the files and objects that no unit uses, so that nobody takes them for checked."""
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from itertools import chain
 from typing import Final
 
-from podlaw.manifests.contents import Documents
+from podlaw.manifests.contents import ASSERTION, Documents
 from podlaw.manifests.notices import UNUSED_CONSTRAINTS, UNUSED_PATCH, Notice
 from podlaw.manifests.subjects import LIMITING
 from podlaw.repositories.discovery import InputLayout
 from podlaw.repositories.files import Files, real
-from podlaw.repositories.units import Unit, UnitReader
+from podlaw.repositories.planning import Planner
+from podlaw.repositories.units import UnitPlan, UnitReader, Units
 
 _UNLISTED: Final = "no kustomization deploys it: if it is applied by hand, name it with -f"
+
+
+def note_unused_files(units: Units, planner: Planner, reader: UnitReader) -> list[Documents]:
+    """Report what no unit uses, and return the manifests among it: they may hold constraints."""
+    plain_unit = units.plain[0]
+    layouts = planner.all_layouts
+    unlisted = note_unlisted(layouts, reader, plain_unit)
+    plain_unit.unchecked += find_unused_components(layouts, units.plans, planner.files)
+    plain_unit.unchecked += find_unused_values(planner.layout, units.plans, planner.files)
+    plain_unit.skipped += Counter({ASSERTION: sum(layout.assertions for layout in layouts)})
+    return unlisted
 
 
 def note_unlisted(layouts: Sequence[InputLayout], reader: UnitReader, plain_unit: Documents) -> list[Documents]:
@@ -44,18 +57,18 @@ def _describe_unlisted(file: str, content: Documents) -> Iterator[Notice]:
         yield Notice("Manifest", f"{_UNLISTED}; else exclude it", file, name=UNUSED_PATCH)
 
 
-def find_unused_components(layouts: Sequence[InputLayout], units: Sequence[Unit], files: Files) -> Iterator[Notice]:
+def find_unused_components(layouts: Sequence[InputLayout], plans: Sequence[UnitPlan], files: Files) -> Iterator[Notice]:
     """Yield a notice for each Component that no unit includes."""
     components = {file for layout in layouts for file in layout.components}
-    included = {kustomization.file for unit in units for job in unit.jobs for kustomization in job.kustomizations}
+    included = {kustomization.file for plan in plans for job in plan.jobs for kustomization in job.kustomizations}
     for file in sorted(components - included):
         advice = "no kustomization includes it: add it to one, or exclude it"
         yield Notice(f"Component {files.label(file.parent)}", advice, files.label(file), name=UNUSED_PATCH)
 
 
-def find_unused_values(layout: InputLayout, units: Sequence[Unit], files: Files) -> Iterator[Notice]:
+def find_unused_values(layout: InputLayout, plans: Sequence[UnitPlan], files: Files) -> Iterator[Notice]:
     """Yield a notice for each values file that no unit is rendered with."""
-    used = {real(name) for unit in units for name in unit.settings.all_values}
+    used = {real(name) for plan in plans for name in plan.settings.all_values}
     for file in layout.values:
         if real(file) not in used:
             advice = "pipe `helm template` with it to `-f -`, or, if its chart is here, make both a unit in podlaw.yaml"

@@ -1,0 +1,141 @@
+"""Renders charts as the Argo CD and Flux objects of the input install them.
+
+A discovered chart, such as ``charts/web``, is first rendered with its default values. If the Applications ``dev`` and
+``prod`` turn out to install it, the units ``charts/web:dev`` and ``charts/web:prod`` replace it. A unit that
+``podlaw.yaml`` declares stays as it is.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterator
+from dataclasses import replace
+from itertools import chain, count
+from pathlib import Path
+from typing import TYPE_CHECKING, Final
+
+from podlaw.manifests.contents import Documents
+from podlaw.manifests.subjects import Subject
+from podlaw.repositories.discovery import InputLayout
+from podlaw.repositories.files import real
+from podlaw.repositories.gitops import Content, is_deployer
+from podlaw.repositories.helm_releases import find_releases, would_lose_constraints
+from podlaw.repositories.planning import Planner
+from podlaw.repositories.settings import UnitSettings
+from podlaw.repositories.units import PLAIN, PlanFilter, UnitPlan, UnitReader, Units
+
+if TYPE_CHECKING:
+    from podlaw.repositories.deployed import Deployed
+
+_MAX_NESTING: Final = 4
+"""How deep Applications are followed through the charts of other Applications."""
+
+
+class GitOpsUnits:
+    """Looks for Applications and HelmReleases in units, and plans their charts again."""
+
+    def __init__(self, planner: Planner, reader: UnitReader) -> None:
+        self._planner = planner
+        self._reader = reader
+
+    def with_argo_releases(self, units: Units, select_needed: PlanFilter) -> Units:
+        """Replace each discovered chart that Argo CD installs by one unit for each of its releases."""
+        charts = self._find_discovered_charts(units)
+        if not charts:
+            return units
+
+        seen: set[tuple[Path, UnitSettings]] = set()
+        for _ in range(_MAX_NESTING):  # a release may contain further Applications
+            deployed = self.find_deployments(units)
+            if deployed is None:
+                break
+
+            new_plans = []
+            for chart, settings, application in deployed.releases(charts):
+                if (chart, settings) in seen:
+                    continue
+                seen.add((chart, settings))
+                plan = self._plan_release(chart, settings, application, units)
+                units = units.without(charts[chart]).with_plan(plan)
+                new_plans.append(plan)
+
+            needed = select_needed(new_plans)
+            if not needed:
+                break
+            units = units.with_rendered(self._reader.render(needed))
+        return units
+
+    def _find_discovered_charts(self, units: Units) -> dict[Path, UnitPlan]:
+        charts = {job.folder: plan for plan in units.plans for job in plan.jobs if not job.kustomizations}
+        return {folder: plan for folder, plan in charts.items() if plan.name not in self._planner.declared_names}
+
+    def _plan_release(self, chart: Path, settings: UnitSettings, application: Subject, units: Units) -> UnitPlan:
+        files = self._planner.files
+        taken = {plan.name for plan in units.plans}
+        name = next(name for name in _release_names(files.label(chart), settings) if name not in taken)
+        values = tuple(files.label(Path(file)) for file in settings.values)
+        plan = self._planner.plan_unit(replace(settings, name=name, values=values), InputLayout(rendered=[chart]))
+        if application.source is None:
+            return plan
+        return plan._replace(deployer_files=(real(application.source.label),))
+
+    def with_flux_releases(self, units: Units, select_needed: PlanFilter) -> Units:
+        """Give each discovered chart with exactly one HelmRelease the name and the namespace of that release."""
+        releases = find_releases(units.all)
+        self._reader.installed_by_flux.update(releases)
+
+        discovered = [plan for plan in units.plans if plan.name not in self._planner.declared_names]
+        for plan in discovered:
+            (job,) = plan.jobs
+            is_default_chart = not job.kustomizations and not job.unit.release
+            if not is_default_chart or len(releases.get(job.folder, ())) != 1:
+                continue
+            (release,) = releases[job.folder]
+            target = release.target
+            if target is None or would_lose_constraints(job.unit, target.namespace, units.all):
+                continue
+
+            settings = replace(job.unit, release=target.release, namespace=target.namespace)
+            jobs = [job._replace(unit=settings)]
+            new_plan = UnitPlan(settings, jobs, plain=[], deployer_files=(real(release.subject.file),))
+            units = units.without(plan).with_plan(new_plan)
+            if select_needed([new_plan]):
+                units = units.with_rendered(self._reader.render([new_plan]))
+        return units
+
+    def find_deployments(self, units: Units) -> "Deployed | None":
+        """Return what Argo CD and Flux deploy of the units; None if the input uses neither."""
+        if not any(is_deployer(subject) for unit in units.all for subject in unit.state.objects):
+            return None
+        from podlaw.repositories.deployed import Deployed
+
+        return Deployed(units.all, chain(self._reader.renderings_of(units), self._list_plain_contents(units)))
+
+    def _list_plain_contents(self, units: Units) -> Iterator[Content]:
+        """Yield what each plain file has given to its unit, even if that is nothing."""
+        default_settings = UnitSettings(PLAIN, namespace=self._reader.namespace)
+        settings_by_unit = {plan.name: replace(plan.settings, values=()) for plan in units.plans}
+        sources = chain(self._planner.layout.plain_sources, *(plan.plain for plan in units.plans))
+        without_subjects = {source.label for source in sources}
+
+        for unit in units.all:
+            for label, subjects in _subjects_by_plain_file(unit).items():
+                without_subjects.discard(label)
+                yield Content(real(label), subjects, unit, settings_by_unit.get(unit.name, default_settings))
+        for label in without_subjects:
+            yield Content(real(label), [], units.plain[0], default_settings)
+
+
+def _release_names(chart: str, settings: UnitSettings) -> Iterator[str]:
+    """Yield names for the unit of a release, the best first: ``charts/web:prod``, then with a namespace or number."""
+    name = f"{chart}:{settings.release}"
+    yield name
+    yield f"{name}:{settings.namespace}"
+    for number in count(2):
+        yield f"{name}:{number}"
+
+
+def _subjects_by_plain_file(unit: Documents) -> dict[str, list[Subject]]:
+    by_file = defaultdict(list)
+    for subject in unit.subjects:
+        if subject.source and not subject.source.origin:
+            by_file[subject.source.label].append(subject)
+    return by_file
