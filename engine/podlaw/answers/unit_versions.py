@@ -12,11 +12,13 @@ from podlaw.v1 import policy_pb2 as pb
 
 
 def versions_of_units(
-    documents: Documents, wanted: pb.EvaluateRequest, state: pb.NodeState | None
+    documents: Documents, options: pb.EvaluateRequest, state: pb.NodeState | None
 ) -> list[ClusterVersions]:
     """Return the versions of each unit."""
     return [
-        choose_versions(named=wanted.kubernetes, server=wanted.control_plane, nodes=nodes or [first_node(unit, state)])
+        choose_versions(
+            named=options.kubernetes, server=options.control_plane, nodes=nodes or [first_node(unit, state)]
+        )
         for unit, nodes in zip(documents.units, nodes_of_units(documents), strict=True)
     ]
 

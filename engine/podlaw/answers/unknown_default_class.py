@@ -21,7 +21,7 @@ from podlaw.v1 import policy_pb2 as pb
 
 
 def find_doubtful_claims(
-    singles: Sequence[Answer],
+    answers: Sequence[Answer],
     state: ClusterState,
     documents: Documents,
     ask: Ask,
@@ -29,18 +29,18 @@ def find_doubtful_claims(
 ) -> Iterator[tuple[int, str]]:
     """Yield the position of each claim that a default class could get rejected, and the reason.
 
-    ``singles`` and ``state`` are those of one scope of the ``documents``. ``group`` sorts answers into its namespaces.
+    ``answers`` and ``state`` are those of one scope of the ``documents``. ``group`` sorts answers into its namespaces.
     """
-    for (namespace, name), positions in _find_trials(singles, state).items():
+    for (namespace, name), positions in _find_trials(answers, state).items():
         if not _may_be_default(name, documents):
             continue
-        tried = list(singles)
+        tried = list(answers)
         for position in positions:
-            tried[position] = _ask_with_class(singles[position], name, state, ask)
+            tried[position] = _ask_with_class(answers[position], name, state, ask)
 
         # Claims that fit one by one can still exceed the quota together.
         rejected = {position for position in positions if tried[position].refused}
-        before = [tried[position] if position in rejected else answer for position, answer in enumerate(singles)]
+        before = [tried[position] if position in rejected else answer for position, answer in enumerate(answers)]
         known_failures = _count_failures(group(before).checked({namespace}))
         if _count_failures(group(tried).checked({namespace})) > known_failures:
             rejected.update(positions)
@@ -52,10 +52,10 @@ def find_doubtful_claims(
         yield from ((position, reason) for position in rejected)
 
 
-def _find_trials(singles: Sequence[Answer], state: ClusterState) -> dict[tuple[str, str], list[int]]:
+def _find_trials(answers: Sequence[Answer], state: ClusterState) -> dict[tuple[str, str], list[int]]:
     """Return the positions of the admitted claims without a class, by namespace and limited class."""
     trials = defaultdict(list)
-    for position, answer in enumerate(singles):
+    for position, answer in enumerate(answers):
         if answer.verdict is not None and not answer.refused and state.lacks_default(answer.subject, STORAGE_CLASS):
             for name in sorted({name for quota in answer.quotas for name in limited_storage_classes(quota.value)}):
                 trials[answer.subject.namespace, name].append(position)

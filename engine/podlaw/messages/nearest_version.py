@@ -16,12 +16,12 @@ _MINOR: Final = re.compile(r"v?(\d{1,4})\.(\d{1,4})")
 
 def nearest_version(version: str, minors: Sequence[str]) -> tuple[str, str]:
     """Return the version to evaluate with, and a notice if it is not that of the cluster."""
-    wanted = _number(version)
+    requested = _number(version)
     covered = {_number(minor): minor for minor in minors}
-    if not wanted or not covered or wanted in covered:
+    if not requested or not covered or requested in covered:
         return version, ""
 
-    nearest_number = min(covered, key=lambda number: (abs(number - wanted), number))  # a tie goes to the older one
+    nearest_number = min(covered, key=lambda number: (abs(number - requested), number))  # a tie goes to the older one
     nearest = covered[nearest_number]
     return nearest, f"the rules do not cover Kubernetes {version}: answers are for {nearest}, and may differ"
 

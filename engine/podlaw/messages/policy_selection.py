@@ -9,7 +9,7 @@ from podlaw.manifests.reasons import INVALID
 _MAX_TEXT = 80
 
 
-def select_policy(policies: Sequence[Policy], wanted: str) -> Policy:
+def select_policy(policies: Sequence[Policy], requested: str) -> Policy:
     """Return the policy with a digest, or the highest version in a range; the first one if nothing is asked for.
 
     A policy that lists a version of the range under ``also serves`` is a *successor*, and is the second choice. A
@@ -18,10 +18,12 @@ def select_policy(policies: Sequence[Policy], wanted: str) -> Policy:
     :raises RequestError: if none matches.
     """
     default = policies[0]
-    if not wanted:
+    if not requested:
         return default
-    version_range = wanted if len(wanted) <= _MAX_TEXT else ""
-    matches = [policy for policy in policies if wanted == policy.digest or is_in_range(policy.version, version_range)]
+    version_range = requested if len(requested) <= _MAX_TEXT else ""
+    matches = [
+        policy for policy in policies if requested == policy.digest or is_in_range(policy.version, version_range)
+    ]
     successors = [policy for policy in policies if _also_serves(policy, version_range)]
 
     if default in matches or default in successors:
@@ -30,7 +32,7 @@ def select_policy(policies: Sequence[Policy], wanted: str) -> Policy:
         matches = matches or [default]
     if not matches and not successors:
         served = "; ".join(f"version {policy.version}, digest {policy.digest}" for policy in policies)
-        message = f"{wanted[:_MAX_TEXT]!r} is not served; served is {served}"
+        message = f"{requested[:_MAX_TEXT]!r} is not served; served is {served}"
         raise RequestError([FieldViolation("policy", message, INVALID)])
     return max(matches or successors, key=lambda policy: version_number(policy.version))
 

@@ -26,10 +26,10 @@ def user_input(user: pb.User | None) -> dict[str, Any] | None:
     return {"username": user.username, "groups": user.groups[:]}
 
 
-def request_with(inputs: Mapping[str, Any], wanted: pb.EvaluateRequest) -> pb.EvaluateRequest:
-    """Return a copy of the request ``wanted``, filled with the objects that ``ClusterState.inputs_for`` returns."""
+def request_with(inputs: Mapping[str, Any], options: pb.EvaluateRequest) -> pb.EvaluateRequest:
+    """Return a copy of the request ``options``, filled with the objects that ``ClusterState.inputs_for`` returns."""
     request = pb.EvaluateRequest()
-    request.CopyFrom(wanted)
+    request.CopyFrom(options)
     request.time = request.time or now()
     for name, value in inputs.items():
         target = getattr(request, _FIELDS.get(name, name))
@@ -44,7 +44,7 @@ def request_with(inputs: Mapping[str, Any], wanted: pb.EvaluateRequest) -> pb.Ev
 
     # For a Pod or claim, there are other orders to try only if it has several LimitRanges.
     if _KIND_BY_INPUT.keys() & inputs.keys():
-        request.orders = wanted.orders and len(request.limit_ranges) > 1
+        request.orders = options.orders and len(request.limit_ranges) > 1
     return request
 
 
