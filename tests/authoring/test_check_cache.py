@@ -4,7 +4,7 @@ import random
 
 import pytest
 
-from podlaw.authoring import examples
+from podlaw.authoring import example_runner
 from podlaw.authoring.checks import check
 from podlaw.authoring.mutants import mutants
 from podlaw.engine import PolicyError
@@ -64,13 +64,13 @@ rules:
 def evaluated(monkeypatch):
     """The examples that were evaluated, by rule and minor."""
     found = []
-    original = examples.example_problems
+    original = example_runner.example_problems
 
     def noted(policy, fact_schema, source, example, minor):
         found.append((source.rule.name, minor))
         return original(policy, fact_schema, source, example, minor)
 
-    monkeypatch.setattr(examples, "example_problems", noted)
+    monkeypatch.setattr(example_runner, "example_problems", noted)
     return found
 
 

@@ -7,13 +7,14 @@ import yaml
 from jsonschema import Draft7Validator
 from referencing import Registry
 
-from podlaw.authoring.boundaries import Boundaries
 from podlaw.authoring.checks import check
 from podlaw.authoring.editing.open_folder import OpenFolder
 from podlaw.authoring.editing.suggestions import suggestions
 from podlaw.authoring.example_files import all_examples
 from podlaw.authoring.mutation import Mutation
 from podlaw.authoring.rule_changes import rule_changes
+from podlaw.authoring.search_space import build_search_space
+from podlaw.authoring.seeds import list_seeds
 from podlaw.engine import Policy, PolicyError
 from podlaw.engine.syntax.rule_files import rule_files
 from podlaw.engine.version_lock import versions_of
@@ -136,7 +137,8 @@ def test_diff_starts_from_them(tmp_path):
     old = Policy.load(write(tmp_path / "old", FOLDER | {NAME: HOLDS.replace("5", "-77")}))
     new = Policy.load(write(tmp_path / "new", FOLDER | {"sizes.yaml": FOLDER["sizes.yaml"].replace(">", ">=")}))
     (change,) = rule_changes(old.rules.tree, new.rules.tree)
-    assert {"box": {"width": -77}} in [request.inputs for request in Boundaries(old, new, change).requests("1.35")]
+    seeds = list_seeds(build_search_space(old, new, change), "1.35")
+    assert {"box": {"width": -77}} in [request.inputs for request in seeds]
 
 
 @pytest.mark.parametrize(

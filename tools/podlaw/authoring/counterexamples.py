@@ -12,10 +12,13 @@ from itertools import chain, combinations, islice, product, zip_longest
 from typing import Any, Final
 
 from podlaw.analysis.policy_differences import Difference, PolicyResult, answer, are_alike, difference
-from podlaw.authoring.boundaries import Boundaries, changed
+from podlaw.authoring.boundaries import list_slots
 from podlaw.authoring.realistic import realistic
 from podlaw.authoring.reducing import reduced
+from podlaw.authoring.request_values import changed
 from podlaw.authoring.rule_changes import RuleChange
+from podlaw.authoring.search_space import build_search_space
+from podlaw.authoring.seeds import copy_between_resources, lengthen_lists, list_seeds, transplant_elements
 from podlaw.engine.policy import Policy
 from podlaw.engine.verdict import Request
 
@@ -64,7 +67,7 @@ class _Search:
         self._new = new
         self._rules = change.rules
         self._rules_of_other_changes = frozenset(all_changed_rules) - change.rules
-        self._boundaries = Boundaries(old, new, change)
+        self._space = build_search_space(old, new, change)
         self._answers: dict[str, tuple[PolicyResult, PolicyResult]] = {}
         self._promising: list[Request] = []  # requests on which a changed rule has had an effect
 
@@ -75,7 +78,7 @@ class _Search:
 
     def run(self) -> Counterexample | None:
         """Return a request whose answers differ, reduced to what matters; None if none was found."""
-        seeds, *seeds_of_other_minors = (list(self._boundaries.requests(minor)) for minor in self._new.minors)
+        seeds, *seeds_of_other_minors = (list(list_seeds(self._space, minor)) for minor in self._new.minors)
         # The rounds are lazy, so each one sees the promising requests that were found before it.
         rounds = (
             self._propose_simple_requests(seeds),
@@ -110,7 +113,7 @@ class _Search:
         if unrelated_findings:
             noise += 1
 
-        if self._boundaries.is_ranking:
+        if self._space.is_ranking:
             return noise if diff.reordered else noise + 3
         if not self._mentions_changed_rule(diff.old, diff.new):
             noise += 1
@@ -158,15 +161,15 @@ class _Search:
 
         smallest_inputs = reduced(example.request.inputs, still_differs, shortens_texts=False)
         request = replace(example.request, inputs=smallest_inputs)
-        request = realistic(request, self._boundaries.fact_schema.unit_of, lambda other: still_differs(other.inputs))
+        request = realistic(request, self._space.fact_schema.unit_of, lambda other: still_differs(other.inputs))
         return Counterexample(request, self._compare(request) or original)
 
     def _propose_simple_requests(self, seeds: list[Request]) -> Iterator[Request]:
         """Yield the seeds as they are, then rearranged, then with one other value."""
         yield from seeds
-        yield from islice(self._boundaries.transplant_elements(seeds), MAX_TRANSPLANTED)
-        yield from islice(self._boundaries.copy_between_resources(seeds), MAX_TRANSPLANTED)
-        yield from islice(self._boundaries.lengthen_lists(seeds), MAX_TRANSPLANTED)
+        yield from islice(transplant_elements(self._space, seeds), MAX_TRANSPLANTED)
+        yield from islice(copy_between_resources(self._space, seeds), MAX_TRANSPLANTED)
+        yield from islice(lengthen_lists(self._space, seeds), MAX_TRANSPLANTED)
         yield from _interleave(self._vary_one_value, seeds)
         yield from _interleave(self._vary_one_value, self._promising)
 
@@ -177,22 +180,22 @@ class _Search:
 
     def _select_at_bounds(self, seeds: Iterable[Request]) -> list[Request]:
         """Return the seeds of the versions at which a branch begins or ends. The default version may never take it."""
-        cases = [case for source in self._boundaries.sources for case in source.rule.cases]
+        cases = [case for source in self._space.seed_rules for case in source.rule.cases]
         bounds = {minor for case in cases for minor in (case.since, case.until)}
         return [seed for seed in seeds if seed.kubernetes in bounds]
 
     def _vary_one_value(self, seed: Request) -> Iterator[Request]:
-        for steps, values in self._boundaries.slots(seed):
+        for steps, values in list_slots(self._space, seed):
             for value in values:
-                yield changed(seed, steps, value, self._boundaries.bases)
+                yield changed(seed, steps, value, self._space.bases)
 
     def _vary_two_values(self, seed: Request) -> Iterator[Request]:
-        bases = self._boundaries.bases
-        for (first_steps, first_values), (second_steps, second_values) in combinations(self._boundaries.slots(seed), 2):
-            for first, second in product(first_values, second_values):
+        bases = self._space.bases
+        for first_slot, second_slot in combinations(list_slots(self._space, seed), 2):
+            for first, second in product(first_slot.values, second_slot.values):
                 if first is not None and second is not None:
-                    with_first = changed(seed, first_steps, first, bases)
-                    yield changed(with_first, second_steps, second, bases)
+                    with_first = changed(seed, first_slot.steps, first, bases)
+                    yield changed(with_first, second_slot.steps, second, bases)
 
 
 def _shows_nothing_new(result: PolicyResult, original: PolicyResult) -> bool:

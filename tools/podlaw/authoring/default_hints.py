@@ -13,7 +13,7 @@ from contextlib import suppress
 from typing import Final
 
 from podlaw.authoring.example_files import all_examples
-from podlaw.authoring.examples import given_inputs
+from podlaw.authoring.example_inputs import given_inputs
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.errors import EvaluationFault, Problem, RequestError, UnsupportedRequest
 from podlaw.engine.house_defaults import MUTATIONS

@@ -6,7 +6,8 @@ from pathlib import Path
 
 from podlaw.authoring.checks import check
 from podlaw.authoring.example_policies import ExamplePolicies
-from podlaw.authoring.examples import examples_of, is_skipped, run_example
+from podlaw.authoring.example_runner import run_example
+from podlaw.authoring.example_versions import examples_of, is_skipped
 from podlaw.authoring.mutants import Mutant, mutants, refused
 from podlaw.authoring.observer import Observer
 from podlaw.authoring.policy_tests import run_tests

@@ -6,15 +6,10 @@ from itertools import chain
 from pathlib import Path
 from typing import Any
 
-from podlaw.authoring.examples import (
-    BOTH_KINDS_OF_VERSIONS,
-    as_texts,
-    describe_difference,
-    found_at,
-    given_inputs,
-    needs_later_version,
-    same_messages,
-)
+from podlaw.authoring.example_inputs import given_inputs
+from podlaw.authoring.example_paths import found_at
+from podlaw.authoring.example_versions import BOTH_KINDS_OF_VERSIONS, needs_later_version
+from podlaw.authoring.expectations import as_texts, describe_difference, same_messages
 from podlaw.authoring.failure_text import describe_rejections, list_messages, quote_all
 from podlaw.authoring.new_versions import advise_closing, advise_range, describe_hole, find_last_passing
 from podlaw.authoring.undecided import list_undecided_checks

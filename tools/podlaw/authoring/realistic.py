@@ -6,7 +6,7 @@ A counter-example may request 1 byte of memory with a limit of 2. If 100Mi and 2
 from collections.abc import Callable, Iterator, Mapping
 from typing import Final
 
-from podlaw.authoring.boundaries import Steps, changed, leaves_of, quantity
+from podlaw.authoring.request_values import Steps, changed, leaves_of, quantity
 from podlaw.engine.values.quantity import Quantity, parse
 from podlaw.engine.verdict import Request
 

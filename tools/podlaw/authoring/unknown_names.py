@@ -8,7 +8,8 @@ from collections.abc import Collection, Iterator, Mapping
 from typing import Any, Final
 
 from podlaw.authoring.example_files import all_examples
-from podlaw.authoring.examples import given_inputs, resolve_path
+from podlaw.authoring.example_inputs import given_inputs
+from podlaw.authoring.example_paths import resolve_path
 from podlaw.engine.errors import Problem
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.effects import names_left
