@@ -8,8 +8,8 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
+from podlaw.authoring.declaration_text import own_cases
 from podlaw.authoring.example_files import all_examples
-from podlaw.authoring.policy_parts import own_cases
 from podlaw.authoring.request_values import parse_amounts
 from podlaw.authoring.rule_changes import RuleChange
 from podlaw.engine.checker.dependencies import words_in
