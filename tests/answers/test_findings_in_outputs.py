@@ -5,8 +5,8 @@ import re
 import pytest
 
 from podlaw import api
+from podlaw.authoring.enforcement_points import locate_house_rules
 from podlaw.authoring.lost_findings import finding_hints, unreported_rules
-from podlaw.authoring.places import effects_of
 from podlaw.engine import Policy, Request
 from tests.language.things import load, thing
 from tests.places import ROOT
@@ -69,7 +69,7 @@ def test_rejections_about_a_namespace(podlaw, tmp_path):
         assert said(ran.out) == messages, name
         assert ran.status == 1, name
     assert said(str(api.evaluate_manifests(OBJECTS, rules=rules))) == messages
-    assert {effect.places for _, effect in effects_of(Policy.load(rules))} == {("files", "service", "audit")}
+    assert {effect.points for _, effect in locate_house_rules(Policy.load(rules))} == {("files", "service", "audit")}
 
 
 @pytest.mark.long

@@ -2,7 +2,7 @@
 
 import pytest
 
-from podlaw.authoring.places import place_lines
+from podlaw.authoring.enforcement_points import enforcement_lines
 from podlaw.engine import Policy
 from tests.engine.annotated_policy import MANIFEST
 from tests.rule_folders import write
@@ -19,7 +19,7 @@ rules:
 
 def lines_for(name, folder):
     write(folder, {"policy.yaml": MANIFEST, "zones.yaml": RULES.replace("NAME", name)})
-    return list(place_lines(Policy.load(folder)))[1:]
+    return list(enforcement_lines(Policy.load(folder)))[1:]
 
 
 @pytest.mark.long

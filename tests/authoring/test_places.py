@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from podlaw.authoring.places import effects_of, ineffective_rules, place_lines
+from podlaw.authoring.enforcement_points import enforcement_lines, ineffective_rules, locate_house_rules
 from podlaw.engine import Policy, Request
 from podlaw.engine.syntax.rule_files import rule_files
 from tests.builders import container, limit_range, pod
@@ -63,7 +63,7 @@ def house(folder):
 
 @pytest.mark.long
 def test_the_places_follow_from_what_a_rule_reads(house):
-    assert {effect.name: ", ".join(effect.places) for _, effect in effects_of(house)} == {
+    assert {effect.name: ", ".join(effect.points) for _, effect in locate_house_rules(house)} == {
         "own/plain": EVERYWHERE,
         "own/claims": EVERYWHERE,
         "own/users": EVERYWHERE,
@@ -84,7 +84,7 @@ def test_a_rule_without_a_place_is_an_error(house):
 
 
 def test_a_changed_rule_of_kubernetes_is_a_simulation_but_a_warning_is_none(house):
-    lines = [line.split()[0] for line in place_lines(house) if line.endswith("a simulation)")]
+    lines = [line.split()[0] for line in enforcement_lines(house) if line.endswith("a simulation)")]
     assert lines == ["limit-range/maximum", "limit-range/minimum"]
 
 

@@ -5,7 +5,7 @@ import logging
 
 import pytest
 
-from podlaw.authoring.places import place_lines
+from podlaw.authoring.enforcement_points import enforcement_lines
 from podlaw.authoring.status_reads import status_hints
 from podlaw.engine import Policy, Request
 from podlaw.engine.syntax.rule_files import rule_files
@@ -126,6 +126,6 @@ def test_other_replacements_without_the_classes(tmp_path, replacement, memory, e
 def test_the_check_names_an_empty_status_and_a_needed_namespace(tmp_path, by_priority):
     policy = Policy.load(replacing(tmp_path, *SELECTOR, 'pod.phase = "Pending" or namespace.labels["a"] is present'))
     assert {hint.message for hint in status_hints(policy.rules.tree)} == {"hint: `pod.phase` is empty on creation"}
-    assert "(a simulation; needs namespace)" in "".join(place_lines(policy))
+    assert "(a simulation; needs namespace)" in "".join(enforcement_lines(policy))
     assert policy.rules.disabling_replacements() == ()
     assert list(status_hints(by_priority.rules.tree)) == []

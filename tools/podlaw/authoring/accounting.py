@@ -1,6 +1,7 @@
-"""Finds the recorded cases that notice a change of the rules.
+"""Chooses and runs the recorded cases that could *kill* a mutant: show that it answers differently than Kubernetes.
 
-To spare each mutant the whole corpus, :func:`evidence` first notes which cases involve which rule.
+To spare each mutant the whole corpus, :func:`evidence` first notes which cases involve which rule. A mutant of a rule
+about LimitRanges, for example, then gets only the cases in which that rule had a LimitRange to check.
 """
 
 import time
@@ -9,7 +10,8 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Final
 
-from podlaw.authoring.mutants import Mutant, RuleName
+from podlaw.authoring.cross_references import RuleName
+from podlaw.authoring.mutants import Mutant
 from podlaw.authoring.mutation import Mutation
 from podlaw.conformance.comparison import differences
 from podlaw.conformance.facets import CaseError, Question
@@ -24,36 +26,40 @@ MAX_SECONDS: Final = 20.0
 
 @dataclass
 class Evidence:
-    """Cases that the policy answers as recorded, the facets for which it does, and the rules involved.
-
-    The *number* of a case is its index in both ``cases`` and ``facets``. ``judged`` has, for each rule, the numbers of
-    the cases in which it had facts to check. The likeliest killers come first: those that last killed a mutant of the
-    rule, then those in which the rule took effect. With ``by_value``, another spelling of an amount kills no mutant.
-    """
+    """The cases that the unchanged policy answers as recorded. The *number* of a case is its index in ``cases``."""
 
     cases: list[Case] = field(default_factory=list)
     facets: list[list[str]] = field(default_factory=list)
+    """By case number, the facets of the answer that are as recorded. Only these can kill a mutant."""
     judged: dict[RuleName, list[int]] = field(default_factory=dict)
-    by_value: bool = False
+    """For each rule, the numbers of the cases in which it had facts to check.
 
-    def told_apart(self, policy: Policy, mutant: Mutant, *, was_active: bool) -> str:
+    The likeliest killers come first: those that last killed a mutant of the rule, then those in which the rule fired.
+    """
+    by_value: bool = False
+    """Whether amounts are compared by value, so that another spelling kills no mutant."""
+
+    def find_killing_case(self, policy: Policy, mutant: Mutant, *, was_active: bool) -> str:
         """Return the id of the first case that a mutant answers differently than recorded, "" if there is none.
 
         :raises PolicyError: if the checker rejects the mutant.
         """
-        for number in self.of(mutant, was_active=was_active):
+        for number in self.list_candidates(mutant, was_active=was_active):
             case = self.cases[number]
             question = _make_question(case, policy)
             facets = self.facets[number]
             if not all(_answers_as_recorded(question, case, facet, by_value=self.by_value) for facet in facets):
-                # Try this case first on the next mutant of these rules.
-                for rule in mutant.concerns:
-                    others = (other for other in self.judged.get(rule, ()) if other != number)
-                    self.judged[rule] = [number, *others]
+                self._move_to_front(number, mutant.concerns)
                 return case.id
         return ""
 
-    def of(self, mutant: Mutant, *, was_active: bool) -> list[int]:
+    def _move_to_front(self, number: int, rules: Iterable[RuleName]) -> None:
+        """Let the next mutant of these rules try a case first."""
+        for rule in rules:
+            others = (other for other in self.judged.get(rule, ()) if other != number)
+            self.judged[rule] = [number, *others]
+
+    def list_candidates(self, mutant: Mutant, *, was_active: bool) -> list[int]:
         """Return the numbers of the cases that could kill a mutant, grouped by Kubernetes version and operation."""
         if was_active:
             candidates = [number for rule in sorted(mutant.concerns) for number in self.judged.get(rule, ())]
@@ -87,9 +93,10 @@ def evidence(mutation: Mutation, cases: Iterable[Case]) -> Evidence:
         result.cases.append(case)
         result.facets.append(facets)
 
-        applied_rules = {(rule.ruleset, rule.rule) for rule, _ in observer.spoke}
-        for name in dict.fromkeys((rule.ruleset, rule.rule) for rule in observer.judged):
-            if name in applied_rules:
+        fired_rules = {(rule.ruleset, rule.rule) for rule, _ in observer.spoke}
+        evaluated_rules = dict.fromkeys((rule.ruleset, rule.rule) for rule in observer.judged)
+        for name in evaluated_rules:
+            if name in fired_rules:
                 with_effect[name].append(number)
             else:
                 without_effect[name].append(number)

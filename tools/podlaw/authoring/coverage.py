@@ -4,7 +4,8 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
-from podlaw.authoring.observer import Observer, RuleKey, site_of
+from podlaw.authoring.observer import Observer
+from podlaw.authoring.probes import RuleKey, site_of
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.codegen.rows import used_lets

@@ -75,9 +75,11 @@ def example_problems(
         return
 
     result = RuleResult(fact_schema, source, verdict)
+    advice = ""
     for keyword, node in example.expected:
         if mismatch := check_expectation(result, keyword, plain_value(node)):
-            hint = unread.hint(fact_schema, example.given) or mismatch.hint or _sidecar_hint(fact_schema, example.given)
+            advice = mismatch.hint or advice  # a later mismatch may have the same cause
+            hint = unread.hint(fact_schema, example.given) or advice or _sidecar_hint(fact_schema, example.given)
             yield node.place.problem(f"rule `{source.rule.name}` {mismatch.message}", hint)
 
 

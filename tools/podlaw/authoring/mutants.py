@@ -9,31 +9,26 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from typing import NamedTuple, TypeVar
 
+from podlaw.authoring.cross_references import RuleName, map_to_adjacent, neighbours, users
 from podlaw.authoring.variations import (
-    Neighbours,
     Variation,
     of_definition,
     of_rule,
     of_value,
     splice,
-    trees,
     with_case,
 )
 from podlaw.engine.checker import reachability
-from podlaw.engine.checker.expressions import Checker
 from podlaw.engine.compiler import lower_policy
 from podlaw.engine.errors import Place, PolicyError
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.shared_definitions import shared_rule_sets
-from podlaw.engine.syntax.expression_tree import Tree, words_of
-from podlaw.engine.syntax.facts import reached
+from podlaw.engine.syntax.expression_tree import Tree
 from podlaw.engine.syntax.minors import is_empty
 from podlaw.engine.syntax.reader import Reader
 from podlaw.engine.syntax.rule_tree import Case, Definition, Rule, RuleSet
-from podlaw.engine.syntax.types import INT64, QUANTITIES, QUANTITY
 from podlaw.engine.values.minors import covers, number
 
-AMOUNTS = (QUANTITY, QUANTITIES, INT64)
 LATER = "1.9999"
 """A minor version later than all others."""
 
@@ -42,31 +37,30 @@ SHARED = "what rules share"
 
 Ranged = TypeVar("Ranged", Rule, Case[Tree], Definition)
 """Something with a range of Kubernetes versions: ``since`` and ``until``."""
-RuleName = tuple[str, str]
-"""A rule: its rule set and its name."""
 
 
 @dataclass(frozen=True, slots=True)
 class Mutant:
-    """One change of a policy.
-
-    ``subject`` is the changed rule, definition or table. ``concerns`` are the rules whose results may change,
-    ``minors`` the minor versions on which they may. ``part`` is the folder of the changed subpolicy ("" for the policy
-    itself), ``rule_set`` the rule set after the change. ``key`` is a stable name.
-    """
+    """One change of a policy."""
 
     key: str
+    """A stable name."""
     kind: str
     place: Place
     change: str
     subject: str
+    """The changed rule, definition or table."""
     concerns: frozenset[RuleName]
+    """The affected rules: those whose results may change."""
     minors: tuple[str, ...]
+    """The minor versions on which they may."""
     part: str
+    """The folder of the changed subpolicy; "" for the main policy."""
     rule_set: RuleSet
+    """The rule set after the change."""
 
     def within(self, whole: PolicyTree) -> PolicyTree:
-        """Return the policy with the change."""
+        """Return the whole policy, including its subpolicies, with the change."""
         if self.part:
             return replace(whole, parts={**whole.parts, self.part: self._apply_to(whole.parts[self.part])})
         main = self._apply_to(whole)
@@ -85,8 +79,8 @@ def _refresh_shared(main: PolicyTree, subpolicy: PolicyTree) -> PolicyTree:
 def mutants(whole: PolicyTree) -> list[Mutant]:
     """Return all mutants of a policy and its subpolicies, but none of a policy that it extends."""
     own_mutants = []
-    for part, tree in (("", whole), *whole.parts.items()):
-        for mutant in _Mutator(part, tree).mutate():
+    for subpolicy, tree in (("", whole), *whole.parts.items()):
+        for mutant in _Mutator(subpolicy, tree).mutate():
             if tree.is_own(mutant.place.file):
                 own_mutants.append(mutant)
     return list(_number_repeated_keys(own_mutants))
@@ -122,11 +116,18 @@ class _Edit(NamedTuple):
     change: str
 
 
+class _ListVariation(NamedTuple):
+    """A variation whose ``becomes`` is a tuple of rules, cases or definitions, and the versions that it affects."""
+
+    variation: Variation
+    minors: tuple[str, ...]
+
+
 class _Mutator:
     """Makes the mutants of one policy or subpolicy."""
 
-    def __init__(self, part: str, tree: PolicyTree) -> None:
-        self._part = part
+    def __init__(self, subpolicy: str, tree: PolicyTree) -> None:
+        self._subpolicy = subpolicy
         self._tree = tree
         self._minors = tuple(sorted(tree.policy.minors, key=number))
         self._neighbours = neighbours(tree)
@@ -143,26 +144,26 @@ class _Mutator:
 
     def _mutate_rule_structure(self, rule_set: RuleSet) -> Iterator[Mutant]:
         for index, rule in enumerate(rule_set.rules):
-            concerns = frozenset({(rule_set.name, rule.name)})
+            affected_rules = frozenset({(rule_set.name, rule.name)})
             for variation, minors in self._vary_structure(rule):
                 mutated = replace(rule_set, rules=splice(rule_set.rules, index, *variation.becomes))
-                yield self._make_mutant(mutated, variation, rule.name, concerns, minors)
+                yield self._make_mutant(mutated, variation, rule.name, affected_rules, minors)
 
-    def _vary_structure(self, rule: Rule) -> Iterator[tuple[Variation, tuple[str, ...]]]:
+    def _vary_structure(self, rule: Rule) -> Iterator[_ListVariation]:
         """Yield variations that put no rule, one or several in the place of a rule, with the versions they affect."""
         active_minors = self._find_active_minors(rule)
-        yield Variation("rule", rule.place, "the rule is left out", ()), active_minors
+        yield _ListVariation(Variation("rule", rule.place, "the rule is left out", ()), active_minors)
         if len(rule.cases) <= 1:
             return
 
         rule_per_case = tuple(replace(rule, cases=(case,)) for case in rule.cases)
         change = "cases speak, whatever those before them say"
-        yield Variation("order", rule.place, change, rule_per_case), active_minors
+        yield _ListVariation(Variation("order", rule.place, change, rule_per_case), active_minors)
 
         for case in rule.cases:
             for variation, minors in self._shift_bounds((case,), [case]):
                 [shifted_case] = variation.becomes
-                yield replace(variation, becomes=(with_case(rule, shifted_case),)), minors
+                yield _ListVariation(replace(variation, becomes=(with_case(rule, shifted_case),)), minors)
 
     def _mutate_rule_contents(self, rule_set: RuleSet) -> Iterator[Mutant]:
         by_rule = {index: of_rule(rule, self._neighbours) for index, rule in enumerate(rule_set.rules)}
@@ -172,11 +173,13 @@ class _Mutator:
                 rules[index] = variation.becomes
             mutated = replace(rule_set, rules=tuple(rules))
 
-            affected = [rule_set.rules[index] for index in variations]
-            concerns = frozenset((rule_set.name, rule.name) for rule in affected)
-            subject = affected[0].name if len(concerns) == 1 else SHARED
+            originals = [rule_set.rules[index] for index in variations]
+            affected_rules = frozenset((rule_set.name, rule.name) for rule in originals)
+            subject = originals[0].name if len(affected_rules) == 1 else SHARED
             first_variation = next(iter(variations.values()))
-            yield self._make_mutant(mutated, first_variation, subject, concerns, self._find_active_minors(*affected))
+            yield self._make_mutant(
+                mutated, first_variation, subject, affected_rules, self._find_active_minors(*originals)
+            )
 
     def _mutate_rule_versions(self, rule_set: RuleSet) -> Iterator[Mutant]:
         for name in dict.fromkeys(rule.name for rule in rule_set.rules):
@@ -217,17 +220,17 @@ class _Mutator:
 
     def _mutate_tables(self, rule_set: RuleSet) -> Iterator[Mutant]:
         for index, table in enumerate(rule_set.tables):
-            concerns = self._users.get(table.name, frozenset())
+            affected_rules = self._users.get(table.name, frozenset())
             for keys, value in table.rows.items():
                 for new_value in of_value(value):
                     change = f"`{', '.join(keys)}` gives {new_value}, not {value}"
                     new_table = replace(table, rows={**table.rows, keys: new_value})
                     variation = Variation("table", table.place, change, new_table)
                     mutated = replace(rule_set, tables=splice(rule_set.tables, index, new_table))
-                    yield self._make_mutant(mutated, variation, table.name, concerns, self._minors)
+                    yield self._make_mutant(mutated, variation, table.name, affected_rules, self._minors)
 
     def _mutate_settings(self, rule_set: RuleSet) -> Iterator[Mutant]:
-        concerns = frozenset((rule_set.name, rule.name) for rule in rule_set.rules)
+        affected_rules = frozenset((rule_set.name, rule.name) for rule in rule_set.rules)
         without_setting = {
             "stop after": replace(rule_set, stop_after=""),
             "ends stage": replace(rule_set, ends_stage=False),
@@ -236,14 +239,14 @@ class _Mutator:
         for setting, mutated in without_setting.items():
             if mutated != rule_set:
                 variation = Variation("setting", rule_set.place, f"`{setting}` is left out", mutated)
-                yield self._make_mutant(mutated, variation, rule_set.name, concerns, self._minors)
+                yield self._make_mutant(mutated, variation, rule_set.name, affected_rules, self._minors)
 
     def _make_mutant(
         self,
         mutated: RuleSet,
         variation: Variation,
         subject: str,
-        concerns: frozenset[RuleName],
+        affected_rules: frozenset[RuleName],
         minors: tuple[str, ...],
     ) -> Mutant:
         return Mutant(
@@ -252,9 +255,9 @@ class _Mutator:
             place=variation.place,
             change=variation.change,
             subject=subject,
-            concerns=concerns,
+            concerns=affected_rules,
             minors=minors,
-            part=self._part,
+            part=self._subpolicy,
             rule_set=mutated,
         )
 
@@ -262,9 +265,7 @@ class _Mutator:
         """Return the minor versions on which at least one of the items applies."""
         return tuple(minor for minor in self._minors if any(covers(item.since, item.until, minor) for item in items))
 
-    def _shift_bounds(
-        self, items: tuple[Ranged, ...], versions: list[Ranged]
-    ) -> Iterator[tuple[Variation, tuple[str, ...]]]:
+    def _shift_bounds(self, items: tuple[Ranged, ...], versions: list[Ranged]) -> Iterator[_ListVariation]:
         """Yield the items with a ``since`` or ``until`` moved by one minor version, and the version that this affects.
 
         Only the items in ``versions`` change. If one ends where the next begins, both move together.
@@ -280,10 +281,10 @@ class _Mutator:
                     continue
                 change = f"`{keyword}: {bound}` becomes {'a later minor' if new_bound == LATER else new_bound}"
                 affected_minor = min(bound, new_bound, key=number)
-                yield Variation("minor", first_item.place, change, shifted), (affected_minor,)
+                yield _ListVariation(Variation("minor", first_item.place, change, shifted), (affected_minor,))
 
     def _list_adjacent_minors(self, minor: str) -> tuple[str, ...]:
-        return _map_to_adjacent([*self._minors, LATER])[minor]
+        return map_to_adjacent([*self._minors, LATER])[minor]
 
 
 def _group_by_edit(variations_by_index: Mapping[int, Iterable[Variation]]) -> Iterable[dict[int, Variation]]:
@@ -305,76 +306,3 @@ def _move_bound(item: Ranged, bound: str, new_bound: str) -> Ranged:
     since = new_bound if item.since == bound else item.since
     until = new_bound if item.until == bound else item.until
     return replace(item, since=since, until=until)
-
-
-def neighbours(tree: PolicyTree) -> Neighbours:
-    """Return what a mutant may read in place of each amount, such as ``requests`` for ``limits``.
-
-    These are the fields or definitions of the same type that are declared directly before and after it.
-    """
-    alternatives: dict[tuple[Place, str], tuple[str, ...]] = {}
-    for minor in tree.policy.minors:
-        lowered = lower_policy(tree, minor)
-        adjacent_definitions = _find_adjacent_definitions(tree, lowered.checker)
-        roots = [term for rule in lowered.rules for term in rule.terms()]
-        roots += [definition.body for definition in lowered.checker.definitions.values() if definition is not None]
-
-        for root in roots:
-            for term in root.all():
-                if term.operation in ("field", "target") and term.type in AMOUNTS:
-                    alternatives[term.tree.place, term.tree.written] = _find_adjacent_fields(tree, *term.data)
-                elif term.operation == "apply" and term.type in AMOUNTS:
-                    alternatives[term.tree.place, term.tree.written] = adjacent_definitions.get(term.data, ())
-    return alternatives
-
-
-def _find_adjacent_fields(tree: PolicyTree, kind: str, name: str) -> tuple[str, ...]:
-    """Return the fields of the same type that are declared directly before and after a field."""
-    fields = tree.fact_schema.kinds[kind].fields
-    of_same_type = [field.name for field in fields.values() if field.type == fields[name].type]
-    return _map_to_adjacent(of_same_type)[name]
-
-
-def _find_adjacent_definitions(tree: PolicyTree, checker: Checker) -> dict[str, tuple[str, ...]]:
-    """Return, for each definition, its neighbours in the rule set with the same parameter and result types."""
-    adjacent: dict[str, tuple[str, ...]] = {}
-    for rule_set in tree.rule_sets.values():
-        names_by_signature: dict[object, list[str]] = defaultdict(list)
-        for name in dict.fromkeys(definition.name for definition in rule_set.definitions):
-            checked = checker.definitions.get(name)
-            if checked is not None:
-                names_by_signature[checked.kinds, checked.body.type].append(name)
-        for names in names_by_signature.values():
-            adjacent.update(_map_to_adjacent(names))
-    return adjacent
-
-
-def _map_to_adjacent(names: list[str]) -> dict[str, tuple[str, ...]]:
-    """Return, for each name, the one before it and the one after it, as far as they exist."""
-    adjacent = {}
-    for index, name in enumerate(names):
-        previous = names[max(index - 1, 0) : index]
-        following = names[index + 1 : index + 2]
-        adjacent[name] = tuple(previous + following)
-    return adjacent
-
-
-def users(tree: PolicyTree) -> Mapping[str, frozenset[RuleName]]:
-    """Return the rules that use each definition or table, directly or through other definitions, in subpolicies too."""
-    words_by_definition: dict[str, set[str]] = defaultdict(set)
-    for rule_set in tree.visible_rule_sets:
-        for definition in rule_set.definitions:
-            words_by_definition[definition.name].update(words_of(definition.trees))
-
-    rules_by_word: dict[str, set[RuleName]] = defaultdict(set)
-    for rule_set in tree.rule_sets.values():
-        for rule in rule_set.rules:
-            for word in reached(words_of(trees(rule)), lambda name: words_by_definition.get(name, ())):
-                rules_by_word[word].add((rule_set.name, rule.name))
-
-    for subpolicy in tree.parts.values():
-        users_in_subpolicy = users(subpolicy)
-        shared_names = {definition.name for rule_set in subpolicy.shared for definition in rule_set.definitions}
-        for name in shared_names:
-            rules_by_word[name].update(users_in_subpolicy.get(name, ()))
-    return {word: frozenset(rules) for word, rules in rules_by_word.items()}

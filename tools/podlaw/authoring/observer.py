@@ -1,68 +1,35 @@
 """Records what rules do, for coverage and mutation testing: which cases apply, and how comparisons turn out.
 
-The compiled rules stay as they are. For each rule, a second function is generated that only reports. It runs before the
-rule's pass, and looks roughly like this::
-
-    for container in pod.containers:
-        watch.row(rule)
-        if watch.held(site, container.name == "app"):
-            watch.case(rule, 1)
-            continue
+The compiled rules stay as they are. Each rule gets a *probe*, a second function that only reports to the
+:class:`Observer`. It runs before the rule's pass. :mod:`.probes` shows an example.
 """
 
 from collections import Counter
 from collections.abc import Callable, Collection
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from typing import Any, NamedTuple
+from typing import Any
 
-from podlaw.engine.checker.checked_rules import CheckedRule
-from podlaw.engine.checker.terms import Term
-from podlaw.engine.codegen.expressions import PYTHON_COMPARISONS, ExpressionCode
-from podlaw.engine.codegen.functions import FunctionWriter
-from podlaw.engine.codegen.rows import used_lets
+from podlaw.authoring.probes import OBSERVER, ObservingWriter, RuleKey, Site
 from podlaw.engine.compiler import lower_needed
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.runtime.context import Environment
 from podlaw.engine.runtime.effects import Effects
 from podlaw.engine.runtime.passes import CompiledPass, CompiledPolicy, Unknowns
-from podlaw.engine.syntax.expression_tree import expressions
 from podlaw.engine.syntax.outline import Question
 from podlaw.engine.values.unreadable import UnreadableField
-
-OBSERVER = "watch"
-"""The name of the observer in the generated functions."""
-
-
-class RuleKey(NamedTuple):
-    """A rule: its rule set, its name, and the line where it begins (two versions may share a name)."""
-
-    ruleset: str
-    rule: str
-    line: int
-
-
-class Site(NamedTuple):
-    """A comparison or test in a rule file: the place of its operator, the operator, and its text."""
-
-    file: str
-    line: int
-    column: int
-    word: str
-    text: str
 
 
 @dataclass
 class Observer:
-    """What the rules did while requests were evaluated, counted in rows: combinations of facts.
-
-    ``judged`` counts the rows of each rule, ``spoke`` the rows to which each case applied. ``outcomes`` contains the
-    results of each comparison and test: ``<``, ``=`` or ``>`` for ordered amounts, else ``true`` or ``false``.
-    """
+    """What the rules did while requests were evaluated, counted in rows: combinations of facts."""
 
     judged: Counter[RuleKey] = field(default_factory=Counter)
+    """On how many rows each rule was evaluated."""
     spoke: Counter[tuple[RuleKey, int]] = field(default_factory=Counter)
+    """On how many rows each case fired, by its rule and its number."""
     outcomes: dict[Site, set[str]] = field(default_factory=dict)
+    """The results of each comparison and test: "<", "=" or ">" for ordered amounts, else "true" or "false"."""
 
     def observed(
         self, compiled: CompiledPolicy, tree: PolicyTree, question: Question | None, operation: str
@@ -72,7 +39,7 @@ class Observer:
         writer = ObservingWriter(lowered.checker, question is not None and question.as_given)
         names_by_pass = []
         for number, plan in enumerate(lowered.plans):
-            names = [writer.observer(f"watch_{number}_{index}", rule) for index, rule in enumerate(plan.rules)]
+            names = [writer.write_probe(f"watch_{number}_{index}", rule) for index, rule in enumerate(plan.rules)]
             names_by_pass.append(names)
 
         source = compile(writer.functions(), "<rules>", "exec")
@@ -81,10 +48,15 @@ class Observer:
 
         passes = []
         for plain, names in zip((*compiled.cached_passes, *compiled.passes), names_by_pass, strict=True):
-            observers = [functions[name] for name in names]
-            passes.append(
-                ObservedPass(plain.shapes, plain.shape_of, plain.matcher, plain.matches, plain.cases, observers)
+            with_probes = ObservedPass(
+                shapes=plain.shapes,
+                shape_of=plain.shape_of,
+                matcher=plain.matcher,
+                matches=plain.matches,
+                cases=plain.cases,
+                observers=[functions[name] for name in names],
             )
+            passes.append(with_probes)
         # No passes are cached: the observer must see every rule.
         return replace(compiled, cached_passes=(), cached_input="", passes=tuple(passes), unknowns=Unknowns())
 
@@ -112,7 +84,7 @@ class Observer:
 
 @dataclass(frozen=True)
 class ObservedPass(CompiledPass):
-    """A pass with the functions that observe its rules."""
+    """A pass with the probes of its rules, which are in ``observers``."""
 
     observers: list[Callable[[Environment], None]]
 
@@ -122,82 +94,9 @@ class ObservedPass(CompiledPass):
         return self.run
 
     def run(self, effects: Effects) -> None:
-        """Call the observers, then run the pass."""
+        """Call the probes, then run the pass."""
         effects.environment.begin_pass()
-        for observe in self.observers:
+        for probe in self.observers:
             with suppress(UnreadableField):  # the pass itself reports that
-                observe(effects.environment)
+                probe(effects.environment)
         super().run(effects)
-
-
-def site_of(term: Term) -> Site:
-    """Return the place of a comparison or test."""
-    place = term.tree.named or term.tree.place
-    return Site(place.file, place.line, place.column, str(term.data), term.tree.written)
-
-
-class ObservingCode(ExpressionCode):
-    """Writes expressions whose comparisons record their outcome; no loop becomes an index lookup."""
-
-    def _compare(self, term: Term) -> str:
-        left, right = (self.of(subterm) for subterm in term.parts)
-        site = self.constant(site_of(term))
-        if term.parts[0].type.kind:
-            return f"{OBSERVER}.held({site}, {left} {'is' if term.data == '=' else 'is not'} {right})"
-        operator = PYTHON_COMPARISONS.get(term.data, term.data)
-        if term.data in ("<", "<=", ">", ">="):
-            return f"(lambda a, b: {OBSERVER}.ordered({site}, a, b, a {operator} b))({left}, {right})"
-        return f"{OBSERVER}.held({site}, {left} {operator} {right})"
-
-    def _test(self, term: Term) -> str:
-        return f"{OBSERVER}.held({self.constant(site_of(term))}, {super()._test(term)})"
-
-    def format_source(self, slot: str, source: Term, where: Term | None, inner_slots: Collection[str] = ()) -> str:
-        """Return the whole list; an index lookup would hide a comparison from the observer."""
-        del slot, where, inner_slots
-        return self.of(source)
-
-
-class ObservingWriter(FunctionWriter):
-    """Writes the functions that observe the rules of passes."""
-
-    code_type = ObservingCode
-
-    def observer(self, name: str, rule: CheckedRule) -> str:
-        """Write the function that records, for each row of a rule, which of its cases applies, and return its name."""
-        key = self.code.constant(RuleKey(rule.rule_set.name, rule.rule.name, rule.rule.place.line))
-        line = self.writer.line
-        line(0, f"def {name}(e):")
-        line(1, f"if not {self.code.constant(rule.shape.inputs)}.isdisjoint(e.absent): return")
-
-        line(1, "for _ in (0,):")  # so that `continue` also works in a rule without loops
-        depth = 2
-        for binding in rule.shape.bindings:
-            source = self.code.of(binding.source)
-            if binding.backwards:
-                source = f"reversed({source})"
-            line(depth, f"for {binding.slot} in {source}:")
-            depth += 1
-            if binding.where is not None:
-                line(depth, f"if not {self.code.of(binding.where)}: continue")
-        line(depth, f"{OBSERVER}.row({key})")
-
-        written_lets: set[str] = set()
-        for case in rule.cases:
-            self.bind(rule, case.when, written_lets, depth)
-            condition = "True" if case.when is None else self.code.of(case.when)
-            line(depth, f"if {condition}:")
-            line(depth + 1, f"{OBSERVER}.case({key}, {case.number})")
-            # The values of the effect are computed too, because they can contain comparisons.
-            effect_only = replace(case, explain=(), when=None)
-            self.bind(rule, effect_only, set(written_lets), depth + 1)
-            line(depth + 1, self.format_arguments(effect_only))
-            line(depth + 1, "continue")
-        return name
-
-    def bind(self, rule: CheckedRule, part: object, known: set[str], depth: int) -> None:
-        """Write the ``let`` values that a part of a rule needs. ``known`` has those already written, and is updated."""
-        for let in used_lets(expressions(part, Term), rule.lets):
-            if let.slot not in known:
-                known.add(let.slot)
-                self.writer.line(depth, f"{let.slot} = {self.code.of(let.term)}")

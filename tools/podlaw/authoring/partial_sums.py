@@ -1,6 +1,15 @@
-"""Finds house rules that reject a Pod without a total limit, as if that total proved that the Pod is limited.
+"""Finds house rules that take a Pod's total limit for proof that all its containers are limited.
 
-A total is a sum of what the containers declare, so one limited container is enough for it.
+This condition is meant to reject Pods that can use any amount of memory::
+
+    when: pod.totalLimits["memory"] is absent
+
+But a total is the sum of what the containers declare, so a Pod with one limited and one unlimited container passes.
+The rule has to test each container instead, as ``_ADVICE`` does.
+
+The same mistake can be written as ``not (total is present)``. So the search passes down ``rejects_if``, the result of
+a condition that leads to the rejection, and each ``not`` flips it. A test gets the hint if it has that result when the
+total is missing.
 """
 
 from collections.abc import Iterator, Mapping
@@ -34,7 +43,7 @@ class _Term(NamedTuple):
     tree: Tree
     scope: Mapping[str, "_Term"]
 
-    def part(self, index: int) -> "_Term":
+    def operand(self, index: int) -> "_Term":
         return _Term(self.tree.parts[index], self.scope)
 
 
@@ -62,7 +71,7 @@ class _RuleSearch:
         self._rule = rule
         self._definitions = definitions
         self._visited: set[tuple[int, bool]] = set()
-        self._read_trees = trees(rule)
+        self._expanded: list[Definition] = []  # the definitions that the search has looked into
 
     def hints(self) -> list[Problem]:
         """Return the hints, or none if the rule also looks at the limits of single containers."""
@@ -70,7 +79,11 @@ class _RuleSearch:
         hints: list[Problem] = []
         for condition, rejects_if in _denial_conditions(self._rule):
             hints += self._search(_Term(condition, scope), rejects_if=rejects_if)
-        return [] if hints and any(map(_reads_container_limits, self._read_trees)) else hints
+        return [] if hints and self._checks_single_containers() else hints
+
+    def _checks_single_containers(self) -> bool:
+        in_definitions = [tree for definition in self._expanded for tree in definition.trees]
+        return any(map(_reads_container_limits, [*trees(self._rule), *in_definitions]))
 
     def _search(self, term: _Term, *, rejects_if: bool) -> Iterator[Problem]:
         """Yield the hints about a condition that leads to a rejection if its result is ``rejects_if``."""
@@ -81,12 +94,12 @@ class _RuleSearch:
         self._visited.add((id(tree), rejects_if))
 
         if tree.form == "not":
-            yield from self._search(term.part(0), rejects_if=not rejects_if)
+            yield from self._search(term.operand(0), rejects_if=not rejects_if)
         elif tree.form in ("and", "or", "if", "quantifier"):
             if tree.form == "quantifier" and tree.word == "no":
                 rejects_if = not rejects_if  # `no` means `not any`
-            for part in _results_of(tree):
-                yield from self._search(_Term(part, term.scope), rejects_if=rejects_if)
+            for condition in _results_of(tree):
+                yield from self._search(_Term(condition, term.scope), rejects_if=rejects_if)
         elif (test := self._read_test(term)) and test.if_missing == rejects_if:
             yield from self._hint_about(tree, test)
 
@@ -107,25 +120,28 @@ class _RuleSearch:
         """Read ``x[r] is absent``, ``x[r] is present``, ``r in [keys of] x`` or ``(x[r] otherwise 0) = 0``."""
         tree = term.tree
         if tree.form == "test" and tree.word in ("absent", "present"):
-            return self._test_of(term.part(0), if_missing=tree.word == "absent")
+            return self._test_of(term.operand(0), if_missing=tree.word == "absent")
         if tree.form != "compare":
             return None
 
-        left, right = self._resolve(term.part(0)), self._resolve(term.part(1))
+        left, right = self._resolve(term.operand(0)), self._resolve(term.operand(1))
         operator = tree.word
         if operator == "in":
-            return _LimitTest(right.part(0) if right.tree.form == "keys" else right, term.part(0), if_missing=False)
+            limits = right.operand(0) if right.tree.form == "keys" else right
+            return _LimitTest(limits, resource=term.operand(0), if_missing=False)
         if _is_zero(left.tree):
             left, right, operator = right, left, _MIRRORED.get(operator, "")
 
         has_fallback = left.tree.form == "binary" and left.tree.word == "otherwise" and _is_zero(left.tree.parts[1])
         if has_fallback and _is_zero(right.tree) and operator in _TRUE_FOR_ZERO:
-            return self._test_of(left.part(0), if_missing=_TRUE_FOR_ZERO[operator])
+            return self._test_of(left.operand(0), if_missing=_TRUE_FOR_ZERO[operator])
         return None
 
     def _test_of(self, amount: _Term, *, if_missing: bool) -> _LimitTest | None:
         amount = self._resolve(amount)
-        return _LimitTest(amount.part(0), amount.part(1), if_missing) if amount.tree.form == "index" else None
+        if amount.tree.form != "index":
+            return None
+        return _LimitTest(limits=amount.operand(0), resource=amount.operand(1), if_missing=if_missing)
 
     def _resolve(self, term: _Term) -> _Term:
         """Return the expression that a name or the use of a definition stands for; any other term as it is."""
@@ -136,8 +152,8 @@ class _RuleSearch:
         definition = self._definitions.get(tree.word) if tree.form in ("name", "field", "call") else None
         if definition is None or len(definition.given) != len(tree.parts):
             return term
-        self._read_trees += definition.trees
-        arguments = {name: term.part(index) for index, (name, _) in enumerate(definition.given)}
+        self._expanded.append(definition)
+        arguments = {name: term.operand(index) for index, (name, _) in enumerate(definition.given)}
         return self._resolve(_Term(definition.body, _scope_of(definition.lets, arguments)))
 
 

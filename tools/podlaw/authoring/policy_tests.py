@@ -13,7 +13,7 @@ from podlaw.authoring.expectations import as_texts, describe_difference, same_me
 from podlaw.authoring.failure_text import describe_rejections, list_messages, quote_all
 from podlaw.authoring.new_versions import advise_closing, advise_range, describe_hole, find_last_passing
 from podlaw.authoring.undecided import list_undecided_checks
-from podlaw.authoring.unknown_names import unknown_conclusion, unknown_inputs, unknown_place
+from podlaw.authoring.unknown_names import unknown_conclusion, unknown_inputs, unknown_path
 from podlaw.conformance.earlier_warnings import worded_as_expected
 from podlaw.engine.errors import EvaluationFault, Place, PolicyError, Problem, RequestError, UnsupportedRequest
 from podlaw.engine.house_defaults import ASSUMED
@@ -212,7 +212,7 @@ def _compare_verdict(fact_schema: FactSchema, verdict: Verdict, expected: Mappin
 
     for place, amount in expected.get("values", {}).items():
         value = found_at(fact_schema, verdict, place)
-        if value is None and (unknown := unknown_place(fact_schema, place)):
+        if value is None and (unknown := unknown_path(fact_schema, place)):
             yield unknown
         elif value != (None if amount is None else as_texts(amount)):
             yield f"{place} is {_show(value)}, not {_show(amount)}"

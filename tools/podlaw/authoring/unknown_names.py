@@ -1,7 +1,7 @@
 """Finds the names in tests and examples that stand for nothing, and so would let them pass without testing anything.
 
 Kubernetes has many fields that no rule reads, and a test may give them. So a field counts as unknown only if it is
-plainly a slip.
+plainly a typo.
 """
 
 from collections.abc import Collection, Iterator, Mapping
@@ -28,8 +28,53 @@ _MIN_LETTERS: Final = 4
 
 _SIMILARITY: Final = 0.6
 
-_Way = tuple[tuple[str, ...], Type]
-"""The remaining path to a declared field, and the type of that field."""
+_ListedFields = dict[str, Any] | list[str] | None
+"""All fields that Kubernetes has in an object, if ``kinds.yaml`` lists them."""
+
+
+class _SchemaCursor:
+    """A position in an input, and what ``facts.yaml`` declares at it and below it.
+
+    At ``pod.spec``, ``below`` has the path ``("containers",)`` among others, with the type of that field. One step
+    further, the path has ended, and the type is in ``types``. There can be several, because fields may share a path.
+    """
+
+    def __init__(self, fact_schema: FactSchema, *types: Type) -> None:
+        self._fact_schema = fact_schema
+        self.types = list(types)
+        self.below: list[tuple[tuple[str, ...], Type]] = []
+
+    @property
+    def is_resource_list(self) -> bool:
+        return QUANTITIES in self.types
+
+    @property
+    def is_map(self) -> bool:
+        return self.is_resource_list or any(type_.entry for type_ in self.types)
+
+    def element(self) -> "_SchemaCursor | None":
+        """Step into a list; None if this is no list."""
+        element_types = [type_.of for type_ in self.types if type_.of]
+        return _SchemaCursor(self._fact_schema, *element_types) if element_types else None
+
+    def children(self) -> dict[str, "_SchemaCursor"]:
+        """Step to each key that rules can read in this object."""
+        below = list(self.below)
+        for type_ in self.types:
+            if type_.kind:
+                fields = self._fact_schema.kinds[type_.name].fields.values()
+                below += [(field.path, field.type) for field in fields if field.path and "names" not in field.reading]
+
+        children: dict[str, _SchemaCursor] = {}
+        for path, type_ in below:
+            key, remaining = path[0], path[1:]
+            if key not in children:
+                children[key] = _SchemaCursor(self._fact_schema)
+            if remaining:
+                children[key].below.append((remaining, type_))
+            else:
+                children[key].types.append(type_)
+        return children
 
 
 def unknown_names_in_examples(tree: PolicyTree, kinds: Kinds) -> Iterator[Problem]:
@@ -105,31 +150,32 @@ def _suggest_question(tree: PolicyTree, conclusion: str) -> str:
     return "leave out `question`" if _can_answer(tree, "", conclusion) else ""
 
 
-def unknown_place(fact_schema: FactSchema, place: str) -> str:
-    """Return why no rule can read or set a value at a place such as ``container.limits.cpu``; "" if one can."""
-    input_name, *steps = resolve_path(fact_schema, place)
+def unknown_path(fact_schema: FactSchema, path: str) -> str:
+    """Return why no rule can read or set a value at a path such as ``container.limits.cpu``; "" if one can."""
+    input_name, *steps = resolve_path(fact_schema, path)
     declared = fact_schema.inputs.get(resolved(input_name, fact_schema.inputs))
     if declared is None:
-        return _describe_place(place, input_name, [*fact_schema.inputs, *fact_schema.shorthands])
+        return _describe_unknown_step(path, input_name, [*fact_schema.inputs, *fact_schema.shorthands])
 
-    ways: list[_Way] = [((), declared.type)]
+    cursor = _SchemaCursor(fact_schema, declared.type)
     for depth, step in enumerate(steps):
-        if _is_resource_list(ways):
+        if cursor.is_resource_list:
             resource = ".".join(steps[depth:])
             meant = _find_respelling(resource, fact_schema.unit_of)
-            return _describe_place(place, resource, [meant]) if meant else ""
-        if _is_map(ways):
+            return _describe_unknown_step(path, resource, [meant]) if meant else ""
+        if cursor.is_map:
             return ""
 
-        children = _find_children(fact_schema, ways)
-        ways = _find_elements(ways) if step.isdigit() else children.get(step, [])
-        if not ways:
-            return _describe_place(place, step, children)
+        children = cursor.children()
+        child = cursor.element() if step.isdigit() else children.get(step)
+        if child is None:
+            return _describe_unknown_step(path, step, children)
+        cursor = child
     return ""
 
 
-def _describe_place(place: str, step: str, known: Collection[str]) -> str:
-    message = f"`{place}` is not a known place"
+def _describe_unknown_step(path: str, step: str, known: Collection[str]) -> str:
+    message = f"`{path}` is not a known place"
     if hint := nearest(step, known):
         return f"{message}: {hint}"
     if known:
@@ -142,16 +188,16 @@ def unknown_inputs(
 ) -> Iterator[str]:
     """Yield a sentence for each misspelt or misplaced field in the inputs of a test."""
     expected_messages = [*expected.get("warns", ()), *expected.get("denies", ())]
-    search = _SlipSearch(fact_schema, kinds)
+    search = _TypoSearch(fact_schema, kinds)
     for name, value in inputs.items():
         type_ = fact_schema.inputs[resolved(name, fact_schema.inputs)].type
-        for path, hint in search.within(value, [((), type_)], (name,), None):
+        for path, hint in search.within(value, _SchemaCursor(fact_schema, type_), (name,), None):
             is_intended = any(f'"{path[-1]}"' in message for message in expected_messages)
             if not is_intended:
                 yield f"no rule reads `{'.'.join(path)}`: {hint}"
 
 
-class _SlipSearch:
+class _TypoSearch:
     """Compares given objects with the declared fields."""
 
     def __init__(self, fact_schema: FactSchema, kinds: Kinds) -> None:
@@ -159,17 +205,18 @@ class _SlipSearch:
         self._kinds = kinds
 
     def within(
-        self, value: Any, ways: list[_Way], path: tuple[str, ...], all_fields: Any
+        self, value: Any, cursor: _SchemaCursor, path: tuple[str, ...], all_fields: _ListedFields
     ) -> Iterator[tuple[tuple[str, ...], str]]:
-        """Yield the path of each slip, and a hint. ``all_fields`` is what ``kinds.yaml`` lists here, if anything."""
+        """Yield the path of each typo, and a hint."""
         if isinstance(value, list):
+            element = cursor.element() or _SchemaCursor(self._fact_schema)
             for index, item in enumerate(value):
-                yield from self.within(item, _find_elements(ways), (*path, str(index)), all_fields)
-        if not isinstance(value, dict) or _is_map(ways):
+                yield from self.within(item, element, (*path, str(index)), all_fields)
+        if not isinstance(value, dict) or cursor.is_map:
             return
 
-        all_fields = all_fields or self._list_all_fields(ways)
-        children = _find_children(self._fact_schema, ways)
+        all_fields = all_fields or self._list_all_fields(cursor)
+        children = cursor.children()
         for key, child in value.items():
             if key in children:
                 fields_of_child = all_fields.get(key) if isinstance(all_fields, dict) else None
@@ -177,16 +224,17 @@ class _SlipSearch:
             elif hint := self._suggest(key, value, children, all_fields):
                 yield (*path, key), hint
 
-    def _list_all_fields(self, ways: list[_Way]) -> Any:
-        for path, type_ in ways:
-            if not path and type_.name in self._kinds.built_in:
+    def _list_all_fields(self, cursor: _SchemaCursor) -> Any:
+        for type_ in cursor.types:
+            if type_.name in self._kinds.built_in:
                 return self._kinds.built_in[type_.name].entry.get("fields")
         return None
 
-    def _suggest(self, key: str, parent: Mapping[str, Any], children: dict[str, list[_Way]], all_fields: Any) -> str:
+    def _suggest(
+        self, key: str, parent: Mapping[str, Any], children: dict[str, _SchemaCursor], all_fields: _ListedFields
+    ) -> str:
         """Return how to correct an undeclared key, "" if it may well be a field of Kubernetes."""
-        is_listed = isinstance(all_fields, dict | list)
-        if is_listed and key in all_fields:
+        if isinstance(all_fields, dict | list) and key in all_fields:
             return ""
 
         # A name beside its near twin is no misspelling of it, as `podIPs` beside `podIP`.
@@ -194,43 +242,17 @@ class _SlipSearch:
             return f"did you mean `{meant}`?"
         if parents := self._find_missing_parents(key, children):
             return "it belongs under " + " or ".join(f"`{name}`" for name in parents)
-        if not is_listed:
+        if not isinstance(all_fields, dict | list):
             return ""
         meant = closest(key, all_fields, _SIMILARITY)
         return f"did you mean `{meant}`?" if meant else f"known are {', '.join(all_fields)}"
 
-    def _find_missing_parents(self, key: str, children: dict[str, list[_Way]]) -> list[str]:
+    def _find_missing_parents(self, key: str, children: dict[str, _SchemaCursor]) -> list[str]:
         """Return the fields under which a key belongs, such as `limits` for `cpu`, or `metadata` for `labels`."""
         if key in self._fact_schema.unit_of:
-            return [name for name, ways in children.items() if _is_resource_list(ways)]
+            return [name for name, cursor in children.items() if cursor.is_resource_list]
         sections = [name for name in ("metadata", "spec") if name in children]
-        return [name for name in sections if key in _find_children(self._fact_schema, children[name])]
-
-
-def _find_children(fact_schema: FactSchema, ways: list[_Way]) -> dict[str, list[_Way]]:
-    """Return the keys that rules can read in an object, each with the ways that go on from it."""
-    onward = [way for way in ways if way[0]]
-    for path, type_ in ways:
-        if not path and type_.kind:
-            fields = fact_schema.kinds[type_.name].fields.values()
-            onward += [(field.path, field.type) for field in fields if field.path and "names" not in field.reading]
-
-    children: dict[str, list[_Way]] = {}
-    for path, type_ in onward:
-        children.setdefault(path[0], []).append((path[1:], type_))
-    return children
-
-
-def _find_elements(ways: list[_Way]) -> list[_Way]:
-    return [((), type_.of) for path, type_ in ways if not path and type_.of]
-
-
-def _is_resource_list(ways: list[_Way]) -> bool:
-    return ((), QUANTITIES) in ways
-
-
-def _is_map(ways: list[_Way]) -> bool:
-    return _is_resource_list(ways) or any(not path and type_.entry for path, type_ in ways)
+        return [name for name in sections if key in children[name].children()]
 
 
 def _find_respelling(word: str, known: Collection[str]) -> str:
@@ -238,10 +260,10 @@ def _find_respelling(word: str, known: Collection[str]) -> str:
     if word in known:
         return ""
     candidates = sorted(other for other in known if len(other) >= _MIN_LETTERS)
-    return next((other for other in candidates if _is_one_slip_apart(word.lower(), other.lower())), "")
+    return next((other for other in candidates if _is_one_typo_apart(word.lower(), other.lower())), "")
 
 
-def _is_one_slip_apart(first: str, second: str) -> bool:
+def _is_one_typo_apart(first: str, second: str) -> bool:
     while first and first[:1] == second[:1]:
         first, second = first[1:], second[1:]
     is_swapped = first[:2] == second[:2][::-1] and first[2:] == second[2:]

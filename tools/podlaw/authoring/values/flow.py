@@ -3,9 +3,9 @@
     for each: {resource: '["cpu", "memroy"]'}
     when: container.limits[resource] > 2Gi
 
-Here both texts reach a place that expects a resource, and 2Gi meets an amount of these resources. :class:`Flow`
-collects such *uses*, and :mod:`hints` judges them. Conditions are not followed: a value that can reach a place in some
-case counts for that place.
+Here both texts reach an index that expects a resource, and 2Gi meets an amount of these resources. :class:`Flow`
+collects such *uses*, and :mod:`hints` judges them. Conditions are not followed: a value that can reach a use in some
+case counts for that use.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -47,13 +47,13 @@ class WrittenText:
     place: Place
     is_fallback: bool = False
     """A fallback, such as "none", need not be in the set that is expected."""
-    keys: tuple[str, ...] | None = None
+    row_keys: tuple[str, ...] | None = None
     """The keys of its row; None outside of tables."""
 
     @property
     def is_in_table(self) -> bool:
         """Whether the text is a key or a value of a table, as opposed to a literal in an expression."""
-        return self.keys is not None
+        return self.row_keys is not None
 
 
 @dataclass(frozen=True, slots=True)
@@ -82,15 +82,22 @@ class Cells(NamedTuple):
 class FlowValue:
     """What is known about a value, or about the elements of a list or map.
 
-    Instances are compared by identity, and all uses of a variable share one.
+    An expression fills only the fields for its kind of value:
+
+    - ``"cpu"`` has one of the ``texts``, and ``["cpu", "memory"]`` has two such values as its ``origins``.
+    - ``2Gi`` has one of the ``amounts``, and ``container.limits["cpu"]`` has the value of ``"cpu"`` as ``resource``.
+    - ``container.limits`` has ``map_keys``.
+
+    Instances are compared by identity, and all uses of a variable share one. So a set that :mod:`hints` infers at one
+    use holds for all of them, and for their origins.
     """
 
     texts: tuple[WrittenText, ...] = ()
-    member: ValueSet | None = None
+    declared_set: ValueSet | None = None
     """The set that this text is declared to belong to, such as the QoS classes."""
     is_choice: bool = False
     """Whether it can only be one of the texts in a list or an ``if``."""
-    parts: tuple["FlowValue", ...] = ()
+    origins: tuple["FlowValue", ...] = ()
     """The values that it can come from."""
 
     amounts: tuple[WrittenAmount, ...] = ()
@@ -98,7 +105,7 @@ class FlowValue:
     resource: "FlowValue | None" = None
     """The key by which an amount was read. It tells the unit if none is declared."""
 
-    keys: "FlowValue | None" = None
+    map_keys: "FlowValue | None" = None
     """The keys of a map."""
     cells: Cells | None = None
     """The part of a table that it comes from."""
@@ -117,7 +124,7 @@ class FlowValue:
             if value not in seen:
                 seen.add(value)
                 yield value
-                waiting += value.parts
+                waiting += value.origins
 
     def all_texts(self) -> list[WrittenText]:
         """Return every written text that can reach this value."""
@@ -197,13 +204,14 @@ class Flow(TermWalker[FlowValue]):
         if term.data != "map":
             return parts[0]
         if term.type == QUANTITIES:
-            return replace(parts[1], keys=parts[0], resource=None)
+            keys, amounts = parts[0], parts[1]
+            return replace(amounts, map_keys=keys, resource=None)  # the key of a later lookup tells the resource
         return FlowValue()
 
     def element(self, source: Term, known: Known) -> FlowValue:
         """Return the variable of a loop."""
         value = self.of(source, known)
-        if value.parts and all(part.is_literal for part in value.parts):
+        if value.origins and all(origin.is_literal for origin in value.origins):
             return replace(value, is_choice=source.operation == "list")
         return value
 
@@ -212,8 +220,8 @@ class Flow(TermWalker[FlowValue]):
 
     def _read_resource(self, resource_list: FlowValue, key: FlowValue) -> FlowValue:
         """Record that a key must name a resource, and return the amount under it."""
-        if resource_list.keys is not None and resource_list.keys.member is not None:
-            self.uses.expected.append((key, resource_list.keys.member))
+        if resource_list.map_keys is not None and resource_list.map_keys.declared_set is not None:
+            self.uses.expected.append((key, resource_list.map_keys.declared_set))
         self.uses.expected.append((key, self._sets.resources))
 
         amounts = resource_list.amounts
@@ -254,21 +262,21 @@ class Flow(TermWalker[FlowValue]):
         owner, key = self._visit_parts(term, known)
         if term.parts[0].type == QUANTITIES:
             return self._read_resource(owner, key)
-        return FlowValue(member=owner.member, unit=owner.unit)
+        return FlowValue(declared_set=owner.declared_set, unit=owner.unit)
 
     def _target(self, term: Term, known: Known) -> FlowValue:
         whole_field = self._field(term, known)
         if len(term.parts) == 1:
             return whole_field
-        if whole_field.keys:
+        if whole_field.map_keys:
             return self._read_resource(whole_field, self.of(term.parts[1], known))
         return FlowValue()
 
     def _keys(self, term: Term, known: Known) -> FlowValue:
-        all_keys = [value.keys for value in self._visit_parts(term, known)]
-        written_keys = tuple(keys for keys in all_keys if keys is not None and keys.member is None)
+        all_keys = [value.map_keys for value in self._visit_parts(term, known)]
+        written_keys = tuple(keys for keys in all_keys if keys is not None and keys.declared_set is None)
         are_resources = all(subterm.type == QUANTITIES for subterm in term.parts)
-        return FlowValue(member=self._sets.resources if are_resources else None, parts=written_keys)
+        return FlowValue(declared_set=self._sets.resources if are_resources else None, origins=written_keys)
 
     def _list(self, term: Term, known: Known) -> FlowValue:
         if term.tree.form == "keys":  # the checker turns `keys of TABLE` into a list
@@ -282,12 +290,12 @@ class Flow(TermWalker[FlowValue]):
         self.uses.same_unit.append((preferred, fallback))
         merged = _merge([preferred, _mark_as_fallback(fallback)])
         fallback_texts = [written.text for written in fallback.all_texts()]
-        if preferred.member is None or not fallback_texts:
-            return replace(merged, member=preferred.member)
+        if preferred.declared_set is None or not fallback_texts:
+            return replace(merged, declared_set=preferred.declared_set)
 
-        # After `x otherwise "none"`, it is right to compare with "none" too.
-        wider_set = replace(preferred.member, members=(*preferred.member.members, *fallback_texts))
-        return replace(merged, member=wider_set, parts=())
+        # After `x otherwise "none"`, it is right to compare with "none" too. The wider set stands for both origins.
+        wider_set = replace(preferred.declared_set, members=(*preferred.declared_set.members, *fallback_texts))
+        return replace(merged, declared_set=wider_set, origins=())
 
     def _if(self, term: Term, known: Known) -> FlowValue:
         condition = term.parts[0]
@@ -300,6 +308,7 @@ class Flow(TermWalker[FlowValue]):
         is_choice = all(branch.is_choice or branch.is_literal for branch in (first, second))
         unit = first.unit if first.unit == second.unit else ""
         merged = _merge([_mark_as_fallback(first), _mark_as_fallback(second)])
+        # The branches may be amounts of different resources, so the result has no single one.
         return replace(merged, is_choice=is_choice, unit=unit, resource=None)
 
     def _binary(self, term: Term, known: Known) -> FlowValue:
@@ -369,22 +378,22 @@ class Flow(TermWalker[FlowValue]):
             self.uses.compared.append((self.of(key, known), table_keys))
 
         value = _read_cells(table, _select_cells(table, term))
-        if value.keys is not None:
-            self.uses.expected.append((value.keys, self._sets.resources))
+        if value.map_keys is not None:
+            self.uses.expected.append((value.map_keys, self._sets.resources))
         return replace(value, cells=Cells(table.name))
 
 
 def _make_declared_value(type_: Type, value_set: ValueSet | None, unit: str) -> FlowValue:
     """Return what a declaration says about a value. The set of a resource list is that of its keys."""
     if type_ == QUANTITIES:
-        return FlowValue(unit=unit, keys=FlowValue(member=value_set))
-    return FlowValue(member=value_set, unit=unit)
+        return FlowValue(unit=unit, map_keys=FlowValue(declared_set=value_set))
+    return FlowValue(declared_set=value_set, unit=unit)
 
 
 def _merge(values: list[FlowValue]) -> FlowValue:
     """Return a value that is one of several."""
     return FlowValue(
-        parts=tuple(values),
+        origins=tuple(values),
         amounts=tuple(dict.fromkeys(amount for value in values for amount in value.amounts)),
         unit=next((value.unit for value in values if value.unit), ""),
         resource=next((value.resource for value in values if value.resource), None),
@@ -414,7 +423,7 @@ def _read_table_keys(table: Table, index: int, fixed_keys: Iterable[tuple[str, s
     named_by_rules = {text for name, text in fixed_keys if name == table_name}
     keys_by_place = {keys[index].place: keys[index].value for keys, _ in table.cells() if keys}
     texts = [
-        WrittenText(key, place, is_fallback=key in named_by_rules, keys=()) for place, key in keys_by_place.items()
+        WrittenText(key, place, is_fallback=key in named_by_rules, row_keys=()) for place, key in keys_by_place.items()
     ]
     return FlowValue(tuple(texts), cells=Cells(table_name, index))
 
@@ -438,10 +447,10 @@ def _read_cells(table: Table, cells: Iterable[tuple[tuple[str, ...], Node]]) -> 
             if isinstance(item, Text):
                 texts.append(WrittenText(item.value, item.place, is_fallback, item_keys))
         if isinstance(cell, Keys):
-            resources += [WrittenText(resource.value, resource.place, keys=keys) for resource, _ in cell.entries]
+            resources += [WrittenText(resource.value, resource.place, row_keys=keys) for resource, _ in cell.entries]
 
     if table.gives == QUANTITIES:
-        return FlowValue(amounts=_parse_amounts(texts), keys=FlowValue(tuple(resources)))
+        return FlowValue(amounts=_parse_amounts(texts), map_keys=FlowValue(tuple(resources)))
     if table.gives == QUANTITY:
         return FlowValue(amounts=_parse_amounts(texts))
     if TEXT in (table.gives, table.gives.of):
@@ -462,5 +471,5 @@ def _parse_amounts(texts: Iterable[WrittenText]) -> tuple[WrittenAmount, ...]:
     amounts = []
     for written in texts:
         with suppress(QuantityError):
-            amounts.append(WrittenAmount(parse(written.text), written.text, written.place, when=written.keys or ()))
+            amounts.append(WrittenAmount(parse(written.text), written.text, written.place, when=written.row_keys or ()))
     return tuple(amounts)

@@ -87,7 +87,7 @@ def infer_sets(uses: Uses, sets: ValueSets, tree: PolicyTree) -> dict[FlowValue,
         shipped_texts = [written for source in sources for written in source.texts if _is_shipped(written, tree)]
         if all(sets.has(value_set, written.text) for written in shipped_texts):
             for source in sources:
-                inferred[source] = source.member or value_set
+                inferred[source] = source.declared_set or value_set
 
     for value, value_set in uses.expected:
         assign(value, sets.resources if sets.are_resources(value_set) else value_set)
@@ -96,7 +96,7 @@ def infer_sets(uses: Uses, sets: ValueSets, tree: PolicyTree) -> dict[FlowValue,
     while True:
         count_before = len(inferred)
         for value, other in _in_both_directions(uses.compared):
-            if known_set := value.member or inferred.get(value):
+            if known_set := value.declared_set or inferred.get(value):
                 assign(other, known_set)
         if len(inferred) == count_before:
             return inferred
@@ -205,7 +205,7 @@ def _infer_units(literal: WrittenAmount, measured: FlowValue, sets: ValueSets) -
         return [measured.unit]
 
     is_for_extended_resource = any("/" in selector for selector in literal.when)
-    are_resources_known = all(source.texts or source.parts for source in measured.resource.sources())
+    are_resources_known = all(source.texts or source.origins for source in measured.resource.sources())
     if is_for_extended_resource or not are_resources_known:
         return []
     resources = {written.text for written in measured.resource.all_texts()}

@@ -1,7 +1,7 @@
 """Says where each house rule takes effect. That follows from what it reads, and from when it runs.
 
-A *place* is a way of using podlaw: on files, as the service, as the webhook, or in an audit. For example, the webhook
-sees no nodes, so a rule that reads one has no effect there.
+An *enforcement point* is a way of using podlaw: on files, as the service, as the webhook, or in an audit. For example,
+the webhook sees no nodes, so a rule that reads one has no effect there.
 """
 
 import textwrap
@@ -19,13 +19,13 @@ from podlaw.engine.simulations import replaced_names
 from podlaw.engine.syntax.effects import Fill
 from podlaw.engine.syntax.rule_tree import Source
 
-FILES, SERVICE, WEBHOOK, AUDIT = PLACES = ("files", "service", "webhook", "audit")
+FILES, SERVICE, WEBHOOK, AUDIT = POINTS = ("files", "service", "webhook", "audit")
 
-_PLACES_BY_OPERATION: Final = {"CREATE": PLACES, "UPDATE": (SERVICE, WEBHOOK), "UPDATE/resize": (SERVICE, WEBHOOK)}
-"""The places that evaluate each operation. Any other operation reaches only the service."""
+_POINTS_BY_OPERATION: Final = {"CREATE": POINTS, "UPDATE": (SERVICE, WEBHOOK), "UPDATE/resize": (SERVICE, WEBHOOK)}
+"""The points that evaluate each operation. Any other operation reaches only the service."""
 
 _ALL_BUT_WEBHOOK: Final = (FILES, SERVICE, AUDIT)
-_PLACES_BY_SUBPOLICY: Final[dict[str, tuple[str, ...]]] = {"node": _ALL_BUT_WEBHOOK, "namespace": _ALL_BUT_WEBHOOK}
+_POINTS_BY_SUBPOLICY: Final[dict[str, tuple[str, ...]]] = {"node": _ALL_BUT_WEBHOOK, "namespace": _ALL_BUT_WEBHOOK}
 """Nobody asks the other subpolicies for findings."""
 
 _OBJECTS: Final = {"pod": "oldPod", "persistentVolumeClaim": "oldPersistentVolumeClaim"}
@@ -35,23 +35,23 @@ _COLUMNS: Final = 80
 
 
 @dataclass(frozen=True, slots=True)
-class Effect:
-    """Where a rule takes effect, and a remark on that; without a place, the remark says why."""
+class Enforcement:
+    """Where a rule takes effect, and a remark on that; without a point, the remark says why."""
 
     name: str
-    places: tuple[str, ...]
+    points: tuple[str, ...]
     remark: str = ""
 
 
 class _Reach(NamedTuple):
-    """An :class:`Effect` without the name of its rule."""
+    """An :class:`Enforcement` without the name of its rule."""
 
-    places: tuple[str, ...]
+    points: tuple[str, ...]
     remark: str = ""
 
 
-def effects_of(policy: Policy) -> Iterator[tuple[Source, Effect]]:
-    """Yield each house rule with the places where it takes effect."""
+def locate_house_rules(policy: Policy) -> Iterator[tuple[Source, Enforcement]]:
+    """Yield each house rule with the points where it takes effect."""
     main = policy.rules.tree
     simulated = replaced_names(main)
     for subpolicy, checked_policy in policy.rules.check_affected().items():
@@ -60,22 +60,22 @@ def effects_of(policy: Policy) -> Iterator[tuple[Source, Effect]]:
             if not tree.is_house(source.rule):
                 continue
             if subpolicy:
-                places, remark = _locate_in_subpolicy(subpolicy)
+                points, remark = _locate_in_subpolicy(subpolicy)
             else:
                 reads, _ = checked_policy.touched[checked_policy.digests.of(source.rule)]
                 inputs = {name for kind, name in reads if kind == "input"}
-                places, remark = _locate_in_main_policy(tree, source, inputs)
+                points, remark = _locate_in_main_policy(tree, source, inputs)
 
             finding = source.rule.finding(source.rule_set.name)
-            if places and finding in simulated:  # the webhook uses the shipped rule instead
-                places = tuple(place for place in places if place != WEBHOOK)
+            if points and finding in simulated:  # the webhook uses the shipped rule instead
+                points = tuple(point for point in points if point != WEBHOOK)
                 remark = "a simulation"
-            yield source, Effect(finding, places, remark)
+            yield source, Enforcement(finding, points, remark)
 
 
 def _locate_in_subpolicy(subpolicy: str) -> _Reach:
-    if subpolicy in _PLACES_BY_SUBPOLICY:
-        return _Reach(_PLACES_BY_SUBPOLICY[subpolicy], f"about a {subpolicy}")
+    if subpolicy in _POINTS_BY_SUBPOLICY:
+        return _Reach(_POINTS_BY_SUBPOLICY[subpolicy], f"about a {subpolicy}")
     return _Reach((FILES,))
 
 
@@ -98,11 +98,11 @@ def _locate_in_main_policy(tree: PolicyTree, source: Source, inputs: set[str]) -
         if not operations:
             return _Reach((), f"it reads {stored_objects[0]}, and does not run `on` an update")
 
-    places = {place for operation in operations for place in _PLACES_BY_OPERATION.get(operation, (SERVICE,))}
+    points = {point for operation in operations for point in _POINTS_BY_OPERATION.get(operation, (SERVICE,))}
     is_default = all(isinstance(case.effect, Fill) for case in source.rule.cases)
     if is_default and not (objects and "CREATE" in operations):  # the webhook changes only new Pods and claims
-        places.discard(WEBHOOK)
-    return _Reach(tuple(sorted(places, key=PLACES.index)), _describe_needs(tree, inputs))
+        points.discard(WEBHOOK)
+    return _Reach(tuple(sorted(points, key=POINTS.index)), _describe_needs(tree, inputs))
 
 
 def _runs_with_node(tree: PolicyTree, stage: str) -> bool:
@@ -113,7 +113,7 @@ def _runs_with_node(tree: PolicyTree, stage: str) -> bool:
 
 def _describe_needs(tree: PolicyTree, inputs: set[str]) -> str:
     """Name those of the inputs that only the webhook always has."""
-    inputs = inputs - {"time"}  # every place supplies the time
+    inputs = inputs - {"time"}  # every point supplies the time
     declared = tree.fact_schema.inputs
     names = [name for name in declared if name in inputs and declared[name].unknown_when_absent]
     return f"needs {' and '.join(names)}" if names else ""
@@ -121,47 +121,55 @@ def _describe_needs(tree: PolicyTree, inputs: set[str]) -> str:
 
 def ineffective_rules(policy: Policy) -> Iterator[Problem]:
     """Yield a problem for each house rule that takes effect nowhere."""
-    for source, effect in effects_of(policy):
-        if not effect.places:
+    for source, enforcement in locate_house_rules(policy):
+        if not enforcement.points:
             hint = "see `Where a rule takes effect` in docs/house-rules.md"
-            yield source.rule.place.problem(f"`{effect.name}` takes effect nowhere: {effect.remark}", hint)
+            yield source.rule.place.problem(f"`{enforcement.name}` takes effect nowhere: {enforcement.remark}", hint)
 
 
-def place_lines(policy: Policy) -> Iterator[str]:
+def enforcement_lines(policy: Policy) -> Iterator[str]:
     """Yield a heading, and a line for each house rule and each simulation."""
-    parts = list_copies(policy.rules.tree)
-    limits = describe_changes(policy.rules.tree, parts)
-    unedited = find_unedited_rules(parts)
-    effects = list(dict.fromkeys(effect for _, effect in effects_of(policy) if effect.name not in unedited))
-    simulated = replaced_names(policy.rules.tree)
+    tree = policy.rules.tree
+    copies = list_copies(tree)
+    caveats = describe_changes(tree, copies)
+    unedited = find_unedited_rules(copies)
+    rows = list(dict.fromkeys(row for _, row in locate_house_rules(policy) if row.name not in unedited))
+    simulated = replaced_names(tree)
     if simulated:
-        simulated |= {part.name for part in parts if not part.is_rule and part.name in limits}
-    replacements = list(list_replacements(policy.rules.tree))
-    for name in sorted(simulated - unedited.keys() - {effect.name for effect in effects}):
-        is_rule = "/" in name  # otherwise it is a definition or table
-        remark = "off: a simulation" if is_rule else "a simulation"
-        reads = {read for replacement in replacements if replacement.name == name for read in replacement.reads}
-        if needs := _describe_needs(policy.rules.tree, {word for kind, word in reads if kind == "input"}):
-            remark += f"; {needs}"
-        effects.append(Effect(name, _ALL_BUT_WEBHOOK, remark))
-    if not effects:
+        simulated |= {copy.name for copy in copies if not copy.is_rule and copy.name in caveats}
+    # A simulation needs a row of its own unless a house rule stands for it.
+    listed = {row.name for row in rows}
+    rows += _locate_simulations(tree, sorted(simulated - unedited.keys() - listed))
+    if not rows:
         return
 
     yield "where they can take effect:"
-    name_width = max(len(effect.name) for effect in effects)
-    for effect in effects:
-        remarks = filter(None, (effect.remark, limits.get(effect.name)))
-        yield from _format_effect(replace(effect, remark="; ".join(remarks)), name_width)
+    name_width = max(len(row.name) for row in rows)
+    for row in rows:
+        remarks = filter(None, (row.remark, caveats.get(row.name)))
+        yield from _format_row(replace(row, remark="; ".join(remarks)), name_width)
     if simulated:
         yield "no cluster follows a simulation, so the webhook uses the shipped rule instead"
 
 
-def _format_effect(effect: Effect, name_width: int) -> list[str]:
-    """Return the line of an effect; a remark that does not fit gets a second one."""
-    line = f"  {effect.name:<{name_width}}  {', '.join(effect.places)}"
-    if not effect.remark:
+def _locate_simulations(tree: PolicyTree, names: list[str]) -> Iterator[Enforcement]:
+    """Yield a row for each rule that is switched off, and for each definition or table that is replaced."""
+    replacements = list(list_replacements(tree))
+    for name in names:
+        is_rule = "/" in name  # otherwise it is a definition or table
+        remark = "off: a simulation" if is_rule else "a simulation"
+        reads = {read for replacement in replacements if replacement.name == name for read in replacement.reads}
+        if needs := _describe_needs(tree, {word for kind, word in reads if kind == "input"}):
+            remark += f"; {needs}"
+        yield Enforcement(name, _ALL_BUT_WEBHOOK, remark)
+
+
+def _format_row(row: Enforcement, name_width: int) -> list[str]:
+    """Return the line of a row; a remark that does not fit gets a second one."""
+    line = f"  {row.name:<{name_width}}  {', '.join(row.points)}"
+    if not row.remark:
         return [line]
-    with_remark = f"{line} ({effect.remark})"
+    with_remark = f"{line} ({row.remark})"
     if len(with_remark) <= _COLUMNS:
         return [with_remark]
-    return [line, *textwrap.wrap(f"({effect.remark})", _COLUMNS, initial_indent="    ", subsequent_indent="    ")]
+    return [line, *textwrap.wrap(f"({row.remark})", _COLUMNS, initial_indent="    ", subsequent_indent="    ")]
