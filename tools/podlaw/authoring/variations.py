@@ -135,7 +135,8 @@ def _vary(node: Any, neighbours: Neighbours) -> Iterator[Variation]:
             for variation in _vary(item, neighbours):
                 yield replace(variation, becomes=splice(node, index, variation.becomes))
     elif is_dataclass(node):
-        for vary_node in VARIED.get(node.__class__, ()):
+        class_: type = node.__class__  # unlike `type()`, this is also right for a packed expression
+        for vary_node in VARIED.get(class_, ()):
             yield from vary_node(node, neighbours)
         yield from _vary_fields(node, neighbours)
 
