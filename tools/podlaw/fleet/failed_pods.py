@@ -21,7 +21,7 @@ from podlaw.fleet.namespace_files import (
     looks_like_owned_pod,
     namespace_of,
 )
-from podlaw.fleet.question import Place
+from podlaw.fleet.question import NamespaceKey
 from podlaw.fleet.rows import TroubledWorkload
 from podlaw.manifests.names import workload_name
 from podlaw.manifests.subjects import POD
@@ -31,7 +31,7 @@ _PREFIX: Final = re2.compile(rb"generateName[\"']?\s*:\s*[\"']?([\w.-]+)")
 
 def read_troubled_namespaces(
     troubled: Collection[TroubledWorkload], parts: Iterable[Part], folder: Path
-) -> Iterator[tuple[Place, Objects]]:
+) -> Iterator[tuple[NamespaceKey, Objects]]:
     """Yield the namespace of each ``troubled`` workload with its Pods, and with the objects of other kinds.
 
     The Pods are added to the files that :func:`~podlaw.fleet.namespace_sorting.sort_objects` wrote to ``folder``.

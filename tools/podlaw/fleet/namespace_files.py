@@ -10,10 +10,9 @@ from typing import Any, Final
 
 import re2
 
-from podlaw.fleet.question import Place
+from podlaw.fleet.question import NamespaceKey
 from podlaw.manifests.contents import Documents
-from podlaw.manifests.documents import Place as Origin
-from podlaw.manifests.documents import Reader
+from podlaw.manifests.documents import Place, Reader
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.kinds import Kinds
 from podlaw.manifests.subjects import Source
@@ -34,9 +33,9 @@ def namespace_of(value: Any) -> str:
     return text_at(value, "metadata", "namespace") or "default"
 
 
-def file_of(place: Place, folder: Path) -> Path:
+def file_of(namespace: NamespaceKey, folder: Path) -> Path:
     """Return the file of a namespace."""
-    return folder / hashlib.sha256(ascii(place).encode()).hexdigest()
+    return folder / hashlib.sha256(ascii(namespace).encode()).hexdigest()
 
 
 def looks_like_owned_pod(text: bytes) -> bool:
@@ -78,7 +77,7 @@ def read_objects(objects: Objects, namespace: str, kinds: Kinds) -> Documents:
     reader = Reader(namespace, kinds=kinds)
     source = Source("", b"")
     for number, (value, kind) in enumerate(objects):
-        reader.add(value, Origin(source, number, (number,)), kind)
+        reader.add(value, Place(source, number, (number,)), kind)
     return reader.documents
 
 

@@ -12,7 +12,7 @@ from podlaw.fleet.decoding import objects_in
 from podlaw.fleet.files import Part, records
 from podlaw.fleet.namespace_files import ObjectWriter, file_of, looks_like_owned_pod, namespace_of
 from podlaw.fleet.objects import Found, found
-from podlaw.fleet.question import Place
+from podlaw.fleet.question import NamespaceKey
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.kinds import Kinds, kinds_of
 from podlaw.manifests.state import SURROUNDINGS
@@ -25,7 +25,7 @@ from podlaw.messages.namespace_inputs import has_namespace_rules
 class SortedObjects(NamedTuple):
     """The result of sorting."""
 
-    files: dict[Place, Path]
+    files: dict[NamespaceKey, Path]
     """The file of each namespace that needs a check as a whole. One with only well-formed Pods usually does not."""
     custom_owners: tuple[str, ...]
     """The uids of the custom resources that create Pods or claims."""
@@ -35,7 +35,7 @@ def sort_objects(parts: Iterable[Part], folder: Path, rules: Path, *, with_runni
     """Write the objects of each namespace to a file in ``folder``, in the order of the input."""
     policy = Policy.load(rules)
     kinds = kinds_of(policy)
-    files: dict[Place, Path] = {}
+    files: dict[NamespaceKey, Path] = {}
     custom_owners = set()
     writer = ObjectWriter()
 

@@ -56,7 +56,7 @@ def counted_on_ray(question: Question, parts: Sequence[Part], address: str) -> I
 
     try:
         for row in rows.iter_rows():
-            tally = Counter({tuple(fact): count for fact, count in json.loads(row["tally"])})
+            tally = Counter({tuple(fields): count for fields, count in json.loads(row["tally"])})
             yield Counted(parts[row["item"]], tally, row["hits"])
     finally:
         ray.shutdown()

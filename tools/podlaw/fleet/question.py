@@ -10,7 +10,7 @@ from podlaw.manifests.classes import PRIORITY_CLASS
 from podlaw.manifests.state import EVERYWHERE, NAMESPACE, ClusterState
 from podlaw.manifests.subjects import LIMIT_RANGE, QUOTA
 
-Place = tuple[str, str]
+NamespaceKey = tuple[str, str]
 """A cluster, "" if there is only one, and a namespace."""
 
 
@@ -37,9 +37,9 @@ class Question:
     sides: tuple[Side, ...]
     time: str
     """The time of all requests."""
-    around: Mapping[Place, Mapping[str, Any]] = field(default_factory=dict)
+    around: Mapping[NamespaceKey, Mapping[str, Any]] = field(default_factory=dict)
     """The inputs that the objects of a namespace share: ``limitRanges``, ``resourceQuotas`` and ``namespace``."""
-    classes: Mapping[Place, Any] = field(default_factory=dict)
+    classes: Mapping[tuple[str, str], Any] = field(default_factory=dict)
     """The PriorityClasses, by cluster and name."""
     versions: Mapping[str, str] = field(default_factory=dict)
     """The Kubernetes version of each cluster, for a side that names none."""

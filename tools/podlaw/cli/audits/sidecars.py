@@ -8,13 +8,13 @@ from typing import Any
 from podlaw.diagnosis.namespace_sidecars import describe_sidecar
 from podlaw.fleet.namespace_sorting import SortedObjects
 from podlaw.fleet.namespaces import namespace_tally
-from podlaw.fleet.question import Place, Question
+from podlaw.fleet.question import NamespaceKey, Question
 from podlaw.fleet.rows import Row, RowKind, Tally
 from podlaw.messages.injected_sidecars import INJECTED
 
 
 def sidecar_notes(
-    question: Question, namespaces: Mapping[Place, Any], objects: SortedObjects, known: Tally, processes: int
+    question: Question, namespaces: Mapping[NamespaceKey, Any], objects: SortedObjects, known: Tally, processes: int
 ) -> list[Row]:
     """Check some namespaces again with their Namespace objects, and return the new warnings about sidecars as notes."""
     around = dict(question.around)
