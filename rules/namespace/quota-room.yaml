@@ -3,10 +3,33 @@ ruleset: quota-room
 version: 0.7.0
 about: Whether the ResourceQuotas allow all replicas, and all objects together.
 
-# `demand` is what the object needs (demands.yaml). Amounts are listed by key, QUOTA/RESOURCE; `short` has the keys that lack room.
-# `usedAtRest` is the usage between updates, without rejected objects, and decides whether there is a warning. `restNeed` includes
-# them, and the advice starts from it. rolling-updates.yaml has an example with numbers.
-# `hard` has the limits of the quotas. `exceededBy(added, total)` lists the keys to which something adds, and whose total is above them.
+# For example, ResourceQuota q allows 5 cpu, and a new Deployment has 6 replicas of 1 cpu each. A rolling update adds 2 more Pods.
+# The rule "replicas" warns:
+#
+#   ResourceQuota q allows 5 of 6 replicas.                   the `cause`
+#   Raise cpu of quota q to 8 (with updates and scaling),     the advice, from `makeRoom`
+#   or run 4 replicas so that an update has room              the `otherWay`
+#
+# Terms, with their values in the example:
+#   key          a quota and one of its resources, by which all amounts are listed                        q/cpu
+#   hard         the limits of the quotas                                                                 5
+#   demand       what one object needs (demands.yaml); `atRest` means with all replicas, between updates  6
+#   usedNow      the usage before the objects are applied                                                 0
+#   usedAtRest   the usage afterwards, without rejected objects; it decides whether most rules warn       6
+#   restNeed     what the namespace needs with rejected objects too; the advice starts from it            6
+#   peakNeed     what it needs while all workloads are updated at full scale (quota-needs.yaml)           8
+#   short        the keys that the object adds to, and whose total is above the limit (`exceededBy`)      [q/cpu]
+#   room         how many replicas fit; `roomAlone` is that number if no other object grows               5
+#   ban          a key with a limit of 0, which no advice raises                                          none
+#
+# The rules, in order:
+#   needed       a quota rejects even the first Pod or PVC of an object
+#   replicas     a workload does not get all its replicas, even if no other object grows
+#   together     the objects exceed a quota together
+#   Helm hook    a quota is exceeded while a hook runs
+#   nodes        a quota allows the Pods of a DaemonSet on fewer than 3 nodes, and the number of nodes is not known
+
+# This `for each`, `let` and `explain` apply to every rule.
 for each: {object: objects, demand: demands where demand.object = object}
 # Each rule names its `short` and its `cause`. It can also set another `need`, and an `otherWay` than a larger quota.
 let: {need: restNeed, otherWay: '""'}
@@ -156,6 +179,7 @@ rules:
 
 internal: true
 define:
+  # General helpers
   firstOf:
     about: The first of some keys.
     given: {names: list of text}
@@ -165,7 +189,7 @@ define:
     given: {number: int64, noun: text}
     is: message "{number} {noun}" + (if number = 1 then "" else "s")
 
-  # What fits
+  # What the objects add to the usage
   growth:
     about: What an object needs beyond what it holds.
     given: {demand: Demand}
@@ -190,6 +214,8 @@ define:
     about: That position for one key. Absent if no controller adds to it.
     given: {key: text}
     is: min of demand.position for demand in lasting where amountOf(demand.growth, key) > amountOf(demand.applied, key)
+
+  # How many replicas fit
   leftOf:
     about: What a usage leaves of the ResourceQuotas.
     given: {total: quantities}
@@ -291,6 +317,9 @@ define:
   exceededAtPeak:
     about: The keys to which updates or scaling add, and which they exceed. Bans are left out.
     is: list of key for key in exceededBy(hard, peakNeed) where amountOf(peakNeed, key) > amountOf(restNeed, key)
+
+  # The same advice as a table. Semicolons separate its rows, and commas its cells:
+  # "quota,key,now,needed at peak;q,cpu,5,8;q,memory,5Gi,8Gi"
   hasTable:
     about: Whether the advice for some keys is easier to read as a table.
     given: {short: list of text}
@@ -308,6 +337,8 @@ define:
     about: A finding as it reads beside that table.
     given: {short: list of text, opening: text, ending: text}
     is: if hasTable(short) then opening + "the quota as in the table" + ending else absent
+
+  # Rounding, for both the sentence and the table
   toWrite:
     about: >-
       An amount for a quota. The sum of decimal and binary units is a long number of bytes, and 1.1Gi one of thousandths, so these are
@@ -319,7 +350,7 @@ define:
       mebibytes: roundUp(amount(needed) / amount(1Mi) otherwise 0)
     is: if isLongNumberOfBytes then text(1Mi * mebibytes) else text(needed)
 
-  # Other ways to make room
+  # What fills a quota
   defaultsIn:
     about: The defaults from LimitRanges that count under a key.
     given: {template: Template, key: text}
@@ -355,6 +386,8 @@ define:
         count of object in objects where object.phase in ["Succeeded", "Failed"] and object.uid is not empty
         and (any template in object.templates where template.quotaUsage[key] is present)
     is: unscopedQuota.finishedPods otherwise inInput
+
+  # The whole advice, which first names what fills the quota
   setOrRaise:
     about: How the advice to raise some keys begins. It names the default or the finished Pods that fill the first, if there are any.
     given: {object: Object, short: list of text}
@@ -375,6 +408,8 @@ define:
     about: The first amount that covers all updates and scaling and is above what is needed now.
     given: {short: list of text, need: quantities}
     is: item(list of amountOf(peakNeed, key) for key in short where amountOf(peakNeed, key) > amountOf(need, key), 0)
+
+  # The advice to run fewer replicas
   updatable:
     about: A number of replicas that fits into a number of Pods together with the extra Pods of an update.
     given: {object: Object, room: int64}

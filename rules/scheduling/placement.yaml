@@ -5,9 +5,31 @@ about: >-
   Which Pods count as being on the node, each once, with the QoS class and the priority that the API server stores. A request may
   list Pods of other nodes, duplicates, or the Pod that it asks about.
 
-# A `Placement` says what to change in a Pod before the kubelet's rules see it. Its `presence` says how the Pod counts.
-# The `twin` is the entry among the Pods of the node that stands for the Pod of the request.
+# For example, a request asks about the Pod web on node a, and lists four Pods in `nodePods`:
+#
+#   0   web, running on a   is the twin, and is marked "replaced"; the Pod of the request takes its place as "running"
+#   1   api, on a           counts as it is
+#   2   api, on a           is marked "duplicate", with a warning; entry 1 is its original
+#   3   db, on b            is marked "elsewhere", with a warning
+#
+# Terms:
+#   Placement    what to change in a Pod before later rules see it; a field that is `absent` changes nothing
+#   arrival      the Placement of the Pod of the request; `placements` has those of the listed Pods
+#   twin         the listed Pod that is the Pod of the request, by its UID or as its namesake
+#   original     the earlier entry of a Pod that is listed twice
+#   namesakes    two unfinished Pods with the same namespace and name
+#   presence     the mark that tells later rules how a Pod counts; it is empty for an ordinary Pod on the node
+#
+#   presence     meaning                                                          set by
+#   new          the Pod of the request, which is not on the node yet             the rule "the Pod of the request"
+#   running      the Pod of the request, whose twin is on the node already        the same rule
+#   replaced     the twin, whose requests must not be counted a second time       the rule "the Pod needs room once"
+#   duplicate    a further entry for the same Pod                                 the rule "a Pod on the node"
+#   elsewhere    a Pod of another node, or one that waits for the scheduler       the same rule
+#   unbound      a Pod that names no node, and counts only if it has statistics   podlaw, before these rules run
+
 rules:
+# Step 1: find the Pods of other nodes. This comes first, because none of them can be the twin.
 - name: Pod of another node
   source: podlaw
   for each: {other: nodePods}
@@ -39,6 +61,7 @@ rules:
     given: {node.metadata: {name: a}, nodePods: [{}, {metadata: {name: api}, spec: {nodeName: b}}, {spec: {nodeName: c}}]}
     warns: ["Pods of other nodes do not count: 2, such as api on b"]
 
+# Step 2: put the Pod of the request on the node, in the place of its twin if it has one
 - name: the Pod of the request
   about: >-
     If the node has this Pod already, it takes that place, and the identity that its author could not write. A manifest alone does
@@ -74,6 +97,7 @@ rules:
     concludes: {placements: [{index: 1, patch: {podlaw: {presence: replaced}}}]}
   - {question: placement, given: {container: {}, nodePods: [{metadata: {name: web}, status: {phase: Failed}}]}, silent: true}
 
+# Step 3: mark the listed Pods that do not count, warn about them, and fill in missing priorities
 - name: not scheduled
   source: podlaw
   let:
@@ -168,6 +192,7 @@ rules:
 
 internal: true
 define:
+  # Whether the Pod of the request is listed
   twin:
     about: The Pod on the node that has the UID of the Pod of the request, or else its namespace and name.
     let:
@@ -180,6 +205,8 @@ define:
     is: >-
       twin is present
       and (twin.phase = "Running" or (twin.uid is not empty and (twin.phase != "Pending" or twin.boundNode is not empty)))
+
+  # Whether a Pod is listed twice
   original:
     about: The earlier Pod on the node of which a Pod is a duplicate.
     given: {listed: Pod}
@@ -197,6 +224,8 @@ define:
   nodeRepeatsNames:
     about: Whether two Pods on the node have the same name. On most nodes, this saves a search for each Pod.
     is: size(distinct(list of other.name for other in nodePods)) != size(nodePods)
+
+  # Which node a Pod is on
   isElsewhere:
     about: Whether a Pod belongs to another node. Rules that use this run only with a Node, so other requests can share a cached answer.
     given: {listed: Pod}
@@ -209,6 +238,8 @@ define:
     about: The node that a Pod is bound to, or else the one on which the scheduler keeps room for it.
     given: {listed: Pod}
     is: if listed.boundNode is empty then listed.nominatedNode else listed.boundNode
+
+  # Comparing names
   areNamesakes:
     about: Whether two unfinished Pods have the same namespace and name.
     given: {left: Pod, right: Pod}
@@ -220,6 +251,8 @@ define:
     about: The namespace of an object that may name none.
     given: {name: text}
     is: if name is empty then "default" else name
+
+  # Priorities
   priorityOfClass:
     about: The priority that the class of a Pod stands for. Absent if neither the request nor a Pod on the node tells it.
     given: {listed: Pod}

@@ -5,23 +5,45 @@ about: >-
   What the forecast of later-cycles.yaml depends on: why a victim is not certain, how much the cleanup has to free to save a Pod,
   and which of two disks the Pod is assumed to write to.
 
-# A `candidate` is a Pod that may be evicted for a signal. A victim is a neighbour that would stay without the assumed usage, and it is
-# open if its eviction is not certain. A `need` says how much the kubelet has to reclaim so that a Pod stays.
+# For example, a disk has 20Gi available, and 10Gi must stay free. Pod a uses 6Gi of it. The caller asks about a new Pod of higher
+# priority that will write 15Gi, so the disk will be 5Gi short. The three rules are independent, and each answers one question:
+#
+#   open victims        Why is it not certain that a is evicted?   "default/a goes unless deleting unused containers and images frees 5Gi"
+#   amount to reclaim   How much has to be deleted to save it?     5Gi, as a number for programs
+#   assumed disk        Which disk does the new Pod write to?      no answer here, because the node has only one
+#
+# Terms, most of them from later-cycles.yaml:
+#   assumed usage   what the caller says that the Pod of the request will use: 15Gi
+#   victim          another Pod (a neighbour) that is or may be evicted, and would stay without the assumed usage: a
+#   open            a Pod may be evicted, but that is not certain
+#   cleanup         the deletion of unused containers and images, which the kubelet tries before it evicts a Pod
+#   need            an entry of `rescues`, which says how much the cleanup has to free so that a Pod stays
+#   candidate       an entry of `fates`, which says that a Pod is or may be evicted for one shortage
+#   forecast        the eviction order for one resource; a `place` is a Pod's entry in it (shortages.yaml)
+#   doomed          the positions of the Pods that are evicted if the whole assumed usage appears at once
+#   on the way      a victim that is not doomed, but may be evicted while the Pod of the request grows (growth.yaml)
+#   blurred         the eviction order is not known
+#   firm            the kubelet certainly acts on the shortage, and in a known order
+
 rules:
 - name: open victims
   source: podlaw
   for each: {forecast: forecasts where victims is not empty}
   let:
+    # The victims whose eviction is not certain
     open: list of place for place in forecast.neighbours where isOpenFor(forecast, place) and place.pod.isVictim
     unmeasured: list of place for place in open where place.pod.statistics is absent
     onTheWay: list of place for place in open where place.pod.position not in forecast.doomed and not forecast.isBlurred
-    # The first has the largest amount, so it also saves the others.
+
+    # The cleanup may save them. The first rescue has the largest amount, so it also saves the others.
     need: first one in rescues where one.isOfVictim and one.signal = forecast.gauge.seen.signal and one.isDue = forecast.gauge.isDue
     verb: if forecast.isFirm and onTheWay is empty then " goes" else " may go"
     ofCleanup: >-
       if need is absent then []
       else [Unknown(part: "victims", input: "summaryAfterReclaim",
       reason: whyCleanupIsOpen + ": " + need.pod.victimName + verb + unlessCleanupFrees(need.signal, need.amount))]
+
+    # All specific reasons, one on each line. `doubtAbout` adds nothing if its list of Pods or its text is empty.
     named: >-
       ofCleanup
       + doubtAbout(open, "summary", if forecast.gauge.isDue then "" else "crosses a soft threshold, whose grace period is not over")
@@ -79,6 +101,7 @@ rules:
   about: An assumed usage counts in full on both disks, so a certain eviction may be for one that the Pod does not write to.
   source: podlaw
   let:
+    # The signals for which the Pod of the request, or one of its victims, is certainly evicted
     firstCycle: >-
       list of eviction.signal for eviction in evictions for one in activePods
       where one.isOfRequest and eviction.pod = one.nameOnNode and not one.isLeftToLaterCycles
