@@ -5,22 +5,20 @@ import pickle
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import chain
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
-from google.rpc import error_details_pb2, status_pb2
+from google.rpc import status_pb2
 
 from podlaw.answers.namespace_request import AMOUNTS
-from podlaw.cluster.errors import ClusterError
 from podlaw.engine.syntax.outline import Hazard
-from podlaw.manifests.reasons import TOO_LARGE
 from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import POD, Owner, Subject
 from podlaw.messages.request_builder import request_with
-from podlaw.messages.status import reason_of
 from podlaw.server.access import Caller
 from podlaw.server.calls import Calls
 from podlaw.server.webhook_lookups import HAZARDS, ROLLOUT, Rollout
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.webhook.failures import NoAnswerError
 from podlaw.webhook.messages import Review
 from podlaw.webhook.mutators import mutator_of
 from podlaw.webhook.owners import controller_user
@@ -32,51 +30,21 @@ SECONDS: Final = 0.6
 _MAX_AT_ONCE: Final = 20
 """A batch with more requests is built in a thread: each would block the event loop for a tenth of a millisecond."""
 
-_TOO_SLOW: Final = "it took too long"
 
-Check = tuple[Subject, ClusterState]
-"""A Pod or claim, and the state of the cluster to evaluate it in."""
+class Check(NamedTuple):
+    """A Pod or claim, and the state of the cluster to evaluate it in."""
+
+    subject: Subject
+    state: ClusterState
 
 
-class NoAnswerError(Exception):
-    """A review without an answer. The text says why, ``reason`` says it as a word for the log."""
+@dataclass(slots=True, eq=False)
+class Evaluated:
+    """The result of a :class:`Check`. It has no verdict if there was an error or no time."""
 
-    fields: tuple[str, ...] = ()
-    """The invalid fields of the request."""
-    is_about_request = False
-    """Whether the same review would always fail, such as one beyond a limit."""
-
-    def __init__(self, text: str = "", reason: str = "") -> None:
-        super().__init__(text)
-        self.reason = reason
-
-    @classmethod
-    def beyond_limit(cls, text: str, reason: str = TOO_LARGE) -> "NoAnswerError":
-        """Return the error for an object that podlaw cannot check."""
-        error = cls(text, reason)
-        error.is_about_request = True
-        return error
-
-    @classmethod
-    def of(cls, status: status_pb2.Status) -> "NoAnswerError":
-        """Return the error for the status of a call."""
-        error = cls(status.message, reason_of(status))
-        error.is_about_request = error.reason in ("INVALID_REQUEST", "ANSWER_TOO_LARGE", "NOT_SUPPORTED")
-
-        invalid = error_details_pb2.BadRequest()
-        if any(detail.Unpack(invalid) for detail in status.details):
-            error.fields = tuple(violation.field for violation in invalid.field_violations)
-            error.reason = invalid.field_violations[0].reason
-        return error
-
-    @classmethod
-    def because_of(cls, error: "TimeoutError | ClusterError | NoAnswerError") -> "NoAnswerError":
-        """Convert the error that ended a review."""
-        if isinstance(error, NoAnswerError):
-            return error
-        if isinstance(error, ClusterError):
-            return cls(str(error), "CLUSTER_NOT_READ")
-        return cls(_TOO_SLOW, "TOO_SLOW")
+    subject: Subject
+    state: ClusterState
+    verdict: pb.Verdict | None
 
 
 @dataclass(frozen=True, slots=True)
@@ -91,19 +59,20 @@ class Evaluation:
     has_house_rules: bool
     _recorded: list[tuple[pb.EvaluateRequest, pb.BatchResult]] = field(default_factory=list)
 
-    def own_request(self, inputs: Mapping[str, Any], facets: Sequence[str] = ()) -> pb.EvaluateRequest:
+    def build_own_request(self, inputs: Mapping[str, Any], facets: Sequence[str] = ()) -> pb.EvaluateRequest:
         """Return the request about the reviewed object itself."""
         user = pb.User(username=self.review.user, groups=self.review.groups)
         return request_with(
             inputs, pb.EvaluateRequest(control_plane=self.kubernetes, facets=["values", *facets], user=user)
         )
 
-    def request(self, check: Check, facets: Sequence[str] = (), *, orders: bool = False) -> pb.EvaluateRequest:
+    def build_request(
+        self, subject: Subject, state: ClusterState, facets: Sequence[str] = (), *, orders: bool = False
+    ) -> pb.EvaluateRequest:
         """Return the request about a Pod or claim. One from a template is sent as its controller will create it."""
-        subject, state = check
         inputs = state.inputs_for(subject)
         if subject.owner is None:
-            request = self.own_request(inputs, facets)
+            request = self.build_own_request(inputs, facets)
             request.without_house_values = self.has_house_rules  # the mutating webhooks have already run
             return request
 
@@ -126,21 +95,30 @@ class Evaluation:
         mutators = chain.from_iterable(limits[MUTATORS].values())
         return bool(mutator_of(subject, inputs.get("namespace"), mutators, own=True))
 
-    async def verdicts(
-        self, checks: Sequence[Check], facets: Sequence[str] = (AMOUNTS,), *, required: int = 0, recorded: int = 0
+    async def evaluate(
+        self,
+        checks: Sequence[Check],
+        facets: Sequence[str] = (AMOUNTS,),
+        *,
+        required_count: int = 0,
+        recorded_count: int = 0,
     ) -> list[pb.Verdict | None]:
         """Return the verdict for each check, None where there is no time or an error.
 
-        The first ``required`` checks must get a verdict. The first ``recorded`` checks go to the decision log.
+        The first ``required_count`` checks must get a verdict.
+        The first ``recorded_count`` checks go to the decision log.
         """
-        recorded_requests = [self.request(check, facets) for check in checks[:recorded]]
-        other_requests = (self.request(check, facets) for check in checks[recorded:])  # lazy: a thread may build them
+        recorded_requests = [self.build_request(*check, facets) for check in checks[:recorded_count]]
+        # The others are built lazily, so that a thread can do it.
+        other_requests = (self.build_request(*check, facets) for check in checks[recorded_count:])
         try:
-            responses = await self.responses(chain(recorded_requests, other_requests), len(checks), required)
+            responses = await self.send_batch(chain(recorded_requests, other_requests), len(checks), required_count)
         except NoAnswerError as error:
             is_facet_unknown = any(name.startswith("facets[") for name in error.fields)
             if facets and is_facet_unknown:  # these rules know no quotas
-                return await self.verdicts(checks, facets=(), required=required, recorded=recorded)
+                return await self.evaluate(
+                    checks, facets=(), required_count=required_count, recorded_count=recorded_count
+                )
             raise
 
         if recorded_requests:
@@ -150,16 +128,22 @@ class Evaluation:
                 self.record(request, response)
         return [response.verdict if response else None for response in responses]
 
-    async def response(self, request: pb.EvaluateRequest) -> pb.EvaluateResponse:
+    async def send(self, request: pb.EvaluateRequest) -> pb.EvaluateResponse:
         """Return the response to one request; raise :class:`NoAnswerError` if there is none."""
-        return next(filter(None, await self.responses([request], 1)))
+        (response,) = await self.send_all([request])
+        return response
 
-    async def responses(
-        self, requests: Iterable[pb.EvaluateRequest], count: int, required: int = 0
+    async def send_all(self, requests: Sequence[pb.EvaluateRequest]) -> list[pb.EvaluateResponse]:
+        """Return the response to each request; raise :class:`NoAnswerError` if any has none."""
+        responses = await self.send_batch(requests, len(requests), required_count=len(requests))
+        return [response for response in responses if response is not None]
+
+    async def send_batch(
+        self, requests: Iterable[pb.EvaluateRequest], count: int, required_count: int = 0
     ) -> list[pb.EvaluateResponse | None]:
         """Return the responses to ``count`` requests.
 
-        :raises NoAnswerError: if all fail, or one of the first ``required`` ones.
+        :raises NoAnswerError: if all fail, or one of the first ``required_count`` ones.
         """
         if not count:
             return []
@@ -170,25 +154,25 @@ class Evaluation:
         data = await asyncio.to_thread(serialize) if count > _MAX_AT_ONCE else serialize()
         results = pb.BatchEvaluateResponse.FromString(await self._call("BatchEvaluate", data)).results
         responses = [result.response if result.HasField("response") else None for result in results]
-        if not any(responses) or not all(responses[:required]):
+        if not any(responses) or not all(responses[:required_count]):
             raise NoAnswerError.of(results[responses.index(None)].error)
         return responses
 
-    async def traced(self, requests: Sequence[pb.EvaluateRequest]) -> list[pb.Verdict]:
+    async def trace(self, requests: Sequence[pb.EvaluateRequest]) -> list[pb.Verdict]:
         """Repeat some requests, and return their verdicts with a trace of the rules that took effect."""
         copies = [pb.EvaluateRequest(trace=pb.TRACE_LEVEL_FIRINGS) for _ in requests]
         for copy, request in zip(copies, requests, strict=True):
             copy.MergeFrom(request)
             copy.orders = False
-        responses = await self.responses(copies, count=len(copies), required=len(copies))
-        return [response.verdict for response in responses if response]
+        responses = await self.send_all(copies)
+        return [response.verdict for response in responses]
 
-    async def hazards(self, findings: Sequence[str]) -> Mapping[str, Sequence[Hazard]]:
+    async def look_up_hazards(self, findings: Sequence[str]) -> Mapping[str, Sequence[Hazard]]:
         """Return the changes that can make some findings of house rules worse, by the name of the finding."""
         hazards: Mapping[str, Sequence[Hazard]] = await self._look_up(HAZARDS, self.kubernetes, findings)
         return hazards
 
-    async def rollout(self, owner: Owner) -> Rollout:
+    async def look_up_rollout(self, owner: Owner) -> Rollout:
         """Return how a workload replaces its Pods."""
         rollout: Rollout = await self._look_up(ROLLOUT, owner.manifest, owner.wanted)
         return rollout
@@ -213,7 +197,7 @@ class Evaluation:
         """Keep a copy of an evaluation that the answer rests on."""
         self._recorded.append((request, pb.BatchResult(response=response)))
 
-    def decided(self) -> tuple[bytes, bytes] | None:
+    def encode_recorded(self) -> tuple[bytes, bytes] | None:
         """Return the recorded evaluations as the request and the response of a batch, None if there are none."""
         if not self._recorded:
             return None

@@ -6,8 +6,12 @@ In the mode ``deny``, nobody may get around the house rules by sending an object
 from dataclasses import replace
 from typing import Final
 
+from google.rpc import error_details_pb2, status_pb2
+
+from podlaw.cluster.errors import ClusterError
+from podlaw.manifests.reasons import TOO_LARGE
 from podlaw.manifests.subjects import LIMITING
-from podlaw.webhook.evaluation import NoAnswerError
+from podlaw.messages.status import reason_of
 from podlaw.webhook.messages import AdmissionResponse, Review, unchecked
 from podlaw.webhook.modes import DENY
 
@@ -18,6 +22,47 @@ Fields that no rule reads, such as a long script, count only towards such limits
 """
 
 _MAY_BE_CAUSED_BY_SIZE: Final = ("TOO_SLOW", "WORKER_LOST")
+
+
+class NoAnswerError(Exception):
+    """A review without an answer. The text says why, ``reason`` says it as a word for the log."""
+
+    fields: tuple[str, ...] = ()
+    """The invalid fields of the request."""
+    is_about_request = False
+    """Whether the same review would always fail, such as one beyond a limit."""
+
+    def __init__(self, text: str = "", reason: str = "") -> None:
+        super().__init__(text)
+        self.reason = reason
+
+    @classmethod
+    def beyond_limit(cls, text: str, reason: str = TOO_LARGE) -> "NoAnswerError":
+        """Return the error for an object that podlaw cannot check."""
+        error = cls(text, reason)
+        error.is_about_request = True
+        return error
+
+    @classmethod
+    def of(cls, status: status_pb2.Status) -> "NoAnswerError":
+        """Return the error for the status of a call."""
+        error = cls(status.message, reason_of(status))
+        error.is_about_request = error.reason in ("INVALID_REQUEST", "ANSWER_TOO_LARGE", "NOT_SUPPORTED")
+
+        invalid = error_details_pb2.BadRequest()
+        if any(detail.Unpack(invalid) for detail in status.details):
+            error.fields = tuple(violation.field for violation in invalid.field_violations)
+            error.reason = invalid.field_violations[0].reason
+        return error
+
+    @classmethod
+    def because_of(cls, error: "TimeoutError | ClusterError | NoAnswerError") -> "NoAnswerError":
+        """Convert the error that ended a review."""
+        if isinstance(error, NoAnswerError):
+            return error
+        if isinstance(error, ClusterError):
+            return cls(str(error), "CLUSTER_NOT_READ")
+        return cls("it took too long", "TOO_SLOW")
 
 
 def without_answer(review: Review, error: NoAnswerError, mode: str, *, has_house_rules: bool) -> AdmissionResponse:

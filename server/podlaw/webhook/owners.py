@@ -1,5 +1,7 @@
 """Who creates a Pod or claim: the workload that owns it, and the controller that makes the request.
 
+Anyone can write an owner reference, so :class:`Trust` says how far the rules may rely on one.
+
 Reading the workload can cost the API server two requests for each Pod or claim. Without house rules, an operator can
 save them by removing "Pod" and "PersistentVolumeClaim" from the first line of the match condition
 ``house-rules-apply-or-no-workload-owns-it``, and must undo that before adding a rule.
@@ -7,6 +9,7 @@ save them by removing "Pod" and "PersistentVolumeClaim" from the first line of t
 
 import asyncio
 from dataclasses import dataclass, replace
+from enum import Enum, auto
 from typing import Any, Final
 
 from podlaw.cluster.errors import ClusterError, NoReadAccessError
@@ -33,40 +36,54 @@ def controller_user(subject: Subject) -> pb.User:
     return pb.User(**creator)
 
 
+class Trust(Enum):
+    """How far the owner references of a Pod can be believed."""
+
+    PROVEN = auto()
+    """A controller or an administrator sends the Pod. The rules see all references."""
+    STORED = auto()
+    """Another user updates a Pod that had its controller before, and that workload exists. The rules see all."""
+    CUSTOM_ONLY = auto()
+    """Nothing confirms them. The rules see only those to custom kinds, whose controllers can run as any user."""
+    NONE = auto()
+    """Nothing confirms them, and the rules see none."""
+
+
 @dataclass(frozen=True, slots=True)
 class Ownership:
     """The topmost workload of a Pod, and the manifest of its own controller, as far as they could be read."""
 
     owner: Owner | None = None
     controller: Any = None
-    is_unproven: bool = False
-    """Whether nothing confirms the Pod's owner references, so that :meth:`subject` hides them from the rules."""
+    trust: Trust = Trust.PROVEN
     failure: str = ""
     """Why a workload was not read although the role allows it."""
-    may_be_forged: bool = False
-    """Whether the rules still see a reference that the author could have made up. The Pod must also pass without it."""
+
+    @property
+    def may_be_forged(self) -> bool:
+        """Whether the rules see a reference that the author could have made up. The Pod must also pass without it."""
+        return self.trust in (Trust.STORED, Trust.CUSTOM_ONLY)
 
     def subject(self, review: Review, value: dict[str, Any]) -> Subject:
         """Return a version of the reviewed object as rules see it: without owner references that do not count."""
         references = items_at(value, "metadata", "ownerReferences")
-        if self.is_unproven and references:
+        if references and self.trust in (Trust.CUSTOM_ONLY, Trust.NONE):
             kept = []
-            if self.may_be_forged:
-                # Keep references to custom kinds: unlike Kubernetes' controllers, theirs can run as any user.
+            if self.trust is Trust.CUSTOM_ONLY:
                 kept = [reference for reference in references if text_at(reference, "kind") not in CONTROLLERS]
             value = changed(value, ("metadata", "ownerReferences"), kept)
         return Subject(review.kind, value, "", review.namespace, self.owner)
 
 
 async def ownership_of(review: Review, view: View) -> Ownership:
-    """Return what owns a Pod. Anyone can write an owner reference, so a new one counts only from a controller."""
+    """Return what owns a Pod. A new owner reference counts only from a controller."""
     if review.kind != POD:
         return Ownership()
     if _is_from_trusted_user(review):
         return await _read_owners(review, view)
 
     kinds = {text_at(reference, "kind") for reference in items_at(review.value, "metadata", "ownerReferences")}
-    unproven = Ownership(is_unproven=True, may_be_forged=not kinds.issubset(CONTROLLERS))
+    unproven = Ownership(trust=Trust.NONE if kinds.issubset(CONTROLLERS) else Trust.CUSTOM_ONLY)
     is_new_reference = review.old is None or controller_of(review.old) != controller_of(review.value)
     if is_new_reference:
         return unproven
@@ -74,7 +91,7 @@ async def ownership_of(review: Review, view: View) -> Ownership:
     ownership = await _read_owners(review, view)
     if ownership.owner is None:
         return replace(unproven, failure=ownership.failure)
-    return replace(ownership, may_be_forged=True)
+    return replace(ownership, trust=Trust.STORED)
 
 
 def _is_from_trusted_user(review: Review) -> bool:

@@ -5,110 +5,108 @@ A verdict is about a single Pod or claim, so this takes a second request, about 
 
 from collections import defaultdict
 from collections.abc import Sequence
+from copy import deepcopy
+from dataclasses import replace
 from typing import Final, NamedTuple
 
 from podlaw.answers.namespace_findings import shortages_among
 from podlaw.answers.namespace_request import AMOUNTS, evaluated_template, namespace_object, namespace_request
 from podlaw.manifests.json_path import changed
-from podlaw.manifests.state import ClusterState
-from podlaw.manifests.subjects import Owner, Subject
+from podlaw.manifests.subjects import Owner
 from podlaw.messages.outcome import is_rejected
 from podlaw.messages.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.webhook.evaluation import Check, Evaluation, NoAnswerError
+from podlaw.webhook.evaluation import Evaluated, Evaluation
+from podlaw.webhook.failures import NoAnswerError
 
 _ABOUT_UPDATES: Final = (FindingTopic.STUCK_UPDATE, FindingTopic.UPDATE)
 
-Templates = Sequence[tuple[Subject, pb.Verdict | None]]
-"""The Pod and the claims of a workload, each with its verdict if it has one. The Pod comes first."""
+
+class _GroupKey(NamedTuple):
+    """Identifies a Pod template in one state of the cluster, such as before or after a new quota."""
+
+    workload: str
+    template: str
+    state_id: int
 
 
-async def add_room(
-    evaluation: Evaluation, checks: Sequence[Check], verdicts: list[pb.Verdict | None], replaced: Templates = ()
-) -> None:
-    """Add findings about a lack of room to the ``verdicts`` on Pods, in place.
+async def check_room(
+    evaluation: Evaluation, results: Sequence[Evaluated], replaced: Sequence[Evaluated] = ()
+) -> dict[Evaluated, Evaluated]:
+    """Map each Pod that needs room in a quota to a new result, which also says if there is too little.
 
-    If the room for an admitted Pod cannot be checked, its verdict becomes None.
-    ``replaced`` are the Pod and the claims of the stored workload, if the review changes its Pod.
+    If the room cannot be checked, the new result has no verdict. ``replaced`` are the Pod and the claims of the stored
+    workload, if the review changes them. In both lists, each Pod is followed by its claims.
     """
-    requests = _build_requests(checks, verdicts, replaced, is_new=evaluation.review.old is None)
+    requests = {}
+    for pod, *claims in _group_by_template(results):
+        if request := _build_request(pod, claims, replaced, is_new=evaluation.review.old is None):
+            requests[pod] = request
+
     try:
-        responses = await evaluation.responses(requests.values(), len(requests))
+        responses = await evaluation.send_batch(requests.values(), len(requests))
     except NoAnswerError:
         responses = [None] * len(requests)
 
-    for position, response in zip(requests, responses, strict=True):
-        verdict = verdicts[position]
-        if verdict is None:
-            continue
-        if response is not None:
-            _copy_shortages(response.verdict, verdict, is_update=bool(replaced))
-        elif not is_rejected(verdict):
-            verdicts[position] = None
+    return {
+        pod: _with_shortages(pod, response, is_update=bool(replaced))
+        for pod, response in zip(requests, responses, strict=True)
+    }
 
 
-def _copy_shortages(namespace_verdict: pb.Verdict, pod_verdict: pb.Verdict, *, is_update: bool) -> None:
-    """Copy the findings about room. One about an update keeps its whole text; the others lose their advice."""
-    for finding in namespace_verdict.findings:
+def _with_shortages(pod: Evaluated, response: pb.EvaluateResponse | None, *, is_update: bool) -> Evaluated:
+    """Add the findings about room. One about an update keeps its whole text; the others lose their advice."""
+    if response is None or pod.verdict is None:
+        return replace(pod, verdict=None)
+
+    verdict = deepcopy(pod.verdict)
+    for finding in response.verdict.findings:
         if is_update and topic_of(finding) in _ABOUT_UPDATES:
             summaries = [finding.summary]
         else:
             summaries = shortages_among([finding])
 
         for summary in summaries:
-            pod_verdict.findings.add(
+            verdict.findings.add(
                 name=finding.name, severity=finding.severity, summary=summary, explanation=finding.explanation
             )
+    return replace(pod, verdict=verdict)
 
 
-class _Evaluated(NamedTuple):
-    """A check that has a verdict, with its position among all checks."""
-
-    position: int
-    subject: Subject
-    state: ClusterState
-    verdict: pb.Verdict
-
-
-def _group_by_workload(checks: Sequence[Check], verdicts: Sequence[pb.Verdict | None]) -> list[list[_Evaluated]]:
-    """Group the Pod and the claims of each workload. One that is checked in two states forms two groups."""
-    groups: dict[tuple[str, str, int], list[_Evaluated]] = defaultdict(list)
-    for position, (check, verdict) in enumerate(zip(checks, verdicts, strict=True)):
-        subject, state = check
-        if verdict is not None:
-            template = subject.owner.group if subject.owner else ""
-            groups[str(subject.owner), template, id(state)].append(_Evaluated(position, subject, state, verdict))
+def _group_by_template(results: Sequence[Evaluated]) -> list[list[Evaluated]]:
+    """Group each Pod of a workload with its claims, as far as they have verdicts."""
+    groups = defaultdict(list)
+    for result in results:
+        owner = result.subject.owner
+        if owner is not None and result.verdict is not None:
+            groups[_GroupKey(str(owner), owner.group, id(result.state))].append(result)
     return list(groups.values())
 
 
-def _build_requests(
-    checks: Sequence[Check], verdicts: Sequence[pb.Verdict | None], replaced: Templates, *, is_new: bool
-) -> dict[int, pb.EvaluateRequest]:
-    """Return a request for each workload that needs new Pods and counts in a quota, by the position of its Pod."""
-    requests = {}
-    for group in _group_by_workload(checks, verdicts):
-        position, pod, state, pod_verdict = group[0]
-        if pod.owner is None or is_rejected(pod_verdict) or not state.quotas.get(pod.namespace):
-            continue
+def _build_request(
+    pod: Evaluated, claims: Sequence[Evaluated], replaced: Sequence[Evaluated], *, is_new: bool
+) -> pb.EvaluateRequest | None:
+    """Return the request about the room for a workload; None unless it needs new Pods and counts in a quota."""
+    owner = pod.subject.owner
+    namespace = pod.subject.namespace
+    if owner is None or pod.verdict is None or is_rejected(pod.verdict) or not pod.state.quotas.get(namespace):
+        return None
 
-        counts_in_quota = any(AMOUNTS in member.verdict.conclusions.more for member in group)
-        needs_more_room = pod.owner.missing and counts_in_quota
-        if not replaced and not needs_more_room:
-            continue
+    results = [pod, *claims]
+    counts_in_quota = any(AMOUNTS in result.verdict.conclusions.more for result in results if result.verdict)
+    needs_more_room = owner.missing and counts_in_quota
+    if not replaced and not needs_more_room:
+        return None
 
-        templates = [(member.subject, member.verdict) for member in group]
-        workload = _workload_message(pod.owner, templates, is_new=is_new)
-        if replaced:
-            stored_pod, _ = replaced[0]
-            if stored_pod.owner:
-                workload.stored.CopyFrom(_workload_message(stored_pod.owner, replaced, is_new=False))
-        requests[position] = namespace_request(state, pod.namespace, [workload], pod_verdict.kubernetes)
-    return requests
+    workload = _workload_message(owner, results, is_new=is_new)
+    if replaced and (stored_owner := replaced[0].subject.owner):
+        workload.stored.CopyFrom(_workload_message(stored_owner, replaced, is_new=False))
+    return namespace_request(pod.state, namespace, [workload], pod.verdict.kubernetes)
 
 
-def _workload_message(owner: Owner, templates: Templates, *, is_new: bool) -> pb.NamespaceObject:
+def _workload_message(owner: Owner, results: Sequence[Evaluated], *, is_new: bool) -> pb.NamespaceObject:
     manifest = owner.manifest
     if is_new:  # it already has a uid, which would make it look like a stored workload
         manifest = changed(manifest, ("metadata", "uid"), None)
-    evaluated = (evaluated_template(subject, verdict) for subject, verdict in templates if verdict is not None)
+    evaluated = (evaluated_template(result.subject, result.verdict) for result in results if result.verdict)
     return namespace_object(owner.kind, manifest, evaluated)

@@ -1,0 +1,150 @@
+"""Decides whether a Pod or claim that will be rejected is a reason to deny its workload.
+
+A wrong denial blocks a deployment, so the workload is allowed in each of these cases:
+
+1. The Pod would be admitted in an empty namespace. For example, a quota is only full at the moment.
+2. The update leaves an old problem alone or fixes some of it, and no running Pod is lost.
+3. Another mutating webhook or policy may still repair the Pod.
+4. The controller may succeed anyway, because the order of LimitRanges is random or because a claim exists.
+"""
+
+import logging
+from collections.abc import Sequence
+from typing import Final, NamedTuple
+
+from podlaw.cluster.errors import UnreadableError
+from podlaw.manifests.state import ClusterState
+from podlaw.manifests.subjects import CLAIM, QUOTA, RANDOM, Subject
+from podlaw.messages.outcome import findings_of
+from podlaw.server.log import log_event
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.webhook.certainty import doubt_about, other_mutators
+from podlaw.webhook.evaluation import Evaluated, Evaluation
+from podlaw.webhook.forecast import describe_findings
+from podlaw.webhook.messages import Review
+from podlaw.webhook.partial_fixes import is_partial_fix
+from podlaw.webhook.regressions import Regression, find_regressions
+from podlaw.webhook.view import Limits, View, as_if_empty, state_of
+from podlaw.webhook.violations import Revision
+from podlaw.webhook.wording import (
+    ReviewText,
+    forbidden_change_remark,
+    title_of,
+)
+from podlaw.webhook.workload_change import WorkloadChange, deletes_pods_first, outlives_pod
+
+_EXCUSED: Final = (
+    "These mutators may still change what the workload creates, so it is not rejected for that. If one changes no "
+    "amount or image, add its name to webhook.ignoredMutators in the chart, or pass it with --ignore-mutator."
+)
+
+_LOSES_PODS: Final = "it would delete running Pods and get no new ones, so fix everything in one update"
+
+
+class Decision(NamedTuple):
+    """The reasons to deny a workload for one Pod or claim, or else the doubts to show as warnings."""
+
+    denials: Sequence[ReviewText] = ()
+    doubts: Sequence[ReviewText] = ()
+
+
+_ALLOWED: Final = Decision()
+
+
+class _Revisions(NamedTuple):
+    """A Pod or claim before and after the review."""
+
+    before: Revision | None
+    after: Revision
+    orders: pb.Orders
+    """What happens to ``after`` in each order of the LimitRanges."""
+
+
+class _Progress(NamedTuple):
+    """How a rejected Pod or claim compares with its stored version."""
+
+    regressions: Sequence[Regression] = ()
+    is_partial_fix: bool = False
+
+
+async def decide_denial(
+    evaluation: Evaluation, view: View, change: WorkloadChange, subject: Subject, limits: Limits
+) -> Decision:
+    """Go through the four cases above for one rejected Pod or claim, and deny if none applies."""
+    state = _build_empty_namespace(subject, limits, evaluation.review.namespace)
+    revisions = await _evaluate_revisions(evaluation, change.find_stored(subject), subject, state)
+    verdict = revisions.after.verdict
+    rejections = findings_of(verdict)
+    if not rejections:
+        return _ALLOWED
+
+    progress = await _compare_with_stored(evaluation, subject.kind, revisions)
+    is_old_problem = progress.is_partial_fix or subject not in change.changed
+    if is_old_problem and not await deletes_pods_first(evaluation, change):
+        return _ALLOWED
+
+    if all(doubt_about(finding, subject, verdict, limits) for finding in rejections):
+        _log_other_mutators(evaluation.review, subject, limits)
+        return _ALLOWED
+
+    if reason := await _why_controller_may_succeed(view, subject, revisions.orders):
+        return Decision(doubts=[ReviewText(title_of(subject), reason)])
+
+    denials = describe_findings([Evaluated(subject, state, verdict)], limits)
+    for regression in progress.regressions:
+        if regression.change:
+            denials.append(ReviewText(title_of(subject), forbidden_change_remark(regression.change)))
+    if is_old_problem:
+        denials.append(ReviewText(str(subject.owner), _LOSES_PODS))
+    return Decision(denials=denials)
+
+
+def _build_empty_namespace(subject: Subject, limits: Limits, namespace: str) -> ClusterState:
+    state = state_of(as_if_empty(limits), namespace)
+    if state.why_not_checked(subject):
+        # Something that the subject depends on is unknown, so the rejection by a quota could be wrong.
+        return state_of({**limits, QUOTA: {}}, namespace)
+    return state
+
+
+async def _evaluate_revisions(
+    evaluation: Evaluation, stored: Subject | None, subject: Subject, state: ClusterState
+) -> _Revisions:
+    request = evaluation.build_request(subject, state, orders=True)
+    if stored is None:
+        response = await evaluation.send(request)
+        before = None
+    else:
+        old_request = evaluation.build_request(stored, state)
+        response, old_response = await evaluation.send_all([request, old_request])
+        before = Revision(stored.value, old_request, old_response.verdict)
+    after = Revision(subject.value, request, response.verdict)
+    return _Revisions(before, after, response.orders)
+
+
+async def _compare_with_stored(evaluation: Evaluation, kind: str, revisions: _Revisions) -> _Progress:
+    if revisions.before is None:
+        return _Progress()
+    if regressions := await find_regressions(evaluation, kind, revisions.before, revisions.after):
+        return _Progress(regressions=regressions)
+    return _Progress(is_partial_fix=await is_partial_fix(evaluation, kind, revisions.before, revisions.after))
+
+
+def _log_other_mutators(review: Review, subject: Subject, limits: Limits) -> None:
+    if names := list(other_mutators(subject, limits)):
+        log_event("workload excused", logging.WARNING, requestId=review.uid, mutators=names, message=_EXCUSED)
+
+
+async def _why_controller_may_succeed(view: View, subject: Subject, orders: pb.Orders) -> str:
+    """Return how a controller may get a Pod or claim that the rules reject; "" if it cannot."""
+    if any(outcome.allowed for outcome in orders.outcomes):
+        return "a different order of the LimitRanges admits them, and the order is random"
+
+    # A claim with a fixed name is not created again if it exists.
+    if not outlives_pod(subject) or RANDOM in subject.name:
+        return ""
+    try:
+        claim = await view.stored(CLAIM, subject.name, subject.namespace)
+    except UnreadableError:
+        return f"claim {subject.name} may exist, and podlaw cannot read persistentvolumeclaims"
+    return f"claim {subject.name} exists, and stays as it is" if claim else ""

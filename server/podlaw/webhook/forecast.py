@@ -1,0 +1,157 @@
+"""Predicts what happens when a controller creates the Pods and claims of a workload, in the namespace as it is now."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
+from typing import NamedTuple
+
+from podlaw.engine.house_defaults import ASSUMED
+from podlaw.manifests.state import ClusterState
+from podlaw.manifests.subjects import CLAIM, POD, QUOTA, Subject
+from podlaw.messages.injected_sidecars import INJECTED
+from podlaw.messages.outcome import findings_of, outcome_of
+from podlaw.messages.undecided import find_unreadable_values
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.webhook.certainty import doubt_about
+from podlaw.webhook.evaluation import Check, Evaluated, Evaluation
+from podlaw.webhook.room import check_room
+from podlaw.webhook.view import MUTATORS, Limits, missing_classes, state_of
+from podlaw.webhook.wording import (
+    ReviewText,
+    not_checked_text,
+    rejection_text,
+    title_of,
+    warning_text,
+)
+from podlaw.webhook.workload_change import WorkloadChange, is_needed
+
+
+class Forecast(NamedTuple):
+    """The warnings about a workload, and the possible reasons to deny it."""
+
+    warnings: list[ReviewText]
+    rejected: list[Subject]
+    """The Pod and the claims that the controller will try to create because of this review, in vain."""
+    unreadable: list[ReviewText]
+    """The denials for values that a house rule cannot read. A missing value is none: the Pod may still get it."""
+
+
+async def make_forecast(
+    evaluation: Evaluation, change: WorkloadChange, limits: Limits, *, must_be_complete: bool
+) -> Forecast:
+    """Evaluate what the controller will create.
+
+    :raises NoAnswerError: if nothing could be evaluated or, with ``must_be_complete``, not everything.
+    """
+    if not (change.adds_pods or change.changed or change.replaces_pods):
+        return Forecast(warnings=[], rejected=[], unreadable=[])
+
+    review = evaluation.review
+    results = await _evaluate(evaluation, change, limits, must_be_complete=must_be_complete)
+    if not change.adds_pods:
+        results = [result for result in results if change.affects(result.subject)]
+
+    warnings = describe_findings(results, limits)
+    # Injectors have already seen a reviewed Pod, and every rollout in a mesh would repeat the same doubt.
+    if review.kind == POD or review.old is not None:
+        warnings = [warning for warning in warnings if warning.name != INJECTED]
+    warnings += _describe_unchecked(results)
+
+    rejected = []
+    unreadable = []
+    for result in results:
+        subject, verdict = result.subject, result.verdict
+        if verdict is None or not is_needed(subject):
+            continue
+        if findings_of(verdict) and change.affects(subject):
+            rejected.append(subject)
+        if subject in change.changed:
+            unreadable += [rejection_text(subject, finding) for finding in find_unreadable_values(verdict)]
+    return Forecast(warnings, rejected, unreadable)
+
+
+async def _evaluate(
+    evaluation: Evaluation, change: WorkloadChange, limits: Limits, *, must_be_complete: bool
+) -> list[Evaluated]:
+    """Return each subject with its verdict, which also says if quotas lack room for the replicas."""
+    state = _build_state(change.subjects, limits, evaluation.review.namespace)
+
+    # Whether an update fits into a quota also depends on the Pods that it replaces. One batch evaluates both.
+    new_subjects = change.subjects if change.adds_pods else _as_existing(change.subjects)
+    old_subjects = change.stored if change.changed and limits[QUOTA] else []
+    checks = [Check(subject, state) for subject in new_subjects + _as_existing(old_subjects)]
+
+    new_count = len(new_subjects)
+    is_recorded_by_house_review = evaluation.review.kind in (POD, CLAIM) and evaluation.has_house_rules
+    verdicts = await evaluation.evaluate(
+        checks,
+        required_count=new_count if must_be_complete else 0,
+        recorded_count=0 if is_recorded_by_house_review else new_count,
+    )
+
+    subjects = change.subjects + old_subjects
+    results = [Evaluated(subject, state, verdict) for subject, verdict in zip(subjects, verdicts, strict=True)]
+    new_results, old_results = results[:new_count], results[new_count:]
+    with_room = await check_room(evaluation, new_results, replaced=old_results)
+    return [with_room.get(result, result) for result in new_results]
+
+
+def _as_existing(subjects: Sequence[Subject]) -> list[Subject]:
+    """Mark subjects as ones that the quotas count already."""
+    return [replace(subject, may_exist=True) for subject in subjects]
+
+
+def _build_state(subjects: Sequence[Subject], limits: Limits, namespace: str) -> ClusterState:
+    """Return the cluster state for warnings, including the classes that the workload names and the cluster lacks.
+
+    Denials ignore a missing class, because it may be applied right after the workload.
+    """
+    state = state_of(limits, namespace)
+    for subject in subjects:
+        if subject.owner:
+            for kind, name in missing_classes(subject, state, limits):
+                state.add_missing_class(kind, name)
+    return state
+
+
+def describe_findings(results: Sequence[Evaluated], limits: Limits) -> list[ReviewText]:
+    """Return the texts of the rejections, then of the doubts about them, and then of the warnings."""
+    return [*_describe_rejections(results, limits), *_describe_warnings(results, limits)]
+
+
+def _describe_rejections(results: Sequence[Evaluated], limits: Limits) -> list[ReviewText]:
+    """Return the rejections of what a workload creates, followed by the doubts about them."""
+    rejections = []
+    doubts = []
+    for result in results:
+        subject, verdict = result.subject, result.verdict
+        if verdict is None or not subject.owner:
+            continue
+        for finding in findings_of(verdict):
+            doubt = doubt_about(finding, subject, verdict, limits)
+            rejections.append(rejection_text(subject, finding, is_certain=not doubt))
+            if doubt:
+                doubts.append(ReviewText(title_of(subject), doubt))
+    return rejections + doubts
+
+
+def _describe_warnings(results: Sequence[Evaluated], limits: Limits) -> Iterator[ReviewText]:
+    for result in results:
+        subject, verdict = result.subject, result.verdict
+        for finding in findings_of(verdict, pb.SEVERITY_WARNING):
+            if finding.name == ASSUMED.finding and MUTATORS in limits:
+                continue  # the mutators were read, so house defaults are not merely assumed
+            if finding.rule.house and not subject.owner:
+                continue  # HouseReview reports those about the reviewed object itself
+            yield warning_text(subject, finding)
+
+
+def _describe_unchecked(results: Sequence[Evaluated]) -> Iterator[ReviewText]:
+    """Yield the reason for each Pod or claim of a workload that is not fully checked."""
+    for result in results:
+        if result.verdict is None:
+            reason = "there was an error or no time"
+        else:
+            # Missing objects can also make a rejection wrong.
+            reason = outcome_of(result.verdict).reason or result.state.why_not_checked(result.subject)
+        if reason and result.subject.owner:
+            yield not_checked_text(result.subject, reason)
