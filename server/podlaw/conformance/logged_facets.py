@@ -1,0 +1,119 @@
+"""Turns a logged response into the ``expect`` of a case: the facets, such as ``qosClass``, that a replay compares.
+
+A case expects only what the caller has received. For example, a call with the facet ``onNode`` has no report on the
+other Pods, so its case lacks ``evictionOrder``.
+"""
+
+import json
+from collections.abc import Mapping
+from dataclasses import replace
+from typing import Any, Final
+
+from podlaw.analysis.binding import BIND
+from podlaw.conformance.facets import OF_INPUT, OF_QUESTION, Answered, Ask, CaseError, Question, subject_of
+from podlaw.conformance.logged_request import LoggedRequest
+from podlaw.conformance.messages import read_verdict
+from podlaw.conformance.node_facets import TOTALS
+from podlaw.conformance.own_facets import DEFAULTS, OUTCOME, REJECTED, defaults, outcome
+from podlaw.conformance.whole_call import CALL_FACETS
+from podlaw.engine import Request, RequestError, UnsupportedRequest
+from podlaw.messages.facets import DECISION, ON_NODE, wanted
+from podlaw.messages.typed import without_unknown
+
+_WITH_DEFAULTS: Final = ("values", "object", "jsonPatch")
+"""The facets of a request that tell the caller the defaults, each in its own form."""
+
+
+def read_main_facets(logged: LoggedRequest) -> dict[str, Any]:
+    """Return the facets of the question, or else of admission."""
+    if logged.request.operation == BIND:  # a binding cannot be replayed without its node
+        return {}
+    expect = _read_verdict_facets(logged) if logged.response.HasField("verdict") else {}
+    if logged.response.outcome:
+        expect[OUTCOME] = outcome(logged.response)
+    return expect
+
+
+def read_node_facets(logged: LoggedRequest) -> dict[str, Any]:
+    """Return the facets that a replay can answer only if the case also has the ``node_inputs``."""
+    expect = {}
+    if logged.is_whole_call:
+        for facet, read in CALL_FACETS.items():
+            if answer := read(logged.response):
+                expect[facet] = answer
+    if logged.request.operation == BIND and logged.response.outcome:
+        expect[OUTCOME] = outcome(logged.response)
+    return expect
+
+
+def read_defaults_facet(logged: LoggedRequest, masked_inputs: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the facet with the values that admission has changed, if the caller has received them."""
+    is_requested = wanted(list(logged.message.facets))
+    if outcome(logged.response) == REJECTED or not any(map(is_requested, _WITH_DEFAULTS)):
+        return {}
+
+    verdict = logged.response.verdict
+    subject = subject_of(logged.inputs)
+    if verdict.json_patch and logged.request.operation == "CREATE":
+        return {DEFAULTS: defaults(logged.inputs[subject], json.loads(verdict.json_patch))}
+    if verdict.policy_digest != logged.policy.digest:  # the rules that set the values are gone
+        return {}
+
+    # The patch of an update can copy private values from the old object, so the rules get the masked objects.
+    inputs = {name: masked_inputs[name] for name in logged.inputs}
+    request = replace(logged.request, inputs=inputs, decision_only=True, trace=False)
+    patch = logged.policy.evaluate(request).patches[subject]
+    return {DEFAULTS: defaults(inputs[subject], without_unknown(patch))}
+
+
+def _read_verdict_facets(logged: LoggedRequest) -> dict[str, Any]:
+    """Answer facets with the same code as a replay, but from the logged verdict."""
+    evaluator = Question(logged.inputs, logged.request.kubernetes, _stand_in_for_engine(logged))
+    expect = {}
+    for facet in _list_facets(logged):
+        try:
+            answer = evaluator.answer(facet)
+        except (CaseError, RequestError, UnsupportedRequest):
+            continue
+        if answer is not None and _is_repeatable(facet, logged):
+            expect[facet] = answer
+    return expect
+
+
+def _list_facets(logged: LoggedRequest) -> tuple[str, ...]:
+    if logged.request.question:
+        return OF_QUESTION.get(logged.request.question, ())
+    subject = next((name for name in OF_INPUT if name in logged.inputs), "")
+    return (*OF_INPUT.get(subject, ()), "warnings")
+
+
+def _is_repeatable(facet: str, logged: LoggedRequest) -> bool:
+    """Whether a replay with the same rules would give the same answer."""
+    if facet in TOTALS:  # for the totals of a stored Pod, a replay asks another question
+        return not logged.node_inputs.get("stored")
+    if facet == "warnings":  # `onNode` adds warnings about the node, and `decision` leaves out most warnings
+        return ON_NODE not in logged.message.facets and DECISION not in logged.message.facets
+    return True
+
+
+def _stand_in_for_engine(logged: LoggedRequest) -> Ask:
+    """Return a function that answers with the logged verdict, as far as the caller asked for its conclusions.
+
+    A facet that needs another question or other inputs gets :class:`UnsupportedRequest`, and so stays out of the case.
+    """
+    is_requested = wanted(list(logged.message.facets))
+    verdict = read_verdict(logged.response.verdict)
+    conclusions = {name: value for name, value in verdict.conclusions.items() if is_requested(name)}
+    received = replace(verdict, conclusions=conclusions)
+    input_names = _nonempty_names(logged.inputs)
+
+    def ask(request: Request) -> Answered:
+        if request.question != logged.request.question or _nonempty_names(request.inputs) != input_names:
+            raise UnsupportedRequest(request.question)
+        return received
+
+    return ask
+
+
+def _nonempty_names(inputs: Mapping[str, Any]) -> frozenset[str]:
+    return frozenset(name for name, value in inputs.items() if value not in ([], {}, None))

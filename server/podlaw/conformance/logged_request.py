@@ -1,0 +1,151 @@
+"""Works out again what the rules were asked in a logged request, and turns it into the masked ``input`` of a case.
+
+A request is of one of three kinds:
+
+- Admission alone: it has neither a question nor a node.
+- A question, such as "ranking": the node is among its ordinary inputs.
+- A *whole call*: it has a node but no question, and gets answers about both admission and the node.
+"""
+
+from collections.abc import Mapping
+from dataclasses import dataclass
+from typing import Any, Final
+
+from podlaw.analysis.handover import for_question
+from podlaw.conformance.masking import ANY_VALUE, Masking
+from podlaw.conformance.policy_cache import PolicyCache
+from podlaw.conformance.whole_call import NODE_OBJECTS, node_input
+from podlaw.engine import Policy, Request
+from podlaw.engine.inspection import inputs_needed
+from podlaw.messages.cluster_versions import choose_versions
+from podlaw.messages.facets import ON_NODE
+from podlaw.messages.request import admission_inputs, engine_request
+from podlaw.v1 import policy_pb2 as pb
+
+_UNUSED_FOR_EVICTION: Final = ("pod", "node", "summaryAfterReclaim", "at", "fillIn", "onlyPod")
+_UNUSED_INPUTS: Final = {"ranking": _UNUSED_FOR_EVICTION, "localStorage": (*_UNUSED_FOR_EVICTION, "signal")}
+"""The inputs that a case leaves out, by question. The Pod of the request is already among the node's Pods."""
+
+
+@dataclass(frozen=True, slots=True)
+class LoggedRequest:
+    """A request with its response, and with the unmasked inputs that the rules got for it."""
+
+    message: pb.EvaluateRequest
+    """The request as the caller sent it."""
+    response: pb.EvaluateResponse
+    digest: str
+    """The digest of the policy that answered. If that is no longer available, ``policy`` is another one."""
+    kubernetes: str
+    policy: Policy
+    masking: Masking
+    request: Request
+    """The request to the engine."""
+    inputs: dict[str, Any]
+    """What a replay needs for the question, or else for admission."""
+    is_whole_call: bool
+    node_inputs: dict[str, Any]
+    """What a replay needs in addition for the node of a whole call."""
+
+
+def read_request(
+    message: pb.EvaluateRequest, response: pb.EvaluateResponse, policies: PolicyCache
+) -> LoggedRequest | None:
+    """Convert a request as the server did; return None if no policy has answered it."""
+    digest, kubernetes = _policy_and_version(response)
+    if not digest:
+        return None
+    policy, masking = policies.find(digest)
+
+    completed = _with_server_choices(message, kubernetes, response.time)
+    request = engine_request(completed, policy)
+    if request.question and not message.node.stored:
+        request, _ = for_question(policy, request)
+
+    is_whole_call = completed.HasField("node") and not request.question
+    return LoggedRequest(
+        message=message,
+        response=response,
+        digest=digest,
+        kubernetes=kubernetes,
+        policy=policy,
+        masking=masking,
+        request=request,
+        inputs=_case_inputs(request, message.node),
+        is_whole_call=is_whole_call,
+        node_inputs=_node_inputs(request, message, policy, kubernetes) if is_whole_call else {},
+    )
+
+
+def _policy_and_version(response: pb.EvaluateResponse) -> tuple[str, str]:
+    """Return the digest of the policy that answered, "" if none did, and the Kubernetes version that it used."""
+    verdicts = [response.verdict, *(answer.verdict for answer in response.answers)]
+    for verdict in verdicts:
+        if verdict.policy_digest:
+            return verdict.policy_digest, verdict.kubernetes
+    return response.policy_digest, response.kubernetes
+
+
+def _with_server_choices(message: pb.EvaluateRequest, kubernetes: str, answer_time: str) -> pb.EvaluateRequest:
+    """Return a copy of a request with the version and the time that the server chose."""
+    completed = pb.EvaluateRequest()
+    completed.CopyFrom(message)
+    completed.kubernetes = kubernetes
+    completed.control_plane = ""
+    completed.time = message.time or answer_time
+    if ON_NODE in message.facets:
+        completed.node.SetInParent()  # marks the node as present, even if it is empty
+
+    # The rules can have changed since, and may not know these names any more.
+    completed.ClearField("policy")
+    completed.ClearField("facets")
+    return completed
+
+
+def _case_inputs(request: Request, node: pb.NodeState) -> dict[str, Any]:
+    """Return the inputs that a replay needs for the question of a request, or else for admission."""
+    inputs = request.inputs if request.question else admission_inputs(request.inputs)
+    unused = {*node.memories, *_UNUSED_INPUTS.get(request.question, ())}
+    return {name: value for name, value in inputs.items() if name not in unused}
+
+
+def _node_inputs(request: Request, message: pb.EvaluateRequest, policy: Policy, kubernetes: str) -> dict[str, Any]:
+    """Return the state of the node, with the version of its kubelet if that is not the one of the control plane."""
+    inputs = node_input(request.inputs, message.node)
+    if node := inputs.get("node"):
+        named_by_caller = kubernetes if message.kubernetes else ""
+        versions = choose_versions(policy.minors, named=named_by_caller, server=kubernetes, nodes=[node])
+        if versions.kubelet.minor != kubernetes:
+            inputs["olderKubelet"] = versions.kubelet.minor
+    return inputs
+
+
+def build_case_input(logged: LoggedRequest, *, with_node: bool) -> dict[str, Any]:
+    """Return the ``input`` of a case: the masked objects, and the settings of the node and the request."""
+    node_inputs = logged.node_inputs if with_node else {}
+    objects = logged.inputs | {name: node_inputs[name] for name in NODE_OBJECTS if name in node_inputs}
+    if "user" in objects and "user" not in inputs_needed(logged.policy, logged.request):
+        objects["user"] = _mask_user(objects["user"])
+
+    # The masked objects replace those in `node_inputs`, of which only the settings remain as they are.
+    return node_inputs | logged.masking.masked(objects, reduced=NODE_OBJECTS) | _request_settings(logged)
+
+
+def _mask_user(user: Mapping[str, Any]) -> dict[str, Any]:
+    """Hide a user whom no rule reads. A replay under other rules must still know that there was one."""
+    return {"username": user["username"] and ANY_VALUE, "groups": [ANY_VALUE] * len(user["groups"])}
+
+
+def _request_settings(logged: LoggedRequest) -> dict[str, Any]:
+    """Return the settings that differ from the defaults of a case."""
+    request = logged.request
+    settings: dict[str, Any] = {}
+    if "summary" in logged.inputs and "diskInfo" not in logged.inputs:
+        settings["detectLayout"] = True  # otherwise a replay assumes one file system for everything
+    if request.without_house_values:
+        settings["withoutHouseValues"] = True
+    if request.operation not in ("", "CREATE"):
+        settings["operation"] = request.operation
+    if request.subresource:
+        settings["subresource"] = request.subresource
+    return settings
