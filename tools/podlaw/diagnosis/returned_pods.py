@@ -8,8 +8,8 @@ from typing import Any, Final
 from podlaw.answers.answer import Answer, Ask
 from podlaw.answers.namespace_request import AMOUNTS
 from podlaw.answers.single_objects import single_answers
-from podlaw.diagnosis.diagnoses import Examination
 from podlaw.diagnosis.inventory import created_at
+from podlaw.diagnosis.live_unit import LiveObject, LiveUnit
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import changed, items_at, text_at
 from podlaw.manifests.subjects import POD, Subject, containers
@@ -19,16 +19,14 @@ from podlaw.v1 import policy_pb2 as pb
 _ABOUT_QUOTAS: Final = (AMOUNTS, "quotaRoom")
 
 
-def count_returned_pods(
-    singles: Iterable[Answer], documents: Documents, examinations: Mapping[str, Examination], ask: Ask
-) -> Iterator[Answer]:
+def count_returned_pods(singles: Iterable[Answer], live_units: Mapping[str, LiveUnit], ask: Ask) -> Iterator[Answer]:
     """Yield the answers about single objects, with the quota usage of the Pods that the API server returned.
 
     For a workload that exists, this also records in its unit what the quotas count for it now.
     """
-    units = {unit.name: unit for unit in documents.units}
     for answer in singles:
-        yield _count_returned_pod(answer, units[answer.unit], examinations[answer.unit], ask)
+        live_unit = live_units[answer.unit]
+        yield _count_returned_pod(answer, live_unit.unit, live_unit.find(answer.subject), ask)
 
 
 def without_sidecar_doubt(answer: Answer) -> Answer:
@@ -46,7 +44,7 @@ def _find_returned_pod(subject: Subject) -> dict[str, Any]:
     return subject.dry_run.pod if subject.kind == POD and subject.dry_run is not None else {}
 
 
-def _count_returned_pod(answer: Answer, unit: Documents, examination: Examination, ask: Ask) -> Answer:
+def _count_returned_pod(answer: Answer, unit: Documents, live: LiveObject, ask: Ask) -> Answer:
     subject = answer.subject
     returned = _find_returned_pod(subject)
     previous = unit.state.previous.get(subject.object_key)
@@ -55,12 +53,11 @@ def _count_returned_pod(answer: Answer, unit: Documents, examination: Examinatio
         return answer
 
     pod = subject.value | {"spec": returned["spec"]}
-    has_new_constraints = examination.has_new_constraints(subject)
-    if has_new_constraints and any(limit_range.source for limit_range in answer.limit_ranges):
+    if live.has_new_constraints and any(limit_range.source for limit_range in answer.limit_ranges):
         pod = _with_added_containers(subject.value, subject.value, returned)  # the dry run has the old defaults
     request = pb.EvaluateRequest(kubernetes=answer.verdict.kubernetes)
     admitted = next(single_answers(replace(unit, subjects=[replace(subject, value=pod)]), request, ask))
-    if has_new_constraints and not answer.refused:
+    if live.has_new_constraints and not answer.refused:
         answer = answer.with_findings(_warn_of_rejections(admitted))
 
     usage = _read_quota_conclusions(admitted)
@@ -69,8 +66,7 @@ def _count_returned_pod(answer: Answer, unit: Documents, examination: Examinatio
 
     if previous is not None:
         old_subjects = unit.state.as_admitted.get(subject.object_key, previous.subjects)
-        running = examination.pods_of(subject)
-        unit.state.as_admitted[subject.object_key] = [_as_admitted(old, subject, running) for old in old_subjects]
+        unit.state.as_admitted[subject.object_key] = [_as_admitted(old, subject, live.pods) for old in old_subjects]
 
     verdict = deepcopy(answer.verdict) or pb.Verdict()
     for name, conclusion in usage.items():
