@@ -9,7 +9,7 @@ import pytest
 
 from podlaw.conformance.comparison import differences
 from podlaw.conformance.format import Case
-from podlaw.conformance.replaying import compared, loosened
+from podlaw.conformance.replaying import compare_answers, loosen
 from tests import builders
 
 ANSWERING = (
@@ -46,7 +46,7 @@ def replay(podlaw, tmp_path):
 
 def places(parts, answers, recorded=RECORDED):
     case = Case("one", "1.35", {}, recorded, "", 0)
-    target = loosened(lambda case, facets: compared(case, facets, answers), parts.split(","), by_value=False)
+    target = loosen(lambda case, facets: compare_answers(case, facets, answers), parts.split(","), by_value=False)
     return [one.place for found in target(case, sorted(answers)).differing.values() for one in found]
 
 
@@ -100,11 +100,11 @@ def test_an_amount_that_must_be_absent_is_compared(replay):
 
 def test_a_part_that_the_target_cannot_show_does_not_pass():
     def dry_run(_, facets):
-        return compared(Case("one", "1.35", {}, {"admission": CLAIM}, "", 0), facets, {"admission": CLAIM})
+        return compare_answers(Case("one", "1.35", {}, {"admission": CLAIM}, "", 0), facets, {"admission": CLAIM})
 
     case = Case("one", "1.35", {}, RECORDED, "", 0)
-    assert loosened(dry_run, ["admission.resources"], by_value=False)(case, ["admission"]).skipped
-    assert not loosened(dry_run, ["admission.allowed"], by_value=False)(case, ["admission"]).skipped
+    assert loosen(dry_run, ["admission.resources"], by_value=False)(case, ["admission"]).skipped
+    assert not loosen(dry_run, ["admission.allowed"], by_value=False)(case, ["admission"]).skipped
 
 
 @pytest.mark.parametrize(

@@ -19,8 +19,8 @@ from podlaw.conformance.ambiguity import NotComparableError, certain_parts
 from podlaw.conformance.api_responses import admitted_facets, is_about_other_fields, rejection
 from podlaw.conformance.facets import Ask
 from podlaw.conformance.format import Case
-from podlaw.conformance.masking import without_masks
-from podlaw.conformance.replaying import CaseResult, TargetError, compared
+from podlaw.conformance.mask_repairs import without_masks
+from podlaw.conformance.replaying import CaseResult, TargetError, compare_answers
 from podlaw.conformance.scratch_namespace import ScratchNamespace, relocated
 from podlaw.manifests.json_path import at, changed, text_at
 
@@ -76,7 +76,7 @@ class DryRuns:
         else:
             # Something else has rejected it, such as a webhook: the case fails with that message.
             attempted = [facet for facet in facets if facet in _ADMISSION_FACETS or facet in validations]
-            return compared(case, attempted, validations, error=text_at(response, "message"))
+            return compare_answers(case, attempted, validations, error=text_at(response, "message"))
 
         had_masks = inputs != case.input
         if had_masks and is_about_other_fields(response):
@@ -158,4 +158,4 @@ def _compare_answered(case: Case, facets: list[str], answers: Mapping[str, Any])
     answered_facets = [facet for facet in facets if facet in answers]
     if not answered_facets:
         raise NotComparableError("a dry run shows none of its facets")
-    return compared(case, answered_facets, answers)
+    return compare_answers(case, answered_facets, answers)

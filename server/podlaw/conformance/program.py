@@ -10,8 +10,8 @@ from signal import SIGKILL
 from typing import Any, Final
 
 from podlaw.conformance.format import LINE, Case
-from podlaw.conformance.masking import without_masks
-from podlaw.conformance.replaying import CaseResult, TargetError, compared
+from podlaw.conformance.mask_repairs import without_masks
+from podlaw.conformance.replaying import CaseResult, TargetError, compare_answers
 from podlaw.manifests.decoder import ManifestError, decode, encode
 
 MAX_FAILURES: Final = 20
@@ -48,11 +48,11 @@ class Program:
         except _ProtocolError as error:
             self._failures += 1
             self.close(0)
-            return compared(case, facets, {}, f"the program {error}")
+            return compare_answers(case, facets, {}, f"the program {error}")
 
         self._failures = 0
         reason = str(answer.get("error") or "the answer lacks it")
-        return compared(case, facets, answer.get("expect") or {}, reason)
+        return compare_answers(case, facets, answer.get("expect") or {}, reason)
 
     def close(self, grace: float = 2) -> None:
         """Close the input of the program, wait up to ``grace`` seconds, then kill its process group."""

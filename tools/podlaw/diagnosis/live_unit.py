@@ -11,8 +11,9 @@ from typing import Any, Final
 
 from podlaw.cluster.resources import PODS
 from podlaw.diagnosis.inventory import Inventory
+from podlaw.diagnosis.new_constraints import namespaces_with_new_constraints
 from podlaw.diagnosis.observation import Observation
-from podlaw.diagnosis.updates import immutable_change, namespaces_with_new_constraints
+from podlaw.diagnosis.updates import immutable_change
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import at, changed
 from podlaw.manifests.pod_groups import has_ended

@@ -7,7 +7,7 @@ from podlaw.answers.answer import Answer, Ask
 from podlaw.cluster.resources import PODS
 from podlaw.diagnosis.diagnoses import Diagnosis
 from podlaw.diagnosis.inventory import Inventory
-from podlaw.diagnosis.updates import namespaces_limited_anew
+from podlaw.diagnosis.new_constraints import namespaces_with_new_ranges_or_quotas
 from podlaw.fleet.replacements import Replacement, add_quota_usage, preview_replacements
 from podlaw.manifests.contents import Documents
 from podlaw.v1 import policy_pb2 as pb
@@ -15,14 +15,14 @@ from podlaw.v1 import policy_pb2 as pb
 _NOTE: Final = "This Pod runs. The rejection applies to the one that replaces it."
 
 
-def replacements_in(unit: Documents, inventory: Inventory, wanted: pb.EvaluateRequest, ask: Ask) -> list[Replacement]:
+def replacements_in(unit: Documents, inventory: Inventory, options: pb.EvaluateRequest, ask: Ask) -> list[Replacement]:
     """Evaluate the Pods that would replace the running ones, in the namespaces whose constraints the files change."""
     pods = (
         pod
-        for namespace in sorted(namespaces_limited_anew(unit, inventory))
+        for namespace in sorted(namespaces_with_new_ranges_or_quotas(unit, inventory))
         for pod in inventory.listing(PODS, namespace).where(("metadata", "namespace"), namespace)
     )
-    replacements = preview_replacements(unit, pods, inventory.cluster.name, wanted, ask)
+    replacements = preview_replacements(unit, pods, inventory.cluster.name, options, ask)
     add_quota_usage(replacements, unit.state)
     return replacements
 
@@ -32,8 +32,10 @@ def rejected_among(replacements: Sequence[Replacement], answers: Sequence[Answer
     # A workload that is rejected itself, or whose new version is in the files, needs no second answer.
     covered_workloads = {answer.title for answer in answers if answer.refused or answer.subject.source is not None}
     shown = set()
-    for workload, answer, _ in replacements:
-        rejection = workload, *(finding.summary for finding in answer.refusals)
-        if answer.refused and workload not in covered_workloads and rejection not in shown:
-            shown.add(rejection)
-            yield Diagnosis(answer, notes=[_NOTE])
+    for replacement in replacements:
+        if not replacement.answer.refused or replacement.workload in covered_workloads:
+            continue
+        reasons = tuple(finding.summary for finding in replacement.answer.refusals)
+        if (replacement.workload, reasons) not in shown:
+            shown.add((replacement.workload, reasons))
+            yield Diagnosis(replacement.answer, notes=[_NOTE])

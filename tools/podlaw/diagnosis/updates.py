@@ -1,16 +1,16 @@
 """Treats an object in a file as an update if the cluster already has it.
 
-The previous version is the one in the cluster.
+The *previous* version is the one in the cluster. For example, a file that has never set ``replicas`` keeps the five
+that an autoscaler chose, as it would with ``kubectl apply``.
 """
 
 from dataclasses import replace
-from typing import Any, Final
+from typing import Any
 
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion
 from podlaw.answers.ignoring import drop_ignored
 from podlaw.answers.namespace_findings import APPLY, CONTROLLERS
 from podlaw.cluster.errors import UnreadableError
-from podlaw.cluster.resources import CLASS_RESOURCES, LIMIT_RANGES, QUOTAS
 from podlaw.diagnosis.inventory import Inventory, name_of
 from podlaw.diagnosis.merging import applied, last_applied
 from podlaw.diagnosis.questions import recreation_for
@@ -19,26 +19,23 @@ from podlaw.manifests.decoder import encode
 from podlaw.manifests.json_path import at, steps_of, text_at
 from podlaw.manifests.kinds import Kinds, shipped_kinds
 from podlaw.manifests.notices import Notice
-from podlaw.manifests.state import EVERYWHERE, ClusterState, Previous, is_surrounding
-from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, POD, QUOTA, Subject
+from podlaw.manifests.state import ClusterState, Previous, is_surrounding
+from podlaw.manifests.subjects import LIMITING, POD, QUOTA, Subject
 from podlaw.manifests.variables import known_part
 from podlaw.manifests.workloads import subjects_of
 from podlaw.messages.fix_notes import drop_how_to_apply
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
-_LIMIT_RESOURCES: Final = {LIMIT_RANGE: LIMIT_RANGES, QUOTA: QUOTAS, **CLASS_RESOURCES}
-"""The kinds that affect the admission of other objects, with their API resources."""
 
-
-def add_previous(unit: Documents, inventory: Inventory, kinds: Kinds) -> None:
+def merge_with_stored(unit: Documents, inventory: Inventory, kinds: Kinds) -> None:
     """Record the stored version of each object in the files, and replace the object by what applying it would give.
 
-    Its subjects, such as the Pod and the claims of a StatefulSet, are replaced too, and keep their place in the unit.
+    Its subjects, such as the Pod and the claims of a StatefulSet, are replaced too, and keep their order.
     """
     positions_by_object = _subject_positions(unit)
-    # A merge can change how many subjects an object has. With a list in each position, the positions stay valid.
-    slots = [[subject] for subject in unit.subjects]
+    # A merge can change how many subjects an object has, so the unit keeps the old ones until the end.
+    replacements: dict[int, list[Subject]] = {}
 
     for index, manifest in enumerate(unit.state.objects):
         if manifest.source is None:  # it comes from the cluster
@@ -53,13 +50,12 @@ def add_previous(unit: Documents, inventory: Inventory, kinds: Kinds) -> None:
         merged = replace(manifest, value=applied(manifest.value, stored))
         unit.state.objects[index] = merged
 
-        # The new subjects all take the position of the first old one.
-        for position in positions:
-            slots[position] = []
+        # The new subjects all take the position of the first old one. They lose amounts that depend on variables.
+        replacements |= {position: [] for position in positions}
         for subject in subjects_of(merged, kinds):
-            slots[positions[0]].append(known_part(subject, kinds.variable_roles).subject)
+            replacements[positions[0]].append(known_part(subject, kinds.variable_roles).subject)
 
-    unit.subjects = [subject for slot in slots for subject in slot]
+    unit.subjects = [new for position, old in enumerate(unit.subjects) for new in replacements.get(position, [old])]
 
 
 def _subject_positions(unit: Documents) -> dict[tuple[object, ...], list[int]]:
@@ -90,7 +86,7 @@ def _record_previous(
 
 def _read_stored(manifest: Subject, inventory: Inventory, state: ClusterState, *, has_subjects: bool) -> Any:
     """Return the stored object. Other kinds than workloads, such as Secrets, are read only if a quota counts them."""
-    if not name_of(manifest.value) or is_surrounding(manifest):
+    if not name_of(manifest.value) or is_surrounding(manifest):  # the latter is a Namespace or a class
         return None
     counted_resources = _resources_in_quotas(state, manifest.namespace)
     if not has_subjects and not counted_resources:
@@ -191,35 +187,3 @@ def is_unchanged(subject: Subject, state: ClusterState) -> bool:
     """Whether ``kubectl apply`` would send nothing for a Pod or claim."""
     previous = state.previous.get(subject.object_key)
     return previous is not None and previous.value == subject.value and last_applied(previous.value) is not None
-
-
-def namespaces_with_new_constraints(unit: Documents, inventory: Inventory) -> set[str]:
-    """Return the namespaces for which the files add or change a LimitRange, a ResourceQuota or a class."""
-    namespaces = set()
-    for manifest in unit.state.objects:
-        if manifest.kind not in _LIMIT_RESOURCES or _is_in_force(manifest, inventory):
-            continue
-        if manifest.kind in LIMITING and manifest.namespace != EVERYWHERE:
-            namespaces.add(manifest.namespace)
-        else:
-            namespaces |= unit.used_namespaces
-    return namespaces
-
-
-def _is_in_force(limit: Subject, inventory: Inventory) -> bool:
-    """Whether the cluster has this LimitRange, quota or class already, apart from its metadata and status."""
-    listing = inventory.listing(_LIMIT_RESOURCES[limit.kind], limit.namespace)
-    ignored_fields = {"metadata": None, "status": None}
-    for stored in listing.where(("metadata", "name"), limit.name):
-        is_same_object = text_at(stored, "metadata", "namespace") in ("", limit.namespace)  # a class has no namespace
-        if is_same_object and (applied(limit.value, stored) | ignored_fields) == (stored | ignored_fields):
-            return True
-    return False
-
-
-def namespaces_limited_anew(unit: Documents, inventory: Inventory) -> set[str]:
-    """Return the namespaces with new constraints for which the files have a LimitRange or a quota, not just a class."""
-    limited = {item.namespace for item in unit.state.objects if item.source is not None and item.kind in LIMITING}
-    if not limited:
-        return set()
-    return limited & namespaces_with_new_constraints(unit, inventory)

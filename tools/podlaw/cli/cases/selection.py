@@ -3,9 +3,9 @@
 import argparse
 from difflib import get_close_matches
 
+from podlaw.conformance.field_selectors import decides_any, facet_of, list_selectors
 from podlaw.conformance.format import FACETS, TAGS, Case, CasesError, Corpus, unknown_tag
 from podlaw.conformance.own_facets import OWN_FACETS, companions_of
-from podlaw.conformance.parts import decides_any, facet_of, recorded_parts
 from podlaw.conformance.profiles import PROFILES, Profile
 
 Asked = tuple[Case, list[str]]
@@ -79,7 +79,7 @@ def _check_parts(cases: list[Case], parts: frozenset[str]) -> None:
     """Reject a part that no case has: every answer would pass for a misspelled one."""
     errors = []
     for facet in sorted(set(map(facet_of, parts))):
-        known = {part for case in cases if facet in case.expect for part in recorded_parts(facet, case.expect[facet])}
+        known = {part for case in cases if facet in case.expect for part in list_selectors(facet, case.expect[facet])}
         for part in sorted(parts - known):
             if facet_of(part) == facet:
                 errors.append(f"--facets: no case has the part {part}{_suggest_part(part, known)}")
