@@ -207,7 +207,9 @@ examples of:
       fillIn: true
       settings: {evictionHard: {memory.available: "5"}}
       node.status: {capacity: {memory: 100}, allocatable: {memory: 60}}
-      measured: {memory: {availableBytes: 20, workingSetBytes: 80}, systemContainers: [{name: pods}]}
+      measured:
+        memory: {availableBytes: 20, workingSetBytes: 80}
+        systemContainers: [{name: pods, memory: {availableBytes: 20, workingSetBytes: 40}}]
       first: {}
       statistics: {memory: {workingSetBytes: 70}}
     silent: true
