@@ -28,7 +28,7 @@ NEW_MEMORY_LIMIT = "the memory limit is new: a container that needs more is kill
 def test_a_limit_in_place_of_0_is_new(policy, resource, amounts, bounds, risk):
     fix = fix_for(policy, resource, [amounts], bounds)
     assert fix.risks == (risk,)
-    assert fix.alternatives == ()
+    assert fix.alternative.texts == ()
 
 
 def test_a_limit_in_place_of_0_is_as_high_as_a_ratio_allows(policy):
@@ -75,7 +75,7 @@ def test_no_change_is_a_fraction_of_a_byte(policy, resource, amounts, bounds, ex
     ],
 )
 def test_no_alternative_is_a_fraction_of_a_byte(policy, amounts, bounds, expected):
-    assert [step.after for step in fix_for(policy, "memory", [amounts], bounds).steps] == expected
+    assert [step.after for step in fix_for(policy, "memory", [amounts], bounds).alternative.steps] == expected
 
 
 def guaranteed(cpu, **fields):
@@ -120,7 +120,7 @@ def test_zeros_and_fractions_under_each_bound(policy, item_type):
     items += [{RATIO: "1"}, {RATIO: "3"}, {RATIO: "3", "min": "16Mi", "max": "1Gi"}]
     for request, limit, item in product(texts, texts, items):
         fix = fix_for(policy, "memory", [(request, limit)], {"type": item_type, **item})
-        assert all(parse(edit.after).is_whole() for edit in (*fix.changes, *fix.steps) if edit.after), fix
+        assert all(parse(edit.after).is_whole() for edit in (*fix.changes, *fix.alternative.steps) if edit.after), fix
         if limit == "0" and fix.changes:
             is_capped = any(value.list == "limits" and value.value != "0" for value in fix.after_changes.values)
             assert (NEW_MEMORY_LIMIT in fix.risks) == is_capped, fix

@@ -57,7 +57,7 @@ from tests.places import RULES
 def test_nothing_is_cut_without_need(policy, resource, containers, bounds, expected):
     fix = fix_for(policy, resource, containers, bounds)
     assert changes(fix) == expected
-    assert fix.alternatives == ()
+    assert fix.alternative.texts == ()
     assert [risk for risk in fix.risks if " grows from " not in risk] == []
 
 
@@ -66,10 +66,10 @@ def test_a_cut_is_no_deeper_than_needed_and_names_its_risk_and_an_alternative(po
     assert changes(fix) == "limits 16G, requests 8G"
     assert fix.risks == (
         "the memory limit falls from 32G to 16G: a container that needs more is killed (OOMKilled)",
-        *fix.alternative_risks,
+        *fix.alternative.risks,
     )
-    assert fix.alternative_risks == ("the memory request grows from 250M to 8G: that much is reserved, used or not",)
-    assert fix.alternatives == (
+    assert fix.alternative.risks == ("the memory request grows from 250M to 8G: that much is reserved, used or not",)
+    assert fix.alternative.texts == (
         "raise max.memory in LimitRange l0 to 32G",
         f"raise {RATIO}.memory in LimitRange l0 to 4",
         "set default.memory in LimitRange l0 to 16G so that it does not follow max",
@@ -93,7 +93,7 @@ def test_a_cut_is_no_deeper_than_needed_and_names_its_risk_and_an_alternative(po
 )
 def test_the_way_around_a_cut_solves_the_other_rejections_too(policy, containers, rest):
     fix = fix_for(policy, "memory", containers, {"min": "100M", "default": "1G", "max": "2G"})
-    assert fix.alternatives == ("raise max.memory in LimitRange l0 to 4G", *rest)
+    assert fix.alternative.texts == ("raise max.memory in LimitRange l0 to 4G", *rest)
 
 
 def test_a_pod_is_not_shrunk_to_what_a_quota_has_left(policy):
@@ -121,7 +121,7 @@ def test_a_fix_holds_for_all_replicas(policy, limit, replicas, expected, needs):
     assert changes(fix) == expected
     assert fix.quota_needs == needs
     instead = ("set requests.memory to 1536Mi", "raise requests.memory of ResourceQuota q to 4608Mi")
-    assert fix.alternatives + fix.alternative_quota_needs == (instead if "limits" in expected else ())
+    assert fix.alternative.texts + fix.alternative.quota_needs == (instead if "limits" in expected else ())
 
 
 @pytest.mark.parametrize("count", [2, 5, 12])

@@ -98,8 +98,8 @@ def test_a_wider_limit_range_must_be_valid(policy, least, is_proposed):
         {"pod": pod(container(requests={"cpu": "500m"}, limits={"cpu": "2200m"})), "limitRanges": [bounds]}
     )
     fix = find_fix(policy, request, policy.evaluate(request))
-    assert ("raise maxLimitRequestRatio.cpu in LimitRange bounds to 5" in fix.alternatives) == is_proposed, (
-        fix.alternatives
+    assert ("raise maxLimitRequestRatio.cpu in LimitRange bounds to 5" in fix.alternative.texts) == is_proposed, (
+        fix.alternative.texts
     )
 
 
@@ -115,7 +115,7 @@ def test_a_missing_limit_is_set_and_the_bound_stays(policy, item, bound, largest
         value = pod(container(requests={"memory": "1Gi"}, limits=limits))
         return Request({"pod": value, "limitRanges": [limit_range(**item)]})
 
-    (step,) = find_fix(policy, request(), policy.evaluate(request())).steps
+    (step,) = find_fix(policy, request(), policy.evaluate(request())).alternative.steps
     assert (step.text, step.root) == (f"set limits.memory above the peak usage (at most {bound})", "")
     assert policy.evaluate(request(memory=largest)).allowed
 
@@ -123,7 +123,7 @@ def test_a_missing_limit_is_set_and_the_bound_stays(policy, item, bound, largest
 def test_a_missing_limit_beside_one_above_its_maximum(policy):
     bounds = limit_range(type="Pod", max={"cpu": "1", "memory": "6Gi"})
     request = Request({"pod": pod(container(limits={"cpu": "2"})), "limitRanges": [bounds]})
-    steps = find_fix(policy, request, policy.evaluate(request)).steps
+    steps = find_fix(policy, request, policy.evaluate(request)).alternative.steps
     assert [(step.path, step.after) for step in steps] == [("spec.limits[0].max[cpu]", "2"), ("", "")]
 
 
@@ -132,4 +132,4 @@ def test_a_limit_alone_is_no_fix_for_a_request_above_the_maximum(policy):
     request = Request({"pod": pod(container(requests={"memory": "3Gi"})), "limitRanges": [bounds]})
     fix = find_fix(policy, request, policy.evaluate(request))
     assert [change.after for change in fix.changes] == ["2Gi", "2Gi"]
-    assert fix.alternatives == ()
+    assert fix.alternative.texts == ()

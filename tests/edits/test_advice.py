@@ -49,7 +49,7 @@ def test_no_limit_range_is_widened_if_its_defaults_work_differently(amounts):
     request = Request({"pod": pod(container(**amounts)), "limitRanges": [limit_range(max={"cpu": "2"})]})
     fix = find_fix(policy, request, policy.evaluate(request))
     assert fix.after_changes.allowed is True
-    assert fix.alternatives == ()
+    assert fix.alternative.texts == ()
 
 
 def test_an_overwritten_default_is_not_blamed_on_its_limit_range(policy):

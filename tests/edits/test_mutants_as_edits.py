@@ -79,8 +79,8 @@ def fixed(policy, inputs):
     """Yield the inputs after the fix, and after its alternative."""
     fix = find_fix(policy, Request(inputs), policy.evaluate(Request(inputs)))
     cut = {f"pod.{change.path}": change.after for change in fix.changes}
-    wider = {f"{step.root or 'pod'}.{step.path}": step.after for step in fix.steps}
-    for changes in filter(None, (cut, all(step.path for step in fix.steps) and wider)):
+    wider = {f"{step.root or 'pod'}.{step.path}": step.after for step in fix.alternative.steps}
+    for changes in filter(None, (cut, all(step.path for step in fix.alternative.steps) and wider)):
         result = inputs
         for path, amount in changes.items():
             result = changed(result, steps_of(path), amount or None)

@@ -65,7 +65,7 @@ def test_an_overwritten_value_is_named_and_not_proposed(fix_of):
     fix = fix_of({"limits": {"memory": "8Gi"}})
     assert fix.causes == ("house rule cap/memory changes limits.memory of c0 from 8Gi to 5Gi (house/cap.yaml:5)",)
     assert changes(fix) == ["requests[memory]=5Gi"]
-    assert fix.alternatives == ()
+    assert fix.alternative.texts == ()
 
 
 def test_a_house_rule_that_plays_no_part_is_not_named(fix_of):

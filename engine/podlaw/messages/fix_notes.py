@@ -57,14 +57,14 @@ def add_notes(finding: pb.Finding, fix: "Fix") -> None:
         _CAUSE: "; ".join(fix.causes),
         CONTRADICTION: contradiction,
         RISK: "; ".join(fix.risks),
-        _ALTERNATIVE: ", and ".join(fix.alternatives),
-        _ALTERNATIVE_RISK: "; ".join(fix.alternative_risks),
-        ALTERNATIVE_QUOTA_NEEDED: ", and ".join(fix.alternative_quota_needs),
+        _ALTERNATIVE: ", and ".join(fix.alternative.texts),
+        _ALTERNATIVE_RISK: "; ".join(fix.alternative.risks),
+        ALTERNATIVE_QUOTA_NEEDED: ", and ".join(fix.alternative.quota_needs),
         QUOTA_NEEDED: ", and ".join(fix.quota_needs),
         _HOW_TO_APPLY: fix.how_to_apply,
     }
     finding.explanation.more.update({key: readable_sizes(text) for key, text in notes.items() if text})
-    for step in fix.steps:
+    for step in fix.alternative.steps:
         finding.alternative_steps.add(
             text=readable_sizes(step.text), root=step.root, path=step.path, after=exact_size(step.after)
         )

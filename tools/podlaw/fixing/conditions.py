@@ -12,8 +12,8 @@ from functools import cache, partial
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from podlaw.analysis.fixes.amounts import direction
 from podlaw.analysis.fixes.preferences import FixRules
-from podlaw.analysis.fixes.trials import direction
 from podlaw.answers.advice import size_of
 from podlaw.answers.answer import Answer
 from podlaw.engine.values.functions import quantity_of

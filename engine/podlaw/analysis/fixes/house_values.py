@@ -5,7 +5,8 @@ The manifest does not show such an amount, and editing the manifest does not hel
 
 from collections.abc import Iterator
 
-from podlaw.analysis.fixes.trials import Amount, Amounts, Trials, direction, path_of, values_by_path
+from podlaw.analysis.fixes.amounts import Amount, Amounts, direction, values_by_path
+from podlaw.analysis.fixes.trials import Trials
 from podlaw.engine.verdict import Finding, Value, Verdict
 
 
@@ -38,7 +39,7 @@ def is_overruled(trials: Trials, changes: Amounts) -> bool:
         for amount, _ in _house_values(trials, verdict, finding):
             # Write the observed value into the manifest, and see whether admission leaves it there.
             after = values_by_path(trials.verdict(changes | {amount: observed}))
-            if direction(observed, after.get(path_of(amount), "")):
+            if direction(observed, after.get(amount.path, "")):
                 return True
     return False
 
@@ -53,7 +54,7 @@ def _house_values(trials: Trials, verdict: Verdict, finding: Finding) -> Iterato
     if not resource:
         return
 
-    for steps in trials.lists:
-        amount = steps, resource
-        if holder in (None, steps[:-1]) and path_of(amount) in by_path:
-            yield amount, by_path[path_of(amount)]
+    for resource_list in trials.lists:
+        amount = resource_list.amount(resource)
+        if holder in (None, amount.holder) and amount.path in by_path:
+            yield amount, by_path[amount.path]

@@ -6,8 +6,9 @@ from fractions import Fraction
 from math import ceil, floor
 from typing import Final
 
+from podlaw.analysis.fixes.amounts import Amount, Amounts, direction, values_by_path
 from podlaw.analysis.fixes.notation import in_units_of
-from podlaw.analysis.fixes.trials import Amount, Amounts, Trials, direction, path_of, resource_of, values_by_path
+from podlaw.analysis.fixes.trials import Trials
 from podlaw.engine.values.functions import quantity_of
 from podlaw.engine.values.quantity import Quantity, parse
 from podlaw.engine.values.resource_lists import product
@@ -28,7 +29,7 @@ def shallowest(trials: Trials, changes: Amounts) -> Amounts | None:
     groups: dict[object, list[Amount]] = defaultdict(list)
     for amount, text in changes.items():
         if direction(trials.effective(amount), text) in ("lower", "remove"):
-            groups[resource_of(amount), quantity_of(text)].append(amount)
+            groups[amount.resource, quantity_of(text)].append(amount)
     if len(groups) > MAX_SINGLE:
         return None
 
@@ -60,7 +61,7 @@ def _take_back_cut(trials: Trials, changes: Amounts, group: list[Amount]) -> Amo
         return cut_to(top)
 
     values = values_by_path(trials.verdict(changes))
-    after_cut = quantity_of(changes[group[0]] or values.get(path_of(group[0]), ""))
+    after_cut = quantity_of(changes[group[0]] or values.get(group[0].path, ""))
     low = after_cut
     if low is None:  # the cut removes the amount, but the bisection needs a value that passes
         halves = (scaled(top, Fraction(1, 2**times)) for times in range(1, _MAX_HALVINGS))

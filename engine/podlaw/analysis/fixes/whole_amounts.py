@@ -3,7 +3,8 @@
 from collections import defaultdict
 from itertools import product
 
-from podlaw.analysis.fixes.trials import Amount, Amounts, Trials, holder_of, resource_of
+from podlaw.analysis.fixes.amounts import Amount, Amounts
+from podlaw.analysis.fixes.trials import Trials
 from podlaw.engine.values.functions import quantity_of
 from podlaw.engine.values.quantity import Quantity
 
@@ -18,7 +19,7 @@ def in_whole_amounts(trials: Trials, changes: Amounts) -> Amounts:
     for amount, text in trials.edits(changes).items():
         quantity = quantity_of(text)
         if quantity is not None and not quantity.is_whole():
-            groups[resource_of(amount), quantity].append(amount)
+            groups[amount.resource, quantity].append(amount)
 
     for (resource, quantity), amounts in groups.items():
         texts = trials.rules.whole_amounts(resource, quantity.text)
@@ -35,14 +36,15 @@ def in_whole_amounts(trials: Trials, changes: Amounts) -> Amounts:
 
 def _add_equal_amounts(trials: Trials, changes: Amounts, amounts: list[Amount], quantity: Quantity) -> list[Amount]:
     """Return the amounts, and the requests and limits beside them that have the same value."""
-    holders = set(map(holder_of, amounts))
-    beside = [(steps, resource_of(amounts[0])) for steps in trials.lists if steps[:-1] in holders]
+    holders = {amount.holder for amount in amounts}
+    resource = amounts[0].resource
+    beside = [Amount(holder, requirement, resource) for holder, requirement in trials.lists if holder in holders]
     return [amount for amount, text in trials.effective_after(changes, beside).items() if quantity_of(text) == quantity]
 
 
 def round_up(trials: Trials, amount: Amount, text: str) -> str:
     """Return a text, or the next whole amount if Kubernetes would warn about it."""
-    resource = resource_of(amount)
+    resource = amount.resource
     if not trials.rules.is_fraction_of_byte(resource, text):
         return text
     return next(iter(trials.rules.whole_amounts(resource, text)), text)
@@ -51,4 +53,4 @@ def round_up(trials: Trials, amount: Amount, text: str) -> str:
 def has_fraction_of_byte(trials: Trials, changes: Amounts) -> bool:
     """Whether the changes write an amount of memory or storage that is no whole number of bytes."""
     edits = trials.edits(changes)
-    return any(trials.rules.is_fraction_of_byte(resource_of(amount), text) for amount, text in edits.items())
+    return any(trials.rules.is_fraction_of_byte(amount.resource, text) for amount, text in edits.items())

@@ -1,0 +1,69 @@
+"""The rejections that a search meets, in a form that can be compared across changes and containers."""
+
+from collections.abc import Hashable
+from typing import NamedTuple, Self
+
+from podlaw.analysis.fixes.amounts import Amounts, are_different_containers
+from podlaw.analysis.fixes.trials import FindingGroup, Trials
+from podlaw.engine.verdict import Finding
+
+
+class Check(NamedTuple):
+    """What an object has failed, such as the cpu maximum in one item of a LimitRange. It names no container."""
+
+    finding_name: str
+    rule_branch: Hashable
+    limit_range: str | None
+    item: str | None
+    resource: str | None
+
+
+class Rejection(NamedTuple):
+    """A finding that a fix has to solve, and the holder and resource that it is about."""
+
+    finding: Finding
+    group: FindingGroup
+
+    @property
+    def check(self) -> Check:
+        """What has failed; it is equal for the same rejection of different containers."""
+        explanation = self.finding.explanation
+        return Check(
+            finding_name=self.finding.name,
+            rule_branch=self.finding.rule.case,
+            limit_range=explanation.get("limitRange"),
+            item=explanation.get("item"),
+            resource=explanation.get("resource"),
+        )
+
+    @property
+    def key(self) -> Hashable:
+        """A value that is equal for the same rejection before and after a change."""
+        explanation = self.finding.explanation
+        return self.group, self.check, explanation.get("at"), explanation.get("subject")
+
+    @property
+    def is_about_total(self) -> bool:
+        """Whether it is about a resource but no single holder, such as the sum of all cpu limits."""
+        return self.group.holder is None and bool(self.group.resource)
+
+    def is_related_to(self, other: Self) -> bool:
+        """Whether solving one can cause the other: not if they are about different containers or resources."""
+        if are_different_containers(self.group.holder, other.group.holder):
+            return False
+        resource, other_resource = self.group.resource, other.group.resource
+        return resource == other_resource or not resource or not other_resource
+
+
+class RejectionLog:
+    """Tries changes for one search, and keeps all rejections that they meet in ``findings``."""
+
+    def __init__(self, trials: Trials) -> None:
+        self.findings: list[Finding] = []
+        self._trials = trials
+
+    def try_changes(self, changes: Amounts) -> list[Rejection]:
+        """Log and return the rejections that remain after changes."""
+        findings = self._trials.rejections(self._trials.verdict(changes))
+        self.findings += findings
+        return [Rejection(finding, self._trials.group(finding)) for finding in findings]
