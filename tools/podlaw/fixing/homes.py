@@ -8,8 +8,8 @@ from collections.abc import Sequence
 from pathlib import Path
 
 from podlaw.answers.answer import Answer
-from podlaw.fixing.conditions import Conditions, Objection
 from podlaw.fixing.files import WritableFiles
+from podlaw.fixing.guard import FixGuard, Objection
 from podlaw.fixing.origins import copy_around
 from podlaw.fixing.proposals import Proposal, files_of
 from podlaw.repositories.charts import CHART
@@ -22,10 +22,10 @@ from podlaw.repositories.units import PLAIN
 class Homes:
     """Turns the kind of place that an objection names, such as ``parent``, into words with the name of a file."""
 
-    def __init__(self, draft: Draft, files: WritableFiles, conditions: Conditions) -> None:
+    def __init__(self, draft: Draft, files: WritableFiles, guard: FixGuard) -> None:
         self._draft = draft
         self._files = files
-        self._conditions = conditions
+        self._guard = guard
 
     def find(self, answer: Answer, proposal: Proposal, objection: Objection) -> str:
         """Return where a change belongs; "" for the line of the amount, which the finding already shows."""
@@ -54,7 +54,7 @@ class Homes:
         """Advise a patch if the kustomization of the unit may be edited, else the source of the generated file."""
         kustomizations = [job.file for job in self._jobs_of(unit) if job.file.name != CHART]
         patch = ""
-        if kustomizations and not self._conditions.judge_place(kustomizations[:1], users=()):
+        if kustomizations and not self._guard.judge_place(kustomizations[:1], dependents=()):
             patch = self._private_place(unit, edited=())
         return patch or f"the source of {self._files.label(edited[0])}"
 

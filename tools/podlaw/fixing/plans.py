@@ -2,40 +2,44 @@
 
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from fractions import Fraction
-from functools import partial
+from functools import cached_property, partial
 from pathlib import Path
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from podlaw.analysis.fixes.preferences import FixRules
 from podlaw.answers.advice import size_of
 from podlaw.answers.answer import AFTER_ERROR, Answer
-from podlaw.fixing.conditions import Objection
+from podlaw.fixing.bisection import Selection, select_safe
+from podlaw.fixing.blame import Failures, Reviewer
+from podlaw.fixing.dependents import UncheckedDependents
 from podlaw.fixing.files import WritableFiles
+from podlaw.fixing.guard import Effect, FixGuard, Judgement, Objection, is_rewritten
 from podlaw.fixing.homes import Homes
 from podlaw.fixing.probes import has_effect
 from podlaw.fixing.proposals import Computed, NoProposal, Proposal, changes_of, files_of, proposal_for
-from podlaw.fixing.review import Key, Run
-from podlaw.fixing.trials import Evaluate, ProposalTrials, is_rewritten
+from podlaw.fixing.runs import AnswerKey, Run
+from podlaw.fixing.trials import Evaluate, Trial, TrialRunner, watch_charts
+from podlaw.manifests.rewriting import RewriteError
 from podlaw.manifests.subjects import Written
 from podlaw.repositories.drafts import Draft
-from podlaw.v1 import policy_pb2 as pb
+
+_LEFT_TO_USER: Final = Objection(reason="")
+"""Has no reason of its own, because ``_explain_objection`` gets that from the rules."""
 
 
 class Unfixed(NamedTuple):
     """A rejected object that is left as it is, and why.
 
-    ``home`` is where its change belongs, if not at the line of the amount. The fields after it are those of
-    :class:`podlaw.fixing.conditions.Judgement`.
+    ``home`` is where its change belongs, if not at the line of the amount.
     """
 
     answer: Answer
     reason: str
     home: str = ""
-    other_ways: Sequence[pb.AlternativeStep] = ()
-    builds_on_slip: bool = False
-    effects: Sequence[tuple[str, str]] = ()
+    judgement: Judgement = Judgement()
 
 
 class Changed(NamedTuple):
@@ -43,17 +47,17 @@ class Changed(NamedTuple):
 
     old: Answer
     new: Answer
-    effects: list[tuple[str, str]]
+    effects: Sequence[Effect]
 
 
 @dataclass(slots=True)
 class Plan:
-    """The new contents of files, the answers before and after them, and the objects that change or are left."""
+    """The new contents of files, the answers before and after them, and the objects that change or stay unfixed."""
 
     before: Run
     after: Run
     draft: Draft
-    left: list[Unfixed] = field(default_factory=list)
+    unfixed: list[Unfixed] = field(default_factory=list)
     changed: list[Changed] = field(default_factory=list)
 
     @property
@@ -76,126 +80,148 @@ class FixPlanner:
         self._evaluate_selected = selected
         self._evaluate_whole = whole
         self._selects_all = selected is whole
-        self._trials = ProposalTrials(files, Draft(folder), rules, whole)
+        self._rules = rules
+        self._draft = Draft(folder)  # it gains the proposals that prove safe
+        self._runner = TrialRunner(files, self._draft, whole)
+        self._latest_proposals: dict[AnswerKey, Proposal] = {}
+
+    @cached_property
+    def _guard(self) -> FixGuard:
+        return FixGuard(self._rules, self._files, self._runner.original)
+
+    @cached_property
+    def _unchecked(self) -> UncheckedDependents:
+        return UncheckedDependents(self._runner.original, self._draft)
 
     def plan(self) -> Plan:
         """Try fixes until no further one is safe, so that a plan for its result would be empty."""
-        plan = self._start_plan()
-        if plan.before.documents.errors:
-            plan.left = [Unfixed(answer, AFTER_ERROR) for answer in plan.before.answers.values() if answer.refused]
+        before = self._runner.original if self._selects_all else self._evaluate_selected(self._draft)
+        plan = Plan(before=before, after=before, draft=self._draft)
+        if before.documents.errors:
+            plan.unfixed = [Unfixed(answer, AFTER_ERROR) for answer in before.answers.values() if answer.refused]
             return plan
 
+        # The loop ends, because each round fixes an object, or adds a failure, which is not proposed again.
+        failures: Failures = {}
         while True:
-            proposals, plan.left = self._propose_fixes(plan.after)
+            proposals, plan.unfixed = self._propose_fixes(plan.after, failures)
             if not proposals:
                 break
-            self._trials.watch_charts(files_of(*proposals))
-            group = self._choose_group(proposals, plan.after)
-            run = self._trials.apply_safe(group, proposals, plan.after)
-            if run is not None:
-                self._adopt_draft(plan, run)
+            self._draft = watch_charts(self._draft, files_of(*proposals))
+            selection = self._try_proposals(proposals, plan.after)
+            if selection.success is None:
+                failures |= selection.failures
+            else:
+                self._adopt_draft(plan, selection.success)
+                failures = {}  # what has failed so far may be safe on top of the new draft
 
         if plan.draft.files:
             plan.changed = self._list_changes(plan)
         return plan
 
-    def _start_plan(self) -> Plan:
-        """Evaluate the files as they are, and return a plan that changes nothing."""
-        draft = self._trials.draft
-        run = self._trials.original if self._selects_all else self._evaluate_selected(draft)
-        return Plan(before=run, after=run, draft=draft)
-
-    def _propose_fixes(self, run: Run) -> tuple[dict[Proposal, list[Key]], list[Unfixed]]:
+    def _propose_fixes(self, run: Run, failures: Failures) -> tuple[dict[Proposal, list[AnswerKey]], list[Unfixed]]:
         """Return the proposals that are worth a trial, each with its objects, and the rejected objects without one."""
-        proposals: dict[Proposal, list[Key]] = defaultdict(list)
-        left = []
+        proposals: dict[Proposal, list[AnswerKey]] = defaultdict(list)
+        unfixed = []
         for key, answer in run.answers.items():
             if not answer.refused:
                 continue
             if not changes_of(answer):
-                left.append(Unfixed(answer, "podlaw has no amount to propose; `evaluate` says what is wrong"))
+                unfixed.append(Unfixed(answer, "podlaw has no amount to propose; `evaluate` says what is wrong"))
                 continue
 
-            outcome = self._propose_fix(key, answer)
+            outcome = self._propose_fix(key, answer, failures)
             if isinstance(outcome, Objection):
-                left.append(self._explain_objection(key, answer, outcome))
+                unfixed.append(self._explain_objection(key, answer, outcome))
             else:
                 proposals[outcome].append(key)
-        return proposals, left
+        return proposals, unfixed
 
-    def _propose_fix(self, key: Key, answer: Answer) -> Proposal | Objection:
+    def _propose_fix(self, key: AnswerKey, answer: Answer, failures: Failures) -> Proposal | Objection:
         """Return the changes for an object, or an objection if they have failed a trial or must not be written."""
-        trials = self._trials
-        probe = partial(has_effect, answer, trials.draft, self._files)
+        probe = partial(has_effect, answer, self._draft, self._files)
         try:
-            proposal = proposal_for(answer, trials.draft, self._files, probe)
+            proposal = proposal_for(answer, self._draft, self._files, probe)
         except Computed as reason:
             return Objection(str(reason), home="computation")
         except NoProposal as reason:
             return Objection(str(reason))
-        trials.latest_proposals[key] = proposal
+        self._latest_proposals[key] = proposal
 
         edited = files_of(proposal)
-        users = trials.unchecked_users.of(answer, edited)
-        if objection := trials.conditions.judge_place(edited, users):
+        dependents = self._unchecked.of(answer, edited)
+        if objection := self._guard.judge_place(edited, dependents):
             return objection
         for file in sorted(edited):
             if obstacle := self._files.obstacle(file):
                 return Objection(obstacle)
-        return trials.failures.get(proposal, proposal)
+        return failures.get(proposal, proposal)
 
-    def _explain_objection(self, key: Key, answer: Answer, objection: Objection) -> Unfixed:
+    def _explain_objection(self, key: AnswerKey, answer: Answer, objection: Objection) -> Unfixed:
         """Say why an object stays as it is, and where a person could change it."""
-        trials = self._trials
-        judgement = trials.conditions.judge(answer, answer.after_changes)
+        judgement = self._guard.judge(answer, answer.after_changes)
         if judgement.objection and objection.is_about_amounts:  # the second reason would repeat the first
             reason = judgement.objection
         else:
             reason = "; ".join(filter(None, (judgement.objection, objection.reason)))
 
-        proposal = trials.latest_proposals.get(key, frozenset())
-        home = Homes(trials.draft, self._files, trials.conditions).find(answer, proposal, objection)
-        return Unfixed(answer, reason, home, judgement.other_ways, judgement.builds_on_slip, judgement.effects)
+        proposal = self._latest_proposals.get(key, frozenset())
+        home = Homes(self._draft, self._files, self._guard).find(answer, proposal, objection)
+        return Unfixed(answer, reason, home, judgement)
 
-    def _choose_group(self, proposals: Mapping[Proposal, list[Key]], run: Run) -> list[Proposal]:
-        """Return proposals to try together: they agree, can be written, and have amounts that the rules allow."""
-        group = []
-        left_to_user: dict[Proposal, Answer] = {}
-        for proposal in self._trials.keep_writable(_choose_compatible(proposals)):
-            answers = [run.answers[key] for key in proposals[proposal]]
-            if all(map(self._needs_decision, answers)):
-                left_to_user[proposal] = answers[0]
+    def _try_proposals(self, proposals: Mapping[Proposal, list[AnswerKey]], run: Run) -> Selection:
+        """Try the proposals that agree, can be written, and have amounts that the rules allow."""
+        compatible = _choose_compatible(proposals)
+        unwritable = self._runner.find_unwritable(self._draft, compatible)
+        allowed = []
+        left_to_user = []
+        for proposal in compatible:
+            if proposal in unwritable:
+                continue
+            if all(self._needs_decision(run.answers[key]) for key in proposals[proposal]):
+                left_to_user.append(proposal)
             else:
-                group.append(proposal)
-        self._trials.set_aside(left_to_user)
-        return group
+                allowed.append(proposal)
+
+        reviewer = Reviewer(self._rules, self._guard, self._unchecked, run, proposals, self._latest_proposals)
+        undecided = self._leave_to_user(left_to_user, reviewer)
+        success, harmful = select_safe(allowed, self._draft, self._runner, reviewer)
+        return Selection(success, unwritable | undecided | harmful)
+
+    def _leave_to_user(self, proposals: Sequence[Proposal], reviewer: Reviewer) -> Failures:
+        """Return as failures the proposals whose amounts a person must decide on.
+
+        Those in rendered files still get one trial, since the user must not be sent to a line that other objects use.
+        """
+        failures = dict.fromkeys(proposals, _LEFT_TO_USER)
+        if rendered := [proposal for proposal in proposals if self._draft.readers_of(files_of(proposal))]:
+            with suppress(RewriteError):
+                failures |= reviewer.blame_for_sharing(self._runner.run(self._draft, rendered))
+        return failures
 
     def _needs_decision(self, answer: Answer) -> bool:
         """Whether the rules leave it to a person to give an object the advised amounts."""
-        return bool(self._trials.conditions.judge(answer, answer.after_changes).objection)
+        return bool(self._guard.judge(answer, answer.after_changes).objection)
 
-    def _adopt_draft(self, plan: Plan, run: Run) -> None:
+    def _adopt_draft(self, plan: Plan, trial: Trial) -> None:
         """Make the draft of a successful trial that of the plan."""
-        draft = self._trials.draft
-        plan.draft = replace(draft, watched=frozenset())
-        if self._selects_all and not draft.watched:
-            plan.after = run
+        self._draft = trial.draft
+        plan.draft = replace(trial.draft, watched=frozenset())
+        if self._selects_all and not trial.draft.watched:
+            plan.after = trial.after
         else:  # the trial has more objects than the user asked about
             plan.after = self._evaluate_selected(plan.draft)
 
-        # What has failed so far may be safe on top of the new draft.
-        self._trials.failures.clear()
-
     def _list_changes(self, plan: Plan) -> list[Changed]:
         """Return the rejected objects that a plan rewrites, including those that are not selected."""
-        before = self._trials.original
+        before = self._runner.original
         after = plan.after if self._selects_all else self._evaluate_whole(plan.draft)
 
         changes = []
         for key, old in before.answers.items():
             new = after.answers.get(key, old)
             if changes_of(old) and is_rewritten(old, new):
-                judgement = self._trials.conditions.judge(old, new.verdict)
+                judgement = self._guard.judge(old, new.verdict)
                 changes.append(Changed(old, new, judgement.effects))
         return changes
 

@@ -5,7 +5,7 @@ The rules judge the new amounts, and separately the files and lines to change. A
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from fractions import Fraction
 from functools import cache, partial
@@ -13,21 +13,21 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from podlaw.analysis.fixes.amounts import direction
-from podlaw.analysis.fixes.preferences import FixRules
+from podlaw.analysis.fixes.preferences import FixAdvice, FixRules, LimitChange
 from podlaw.answers.advice import size_of
 from podlaw.answers.answer import Answer
 from podlaw.engine.values.functions import quantity_of
+from podlaw.fixing.dependents import Dependent
 from podlaw.fixing.files import WritableFiles
 from podlaw.fixing.origins import file_facts
 from podlaw.fixing.proposals import changes_of
-from podlaw.fixing.review import Run
-from podlaw.fixing.users import User
+from podlaw.fixing.runs import Run
 from podlaw.manifests.json_path import at, steps_of, text_at
 from podlaw.manifests.subjects import LIMIT_RANGE
 from podlaw.v1 import policy_pb2 as pb
 
 
-class Moved(NamedTuple):
+class AmountChange(NamedTuple):
     """A written or default amount before and after a change, with its path in the Pod or claim; "" if it is absent."""
 
     path: str
@@ -40,28 +40,34 @@ class Objection(NamedTuple):
 
     reason: str
     home: str = ""
-    """The kind of place where the change belongs instead; see :mod:`podlaw.fixing.homes`."""
+    """The kind of place where the change belongs instead, such as ``parent``; see :mod:`podlaw.fixing.homes`."""
     is_about_amounts: bool = False
     """Whether the new amounts are the cause, rather than their place."""
     unit: str = ""
     """The unit that the change would harm, if that is the reason."""
 
 
+class Effect(NamedTuple):
+    """A further consequence of changing the amount at a path, such as that an autoscaler reacts later."""
+
+    path: str
+    text: str
+
+
 @dataclass(frozen=True, slots=True)
 class Judgement:
     """What the rules say about the new amounts of an object."""
 
-    objection: str
+    objection: str = ""
     """Why not to write them; "" if there is no reason."""
-    other_ways: list[pb.AlternativeStep]
+    alternative: Sequence[pb.AlternativeStep] = ()
     """The steps that together would make the change unnecessary, such as changing a LimitRange."""
-    effects: list[tuple[str, str]]
-    """The path of each amount whose change has a further consequence, and a text about that."""
-    builds_on_slip: bool
+    effects: Sequence[Effect] = ()
+    follows_typo: bool = False
     """Whether the change only follows another amount that is probably a typo, so that nobody should make it."""
 
 
-def moved_amounts(old: Answer, new: pb.Verdict | None) -> list[Moved]:
+def changed_amounts(old: Answer, new: pb.Verdict | None) -> list[AmountChange]:
     """Return the amounts of an object that differ in a new verdict."""
     before = _amounts_by_path(old.verdict)
     after = _amounts_by_path(new)
@@ -69,11 +75,17 @@ def moved_amounts(old: Answer, new: pb.Verdict | None) -> list[Moved]:
     # The verdict on an object that cannot be read has no amounts, so only those in its advice are known.
     advised_changes = {change.path: change for change in changes_of(old)}
     if not after:
-        return [Moved(path, change.before, change.after) for path, change in advised_changes.items()]
+        return [AmountChange(path, change.before, change.after) for path, change in advised_changes.items()]
     if not before and any(change.before for change in advised_changes.values()):
-        return [Moved(path, change.before, after.get(path, "")) for path, change in advised_changes.items()]
+        return [AmountChange(path, change.before, after.get(path, "")) for path, change in advised_changes.items()]
 
     return [amount for amount in _pair_amounts(old.verdict, new) if direction(amount.old, amount.new)]
+
+
+def is_rewritten(old: Answer, new: Answer) -> bool:
+    """Whether an amount has changed in the manifest of an object, and not only among the defaults that it gets."""
+    paths = (steps_of(amount.path) for amount in changed_amounts(old, new.verdict))
+    return any(at(old.subject.value, steps) != at(new.subject.value, steps) for steps in paths)
 
 
 def _amounts_by_path(verdict: pb.Verdict | None) -> dict[str, str]:
@@ -82,17 +94,17 @@ def _amounts_by_path(verdict: pb.Verdict | None) -> dict[str, str]:
     return {amount.path: amount.value for amount in verdict.values}
 
 
-def _pair_amounts(old: pb.Verdict | None, new: pb.Verdict | None) -> list[Moved]:
+def _pair_amounts(old: pb.Verdict | None, new: pb.Verdict | None) -> list[AmountChange]:
     """Return all amounts of two verdicts, including those that stay the same."""
     before = _amounts_by_path(old)
     after = _amounts_by_path(new)
-    return [Moved(path, before.get(path, ""), after.get(path, "")) for path in before | after]
+    return [AmountChange(path, before.get(path, ""), after.get(path, "")) for path in before | after]
 
 
-class Conditions:
-    """The conditions under which a fix is written.
+class FixGuard:
+    """Asks the rules whether a fix may be written.
 
-    They depend on the Nodes, autoscalers and LimitRanges around an object, so ``run`` must cover the whole input.
+    That depends on the Nodes, autoscalers and LimitRanges around an object, so ``run`` must cover the whole input.
     The dictionaries that go to the rules are described in ``rules/fixes/facts.yaml``.
     """
 
@@ -113,13 +125,13 @@ class Conditions:
                 elif target := text_at(subject.value, "spec", "scaleTargetRef", "name"):
                     self._autoscalers[unit.name, subject.namespace, target].append(subject.value)
 
-    def judge_place(self, edited: Iterable[Path], users: Iterable[User]) -> Objection | None:
-        """Return the first objection to changing these files, or lines with these users, whatever the amounts."""
+    def judge_place(self, edited: Iterable[Path], dependents: Iterable[Dependent]) -> Objection | None:
+        """Return the first objection to changing these files, or lines with these dependents, whatever the amounts."""
         edit = {
             "files": [self._file_facts(file) for file in sorted(edited)],
-            "otherUsers": [user._asdict() for user in users],
+            "otherUsers": [{"name": dependent.name, "state": dependent.impact.value} for dependent in dependents],
         }
-        conclusions = self._rules.writing(edit)
+        conclusions = self._rules.judge_edit(edit)
         if not conclusions.get("objections"):
             return None
         homes = conclusions.get("homes") or [""]
@@ -127,13 +139,13 @@ class Conditions:
 
     def judge(self, old: Answer, new: pb.Verdict | None) -> Judgement:
         """Judge the amounts in a new verdict on an object."""
-        conclusions = self._rules.writing(self._describe_edit(old, new))
+        conclusions = self._rules.judge_edit(self._describe_edit(old, new))
         objections = conclusions.get("objections")
         return Judgement(
             objection=objections[0] if objections else "",
-            other_ways=list(_other_ways(old, conclusions)),
-            effects=[(effect["field"], effect["words"]) for effect in conclusions.get("effects", ())],
-            builds_on_slip=bool(conclusions.get("buildsOnSlip")),
+            alternative=list(_alternative_steps(old, FixAdvice.of(conclusions))),
+            effects=[Effect(effect["field"], effect["words"]) for effect in conclusions.get("effects", ())],
+            follows_typo=bool(conclusions.get("buildsOnSlip")),
         )
 
     def _describe_edit(self, old: Answer, new: pb.Verdict | None) -> dict[str, Any]:
@@ -151,7 +163,7 @@ class Conditions:
         return {
             "kind": kind,
             "name": name,
-            "changes": [self._describe_amount(old, amount) for amount in moved_amounts(old, new)],
+            "changes": [self._describe_amount(old, amount) for amount in changed_amounts(old, new)],
             "amounts": [self._describe_amount(old, amount) for amount in all_amounts],
             "rejections": list(map(_describe_finding, old.refusals)),
             "warnings": list(map(_describe_finding, warnings)),
@@ -159,10 +171,9 @@ class Conditions:
             "autoscalers": autoscalers,
         }
 
-    def _describe_amount(self, answer: Answer, amount: Moved) -> dict[str, Any]:
-        *resources_path, requirement, resource = steps_of(
-            amount.path
-        )  # such as spec.containers[0].resources.limits.cpu
+    def _describe_amount(self, answer: Answer, amount: AmountChange) -> dict[str, Any]:
+        # The path is like spec.containers[0].resources.limits.cpu.
+        *resources_path, requirement, resource = steps_of(amount.path)
         container = at(answer.subject.value, tuple(resources_path[:-1]))
 
         old = amount.old
@@ -194,21 +205,21 @@ def _describe_finding(finding: pb.Finding) -> dict[str, str]:
     }
 
 
-def _other_ways(answer: Answer, conclusions: Mapping[str, Any]) -> Iterator[pb.AlternativeStep]:
+def _alternative_steps(answer: Answer, advice: FixAdvice) -> Iterator[pb.AlternativeStep]:
     """Yield the steps that the rules offer instead of a fix, the changes of LimitRanges first."""
     # Of several changes of one field, the largest suits all containers.
-    by_distance = sorted(conclusions.get("limitChanges", ()), key=partial(_distance, answer))
-    largest = {(change["limitRange"], change["field"]): change for change in by_distance}
+    by_distance = sorted(advice.limit_changes, key=partial(_distance, answer))
+    largest = {(change.limit_range, change.field): change for change in by_distance}
 
     roots = {limit.name: f"limitRanges[{number}]" for number, limit in enumerate(answer.limit_ranges)}
     for (name, path), change in sorted(largest.items()):
-        yield pb.AlternativeStep(text=change["advice"], root=roots.get(name, ""), path=path, after=change["amount"])
-    for text in dict.fromkeys(conclusions.get("alternatives", ())):
+        yield pb.AlternativeStep(text=change.advice, root=roots.get(name, ""), path=path, after=change.amount)
+    for text in advice.alternatives:
         yield pb.AlternativeStep(text=text)
 
 
-def _distance(answer: Answer, change: Mapping[str, str]) -> Fraction:
+def _distance(answer: Answer, change: LimitChange) -> Fraction:
     """Return how far a change moves a field of a LimitRange."""
-    manifest = next((limit.value for limit in answer.limit_ranges if limit.name == change["limitRange"]), None)
-    current = str(at(manifest, steps_of(change["field"]), "0"))
-    return abs(size_of(change["amount"]) - size_of(current))
+    manifest = next((limit.value for limit in answer.limit_ranges if limit.name == change.limit_range), None)
+    current = str(at(manifest, steps_of(change.field), "0"))
+    return abs(size_of(change.amount) - size_of(current))

@@ -1,12 +1,12 @@
 """Compares the answers before and after a change of files, to find what the change makes worse.
 
-Start at ``find_harms``. Warnings need the most care: a rejected object uses no quota, so fixing it can reveal a warning
-that the fix did not cause. Such a warning is also compared with what the old input would get if it were admitted.
+Warnings need the most care: a rejected object uses no quota, so fixing it can reveal a warning that the fix did not
+cause. Such a warning is also compared with what the old input would get if it were admitted.
 """
 
-from collections import Counter, defaultdict
-from collections.abc import Callable, Iterable, Iterator, Mapping
-from functools import cache, cached_property
+from collections import Counter
+from collections.abc import Callable, Iterator
+from functools import cache
 from typing import NamedTuple
 
 from podlaw.analysis.fixes.preferences import FixRules
@@ -15,121 +15,33 @@ from podlaw.answers.answer import Answer
 from podlaw.answers.places import quota_of
 from podlaw.answers.saved_failures import SAVED_FAILURE
 from podlaw.fixing.proposals import changes_of
+from podlaw.fixing.runs import AnswerKey, Run
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import steps_of
 from podlaw.manifests.notices import Notice
-from podlaw.manifests.subjects import CLAIM, POD, Subject
+from podlaw.manifests.subjects import CLAIM, POD
 from podlaw.messages.topics import NO_ROOM, topic_of
-from podlaw.repositories.units import PLAIN
 from podlaw.v1 import policy_pb2 as pb
 
-Observe = Callable[[Iterable[Answer]], Iterable[Answer]]
-"""Can replace the answers about single objects before their namespaces are added up."""
+
+class Regression(NamedTuple):
+    """Something that a change makes worse. Without a ``key``, it concerns the input as a whole."""
+
+    text: str
+    key: AnswerKey | None = None
 
 
-class Key(NamedTuple):
-    """Identifies an object across runs. ``number`` tells apart, from 0, the objects that share the other fields."""
-
-    unit: str
-    title: str
-    file: str
-    number: int
-
-
-class Run:
-    """The documents of an input, and the answers by the keys of their objects."""
-
-    def __init__(self, documents: Documents, evaluate: Callable[[Observe], Iterable[Answer]]) -> None:
-        """``evaluate`` returns the answers in the order of the documents, and may be called again."""
-        self.documents = documents
-        self.answers = _index_answers(evaluate(_leave_unchanged))
-        self._evaluate = evaluate
-
-    def evaluate_as_admitted(self, verdicts: Mapping[Key, pb.Verdict]) -> dict[Key, Answer]:
-        """Evaluate again, as if the objects with these keys were admitted with the amounts in their ``verdicts``."""
-
-        def substitute(singles: Iterable[Answer]) -> Iterator[Answer]:
-            for key, answer in _index_answers(singles).items():
-                yield answer.counted_as(verdicts[key]) if key in verdicts else answer
-
-        return _index_answers(self._evaluate(substitute))
-
-    @cached_property
-    def objects(self) -> dict[Key, Subject]:
-        """All objects, including those without an answer. Here, the ``title`` of a key is the object's kind."""
-        objects = {}
-        seen: Counter[tuple[str, str, str]] = Counter()
-        for unit in self.documents.units:
-            for subject in unit.state.objects:
-                name = unit.name or PLAIN, subject.kind, subject.file
-                objects[Key(*name, seen[name])] = subject
-                seen[name] += 1
-        return objects
-
-    def sharing_quota(self, key: Key) -> list[Key]:
-        """Return the keys of the objects that are under the same ResourceQuotas as this one."""
-        answer = self.answers.get(key)
-        if answer is None or not answer.quotas:
-            return []
-
-        namespace = answer.subject.namespace
-        units = {answer.unit}
-        for shared in self.documents.shared_namespaces:
-            if shared.name == namespace and any(unit.name == answer.unit for unit in shared.units):
-                units.update(unit.name for unit in shared.units)
-
-        return [
-            other_key
-            for other_key, other in self.answers.items()
-            if other.unit in units and other.subject.namespace == namespace
-        ]
-
-    def created_by(self, key: Key) -> list[Key]:
-        """Return the keys of the answers about the Pods and claims of an object."""
-        owner = self.objects[key]
-        in_file = self._by_source[key.unit, id(owner.source)]
-        depth = len(owner.path)
-        return [candidate for candidate in in_file if self.answers[candidate].subject.path[:depth] == owner.path]
-
-    @cached_property
-    def _by_source(self) -> dict[tuple[str, int], list[Key]]:
-        """The keys of the answers, by their unit and the ``id`` of their source."""
-        keys = defaultdict(list)
-        for key, answer in self.answers.items():
-            keys[key.unit, id(answer.subject.source)].append(key)
-        return keys
-
-
-def _leave_unchanged(answers: Iterable[Answer]) -> Iterator[Answer]:
-    return iter(answers)
-
-
-def _index_answers(answers: Iterable[Answer]) -> dict[Key, Answer]:
-    by_key = {}
-    seen: Counter[tuple[str, str, str]] = Counter()
-    for answer in answers:
-        subject = answer.subject
-        # A chart can give a Pod or claim a random name, so its kind stands in for its title.
-        is_rendered = subject.kind in (POD, CLAIM) and subject.source is not None and subject.source.origin
-        title = subject.kind if is_rendered else answer.title
-
-        name = answer.unit or PLAIN, title, subject.file
-        by_key[Key(*name, seen[name])] = answer
-        seen[name] += 1
-    return by_key
-
-
-def find_harms(before: Run, after: Run, rules: FixRules) -> Iterator[tuple[Key | None, str]]:
-    """Yield what a change has made worse, each with the key of its object if it has one."""
+def find_regressions(before: Run, after: Run, rules: FixRules) -> Iterator[Regression]:
+    """Yield what a change has made worse."""
     if after.documents.errors:
-        yield None, f"the input could not be read: {after.documents.errors[0]}"
+        yield Regression(f"the input could not be read: {after.documents.errors[0]}")
 
     for notice in _find_newly_unchecked(before.documents, after.documents):
-        yield None, f"{notice.label} would not be checked"
+        yield Regression(f"{notice.label} would not be checked")
 
     for key, old in before.answers.items():
         if key not in after.answers and _has_amounts(old):
-            yield key, f"{old.label} would be gone"
+            yield Regression(f"{old.label} would be gone", key)
     yield from _find_worse_answers(before, after, rules)
 
 
@@ -143,11 +55,11 @@ def _find_newly_unchecked(before: Documents, after: Documents) -> Iterator[Notic
             yield notice
 
 
-def _find_worse_answers(before: Run, after: Run, rules: FixRules) -> Iterator[tuple[Key, str]]:
+def _find_worse_answers(before: Run, after: Run, rules: FixRules) -> Iterator[Regression]:
     """Yield the rejections and warnings that a change causes, and the objects that it leaves without a verdict."""
 
     @cache  # it evaluates the whole input, so it runs only if a warning needs it
-    def answers_if_admitted() -> dict[Key, Answer]:
+    def answers_if_admitted() -> dict[AnswerKey, Answer]:
         return before.evaluate_as_admitted(dict(_verdicts_as_meant(before, after, rules)))
 
     for key, new in after.answers.items():
@@ -155,18 +67,18 @@ def _find_worse_answers(before: Run, after: Run, rules: FixRules) -> Iterator[tu
         old = before.answers.get(key) or Answer(new.subject, [], pb.Verdict(allowed=True))
         for finding in new.refusals:
             if _is_worse(finding, old):
-                yield key, f"{new.label} would be rejected: {finding.summary}"
+                yield Regression(f"{new.label} would be rejected: {finding.summary}", key)
 
         if new.verdict is None and (old.verdict is not None or old.subject.value != new.subject.value):
-            yield key, f"{new.label} would change, and cannot be checked"
+            yield Regression(f"{new.label} would change, and cannot be checked", key)
 
         for warning in new.warnings:
             if _is_caused_by_change(warning, key, old, answers_if_admitted):
-                yield key, f"{new.label} would get a warning: {warning.summary}"
+                yield Regression(f"{new.label} would get a warning: {warning.summary}", key)
 
 
 def _is_caused_by_change(
-    warning: pb.Finding, key: Key, old: Answer, answers_if_admitted: Callable[[], dict[Key, Answer]]
+    warning: pb.Finding, key: AnswerKey, old: Answer, answers_if_admitted: Callable[[], dict[AnswerKey, Answer]]
 ) -> bool:
     """Whether the change is to blame for a warning about an object, whose answer before the change was ``old``."""
     if warning.name == SAVED_FAILURE:
@@ -200,7 +112,7 @@ def _takes_room(warning: pb.Finding, old: Answer) -> bool:
     return old.subject.kind in (POD, CLAIM) and not old.refused and topic_of(warning) in NO_ROOM
 
 
-def _verdicts_as_meant(before: Run, after: Run, rules: FixRules) -> Iterator[tuple[Key, pb.Verdict]]:
+def _verdicts_as_meant(before: Run, after: Run, rules: FixRules) -> Iterator[tuple[AnswerKey, pb.Verdict]]:
     """Yield the objects that a change gets admitted, each with a verdict on the amounts that its author meant."""
     for key, old in before.answers.items():
         if old.verdict is None or not changes_of(old):

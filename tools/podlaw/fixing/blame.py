@@ -1,0 +1,153 @@
+"""Reviews a trial of many proposals, and names those that are to blame, as far as one trial can tell.
+
+A proposal is blamed for one of three reasons, which are checked in this order:
+
+1. Its line is shared: it raises the limit of ``web`` in a chart's values, and that of ``worker`` rises too.
+2. It does harm: ``web`` is admitted with its higher request, but no longer fits into the ResourceQuota.
+3. It has no effect: ``web`` is still rejected after the edit.
+"""
+
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass
+from typing import NamedTuple
+
+from podlaw.analysis.fixes.preferences import FixRules
+from podlaw.answers.answer import Answer
+from podlaw.answers.places import quota_of
+from podlaw.fixing.dependents import UncheckedDependents
+from podlaw.fixing.guard import FixGuard, Objection
+from podlaw.fixing.harms import Harms, find_harms
+from podlaw.fixing.proposals import Proposal, changes_of, fields_of, files_of
+from podlaw.fixing.runs import AnswerKey, Run
+from podlaw.fixing.side_effects import RunDifference, changed_dependent, written_change
+from podlaw.fixing.trials import Trial
+from podlaw.manifests.subjects import Written
+from podlaw.repositories.drafts import Draft
+
+Failures = dict[Proposal, Objection]
+
+
+class Review(NamedTuple):
+    """The proposals to drop after a trial, and what it has made worse. A trial with neither is a success."""
+
+    blamed: Failures
+    harms: Harms
+
+
+@dataclass(frozen=True, slots=True)
+class Reviewer:
+    """Reviews the trials of the proposals that were made for the run ``before``."""
+
+    rules: FixRules
+    guard: FixGuard
+    unchecked: UncheckedDependents
+    before: Run
+    objects: Mapping[Proposal, list[AnswerKey]]
+    """The objects that each proposal is meant to fix."""
+    latest_proposals: Mapping[AnswerKey, Proposal]
+    """What was last proposed for each object, whether or not it is tried. It tells which lines set its amounts."""
+
+    def review(self, trial: Trial) -> Review:
+        """Return what went wrong in a trial, if anything."""
+        if blamed := self.blame_for_sharing(trial):
+            return Review(blamed, Harms())
+        if harms := find_harms(trial, self.guard, self.rules):
+            return Review(self._blame_for_harms(trial, harms), harms)
+        return Review(self._blame_for_no_effect(trial), Harms())
+
+    def blame_for_sharing(self, trial: Trial) -> Failures:
+        """Return the proposals whose lines have other dependents that the rules protect."""
+        first_effects = _trace_side_effects(trial)
+        blamed = {}
+        for proposal in trial.group:
+            dependents = []
+            if proposal in first_effects:
+                dependents.append(changed_dependent(first_effects[proposal], trial.baseline, trial.after))
+            # One object is enough: the planner has judged the unchecked dependents of every object.
+            first_object = self.objects[proposal][0]
+            dependents += self.unchecked.of(self.before.answers[first_object], files_of(proposal))
+            if not dependents:
+                continue
+
+            if objection := self.guard.judge_place(edited=(), dependents=dependents):
+                blamed[proposal] = objection
+        return blamed
+
+    def _blame_for_harms(self, trial: Trial, harms: Harms) -> Failures:
+        """Return the proposals for objects that are harmed, or that share their fields or quota with a harmed one."""
+        if trial.side_effects:  # an object may then be harmed by another proposal than its own
+            return {}
+
+        harmed = harms.to_objects
+        after = trial.after
+        short_of_quota = {key for key, answer in after.answers.items() if key in harmed and _has_quota_finding(answer)}
+        forbidden = self._find_forbidden_fields(trial, harms)
+
+        blamed = {}
+        for proposal in trial.group:
+            affected = list(self.objects[proposal])
+            affected += [key for key, fields in forbidden.items() if fields <= fields_of(proposal)]
+            if short_of_quota:  # a person must decide which of several raises gets the remaining quota
+                for key in self.objects[proposal]:
+                    affected += [other for other in after.sharing_quota(key) if other in short_of_quota]
+
+            objections = [harmed[key] for key in affected if key in harmed]
+            if objections:
+                blamed[proposal] = objections[0]
+        return blamed
+
+    def _find_forbidden_fields(self, trial: Trial, harms: Harms) -> dict[AnswerKey, set[Written]]:
+        """Return the fields that a trial changes in each object whose new amounts the rules object to."""
+        changed_fields = fields_of(*trial.group)
+        forbidden = {}
+        for key, proposal in self.latest_proposals.items():
+            objection = harms.to_objects.get(key)
+            if objection is None or not objection.is_about_amounts:
+                continue
+            if fields := changed_fields & fields_of(proposal):
+                forbidden[key] = fields
+        return forbidden
+
+    def _blame_for_no_effect(self, trial: Trial) -> Failures:
+        """Return the proposals that fix none of their objects."""
+        blamed = {}
+        for proposal in trial.group:
+            if not any(_is_fixed(key, self.before, trial.after) for key in self.objects[proposal]):
+                blamed[proposal] = Objection("the change of the file does not have the effect that the object needs")
+        return blamed
+
+
+def find_suspects(draft: Draft, group: Sequence[Proposal], units: Iterable[str]) -> dict[str, list[Proposal]]:
+    """Return the proposals that can have changed each of these units, in their order."""
+    affected_units = {}
+    for proposal in group:
+        affected_units[proposal] = {job.unit for job in draft.readers_of(files_of(proposal))}
+
+    by_unit = {}
+    for unit in units:
+        # A file that nothing renders is a plain one, and can be in any unit.
+        suspects = [proposal for proposal in group if unit in affected_units[proposal] or not affected_units[proposal]]
+        by_unit[unit] = suspects or list(group)
+    return by_unit
+
+
+def _trace_side_effects(trial: Trial) -> dict[Proposal, RunDifference]:
+    """Return the first known side effect of each proposal. A sole suspect has caused all effects in its unit."""
+    first_effects: dict[Proposal, RunDifference] = {}
+    for unit, suspects in find_suspects(trial.draft, trial.group, trial.side_effects).items():
+        for effect in trial.side_effects[unit]:
+            cause = written_change(effect, trial.baseline, trial.after)
+            for proposal in suspects:
+                if cause in proposal or len(suspects) == 1:
+                    first_effects.setdefault(proposal, effect)
+    return first_effects
+
+
+def _is_fixed(key: AnswerKey, before: Run, after: Run) -> bool:
+    if key not in before.answers or key not in after.answers:
+        return False
+    return bool(changes_of(before.answers[key])) and not changes_of(after.answers[key])
+
+
+def _has_quota_finding(answer: Answer) -> bool:
+    return any(quota_of(answer, finding) for finding in answer.findings)
