@@ -63,8 +63,8 @@ def _convert_findings(results: NodeResults) -> Iterator[tuple[str, pb.Finding]]:
     """Yield each error in the inputs and each finding of the rules once, as a warning, with what it is about."""
     survey = results.survey
     answers = [*survey.answers, *survey.details]
-    if survey.alone and results.has_joined:  # what the new Pod causes without the others
-        answers.append(survey.alone)
+    if survey.lone_outlook and results.has_joined:  # what the new Pod causes without the others
+        answers.append(survey.lone_outlook)
 
     errors = [(proto_path(error.field), error.description) for error in _collect_input_errors(survey, answers)]
     for field, text in dict.fromkeys(errors):

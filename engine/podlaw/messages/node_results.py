@@ -55,7 +55,7 @@ class NodeResults:
     def __init__(self, survey: NodeSurvey) -> None:
         self.survey = survey
         self.inputs = survey.placed.inputs
-        self.has_joined = bool(survey.placed.place)
+        self.has_joined = bool(survey.placed.pod_path)
         """Whether the new Pod is among the Pods of the node."""
         self.is_rejected = not self.has_joined and survey.admission is not None and not survey.admission.allowed
         """Whether admission keeps the new Pod from joining them."""
@@ -101,7 +101,7 @@ class NodeResults:
 
     def read_arrival(self) -> NodeConclusions:
         """Return what keeps the new Pod off the node, and whom it gets evicted. Any of three results can say that."""
-        candidates = self.survey.alone, self._about_node.get(OUTLOOK), self._about_node.get(NEW_POD)
+        candidates = self.survey.lone_outlook, self._about_node.get(OUTLOOK), self._about_node.get(NEW_POD)
         first_answered = next(filter(has_conclusions, candidates), None)
         return read_conclusions(NodeConclusions, first_answered)
 
@@ -109,7 +109,7 @@ class NodeResults:
         """Return what follows from the assumed usage of the new Pod, whatever the other Pods use."""
         if not self.has_joined:
             return NodeConclusions()
-        return read_conclusions(NodeConclusions, self.survey.alone, self._about_node.get(ASSUMED_USAGE))
+        return read_conclusions(NodeConclusions, self.survey.lone_outlook, self._about_node.get(ASSUMED_USAGE))
 
     def _why_unanswered(self, question: str, result: QuestionResult | None, path: str) -> FieldViolation | None:
         """Return why a question has no answer about a Pod; None if it has one."""
