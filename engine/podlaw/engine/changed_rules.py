@@ -23,6 +23,7 @@ def changed_names(tree: PolicyTree, simulations: Iterable[str]) -> list[str]:
     """Return the changes of a folder, sorted. ``simulations`` names the changed rules, definitions or rule sets.
 
     - ``SET`` for each changed rule set, with ``SET/RULE`` for each changed rule, or ``SET/*`` if its file is edited.
+    - ``SET/RULE: off`` for each rule that is switched off, rather than replaced.
     - ``house defaults`` if house rules set amounts.
     - ``RULE: KEY`` for each sort key that :func:`_find_unreliable_keys` finds, and ``RULE: none`` for ties.
     """
@@ -31,6 +32,8 @@ def changed_names(tree: PolicyTree, simulations: Iterable[str]) -> list[str]:
         if not _equals_original(tree, name):
             rule_set, _, rule_name = name.partition("/")
             names |= {rule_set, f"{rule_set}/{rule_name or '*'}"}
+
+    names.update(f"{rule.name}: off" for rule in tree.switched_off if rule.replaced_at and not rule.originals)
 
     house_rules = filter(tree.is_house, tree.rules())
     if any(isinstance(case.effect, Fill) for rule in house_rules for case in rule.cases):

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: partial-statistics
-version: 0.1.0
+version: 0.1.1
 about: >-
   The summary has an entry for a Pod, but the entry lacks a part. The kubelet counts such a part as 0. If the summary was trimmed or
   written by hand, however, the real kubelet knows more, and may evict the Pod.
@@ -10,7 +10,9 @@ rules:
 - name: containers
   about: A container lacks statistics, and the rest of the Pod's total would take it above its limit on local storage.
   source: eviction.containerEphemeralStorageLimitEviction
-  when: pod.containersInDoubt is not empty and pod.mayYetGoForStorage
+  let:
+    isEvictionSwitchedOff: '"local-storage/over-its-own-limits: off" in changedRuleSets'
+  when: pod.containersInDoubt is not empty and pod.mayYetGoForStorage and not isEvictionSwitchedOff
   conclude:
     missingUsage: >-
       UnknownOfPod(index: pod.position, unknown: list of Unknown(part: "eviction", input: "summary.pods[*].containers",
@@ -33,6 +35,15 @@ rules:
         - part: eviction
           input: summary.pods[*].containers
           reason: lacks rootfs.usedBytes or logs.usedBytes of container app, which may exceed its limit on local storage
+  - about: a folder has switched off the eviction, so no statistics could cause it
+    question: outlook
+    given:
+      changedRuleSets: ["local-storage/over-its-own-limits: off"]
+      first:
+        spec:
+          containers: [{name: app, resources: {limits: {ephemeral-storage: 2}}}, {name: log, resources: {limits: {ephemeral-storage: 9}}}]
+      statistics: {ephemeral-storage: {usedBytes: 4}, containers: [{name: log, logs: {usedBytes: 1}}]}
+    silent: true
   - about: the rest equals the limit
     question: outlook
     given:
