@@ -87,7 +87,8 @@ def _find_warnings(
     answers = [diagnosis.answer for diagnosis in diagnoses]
     names = {answer.subject.namespace for answer in answers}
     injecting: dict[str, Any] = {}
-    for name in [""] if len(names) > _MAX_SINGLE_READS else sorted(names):
+    lists_all = inventory.is_everywhere or len(names) > _MAX_SINGLE_READS
+    for name in [""] if lists_all else sorted(names):
         injecting |= read_injecting_namespaces(inventory.cluster, name)
     names &= injecting.keys()
     if not names:
