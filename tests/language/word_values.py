@@ -139,11 +139,11 @@ class _WatchedRules(rules.Rules):
         needed = [rule for rule in earlier if any(case.effect.kind not in ("deny", "warn") for case in rule.cases)]
         super().__init__(lambda: whole.with_rules(needed))
 
-    def part(self, name):
+    def part(self, name, **_cache_options):
         return _WatchedRules(self.whole.parts[name], self.seen)
 
-    def _compile(self, minor, question, operation):
-        compiled = super()._compile(minor, question, operation)
+    def compiled(self, minor, question, operation):
+        compiled = super().compiled(minor, question, operation)
         last = self.whole.with_rules(source.rule for source in self.whole.sources() if source.stage == REPORTING_STAGE)
         passes = *compiled.passes, _LastPass(last, minor, question, operation, self.seen)
         return replace(compiled, passes=passes, reads=frozenset(self.tree.fact_schema.inputs), cache_key=None)
