@@ -41,5 +41,5 @@ def test_a_service_is_not_checked_if_its_namespace_has_no_answer():
     def refuse(_):
         raise RefusedQuestion(Status(message="no time"))
 
-    members = Namespaces([], reader.documents, refuse).checked()
+    members = Namespaces([], reader.documents, refuse).check_all()
     assert any(member.subject.kind == "Service" and "no time" in member.why_not_checked for member in members), members

@@ -13,7 +13,7 @@ A fix that reduces amounts can have an alternative that does not. Its keys begin
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from typing import Final, NamedTuple
 
 from podlaw.answers.answer import Answer
@@ -27,12 +27,22 @@ _MAX_OTHERS: Final = 5
 """The most findings about other objects in one note."""
 
 
-class _FixNote(NamedTuple):
-    """Where the note about a fix goes: under ``key`` in the first ``finding`` with changes."""
+class _Fix(NamedTuple):
+    """The fix for one of the answers, or its alternative."""
 
-    namespace: str
+    position: int
+    answer: Answer
     finding: pb.Finding
-    key: str
+    """The answer's first finding with changes, which gets the note."""
+    is_alternative: bool = False
+
+    @property
+    def namespace(self) -> str:
+        return self.answer.subject.namespace
+
+    @property
+    def has_alternative(self) -> bool:
+        return self.answer.without_cuts is not None
 
 
 class _Need(NamedTuple):
@@ -49,7 +59,9 @@ class _NeedKey(NamedTuple):
     finding_name: str
     quota: str
     resource: str
-    amounts: tuple[str | None, ...]
+    at_least: str
+    for_updates: str | None
+    table: str | None
 
 
 def note_quota_after_fixes(
@@ -60,94 +72,109 @@ def note_quota_after_fixes(
     ``before`` are the objects with findings before any fix, and ``group`` sorts answers into their namespaces.
     """
     fixes = _find_fixes_under_quotas(answers)
-    for note_keys in _plan_rounds(answers, list(fixes)):
-        fixed = list(answers)
-        for position in fixes:
-            answer = answers[position]
-            takes_alternative = note_keys.get(position) == ALTERNATIVE_QUOTA_NEEDED
-            fixed[position] = answer.counted_as(answer.without_cuts if takes_alternative else answer.after_changes)
 
-        notes = {
-            position: _FixNote(answers[position].subject.namespace, fixes[position], key)
-            for position, key in note_keys.items()
-        }
-        after = group(fixed).checked({note.namespace for note in notes.values()})
-        _write_notes(notes, before, after)
+    def check_and_note(applied: list[_Fix], noted: list[_Fix]) -> None:
+        if noted:
+            after = group(_apply(applied, answers)).check_all({fix.namespace for fix in noted})
+            _write_notes(noted, before, after)
+
+    # First take the alternative wherever there is one. Those objects then still lack the note about the fix itself.
+    preferred = [fix._replace(is_alternative=fix.has_alternative) for fix in fixes]
+    check_and_note(applied=preferred, noted=preferred)
+    check_and_note(applied=fixes, noted=[fix for fix in fixes if fix.has_alternative])
 
 
-def _find_fixes_under_quotas(answers: Sequence[Answer]) -> dict[int, pb.Finding]:
-    """Return, by position, the first finding with changes of each subject that has both a fix and a quota."""
-    fixable: dict[int, pb.Finding] = {}
+def _find_fixes_under_quotas(answers: Sequence[Answer]) -> list[_Fix]:
+    fixes = []
     for position, answer in enumerate(answers):
         if answer.quotas and answer.after_changes is not None:
-            for finding in answer.findings:
-                if finding.changes:
-                    fixable.setdefault(position, finding)
-    return fixable
+            with_changes = [finding for finding in answer.findings if finding.changes]
+            if with_changes:
+                fixes.append(_Fix(position, answer, with_changes[0]))
+    return fixes
 
 
-def _plan_rounds(answers: Sequence[Answer], positions: Sequence[int]) -> list[dict[int, str]]:
-    """Return the notes to write in each check of the namespaces, as their keys by position.
-
-    The first round takes the alternative wherever there is one. The second is for the fixes of those objects.
-    """
-    with_alternative = [position for position in positions if answers[position].without_cuts is not None]
-    first = dict.fromkeys(positions, QUOTA_NEEDED) | dict.fromkeys(with_alternative, ALTERNATIVE_QUOTA_NEEDED)
-    second = dict.fromkeys(with_alternative, QUOTA_NEEDED)
-    return [note_keys for note_keys in (first, second) if note_keys]
+def _apply(fixes: Iterable[_Fix], answers: Sequence[Answer]) -> list[Answer]:
+    """Return the answers as quotas count them after the fixes."""
+    fixed = list(answers)
+    for fix in fixes:
+        verdict = fix.answer.without_cuts if fix.is_alternative else fix.answer.after_changes
+        fixed[fix.position] = fix.answer.counted_as(verdict)
+    return fixed
 
 
-def _write_notes(fixes: Mapping[int, _FixNote], before: Iterable[Member], after: Iterable[Member]) -> None:
+def _write_notes(fixes: Sequence[_Fix], before: Iterable[Member], after: Iterable[Member]) -> None:
     """Write the notes, given the objects with findings before and after the fixes.
 
-    ``fixes`` are keyed by the position of their subject. What they do to other objects is noted with the first fix of
-    the namespace, unless that fix has needs of its own.
+    What the fixes do to other objects is noted with the first fix of the namespace, unless that has needs of its own.
     """
-    earlier_needs = {_identify_need(member, finding) for member in before for finding in member.findings}
-    needs_by_fix: dict[int, list[_Need]] = defaultdict(list)
-    other_needs: dict[str, dict[str, _Need]] = defaultdict(dict)  # by namespace, and each summary only once
+    own_needs: dict[int, list[_Need]] = {fix.position: [] for fix in fixes}
+    other_members = []
+    for member in after:
+        if fixed_positions := [position for position in member.positions if position in own_needs]:
+            own_needs[fixed_positions[0]] += map(_Need, _asking_for_quota(member))
+        else:
+            other_members.append(member)
+    needs_of_others = _find_new_needs(before, other_members)
+
+    seen_namespaces = set()
+    for fix in fixes:
+        needs = own_needs[fix.position]
+        if not needs and fix.namespace not in seen_namespaces:
+            needs = needs_of_others.get(fix.namespace, [])[:_MAX_OTHERS]
+        if needs:
+            _write_note(fix, needs)
+        seen_namespaces.add(fix.namespace)
+
+
+def _find_new_needs(before: Iterable[Member], after: Iterable[Member]) -> dict[str, list[_Need]]:
+    """Return the needs that the fixes cause, by namespace. Those with the same summary count once."""
+    earlier = {_identify_need(member, finding) for member in before for finding in member.findings}
+    needs: dict[str, dict[str, _Need]] = defaultdict(dict)
     for member in after:
         subject = member.subject
-        fixed_positions = [position for position in member.positions if position in fixes]
-        for finding in member.findings:
-            if not finding.explanation.at_least:
-                continue
-            if fixed_positions:
-                needs_by_fix[fixed_positions[0]].append(_Need(finding))
-            elif _identify_need(member, finding) not in earlier_needs:
+        for finding in _asking_for_quota(member):
+            if _identify_need(member, finding) not in earlier:
                 need = _Need(finding, prefix=f"for {subject.kind} {subject.name}, ")
-                other_needs[subject.namespace].setdefault(finding.summary, need)
-
-    for position, note in fixes.items():
-        of_others = other_needs.pop(note.namespace, {})
-        needs = needs_by_fix[position] or list(of_others.values())[:_MAX_OTHERS]
-        if needs:
-            _write_note(note, needs)
+                needs[subject.namespace].setdefault(finding.summary, need)
+    return {namespace: list(by_summary.values()) for namespace, by_summary in needs.items()}
 
 
-def _write_note(note: _FixNote, needs: list[_Need]) -> None:
-    change = "risky change" if note.key == QUOTA_NEEDED and is_risky([note.finding]) else "fix"
-    notes = note.finding.explanation.more
+def _asking_for_quota(member: Member) -> list[pb.Finding]:
+    return [finding for finding in member.findings if finding.explanation.at_least]
+
+
+def _write_note(fix: _Fix, needs: list[_Need]) -> None:
+    key = ALTERNATIVE_QUOTA_NEEDED if fix.is_alternative else QUOTA_NEEDED
+    change = "risky change" if not fix.is_alternative and is_risky([fix.finding]) else "fix"
+    notes = fix.finding.explanation.more
     summaries = "; ".join(need.prefix + need.finding.summary for need in needs)
-    notes[note.key] = f"after the {change}, {summaries}"
+    notes[key] = f"after the {change}, {summaries}"
 
     first_details = needs[0].finding.explanation.more
     if "table" in first_details:
-        notes[note.key + TABLE] = first_details["table"]
-        notes[note.key + IN_TABLE] = first_details.get("inTable", "")
+        notes[key + TABLE] = first_details["table"]
+        notes[key + IN_TABLE] = first_details.get("inTable", "")
         short_summaries = "; ".join(need.prefix + beside_table(need.finding) for need in needs)
-        notes[note.key + BESIDE_TABLE] = f"after the {change}, {short_summaries}"
+        notes[key + BESIDE_TABLE] = f"after the {change}, {short_summaries}"
 
 
 def _identify_need(member: Member, finding: pb.Finding) -> _NeedKey:
-    about = finding.explanation
-    amounts = about.at_least, about.more.get("forUpdates"), about.more.get("table")
-    return _NeedKey(member.subject.title, finding.name, quota=about.subject, resource=about.resource, amounts=amounts)
+    explanation = finding.explanation
+    return _NeedKey(
+        member.subject.title,
+        finding.name,
+        quota=explanation.subject,
+        resource=explanation.resource,
+        at_least=explanation.at_least,
+        for_updates=explanation.more.get("forUpdates"),
+        table=explanation.more.get("table"),
+    )
 
 
 def drop_repeated_need(findings: Iterable[pb.Finding], member: Member) -> None:
     """Remove the quota that a workload needs by itself, if a finding names the one that its whole namespace needs."""
-    if any(finding.explanation.at_least for finding in member.findings):
+    if _asking_for_quota(member):
         for finding in findings:
             if not finding.changes:
                 finding.explanation.more.pop(QUOTA_NEEDED, None)

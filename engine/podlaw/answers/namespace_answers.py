@@ -75,7 +75,7 @@ def with_namespaces(answers: Iterable[Answer], documents: Documents, ask: Ask, n
         group = partial(Namespaces, unit=scope.documents, ask=ask, node_count=node_count)
 
         namespaces = group(alone)
-        members = list(namespaces.checked())
+        members = list(namespaces.check_all())
         autoscalers += namespaces.autoscalers
         note_quota_after_fixes(alone, members, group)
 

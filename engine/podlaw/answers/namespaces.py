@@ -1,31 +1,25 @@
-"""Checks each namespace as a whole, and gives each finding to the object that it is about.
+"""Checks each namespace as a whole.
 
 Suppose that a namespace has a ResourceQuota, a Service and a Deployment. These are its *members*
 (:mod:`namespace_members`). They go to the rules in one request (:mod:`namespace_question`), which add up the replicas
-against the quota. A finding with the root ``objects[2]`` then goes back to the third member, the Deployment.
+against the quota. Each finding then goes back to the member that it is about (:mod:`namespace_routing`).
 """
 
 import json
-from collections.abc import Collection, Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator
 from itertools import chain
 from typing import Final
 
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion
-from podlaw.answers.ignoring import is_ignored
-from podlaw.answers.namespace_findings import parse_request_path
 from podlaw.answers.namespace_members import Member, MemberIndex
 from podlaw.answers.namespace_question import NamespaceQuestion
+from podlaw.answers.namespace_routing import report_finding, route_finding, set_aside_malformed
 from podlaw.answers.resize_check import check_resizes
-from podlaw.engine.verdict import is_undecided_check
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.state import EVERYWHERE
-from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, LIMITING, QUOTA, Subject
-from podlaw.messages.undecided import is_about_unreadable_field
-from podlaw.v1 import policy_pb2 as pb
+from podlaw.manifests.subjects import CLAIM, QUOTA, Subject
 
-_NOT_CHECKED: Final = "notChecked"
 _NEEDS: Final = "quotaNeeds"
-_CONSTRAINT_KINDS: Final = {"resourceQuotas": QUOTA, "limitRanges": LIMIT_RANGE}
 
 
 class Namespaces:
@@ -56,17 +50,18 @@ class Namespaces:
             workloads = {member.kind_and_name for member in members if member.answers}
             yield from (member.subject for member in members if member.autoscaler_target in workloads)
 
-    def checked(self, recheck: Collection[str] = ()) -> Iterator[Member]:
-        """Check each namespace that has a ResourceQuota, workload or claim; yield the objects with something to report.
+    def check_all(self, recheck: Collection[str] = ()) -> Iterator[Member]:
+        """Check each namespace with a ResourceQuota, workload or claim; return the objects with something to report.
 
         House rules about namespaces see every namespace, and objects of all kinds.
         With ``recheck``, check only these namespaces, and do not validate their templates again.
         """
         subjects = (answer.subject for answer in self._answers)
-        relevant = {subject.namespace for subject in subjects if subject.owner or subject.kind == CLAIM}
+        with_workloads_or_claims = {subject.namespace for subject in subjects if subject.owner or subject.kind == CLAIM}
         for name in recheck or self.names:
             has_autoscaler = any(member.autoscaler_target for member in self._members.by_namespace[name])
-            if self._has_house_rules or name in relevant or has_autoscaler or self._state.constraints_in(name, QUOTA):
+            has_quota = bool(self._state.constraints_in(name, QUOTA))
+            if self._has_house_rules or name in with_workloads_or_claims or has_autoscaler or has_quota:
                 self.check(name, validates_templates=not recheck)
 
         members = chain.from_iterable(self._members.by_namespace.values())
@@ -99,70 +94,27 @@ class Namespaces:
         ]
 
     def _evaluate(self, question: NamespaceQuestion, *, may_retry: bool) -> list[dict[str, str]]:
-        """Ask the rules. If some members are malformed, leave them unchecked, and try once more without them."""
+        """Ask the rules, hand out their findings, and return the quota that the namespace needs.
+
+        If some members are malformed, leave them unchecked, and try once more without them.
+        """
         if not question.members:
             return []
         try:
             verdict = question.send(question.build_objects())
         except RefusedQuestion as refused:
-            _mark_malformed(question.members, refused)
-            well_formed = [member for member in question.members if not member.why_not_checked]
+            well_formed = set_aside_malformed(question.members, refused)
             if may_retry and len(well_formed) < len(question.members):
                 return self._evaluate(question._replace(members=well_formed), may_retry=False)
             _mark_all_unchecked(question.members, refused)
             return []
 
         for finding in verdict.findings:
-            if member := self._find_target(finding, question.namespace, question.members):
-                self._report(finding, member)
+            if member := route_finding(finding, question, self._members):
+                report_finding(finding, member, self._ignored)
         check_resizes(question, verdict)
         conclusions = verdict.conclusions.more
         return json.loads(conclusions[_NEEDS].json) if _NEEDS in conclusions else []
-
-    def _find_target(self, finding: pb.Finding, namespace: str, members: Sequence[Member]) -> Member | None:
-        """Return the object to report a finding with; None if the finding is to be dropped."""
-        if path := parse_request_path(finding.root):
-            if path.input in _CONSTRAINT_KINDS:
-                constraints = self._state.constraints_in(namespace, _CONSTRAINT_KINDS[path.input])
-                return self._members.find_or_add(constraints[path.position])
-            if path.position < len(members):
-                return members[path.position]
-
-            # After the members, the request has stand-ins, of which the rules saw only the name, and the Namespace.
-            is_about_namespace = finding.rule.house and finding.object.name == namespace
-            if not is_about_namespace:
-                return None
-
-        # A finding about no single object names its namespace, and goes to the last of the most suitable members.
-        finding.summary = f"namespace {namespace}: {finding.summary}"
-        return max(reversed(members), key=_suitability)
-
-    def _report(self, finding: pb.Finding, member: Member) -> None:
-        """Add a finding to a member. One that says "not checked" sets its ``why_not_checked`` instead."""
-        if is_about_unreadable_field(finding):  # the reader knows the object, but not its position in the request
-            finding.summary = finding.summary.removeprefix(f"{finding.root}.")
-
-        is_undecided = is_undecided_check(finding.explanation.more)
-        if not is_undecided and _NOT_CHECKED not in finding.explanation.more:
-            member.add_finding(finding)
-        elif is_undecided or not is_ignored(finding.name, self._ignored):  # no setting hides an undecided check
-            member.why_not_checked = member.why_not_checked or finding.summary
-
-
-def _suitability(member: Member) -> tuple[bool, ...]:
-    """Rank an object as the target of a finding about its namespace: an admitted workload is best."""
-    has_no_errors = all(answer.verdict is not None for answer in member.answers)
-    is_admitted = has_no_errors and not any(answer.refused for answer in member.answers)
-    is_evaluated = bool(member.answers)
-    return has_no_errors, is_admitted, is_evaluated, member.subject.kind not in LIMITING
-
-
-def _mark_malformed(members: Sequence[Member], refused: RefusedQuestion) -> None:
-    """Leave each object that an error is about unchecked."""
-    for field, text in refused.errors:
-        path = parse_request_path(field)
-        if path is not None and path.input == "objects" and path.position < len(members):
-            members[path.position].why_not_checked = f"{path.field} {text}".strip()
 
 
 def _mark_all_unchecked(members: Iterable[Member], refused: RefusedQuestion) -> None:

@@ -41,8 +41,8 @@ def find_doubtful_claims(
         # Claims that fit one by one can still exceed the quota together.
         rejected = {position for position in positions if tried[position].refused}
         before = [tried[position] if position in rejected else answer for position, answer in enumerate(answers)]
-        known_failures = _count_failures(group(before).checked({namespace}))
-        if _count_failures(group(tried).checked({namespace})) > known_failures:
+        known_failures = _count_failures(group(before).check_all({namespace}))
+        if _count_failures(group(tried).check_all({namespace})) > known_failures:
             rejected.update(positions)
 
         reason = (

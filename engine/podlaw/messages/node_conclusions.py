@@ -138,7 +138,7 @@ class Obstacle(Concluded, frozen=True):
 class NodeConclusions(Concluded, frozen=True):
     """What follows from the usage and the conditions of the whole node."""
 
-    outlooks: tuple[FirstCycle, ...] = ()
+    first_cycles: tuple[FirstCycle, ...] = msgspec.field(default=(), name="outlooks")
     later_cycles: tuple[LaterCycle, ...] = ()
     certain_eviction: Eviction | None = None
     victims: tuple[Victim, ...] = ()

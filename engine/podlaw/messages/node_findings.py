@@ -1,20 +1,51 @@
-"""Reports what is wrong on a node: errors in its state, the findings of the rules, and questions that stay open."""
+"""Reports what is wrong on a node: errors in its state, the findings of the rules, and questions that stay open.
+
+They come from these fields of a ``NodeSurvey``:
+
+    placed             the step that admits the request's new Pod, and puts it among the Pods of the node
+    answers, details   the result of each question, such as ``cgroup`` about ``nodePods[3]``
+    lone_outlook       whether the new Pod would be evicted even without the other Pods
+
+Several questions can give the same finding about ``nodePods[3]``. It becomes one warning in the message of that Pod.
+Errors, and findings about no Pod, become warnings in the ``NodeReport``.
+"""
 
 from collections.abc import Iterable, Iterator, Mapping
+from typing import NamedTuple
 
 from podlaw.analysis.node_report import NodeSurvey, QuestionResult
 from podlaw.engine import FieldViolation, RequestError
 from podlaw.engine.verdict import UNREADABLE_FIELD, Finding
 from podlaw.messages.findings import finding_message
-from podlaw.messages.node_conclusions import (
-    FitConclusions,
-    read_conclusions,
+from podlaw.messages.node_conclusions import FitConclusions, read_conclusions
+from podlaw.messages.node_results import (
+    ASSUMED_USAGE,
+    FIT_QUESTION,
+    NEW_POD_PATH,
+    WHOLE_NODE,
+    NodeResults,
+    locate_in_request,
 )
-from podlaw.messages.node_results import ASSUMED_USAGE, NEW_POD_PATH, WHOLE_NODE, NodeResults, locate_in_request
 from podlaw.messages.outcome import UNUSABLE, not_checked_finding, unknown_to_report
 from podlaw.messages.request import proto_path
 from podlaw.messages.verdict_digest import MAX_FINDINGS
 from podlaw.v1 import policy_pb2 as pb
+
+
+class _LocatedFinding(NamedTuple):
+    """A finding of the rules. ``about`` is the path of its Pod, or ``WHOLE_NODE``."""
+
+    about: str
+    finding: Finding
+
+    @property
+    def field(self) -> str:
+        return self.finding.explanation.get("at", "")
+
+    @property
+    def identity(self) -> tuple[str, ...]:
+        """What is equal if two questions give the same finding."""
+        return self.about, self.finding.name, self.finding.message, self.field
 
 
 def check_assumed_usage(survey: NodeSurvey) -> None:
@@ -72,18 +103,19 @@ def _convert_findings(results: NodeResults) -> Iterator[tuple[str, pb.Finding]]:
         warning = pb.Finding(name=UNUSABLE, severity=pb.SEVERITY_WARNING, field=field, message=text, summary=summary)
         yield WHOLE_NODE, warning
 
-    distinct = {}
-    for about, finding in _collect_rule_findings(survey, answers):
-        path = finding.explanation.get("at", "")
-        distinct[about, finding.name, finding.message, path] = finding
-    for (about, _, _, path), finding in distinct.items():
-        warning = finding_message(finding)
-        warning.severity = pb.SEVERITY_WARNING  # a node cannot undo an admission
-        warning.reported = False
-        if about == WHOLE_NODE:
-            warning.field = proto_path(path)
-            warning.explanation.at = ""
-        yield about, warning
+    distinct = {located.identity: located for located in _collect_rule_findings(survey, answers)}
+    for located in distinct.values():
+        yield located.about, _as_warning(located)
+
+
+def _as_warning(located: _LocatedFinding) -> pb.Finding:
+    warning = finding_message(located.finding)
+    warning.severity = pb.SEVERITY_WARNING  # a node cannot undo an admission
+    warning.reported = False
+    if located.about == WHOLE_NODE:
+        warning.field = proto_path(located.field)
+        warning.explanation.at = ""
+    return warning
 
 
 def _collect_input_errors(survey: NodeSurvey, answers: Iterable[QuestionResult]) -> Iterator[FieldViolation]:
@@ -95,16 +127,16 @@ def _collect_input_errors(survey: NodeSurvey, answers: Iterable[QuestionResult])
     for answer in answers:
         for violation in (*answer.refused, *answer.ignored):
             yield locate_in_request(violation, answer)
-        if answer.question == "fit":
+        if answer.question == FIT_QUESTION:
             fit = read_conclusions(FitConclusions, answer)
             if fit.missing_for_fit:
                 yield FieldViolation(fit.missing_for_fit, fit.why_missing_for_fit)
 
 
-def _collect_rule_findings(survey: NodeSurvey, answers: Iterable[QuestionResult]) -> Iterator[tuple[str, Finding]]:
+def _collect_rule_findings(survey: NodeSurvey, answers: Iterable[QuestionResult]) -> Iterator[_LocatedFinding]:
     """Yield the findings that admission has not reported already, with what each is about."""
     for finding in survey.placed.findings:
-        yield WHOLE_NODE, finding
+        yield _LocatedFinding(WHOLE_NODE, finding)
 
     admission = survey.placed.admission
     admission_findings = admission.findings if admission else ()
@@ -113,11 +145,13 @@ def _collect_rule_findings(survey: NodeSurvey, answers: Iterable[QuestionResult]
         if answer.verdict is None:
             continue
         for finding in answer.verdict.findings:
-            if finding.name in already_reported or finding in admission_findings:
-                continue
-            about = finding.root
-            if about == NEW_POD_PATH and answer.is_about_element:  # a question about each Pod sees it as `pod`
-                about = answer.about
-            if not about.startswith((NEW_POD_PATH, "nodePods")):
-                about = WHOLE_NODE
-            yield about, finding
+            if finding.name not in already_reported and finding not in admission_findings:
+                yield _LocatedFinding(_locate(finding, answer), finding)
+
+
+def _locate(finding: Finding, answer: QuestionResult) -> str:
+    """Return the path of the Pod that a finding is about, or else ``WHOLE_NODE``."""
+    # A question that is asked about `nodePods[3]` sees that Pod as `pod`.
+    is_about_asked_pod = finding.root == NEW_POD_PATH and answer.is_about_element
+    path = answer.about if is_about_asked_pod else finding.root
+    return path if path.startswith((NEW_POD_PATH, "nodePods")) else WHOLE_NODE

@@ -2,18 +2,27 @@
 
 The rules answer many questions about a node, and a ``NodeSurvey`` holds all results. Each is *about* a path:
 
-    question  about
-    fit       ""           asked once for the request
-    outlook   ""           which Pods the kubelet evicts
-    cgroup    pod          the Pod of the request, here called the *new Pod*
-    cgroup    nodePods[3]  another Pod on the node
+    question            about             says
+    totals              each Pod's path   its QoS class, requests and limits
+    oomScore, cgroup    each Pod's path   what the kubelet sets for it
+    localStorageBudget  each Pod's path   how much it may write
+    fit                 ""                whether the node has room for the new Pod
+    newPod              ""                whether the node keeps the new Pod away for another reason
+    assumedUsage        ""                what follows from the usage that the caller expects of the new Pod
+    outlook             ""                which Pods the kubelet evicts
+
+The *new Pod* is that of the request, and has the path ``pod``. The others have paths such as ``nodePods[3]``. Once
+admitted, the new Pod *joins* them. That step is the *handover*, and ``survey.placed`` has the inputs after it.
+
+If the new Pod is rejected, or only its own usage is known, the outlook is also asked without the other Pods. That is
+the *lone outlook*.
 """
 
 from collections import defaultdict
 from typing import Any, Final, NamedTuple
 
 from podlaw.analysis.handover import PRESENCE
-from podlaw.analysis.node_report import NEW_POD, OUTLOOK, NodeSurvey, QuestionResult
+from podlaw.analysis.node_report import NEW_POD_QUESTION, OUTLOOK_QUESTION, NodeSurvey, QuestionResult
 from podlaw.engine import FieldViolation
 from podlaw.manifests.json_path import at
 from podlaw.messages.node_conclusions import (
@@ -26,16 +35,17 @@ from podlaw.messages.node_conclusions import (
 
 NEW_POD_PATH: Final = "pod"
 WHOLE_NODE: Final = ""
+FIT_QUESTION: Final = "fit"
 ASSUMED_USAGE: Final = "assumedUsage"
 """The input with the usage that the caller expects of the new Pod. The question that checks it has the same name."""
 
 PARTS: Final = {
     "totals": ("qos",),
-    "fit": ("fit",),
+    FIT_QUESTION: ("fit",),
     "oomScore": ("oomScoreAdj",),
     "cgroup": ("cgroup", "memoryVolumes"),
     "localStorageBudget": ("storage",),
-    OUTLOOK: ("eviction", "ranks"),
+    OUTLOOK_QUESTION: ("eviction", "ranks"),
 }
 """The pieces of ``PodOnNode`` that each question answers, as ``Unknown.part`` names them."""
 
@@ -47,6 +57,7 @@ class PodResults(NamedTuple):
     fit: QuestionResult | None
     """It comes from the main policy, whose conclusions must not be mixed with those of the rules about nodes."""
     unanswered: list[Unknown]
+    """What stays unknown because its question has no answer."""
 
 
 class NodeResults:
@@ -66,7 +77,7 @@ class NodeResults:
         for result in (*survey.answers, *survey.details):
             self._by_path[result.about][result.question] = result
         self._about_node = self._by_path[WHOLE_NODE]
-        self.outlook = read_conclusions(NodeConclusions, self._about_node.get(OUTLOOK))
+        self.outlook = read_conclusions(NodeConclusions, self._about_node.get(OUTLOOK_QUESTION))
         """What follows from the usage of all Pods together."""
 
     def path_of(self, index: int) -> str:
@@ -90,22 +101,29 @@ class NodeResults:
         usable: dict[str, QuestionResult] = {}
         unanswered: list[Unknown] = []
         for question, parts in PARTS.items():
-            if question == "fit" and path != NEW_POD_PATH:
+            if question == FIT_QUESTION and path != NEW_POD_PATH:
                 continue
             if cause := self._why_unanswered(question, results.get(question), path):
                 unanswered += (Unknown(part, cause.field, cause.description) for part in parts)
             else:
                 usable[question] = results[question]
-        fit = usable.pop("fit", None)
+        fit = usable.pop(FIT_QUESTION, None)
         return PodResults(read_conclusions(PodConclusions, *usable.values()), fit, unanswered)
 
     def read_arrival(self) -> NodeConclusions:
-        """Return what keeps the new Pod off the node, and whom it gets evicted. Any of three results can say that."""
-        candidates = self.survey.lone_outlook, self._about_node.get(OUTLOOK), self._about_node.get(NEW_POD)
+        """Return what happens when the new Pod arrives: what keeps it off the node, and whom it gets evicted.
+
+        An outlook says both. If there is none, the question ``newPod`` says the first.
+        """
+        candidates = (
+            self.survey.lone_outlook,
+            self._about_node.get(OUTLOOK_QUESTION),
+            self._about_node.get(NEW_POD_QUESTION),
+        )
         first_answered = next(filter(has_conclusions, candidates), None)
         return read_conclusions(NodeConclusions, first_answered)
 
-    def read_own_usage(self) -> NodeConclusions:
+    def read_lone_outlook(self) -> NodeConclusions:
         """Return what follows from the assumed usage of the new Pod, whatever the other Pods use."""
         if not self.has_joined:
             return NodeConclusions()
@@ -113,13 +131,13 @@ class NodeResults:
 
     def _why_unanswered(self, question: str, result: QuestionResult | None, path: str) -> FieldViolation | None:
         """Return why a question has no answer about a Pod; None if it has one."""
-        if not self.survey.has_handover and question != "fit":
+        if not self.survey.has_handover and question != FIT_QUESTION:
             return FieldViolation("policy", "has no handover to the rules about nodes; the shipped rules have one")
         if result is None:
             return FieldViolation(self.survey.missing.get(question, "policy"), "is missing")
         if result.refused:
             return locate_in_request(result.refused[0], result)
-        if question == OUTLOOK and path == NEW_POD_PATH and not self.has_joined:
+        if question == OUTLOOK_QUESTION and path == NEW_POD_PATH and not self.has_joined:
             if self.is_rejected:
                 return FieldViolation(NEW_POD_PATH, "is rejected, so it does not reach the node")
             return FieldViolation("nodePods", "are taken as stored, so the Pod does not join them")

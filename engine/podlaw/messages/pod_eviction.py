@@ -37,17 +37,23 @@ _PRESSURE: Final = "nodePressure"
 _EVICTION_PARTS: Final = frozenset({"eviction", _PRESSURE})
 
 
-class Forecast:
+class PodOutlook:
     """What follows for one Pod from the usage of the whole node."""
 
     def __init__(self) -> None:
         self.first_cycle: FirstCycle | None = None
+        """None if the rules say nothing about the Pod."""
         self.later_cycles: list[LaterCycle] = []
+        """The later cycles that will or may evict it."""
         self.has_assumed_thresholds = False
+        """Whether an eviction threshold is the kubelet's default, and not from the request."""
         self.unknown: list[Unknown] = []
         self.to_reclaim: dict[str, int] = {}
+        """What deleting unused containers and images has to free for the Pod to stay, by resource."""
         self.ranks: list[MessageFields] = []
+        """Its position in the eviction order of each signal."""
         self.usage_thresholds: list[MessageFields] = []
+        """From which usage it is the first to go."""
 
     @property
     def is_evicted(self) -> bool | None:
@@ -65,15 +71,15 @@ class OwnEviction(NamedTuple):
     is_in_first_cycle: bool
 
 
-def group_forecasts(results: NodeResults) -> dict[str, Forecast]:
-    """Return the forecast for each Pod, by its path. A Pod that the rules do not mention has an empty one."""
+def group_outlooks(results: NodeResults) -> dict[str, PodOutlook]:
+    """Return the outlook for each Pod, by its path. A Pod that the rules do not mention has an empty one."""
     node = results.outlook
-    by_index: dict[int, Forecast] = defaultdict(Forecast)
-    for first_cycle in node.outlooks:
-        forecast = by_index[first_cycle.index]
-        forecast.first_cycle = first_cycle
-        forecast.has_assumed_thresholds = node.has_assumed_thresholds
-        forecast.unknown += first_cycle.unknown
+    by_index: dict[int, PodOutlook] = defaultdict(PodOutlook)
+    for first_cycle in node.first_cycles:
+        outlook = by_index[first_cycle.index]
+        outlook.first_cycle = first_cycle
+        outlook.has_assumed_thresholds = node.has_assumed_thresholds
+        outlook.unknown += first_cycle.unknown
     for missing in node.missing_usage:
         by_index[missing.index].unknown += missing.unknown
     for cycle in node.later_cycles:
@@ -84,23 +90,26 @@ def group_forecasts(results: NodeResults) -> dict[str, Forecast]:
         by_index[rank["index"]].ranks.append(rank)
     for threshold in node.usage_thresholds:
         by_index[threshold["index"]].usage_thresholds.append(threshold)
-    return defaultdict(Forecast, {results.path_of(index): forecast for index, forecast in by_index.items()})
+    return defaultdict(PodOutlook, {results.path_of(index): outlook for index, outlook in by_index.items()})
 
 
-def find_own_eviction(own_usage: NodeConclusions, forecast: Forecast) -> OwnEviction | None:
-    """Return the eviction of the new Pod for its own usage, if that says more than its forecast."""
-    for first_cycle in own_usage.outlooks:
+def find_own_eviction(lone_outlook: NodeConclusions, outlook: PodOutlook) -> OwnEviction | None:
+    """Return the eviction of the new Pod for its own usage, if that says more than its outlook.
+
+    ``lone_outlook`` is what the rules conclude without the other Pods.
+    """
+    for first_cycle in lone_outlook.first_cycles:
         if first_cycle.eviction.evicted:
             return OwnEviction(first_cycle.eviction, is_in_first_cycle=True)
-    if own_usage.certain_eviction is None or forecast.is_evicted:
+    if lone_outlook.certain_eviction is None or outlook.is_evicted:
         return None
-    return OwnEviction(replace(own_usage.certain_eviction, is_assumed=True), is_in_first_cycle=False)
+    return OwnEviction(replace(lone_outlook.certain_eviction, is_assumed=True), is_in_first_cycle=False)
 
 
-def with_forecast_doubts(earlier: Iterable[Unknown], forecast: Forecast) -> list[Unknown]:
-    """Return what is unknown about a Pod after its forecast, which can both add doubts and settle them."""
-    unknowns = [*earlier, *forecast.unknown]
-    for cycle in forecast.later_cycles:
+def with_outlook_doubts(earlier: Iterable[Unknown], outlook: PodOutlook) -> list[Unknown]:
+    """Return what is unknown about a Pod after its outlook, which can both add doubts and settle them."""
+    unknowns = [*earlier, *outlook.unknown]
+    for cycle in outlook.later_cycles:
         if cycle.is_certain:
             unknowns = without_eviction_doubts(unknowns)
         else:
@@ -114,25 +123,25 @@ def without_eviction_doubts(unknowns: Iterable[Unknown]) -> list[Unknown]:
 
 
 def decide_eviction(
-    forecast: Forecast, own: OwnEviction | None, unknowns: Sequence[Unknown], *, is_modelled: bool, has_signal: bool
+    outlook: PodOutlook, own: OwnEviction | None, unknowns: Sequence[Unknown], *, is_modelled: bool, has_signal: bool
 ) -> pb.Eviction:
     """Return whether and why a Pod is evicted, given all that is unknown about it.
 
     ``is_modelled`` is false on a node whose pressure the rules do not model. ``has_signal`` says that the request
     names a signal, and so does not ask about the others.
     """
-    eviction = _describe_cycles(forecast, own)
+    eviction = _describe_cycles(outlook, own)
     unknown_parts = {unknown.part for unknown in unknowns}
     lacks_signals = OTHER_SIGNALS in unknown_parts and not has_signal
 
     if eviction.check == _PRESSURE and not is_modelled:
         eviction.evicted = pb.DECISION_UNKNOWN
-    elif own is not None or forecast.is_evicted:
+    elif own is not None or outlook.is_evicted:
         eviction.evicted = pb.DECISION_YES
     elif lacks_signals or unknown_parts & _EVICTION_PARTS:  # a no needs every check
         eviction.evicted = pb.DECISION_UNKNOWN
     else:
-        eviction.evicted = DECISIONS[forecast.is_evicted]
+        eviction.evicted = DECISIONS[outlook.is_evicted]
     return eviction
 
 
@@ -143,35 +152,44 @@ def list_victims(node: NodeConclusions, *, is_modelled: bool) -> Iterator[pb.Vic
         yield pb.Victim(pod=victim.pod, evicted=pb.DECISION_YES if is_certain else pb.DECISION_UNKNOWN)
 
 
-def _describe_cycles(forecast: Forecast, own: OwnEviction | None) -> pb.Eviction:
-    """Return all details of an eviction. If there are several causes, the last one has the final word."""
-    if forecast.first_cycle is None:
-        eviction = pb.Eviction()
-    else:
-        eviction = _describe_cause(forecast.first_cycle.eviction)
-        eviction.first_cycle = DECISIONS[forecast.first_cycle.eviction.evicted]
-        eviction.has_assumed_thresholds = forecast.has_assumed_thresholds
-    for resource, amount in forecast.to_reclaim.items():
-        eviction.to_reclaim[resource] = amount
-
-    for cycle in forecast.later_cycles:
-        if cycle.is_certain:
-            eviction.MergeFrom(pb.Eviction(check=_PRESSURE, signal=cycle.signal, message=cycle.message))
-        else:
-            eviction.message = cycle.message
-    if own is not None:
-        eviction.MergeFrom(_describe_cause(own.cause))
-        eviction.check = own.cause.check or _PRESSURE
-        if own.is_in_first_cycle:
-            eviction.first_cycle = pb.DECISION_YES
-    return eviction
-
-
-def _describe_cause(cause: Eviction) -> pb.Eviction:
-    return pb.Eviction(
+def _describe_cycles(outlook: PodOutlook, own: OwnEviction | None) -> pb.Eviction:
+    """Return all details of an eviction, but not the decision."""
+    cause = _choose_cause(outlook, own)
+    eviction = pb.Eviction(
         check=cause.check,
         signal=cause.signal,
         message=cause.message,
         is_protected=cause.is_protected,
         is_assumed=cause.is_assumed,
+        has_assumed_thresholds=outlook.has_assumed_thresholds,
+    )
+    for resource, amount in outlook.to_reclaim.items():
+        eviction.to_reclaim[resource] = amount
+
+    if own is not None and own.is_in_first_cycle:
+        eviction.first_cycle = pb.DECISION_YES
+    elif outlook.first_cycle is not None:
+        eviction.first_cycle = DECISIONS[outlook.first_cycle.eviction.evicted]
+    return eviction
+
+
+def _choose_cause(outlook: PodOutlook, own: OwnEviction | None) -> Eviction:
+    """Return the cause to show: the Pod's own usage, or else the last of the later cycles, or else the first cycle."""
+    cause = Eviction() if outlook.first_cycle is None else outlook.first_cycle.eviction
+    for cycle in outlook.later_cycles:
+        if cycle.is_certain:
+            cause = _prefer(Eviction(signal=cycle.signal, message=cycle.message), fallback=cause)
+        else:
+            cause = replace(cause, message=cycle.message)
+    return cause if own is None else _prefer(own.cause, fallback=cause)
+
+
+def _prefer(cause: Eviction, fallback: Eviction) -> Eviction:
+    """Return a cause with the details that it lacks taken from another. If it names no check, it is node pressure."""
+    return Eviction(
+        check=cause.check or _PRESSURE,
+        signal=cause.signal or fallback.signal,
+        message=cause.message or fallback.message,
+        is_protected=cause.is_protected or fallback.is_protected,
+        is_assumed=cause.is_assumed or fallback.is_assumed,
     )

@@ -1,7 +1,12 @@
-"""Turns a logged response into the ``expect`` of a case: the facets, such as ``qosClass``, that a replay compares.
+"""Turns a logged response into the ``expect`` of a case: the *facets* that a replay compares.
 
-A case expects only what the caller has received. For example, a call with the facet ``onNode`` has no report on the
-other Pods, so its case lacks ``evictionOrder``.
+    in the response                             in ``expect``
+    outcome: ADMISSION_ADMITTED                 outcome: admitted
+    verdict.conclusions.qos_class: Burstable    qosClass: Burstable
+
+A case expects only what the caller has received. The caller chooses that with ``EvaluateRequest.facets``, whose entries
+are called *sections* here, to tell them from the facets of a case. For example, a call for the section ``onNode`` gets
+no report on the other Pods, so its case lacks the facet ``evictionOrder``.
 """
 
 import json
@@ -10,7 +15,8 @@ from dataclasses import replace
 from typing import Any, Final
 
 from podlaw.analysis.binding import BIND
-from podlaw.conformance.facets import OF_INPUT, OF_QUESTION, Answered, Ask, CaseError, Question, subject_of
+from podlaw.conformance.facets import OF_INPUT, OF_QUESTION, Answered, Ask, CaseError, subject_of
+from podlaw.conformance.facets import Question as FacetEvaluator
 from podlaw.conformance.logged_request import LoggedRequest
 from podlaw.conformance.messages import read_verdict
 from podlaw.conformance.node_facets import TOTALS
@@ -20,12 +26,12 @@ from podlaw.engine import Request, RequestError, UnsupportedRequest
 from podlaw.messages.facets import DECISION, ON_NODE, wanted
 from podlaw.messages.typed import without_unknown
 
-_WITH_DEFAULTS: Final = ("values", "object", "jsonPatch")
-"""The facets of a request that tell the caller the defaults, each in its own form."""
+_SECTIONS_WITH_DEFAULTS: Final = ("values", "object", "jsonPatch")
+"""Each of these tells the caller the defaults, in its own form."""
 
 
 def read_main_facets(logged: LoggedRequest) -> dict[str, Any]:
-    """Return the facets of the question, or else of admission."""
+    """Return the facets that a replay can answer without the node: those of the verdict, and the outcome."""
     if logged.request.operation == BIND:  # a binding cannot be replayed without its node
         return {}
     expect = _read_verdict_facets(logged) if logged.response.HasField("verdict") else {}
@@ -38,7 +44,7 @@ def read_node_facets(logged: LoggedRequest) -> dict[str, Any]:
     """Return the facets that a replay can answer only if the case also has the ``node_inputs``."""
     expect = {}
     if logged.is_whole_call:
-        for facet, read in CALL_FACETS.items():
+        for facet, read in CALL_FACETS.items():  # these are read from the whole response, not from its verdict
             if answer := read(logged.response):
                 expect[facet] = answer
     if logged.request.operation == BIND and logged.response.outcome:
@@ -48,8 +54,8 @@ def read_node_facets(logged: LoggedRequest) -> dict[str, Any]:
 
 def read_defaults_facet(logged: LoggedRequest, masked_inputs: Mapping[str, Any]) -> dict[str, Any]:
     """Return the facet with the values that admission has changed, if the caller has received them."""
-    is_requested = wanted(list(logged.message.facets))
-    if outcome(logged.response) == REJECTED or not any(map(is_requested, _WITH_DEFAULTS)):
+    is_requested = wanted(_requested_sections(logged))
+    if outcome(logged.response) == REJECTED or not any(map(is_requested, _SECTIONS_WITH_DEFAULTS)):
         return {}
 
     verdict = logged.response.verdict
@@ -68,7 +74,7 @@ def read_defaults_facet(logged: LoggedRequest, masked_inputs: Mapping[str, Any])
 
 def _read_verdict_facets(logged: LoggedRequest) -> dict[str, Any]:
     """Answer facets with the same code as a replay, but from the logged verdict."""
-    evaluator = Question(logged.inputs, logged.request.kubernetes, _stand_in_for_engine(logged))
+    evaluator = FacetEvaluator(logged.inputs, logged.request.kubernetes, _stand_in_for_engine(logged))
     expect = {}
     for facet in _list_facets(logged):
         try:
@@ -81,6 +87,7 @@ def _read_verdict_facets(logged: LoggedRequest) -> dict[str, Any]:
 
 
 def _list_facets(logged: LoggedRequest) -> tuple[str, ...]:
+    """Return the facets of the request's question, such as ``fit``. Without one, they depend on the kind of object."""
     if logged.request.question:
         return OF_QUESTION.get(logged.request.question, ())
     subject = next((name for name in OF_INPUT if name in logged.inputs), "")
@@ -89,10 +96,11 @@ def _list_facets(logged: LoggedRequest) -> tuple[str, ...]:
 
 def _is_repeatable(facet: str, logged: LoggedRequest) -> bool:
     """Whether a replay with the same rules would give the same answer."""
-    if facet in TOTALS:  # for the totals of a stored Pod, a replay asks another question
+    if facet in TOTALS:  # for the QoS class, requests and limits of a stored Pod, a replay asks another question
         return not logged.node_inputs.get("stored")
     if facet == "warnings":  # `onNode` adds warnings about the node, and `decision` leaves out most warnings
-        return ON_NODE not in logged.message.facets and DECISION not in logged.message.facets
+        sections = _requested_sections(logged)
+        return ON_NODE not in sections and DECISION not in sections
     return True
 
 
@@ -101,7 +109,7 @@ def _stand_in_for_engine(logged: LoggedRequest) -> Ask:
 
     A facet that needs another question or other inputs gets :class:`UnsupportedRequest`, and so stays out of the case.
     """
-    is_requested = wanted(list(logged.message.facets))
+    is_requested = wanted(_requested_sections(logged))
     verdict = read_verdict(logged.response.verdict)
     conclusions = {name: value for name, value in verdict.conclusions.items() if is_requested(name)}
     received = replace(verdict, conclusions=conclusions)
@@ -113,6 +121,10 @@ def _stand_in_for_engine(logged: LoggedRequest) -> Ask:
         return received
 
     return ask
+
+
+def _requested_sections(logged: LoggedRequest) -> list[str]:
+    return list(logged.message.facets)
 
 
 def _nonempty_names(inputs: Mapping[str, Any]) -> frozenset[str]:

@@ -1,4 +1,8 @@
-"""Predicts what happens when a controller creates the Pods and claims of a workload, in the namespace as it is now."""
+"""Predicts what happens when a controller creates the Pods and claims of a workload, in the namespace as it is now.
+
+The API server accepts a Deployment whose template exceeds a LimitRange, and rejects only its Pods, later. So the
+webhook evaluates the workload's *subjects* at once: one Pod from its template, and the claims of that Pod.
+"""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -35,6 +39,14 @@ class Forecast(NamedTuple):
     """The denials for values that a house rule cannot read. A missing value is none: the Pod may still get it."""
 
 
+class _Results(NamedTuple):
+    """The evaluated subjects of a workload."""
+
+    new: list[Evaluated]
+    replaced: list[Evaluated]
+    """Those from before an update, if it has to fit into a quota."""
+
+
 async def make_forecast(
     evaluation: Evaluation, change: WorkloadChange, limits: Limits, *, must_be_complete: bool
 ) -> Forecast:
@@ -42,12 +54,15 @@ async def make_forecast(
 
     :raises NoAnswerError: if nothing could be evaluated or, with ``must_be_complete``, not everything.
     """
-    if not (change.adds_pods or change.changed or change.replaces_pods):
+    creates_anything = change.adds_pods or change.changed or change.replaces_pods
+    if not creates_anything:
         return Forecast(warnings=[], rejected=[], unreadable=[])
 
     review = evaluation.review
-    results = await _evaluate(evaluation, change, limits, must_be_complete=must_be_complete)
-    if not change.adds_pods:
+    evaluated = await _evaluate(evaluation, change, limits, must_be_complete=must_be_complete)
+    with_quota_findings = await check_room(evaluation, evaluated.new, replaced=evaluated.replaced)
+    results = [with_quota_findings.get(result, result) for result in evaluated.new]
+    if not change.adds_pods:  # a further replica needs all subjects, but an update only those that it affects
         results = [result for result in results if change.affects(result.subject)]
 
     warnings = describe_findings(results, limits)
@@ -71,33 +86,33 @@ async def make_forecast(
 
 async def _evaluate(
     evaluation: Evaluation, change: WorkloadChange, limits: Limits, *, must_be_complete: bool
-) -> list[Evaluated]:
-    """Return each subject with its verdict, which also says if quotas lack room for the replicas."""
+) -> _Results:
+    """Evaluate the new subjects and those that they replace, in one batch."""
     state = _build_state(change.subjects, limits, evaluation.review.namespace)
+    new = change.subjects
+    replaced = change.stored if change.changed and limits[QUOTA] else []
+    new_checks = [Check(subject if change.adds_pods else _as_existing(subject), state) for subject in new]
+    replaced_checks = [Check(_as_existing(subject), state) for subject in replaced]
 
-    # Whether an update fits into a quota also depends on the Pods that it replaces. One batch evaluates both.
-    new_subjects = change.subjects if change.adds_pods else _as_existing(change.subjects)
-    old_subjects = change.stored if change.changed and limits[QUOTA] else []
-    checks = [Check(subject, state) for subject in new_subjects + _as_existing(old_subjects)]
-
-    new_count = len(new_subjects)
+    # The new subjects come first, because both counts apply to the start of the batch.
     is_recorded_by_house_review = evaluation.review.kind in (POD, CLAIM) and evaluation.has_house_rules
     verdicts = await evaluation.evaluate(
-        checks,
-        required_count=new_count if must_be_complete else 0,
-        recorded_count=0 if is_recorded_by_house_review else new_count,
+        new_checks + replaced_checks,
+        required_count=len(new) if must_be_complete else 0,
+        recorded_count=0 if is_recorded_by_house_review else len(new),
     )
-
-    subjects = change.subjects + old_subjects
-    results = [Evaluated(subject, state, verdict) for subject, verdict in zip(subjects, verdicts, strict=True)]
-    new_results, old_results = results[:new_count], results[new_count:]
-    with_room = await check_room(evaluation, new_results, replaced=old_results)
-    return [with_room.get(result, result) for result in new_results]
+    results = [Evaluated(subject, state, verdict) for subject, verdict in zip(new + replaced, verdicts, strict=True)]
+    return _Results(new=results[: len(new)], replaced=results[len(new) :])
 
 
-def _as_existing(subjects: Sequence[Subject]) -> list[Subject]:
-    """Mark subjects as ones that the quotas count already."""
-    return [replace(subject, may_exist=True) for subject in subjects]
+def _as_existing(subject: Subject) -> Subject:
+    """Mark a subject as one that the quotas count already."""
+    return replace(subject, may_exist=True)
+
+
+def _is_created_later(subject: Subject) -> bool:
+    """Whether a controller creates a Pod or claim, as opposed to it being the reviewed object itself."""
+    return subject.owner is not None
 
 
 def _build_state(subjects: Sequence[Subject], limits: Limits, namespace: str) -> ClusterState:
@@ -107,7 +122,7 @@ def _build_state(subjects: Sequence[Subject], limits: Limits, namespace: str) ->
     """
     state = state_of(limits, namespace)
     for subject in subjects:
-        if subject.owner:
+        if _is_created_later(subject):
             for kind, name in missing_classes(subject, state, limits):
                 state.add_missing_class(kind, name)
     return state
@@ -124,7 +139,7 @@ def _describe_rejections(results: Sequence[Evaluated], limits: Limits) -> list[R
     doubts = []
     for result in results:
         subject, verdict = result.subject, result.verdict
-        if verdict is None or not subject.owner:
+        if verdict is None or not _is_created_later(subject):
             continue
         for finding in findings_of(verdict):
             doubt = doubt_about(finding, subject, verdict, limits)
@@ -140,7 +155,7 @@ def _describe_warnings(results: Sequence[Evaluated], limits: Limits) -> Iterator
         for finding in findings_of(verdict, pb.SEVERITY_WARNING):
             if finding.name == ASSUMED.finding and MUTATORS in limits:
                 continue  # the mutators were read, so house defaults are not merely assumed
-            if finding.rule.house and not subject.owner:
+            if finding.rule.house and not _is_created_later(subject):
                 continue  # HouseReview reports those about the reviewed object itself
             yield warning_text(subject, finding)
 
@@ -153,5 +168,5 @@ def _describe_unchecked(results: Sequence[Evaluated]) -> Iterator[ReviewText]:
         else:
             # Missing objects can also make a rejection wrong.
             reason = outcome_of(result.verdict).reason or result.state.why_not_checked(result.subject)
-        if reason and result.subject.owner:
+        if reason and _is_created_later(result.subject):
             yield not_checked_text(result.subject, reason)

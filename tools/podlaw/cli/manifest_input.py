@@ -27,7 +27,7 @@ def report_input_errors(documents: Documents, options: argparse.Namespace) -> Do
     Having nothing to evaluate is an error too, which this adds to ``documents.errors``.
     """
     write_errors(documents.errors)
-    has_subjects = documents.subjects and not documents.emptiness
+    has_subjects = documents.subjects and not documents.why_empty
     if has_subjects or documents.has_variables or getattr(options, "allow_empty", False):
         return documents
 
@@ -50,8 +50,8 @@ def _explain_emptiness(documents: Documents) -> list[str]:
     """Return the errors that say why there is nothing to evaluate."""
     if documents.commented_out and not documents.subjects:
         return [ReadError(file, "is empty", file) for file in documents.commented_out]
-    if documents.emptiness:
-        return [f"nothing to evaluate: {documents.emptiness}"]
+    if documents.why_empty:
+        return [f"nothing to evaluate: {documents.why_empty}"]
     if documents.unchecked:
         return [f"nothing to evaluate: {_NOTHING_CHECKED}"]
     if documents.skipped_kinds:

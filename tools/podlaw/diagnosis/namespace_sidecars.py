@@ -98,7 +98,7 @@ def _find_warnings(
     for name in names:
         known = surroundings.get((NAMESPACE, name))  # applying a Namespace keeps the labels that others have set
         surroundings[NAMESPACE, name] = applied(known, injecting[name]) if known else injecting[name]
-    members = Namespaces(answers, replace(unit, surroundings=surroundings), ask).checked(names)
+    members = Namespaces(answers, replace(unit, surroundings=surroundings), ask).check_all(names)
     return {
         member.subject.object_key: [finding for finding in member.findings if finding.name == INJECTED]
         for member in members

@@ -55,7 +55,7 @@ def check_namespace(
     rows += _claim_rows(answers, documents, ask, cluster)
 
     # A member is one object of the namespace, with what the rules about whole namespaces have found for it.
-    members = list(Namespaces(answers, documents, ask).checked())
+    members = list(Namespaces(answers, documents, ask).check_all())
     if counted_twice := _mark_double_counting(members, documents):
         title = in_cluster(f"Namespace {counted_twice[0].subject.namespace}", cluster)
         rows.append(RemarkRow(RowKind.WARNING, title, text=DOUBLE_COUNTING_ADVICE))

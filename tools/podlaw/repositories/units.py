@@ -183,7 +183,7 @@ class UnitReader:
 
         folder = self._files.label(job.folder)
         if not rendered:
-            documents.emptiness = f"the rendering of {folder} is empty"
+            documents.why_empty = f"the rendering of {folder} is empty"
         if not documents.used_namespaces and not documents.unchecked and _may_need_values(job):
             reason = "it creates no Pods with its default values: name others in podlaw.yaml"
             documents.unchecked.append(Notice(f"Chart {folder}", reason, self._files.label(job.file)))

@@ -1,11 +1,14 @@
 """Finds a way to get an object admitted without the cuts of its fix.
 
-An alternative has two kinds of steps:
+A *cut* is a change that can harm the workload. If a container has a cpu limit of 4 and a LimitRange allows 2, the fix
+cuts the limit to 2. The alternative keeps the 4, and has two kinds of steps:
 
-- *Widenings* relax what forces a cut, as in "raise max.cpu in LimitRange bounds to 4". The rules propose them.
+- *Widenings* relax what forces a cut, as in "raise max.cpu in LimitRange bounds to 4". The rules propose them. One that
+  edits a field of a LimitRange is tried out. Any other is only text, which the user has to act on.
 - The harmless changes of the fix are still needed, as in "set requests.cpu to 500m".
 """
 
+from collections.abc import Mapping
 from typing import Any
 
 from podlaw.analysis.fixes.amounts import Amounts
@@ -15,7 +18,7 @@ from podlaw.analysis.fixes.results import NO_ALTERNATIVE, Alternative, Step
 from podlaw.analysis.fixes.risks import ask_for_advice, without_cuts
 from podlaw.analysis.fixes.trials import Trials
 from podlaw.analysis.fixes.whole_amounts import has_fraction_of_byte
-from podlaw.engine.verdict import Request
+from podlaw.engine.verdict import Finding, Request
 from podlaw.manifests.json_path import at, changed, steps_of
 
 
@@ -42,7 +45,7 @@ def build_alternative(
 
 
 def _read_widenings(trials: Trials, advice: FixAdvice) -> tuple[Step, ...]:
-    """Return the alternatives that the rules name, with the fields of LimitRanges that they change."""
+    """Return the widenings that the rules propose, with the fields of LimitRanges that they change."""
     roots_by_name = {}
     for index, limit_range in enumerate(trials.request.inputs.get("limitRanges") or ()):
         name = str(at(limit_range, ("metadata", "name")))
@@ -56,48 +59,57 @@ def _read_widenings(trials: Trials, advice: FixAdvice) -> tuple[Step, ...]:
 
 
 def _would_fail(trials: Trials, harmless: Amounts, widenings: tuple[Step, ...]) -> bool:
-    """Whether an alternative is known not to work. Only the widenings that name a field can be tried out."""
+    """Whether an alternative is known not to work."""
+    limit_range_edits = [step for step in widenings if step.root]
+    has_text_only_steps = len(limit_range_edits) < len(widenings)
+
     if has_fraction_of_byte(trials, harmless):
         return True
-    names_field = [bool(step.root) for step in widenings]
-    if not all(names_field) and is_overruled(trials, harmless):
+    if has_text_only_steps and is_overruled(trials, harmless):  # a house rule overwrites whatever the user writes
         return True
-    return any(names_field) and not _is_solved_by(trials, harmless, widenings)
+    if not limit_range_edits:  # there is nothing to try out
+        return False
+
+    inputs = _apply_steps(trials.request.inputs, limit_range_edits)
+    if _breaks_limit_range(trials, inputs):
+        return True
+    rejections = trials.rejections(trials.evaluate(trials.edits(harmless), inputs))
+    if has_text_only_steps:  # these were not applied, such as a limit above the peak usage, so their rejections remain
+        return any(map(_is_beyond_limit_range, rejections))
+    return bool(rejections)
 
 
-def _is_solved_by(trials: Trials, harmless: Amounts, widenings: tuple[Step, ...]) -> bool:
-    """Whether the wider LimitRanges stay valid, and admit the object after its harmless changes."""
-    inputs = trials.request.inputs
-    for step in widenings:
-        if not step.root:
-            continue
+def _apply_steps(inputs: Mapping[str, Any], steps: list[Step]) -> Mapping[str, Any]:
+    for step in steps:
         inputs = changed(inputs, steps_of(f"{step.root}.{step.path}"), step.after or None)
+    return inputs
+
+
+def _breaks_limit_range(trials: Trials, new_inputs: Mapping[str, Any]) -> bool:
+    """Whether a LimitRange that was valid is invalid in the new inputs."""
 
     def is_valid(limit_range: Any) -> bool:
         return trials.policy.evaluate(Request({"limitRanges": [limit_range]}, trials.request.kubernetes)).allowed
 
-    for old, new in zip(trials.request.inputs["limitRanges"], inputs["limitRanges"], strict=True):
-        if new is not old and not is_valid(new) and is_valid(old):
-            return False
+    pairs = zip(trials.request.inputs["limitRanges"], new_inputs["limitRanges"], strict=True)
+    return any(new is not old and not is_valid(new) and is_valid(old) for old, new in pairs)
 
-    rejections = trials.rejections(trials.evaluate(trials.edits(harmless), inputs))
-    if all(step.root for step in widenings):
-        return not rejections
-    # The other steps are left to the reader, such as a limit above the peak usage, so their rejections remain.
-    return not any("limitRange" in finding.explanation and "observed" in finding.explanation for finding in rejections)
+
+def _is_beyond_limit_range(rejection: Finding) -> bool:
+    return "limitRange" in rejection.explanation and "observed" in rejection.explanation
 
 
 def _describe_as_steps(trials: Trials, changes: Amounts) -> list[Step]:
     """Return an instruction for each edit, such as ``set limits.cpu of app to 2``."""
-    container_names = {}
+    container_names = {}  # by holder, which is a path such as spec.containers[0].resources
     for holder, _ in trials.lists:
         container_path = holder[:-1]
         if name := at(trials.object, (*container_path, "name")):
-            container_names[container_path] = name
+            container_names[holder] = name
 
     steps = []
     for amount, text in trials.edits(changes).items():
-        name = container_names.get(amount.holder[:-1])
+        name = container_names.get(amount.holder)
         if not name:
             label = ".".join(map(str, amount.steps))
         elif len(container_names) > 1:

@@ -6,6 +6,9 @@ Two containers have cpu limits of 3 and 4, and a LimitRange allows the Pod 5. Th
 - The amounts share the total: 2500m each.
 - All amounts take a value that a LimitRange names, or are removed so that the defaults apply.
 - In an update, all amounts go back to their stored values.
+
+An ``Amount`` is the address of a request or limit, and ``Amounts`` maps addresses to values such as "500m". The
+*holder* of an amount is the ``resources`` field that it is in: that of a container, or of the Pod or claim itself.
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -21,8 +24,11 @@ from podlaw.analysis.fixes.trials import Trials
 from podlaw.engine.values.functions import quantity_of
 from podlaw.manifests.json_path import at
 
-MAX_OWNERS: Final = 8
+MAX_HOLDERS: Final = 8
 """The most holders that are changed one by one. The search looks for redundant changes among twice as many."""
+
+_REMOVE: Final = ""
+"""As the new value of an amount, this removes it."""
 
 
 def forced_changes(trials: Trials) -> Amounts:
@@ -70,11 +76,7 @@ def _may_matter(trials: Trials, rejected: Holder | None, other: Holder) -> bool:
 
 
 class _Proposer:
-    """Proposes changes to the amounts of one resource, for one rejection.
-
-    ``current`` has the values of these amounts. ``targets`` are explanations with bounds to aim at: that of the
-    rejection, and those that the rules derive from it, such as the lowest request that meets a ratio.
-    """
+    """Proposes changes to the amounts of one resource, for one rejection."""
 
     def __init__(
         self,
@@ -87,8 +89,11 @@ class _Proposer:
         self._trials = trials
         self._rejection = rejection
         self._current = current
+        """The values after defaults and earlier changes."""
         self._targets = targets
-        self._known = trials.known.get(resource, [])
+        """Explanations with bounds to aim at: the rejection's, and derived ones such as the request for a ratio."""
+        self._outside_values = trials.known.get(resource, [])
+        """The values that other inputs name, such as a LimitRange or the stored object."""
         self._by_holder: dict[Holder, list[Amount]] = {}
         for amount in current:
             self._by_holder.setdefault(amount.holder, []).append(amount)
@@ -101,37 +106,35 @@ class _Proposer:
             yield from self._move_to_bounds(rejected[0])
             return
 
-        texts = self._texts_to_try()
-        if len(self._by_holder) <= MAX_OWNERS:
+        if len(self._by_holder) <= MAX_HOLDERS:
+            values = self._values_to_try([*self._current.values(), *self._outside_values])
             for amounts in self._by_holder.values():
-                yield from self._change_holder(amounts, texts)
+                yield from self._change_holder(amounts, values)
         else:
-            yield from self._change_holder(rejected, texts)
+            yield from self._change_holder(rejected, self._values_to_try(self._outside_values))
         yield from self._change_all()
 
-    def _texts_to_try(self) -> list[str]:
-        """Return the existing values that a single holder may take over; "" stands for removing an amount."""
-        is_total = len(self._by_holder) > 1 and self._rejection.group.holder is None
-        if is_total and "observed" in self._rejection.finding.explanation:
-            return []  # only a computed amount is likely to meet the bound
-        texts = [*self._known, ""]
-        if len(self._by_holder) <= MAX_OWNERS:
-            texts = [*self._current.values(), *texts]
-        return list(dict.fromkeys(texts))
+    def _values_to_try(self, existing: list[str]) -> list[str]:
+        """Return what to try in a single holder besides the bounds: each existing value, and removal."""
+        is_about_one_holder = len(self._by_holder) == 1 or self._rejection.group.holder is not None
+        has_observed_value = "observed" in self._rejection.finding.explanation
+        if has_observed_value and not is_about_one_holder:
+            return []  # only a computed value is likely to bring a total to its bound
+        return list(dict.fromkeys([*existing, _REMOVE]))
 
-    def _change_holder(self, amounts: list[Amount], texts: list[str]) -> Iterator[Amounts]:
+    def _change_holder(self, amounts: list[Amount], values: list[str]) -> Iterator[Amounts]:
         """Yield changes of a request and its limit: of each alone, and then of both."""
         for amount in amounts:
             yield from self._move_to_bounds(amount)
-            for text in texts:
-                yield self._set([amount], text)
-        for text in texts:
-            yield self._set(amounts, text)
+            for value in values:
+                yield self._set([amount], value)
+        for value in values:
+            yield self._set(amounts, value)
 
     def _change_all(self) -> Iterator[Amounts]:
-        """Yield changes across all holders: to one known value, to the stored values, or to shares of a total."""
-        for text in (*self._known, ""):
-            yield self._set(list(self._current), text)
+        """Yield changes across all holders: to one outside value, to the stored values, or to shares of a total."""
+        for value in (*self._outside_values, _REMOVE):
+            yield self._set(list(self._current), value)
         if self._trials.stored is not None:  # undo the update
             yield {amount: amount.text_in(self._trials.stored) for amount in self._current}
         for target in self._targets:
@@ -147,8 +150,8 @@ class _Proposer:
                 # With two bounds, rounding away from one could cross the other.
                 rounding = bound.rounding if len(bounds) == 1 else None
                 yield self._set([amount], bound.text, rounding)
-                if text := self._make_up_difference(amount, target.get("observed", ""), bound):
-                    yield self._set([amount], text, rounding)
+                if value := self._make_up_difference(amount, target.get("observed", ""), bound):
+                    yield self._set([amount], value, rounding)
 
     def _make_up_difference(self, amount: Amount, observed_total: str, bound: Bound) -> str:
         """Return the value with which one of several amounts brings their total to a bound; "" if it cannot."""
@@ -160,23 +163,27 @@ class _Proposer:
         new_summand = summand.add(allowed).subtract(total)
         return new_summand.text if new_summand.sign > 0 else ""
 
-    def _set(self, amounts: list[Amount], text: str, rounding: Rounding | None = None) -> Amounts:
+    def _set(self, amounts: list[Amount], value: str, rounding: Rounding | None = None) -> Amounts:
         """Return the change that gives all these amounts one value."""
-        return {amount: self._spell(amount, text, rounding) for amount in amounts}
+        return {amount: self._spell(amount, value, rounding) for amount in amounts}
 
-    def _spell(self, amount: Amount, text: str, rounding: Rounding | None) -> str:
-        """Write the new value of an amount in its author's units. A value that somebody wrote is not rounded."""
+    def _spell(self, amount: Amount, value: str, rounding: Rounding | None) -> str:
+        """Write the new value of an amount in its author's units.
+
+        If the manifest has the request 0.5, a new limit of 500m becomes 0.5 too. Beside 512Mi, 1Gi becomes 1024Mi.
+        Only a computed value is rounded, never one that somebody wrote.
+        """
         request_and_limit = self._by_holder[amount.holder]
-        written = [sample for sample in map(self._trials.written, request_and_limit) if sample]
+        in_manifest = [written for written in map(self._trials.written, request_and_limit) if written]
         current = [self._current[other] for other in request_and_limit]
 
-        quantity = quantity_of(text)
-        existing = (*written, *self._known, *current)
-        equal_text = next((other for other in existing if quantity_of(other) == quantity), "")
-        if equal_text in written:
-            return exact_size(equal_text)
+        quantity = quantity_of(value)
+        existing = (*in_manifest, *self._outside_values, *current)
+        same_value = next((other for other in existing if quantity_of(other) == quantity), "")
+        if same_value in in_manifest:
+            return exact_size(same_value)
 
-        samples = list(filter(shows_unit, written)) or [*current, *self._known]
-        if equal_text:
-            return in_units_of(equal_text, samples)
-        return in_units_of(text, samples, rounding)
+        unit_samples = list(filter(shows_unit, in_manifest)) or [*current, *self._outside_values]
+        if same_value:
+            return in_units_of(same_value, unit_samples)
+        return in_units_of(value, unit_samples, rounding)

@@ -1,12 +1,31 @@
-"""Finds what the changes of a fix can cause: the rules judge cuts and raises, and this module adds likely typos."""
+"""Finds what the changes of a fix can cause.
 
-from typing import Any
+The rules judge raises and *cuts*, which are changes that can harm the workload, such as a lower memory limit. This
+module adds the risks of likely typos, such as a memory limit of 512m for 512Mi.
+"""
 
-from podlaw.analysis.fixes.amounts import Amount, Amounts, direction
+from typing import Any, Final, NamedTuple
+
+from podlaw.analysis.fixes.amounts import Amount, Amounts, Holder, direction
 from podlaw.analysis.fixes.preferences import FixAdvice
 from podlaw.analysis.fixes.trials import Trials
 from podlaw.analysis.fixes.whole_amounts import round_up
 from podlaw.engine.values.functions import quantity_of
+from podlaw.engine.values.quantity import Quantity
+
+_TYPO_TOPIC: Final = "slip"
+
+
+class _NewValue(NamedTuple):
+    """What a request and its limit have in common if both change to the same quantity."""
+
+    holder: Holder
+    resource: str
+    quantity: Quantity | None
+
+    @classmethod
+    def of(cls, amount: Amount, text: str) -> "_NewValue":
+        return cls(amount.holder, amount.resource, quantity_of(text))
 
 
 def ask_for_advice(trials: Trials, changes: Amounts) -> FixAdvice:
@@ -27,38 +46,38 @@ def _list_effects(trials: Trials, changes: Amounts) -> list[dict[str, Any]]:
     for amount, new in trials.effective_after(changes, amounts).items():
         old = trials.effective(amount)
         if move := direction(old, new):
-            effect = {
+            effects[amount.requirement, amount.resource, old, new] = {
                 "side": amount.requirement,
                 "resource": amount.resource,
                 "direction": move,
                 "old": old or None,
                 "new": new or None,
             }
-            effects[repr(effect)] = effect
     return list(effects.values())
 
 
 def without_cuts(trials: Trials, changes: Amounts) -> Amounts:
-    """Return the changes without the cuts, which are those that the rules count as harmful.
+    """Return the changes without the cuts.
 
-    If a request was cut and its limit raised to the same value, the limit now rises to the original request.
+    Suppose that a request of 4 and a limit of 1 both change to 2. Without the cut the request stays 4, so the limit has
+    to rise to 4 instead.
     """
-
-    def destination(amount: Amount) -> object:
-        """Return a key that is equal for a request and its limit if both change to the same value."""
-        return amount.holder, amount.resource, quantity_of(changes[amount])
-
     harmless = {}
-    uncut_values = {}
+    before_cut: dict[_NewValue, str] = {}
     for amount, text in changes.items():
-        if trials.harm(amount, text).weight:
-            uncut_values[destination(amount)] = round_up(trials, amount, trials.effective(amount))
+        is_cut = bool(trials.harm(amount, text).weight)
+        if is_cut:
+            before_cut[_NewValue.of(amount, text)] = round_up(trials, amount, trials.effective(amount))
         else:
             harmless[amount] = text
-    return {amount: uncut_values.get(destination(amount)) or text for amount, text in harmless.items()}
+
+    for amount, text in harmless.items():
+        if original := before_cut.get(_NewValue.of(amount, text)):
+            harmless[amount] = original
+    return harmless
 
 
-def risks_of_guesses(trials: Trials, edits: Amounts) -> list[str]:
+def risks_of_corrected_typos(trials: Trials, edits: Amounts) -> list[str]:
     """Return a risk for each edit of an amount that is valid, but was taken for a typo."""
     risks = []
     for amount, after in edits.items():
@@ -68,12 +87,12 @@ def risks_of_guesses(trials: Trials, edits: Amounts) -> list[str]:
     return list(dict.fromkeys(risks))
 
 
-def risks_of_typos(trials: Trials, edits: Amounts) -> list[str]:
+def risks_of_uncorrected_typos(trials: Trials, edits: Amounts) -> list[str]:
     """Return a risk for each resource whose edits build on a typo, or hide it, instead of writing what was meant."""
     edited_resources = {amount.resource for amount in edits}
     corrected_paths = {amount.path for amount, text in edits.items() if text == trials.corrections.get(amount)}
     explanations = (finding.explanation for finding in trials.original_verdict.findings)
-    typos = [explanation for explanation in explanations if explanation.get("topic") == "slip"]
+    typos = [explanation for explanation in explanations if explanation.get("topic") == _TYPO_TOPIC]
 
     risks = {}
     for typo in typos:

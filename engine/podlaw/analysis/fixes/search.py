@@ -15,7 +15,7 @@ from typing import Final, NamedTuple
 from podlaw.analysis.fixes.amounts import Amounts
 from podlaw.analysis.fixes.best_first import BestFirstSearch
 from podlaw.analysis.fixes.brute_force import BruteForceSearch
-from podlaw.analysis.fixes.candidates import MAX_OWNERS
+from podlaw.analysis.fixes.candidates import MAX_HOLDERS
 from podlaw.analysis.fixes.costs import CostModel
 from podlaw.analysis.fixes.rejections import RejectionLog
 from podlaw.analysis.fixes.shallow_cuts import shallowest
@@ -67,7 +67,7 @@ def _minimize(trials: Trials, log: RejectionLog, changes: Amounts) -> Amounts | 
 
 def _drop_redundant(log: RejectionLog, changes: Amounts) -> Amounts:
     """Return the changes without those that others have made redundant."""
-    if len(changes) > 2 * MAX_OWNERS:  # each test takes an evaluation
+    if len(changes) > 2 * MAX_HOLDERS:  # each test takes an evaluation
         return changes
     for amount in tuple(changes):
         rest = {other: text for other, text in changes.items() if other != amount}

@@ -3,10 +3,16 @@
 Where it can, the result is a *preview*: what would happen to one more Pod of the template, beside all that run now.
 But suppose that the replicas of a Deployment fill their node. The preview then says "does not fit", although the
 Deployment needs no further Pod. So the result shows the template as one of those replicas instead.
+
+A result's fit is about one Pod, and is yes, no or unknown; ``has_room`` means yes. If the other replicas do not fit as
+well, it has a *room warning*; ``has_room_for_all`` means a yes without one.
+
+The result is about the template as it is *written* if that fits. Otherwise it is about the *likely* Pod, which has the
+changes that admission made to the running Pods, such as a lower request.
 """
 
 from podlaw.answers.placing.admitted_template import AdmittedTemplate
-from podlaw.answers.placing.node_filling import NodeFiller
+from podlaw.answers.placing.node_filling import NodeFiller, is_definite
 from podlaw.answers.placing.node_room import make_room_warning
 from podlaw.answers.placing.node_trials import NodeTrials, as_further_replica
 from podlaw.answers.placing.rolling_update import Ending
@@ -51,7 +57,7 @@ class ResultChooser:
         return outcome.at_end
 
     def for_success(self, template: AdmittedTemplate, rollout: Rollout, simulated: pb.PodOnNode) -> pb.PodOnNode:
-        """Return a result about the template as it is written, unless it fits only as it was ``simulated``."""
+        """Return the result for a rollout that succeeds: the written template if it fits, or else ``simulated``."""
         if rollout.leaving:
             as_written = self.for_running(AdmittedTemplate.unchanged(template.written), rollout.leaving[0])
         elif template.is_changed:
@@ -70,20 +76,30 @@ class ResultChooser:
         return result
 
     def _for_shortage(self, outcome: RolloutOutcome) -> pb.PodOnNode:
-        """Return the result for replicas that lack room at the end. If not even one more fits now, the fit is a no."""
+        """Return the result for replicas that lack room at the end of the rollout.
+
+        One Pod fits at the end   The preview                    Result
+        no                        any                            the end
+        unknown                   any                            the preview
+        yes                       fits, or has a room warning    the preview, with the warning of the end
+        yes                       says nothing about room        the end
+        """
         at_end = outcome.at_end
         if at_end.fit.fits == pb.DECISION_NO:
             return at_end
         preview = self._filler.preview(outcome.new_pod)
-        if not has_room(at_end):  # its fit is unknown
+        if not is_definite(at_end):
             return preview
-
-        # One new Pod fits at the end, but not all. The preview takes over the warning that says how many.
-        (shortage,) = find_room_warnings(at_end)
-        if has_room(preview):
-            preview.findings.append(shortage)
-            return preview
-        if warnings := find_room_warnings(preview):
-            warnings[0].summary = shortage.summary  # it would count the old Pods against the new ones
+        if has_room(preview) or find_room_warnings(preview):
+            _copy_room_warning(at_end, preview)
             return preview
         return at_end
+
+
+def _copy_room_warning(at_end: pb.PodOnNode, preview: pb.PodOnNode) -> None:
+    """Make a preview say how many replicas fit at the end."""
+    (shortage,) = find_room_warnings(at_end)
+    if has_room(preview):
+        preview.findings.append(shortage)
+    else:  # its own warning would count the old Pods against the new ones
+        find_room_warnings(preview)[0].summary = shortage.summary
