@@ -83,6 +83,16 @@ def as_switches(influences: Iterable[Influence]) -> Influences:
     return frozenset(influence.with_change(is_switch=True) for influence in influences)
 
 
+def without_switches(influences: Iterable[Influence]) -> Influences:
+    """Return the influences on a condition that a change can make worse even if it held before."""
+    return frozenset(influence.with_change(is_switch=False) for influence in influences)
+
+
+def as_masked(influences: Iterable[Influence]) -> Influences:
+    """Return the influences on a value that can stay as it is despite a change, such as a maximum."""
+    return frozenset(influence._replace(is_masked=True) for influence in influences)
+
+
 def hide_tests(influences: Iterable[Influence]) -> Influences:
     """Return the influences on a condition about which a finding tells nothing, such as the `where` of an `any`."""
     return frozenset(

@@ -1,13 +1,15 @@
 """Finds the hazards of a whole rule, and follows amounts through notes and conclusions to later rules.
 
-A change can bring a denial about in four ways. With `limit` for a memory limit, a rising one does so in each of these:
+A *hazard* is a change of an object that can bring a denial about, or make it worse. A *row* is one iteration of
+`for each`. With `limit` for a memory limit, a rising one is a hazard in four ways:
 
-    when: limit > 8Gi                                         it raises the condition
+    when: limit > 8Gi                                         it *raises* the condition: moves it towards true
     for each: {c: pod.containers where limit > 8Gi}           it selects a further row
     first: [{when: limit <= 8Gi, warn: ...}, {deny: ...}]     it ends an exemption
     each: {name: list of c.name for ... where limit > 8Gi}    it adds a message
 
-A finding shows the numbers only in the first way.
+Each of these rules gets the hazard "a memory limit goes up, and ends above 8Gi". Only in the first does a finding show
+the numbers, so only there does the hazard keep its comparison `limit > 8Gi`. ``hide_tests`` takes it from the others.
 """
 
 from collections.abc import Iterable, Iterator
@@ -18,9 +20,9 @@ from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.expressions import Checker
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.codegen.functions import conjuncts
-from podlaw.engine.hazards.influences import Influences, Link, both_ways, for_resource, hide_tests, negate
+from podlaw.engine.hazards.influences import Influence, Influences, Link, both_ways, for_resource, hide_tests, negate
 from podlaw.engine.hazards.interpreter import Interpreter, Variables
-from podlaw.engine.hazards.values import Value, element_of, merge, opaque
+from podlaw.engine.hazards.values import Value, element_of, opaque
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.effects import Conclude, Deny, fact_left, names_left
 from podlaw.engine.syntax.expression_tree import expressions
@@ -33,7 +35,7 @@ class _Rows(NamedTuple):
     """The variables of a rule, and the influences on how many rows it has."""
 
     variables: Variables
-    length: Influences
+    count_influences: Influences
 
 
 class RuleAnalysis:
@@ -45,74 +47,87 @@ class RuleAnalysis:
 
     def list_hazards(self, rule: CheckedRule) -> Iterator[Hazard]:
         """Yield the changes that raise the conditions under which a rule denies."""
-        rows = self._bind_variables(rule, names_rows=True)
-        # A finding shows none of the conditions for its row, but a row that is new is seen as such.
-        of_selection = {
-            influence for influence in rows.length if influence.link is Link.TESTED and not influence.change.is_switch
-        }
-
-        for case in filter(_is_denial, rule.cases):
-            shown = self._interpreter.of_condition(case.when, rows.variables)
-            hidden = set(of_selection)
-            for exemption in _list_exemptions(rule, case):
-                hidden |= negate(self._interpreter.of_condition(exemption, rows.variables))
-            if isinstance(case.effect, Deny) and case.effect.each:
-                _, elements = case.effect.each
-                hidden |= self._interpreter.of(elements, rows.variables).length
-
-            for influence in for_resource(shown | hide_tests(hidden), ANY_RESOURCE):
+        rows = self._bind_variables(rule, track_rows=True)
+        for denial in filter(_is_denial, rule.cases):
+            shown = self._interpreter.of_condition(denial.when, rows.variables)
+            hidden = hide_tests(self._find_hidden_influences(rule, denial, rows))
+            for influence in for_resource(shown | hidden, ANY_RESOURCE):
                 if influence.raises:
-                    yield replace(influence.change, case=case.number)
+                    yield replace(influence.change, case=denial.number)
+
+    def _find_hidden_influences(self, rule: CheckedRule, denial: Case[Term], rows: _Rows) -> Influences:
+        """Return what selects a further row, ends an exemption, or adds a message."""
+        influences = frozenset(filter(_selects_row_by_amount, rows.count_influences))
+        for exemption in _list_exemptions(rule, denial):
+            influences |= negate(self._interpreter.of_condition(exemption, rows.variables))
+        if isinstance(denial.effect, Deny) and denial.effect.each:
+            _, elements = denial.effect.each
+            influences |= self._interpreter.of(elements, rows.variables).length_influences
+        return influences
 
     def record_outputs(self, rule: CheckedRule) -> None:
         """Keep what is known about the notes and conclusions of a rule, for later rules."""
-        if not any(names_left(case.effect) for case in rule.cases):
+        outputs_by_case = [names_left(case.effect) for case in rule.cases]
+        if not any(outputs_by_case):
             return
-        rows = self._bind_variables(rule, names_rows=False)
-        reaches_case = rows.length
-        for case in rule.cases:
+        rows = self._bind_variables(rule, track_rows=False)
+        reaches_case = rows.count_influences
+        for case, output_names in zip(rule.cases, outputs_by_case, strict=True):
             condition = self._interpreter.of_condition(case.when, rows.variables)
             applies = hide_tests(reaches_case | condition)
-            for name in names_left(case.effect):
+            for name in output_names:
                 self._interpreter.add_output(name, self._evaluate_output(case, name, applies, rows.variables))
-            reaches_case |= negate(condition)
+            reaches_case |= negate(condition)  # a later case applies only if this one does not
         self._interpreter.end_rule()
 
     def _evaluate_output(self, case: Case[Term], name: str, applies: Influences, variables: Variables) -> Value:
         """Return what a case writes under a name, given the influences on whether it ``applies``."""
-        if fact := fact_left(case.effect):
-            fields = frozenset((field.name, self._interpreter.of(field.value, variables)) for field in fact.fields)
-            return Value(length=applies, fields=fields)
+        if note := fact_left(case.effect):
+            fields = frozenset((field.name, self._interpreter.of(field.value, variables)) for field in note.fields)
+            return Value(length_influences=applies, fields=fields)
 
         if isinstance(case.effect, Conclude):
             assignments = [conclusion for conclusion in case.effect.conclusions if conclusion.name == name]
             if len(assignments) == 1 and assignments[0].key is None:
                 value = self._interpreter.of(assignments[0].value, variables)
-                return merge(value, Value(both_ways(applies)))
+                return value.influenced_by(both_ways(applies))
         operands = [self._interpreter.of(term, variables) for term in expressions(case.effect, Term)]
-        return opaque(*operands, Value(applies))
+        return opaque(*operands, Value(influences=applies))
 
-    def _bind_variables(self, rule: CheckedRule, *, names_rows: bool) -> _Rows:
-        """Evaluate `for each` and `let`. With ``names_rows``, the amounts of a loop's variable get it as ``row``."""
+    def _bind_variables(self, rule: CheckedRule, *, track_rows: bool) -> _Rows:
+        """Evaluate `for each` and `let`.
+
+        :param track_rows: record which variable an amount belongs to. Under `for each: {c: pod.containers}`, a change
+            of `c.limits` then concerns only the finding about that container.
+        """
         variables: dict[str, Value] = {}
-        length: Influences = frozenset()
+        count_influences: Influences = frozenset()
         for binding in rule.shape.bindings:
             source = self._interpreter.of(binding.source, variables)
             element = element_of(source, binding.source)
-            if names_rows and self._has_names(binding.source):
+            if track_rows and self._has_names(binding.source):
                 facts = frozenset(fact._replace(row=binding.name) for fact in source.facts)
                 element = element._replace(facts=facts)
             variables[binding.slot] = element
-            length |= source.length | self._interpreter.of_condition(binding.where, variables)
+            count_influences |= source.length_influences | self._interpreter.of_condition(binding.where, variables)
         for let in rule.lets:
             variables[let.slot] = self._interpreter.of(let.term, variables)
-        return _Rows(variables, length)
+        return _Rows(variables, count_influences)
 
     def _has_names(self, source: Term) -> bool:
         """Whether the elements of a list are facts with a key ``name``."""
         element = innermost(source.type)
         name = self._kinds[element.name].fields.get("name") if element.kind else None
         return name is not None and name.path == ("name",)
+
+
+def _selects_row_by_amount(influence: Influence) -> bool:
+    """Whether a change acts through a condition with a margin, such as `where limit > 8Gi`.
+
+    A finding shows none of the conditions for its row. Other changes, such as an added container or a removed limit
+    under `where limit is absent`, only make a new row, which is seen as such.
+    """
+    return influence.link is Link.TESTED and not influence.change.is_switch
 
 
 def _is_denial(case: Case[Term]) -> bool:

@@ -1,20 +1,27 @@
 """Abstract values: what is known about the value of a term without any object at hand.
 
-For example:
+An *influence* is a change of the object that raises or lowers a value. Its *link* says how the change gets there.
 
-    pod.containers      is the facts at spec.containers; adding a container raises its ``length``
-    container.limits    has four ``influences``: a limit goes up, goes down, is added, or is removed
-    ["cpu", "memory"]   has two ``constants``, and nothing influences it
+    term                    its value                                                        made by
+    pod.containers          the facts at spec.containers; an added container lengthens it    read_field
+    limit                   rises if the limit goes up or is added; the link is DIRECT       read_field
+    limit + 1Gi             rises likewise, but is no longer the limit itself: COMPUTED      rising_with
+    [limit, request]        an element has the influences of both                            merge
+    value(limit) mod 2      each change counts ``both_ways``: as raising and as lowering     opaque
+    limit > 8Gi             rises towards true with the limit; the link is TESTED            conditions.py
 """
 
 from fractions import Fraction
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.hazards.influences import SAME_RESOURCE, Influence, Influences, Link, both_ways, for_resource
 from podlaw.engine.syntax.facts import Field
 from podlaw.engine.syntax.outline import ANY_RESOURCE, Hazard, Move
 from podlaw.engine.syntax.types import QUANTITIES, innermost
+
+ANY_CONSTANT: Final = frozenset((None,))
+"""The ``constants`` of a value that can be any text or number."""
 
 
 class FactPath(NamedTuple):
@@ -23,19 +30,21 @@ class FactPath(NamedTuple):
     kind: str
     path: tuple[str, ...] = ()
     row: str = ""
+    """The variable of `for each` that holds the fact, if any, such as `container`."""
 
 
 class Value(NamedTuple):
-    """What is known about the value of a term. For a list, all but ``length`` is about its elements."""
+    """What is known about the value of a term. For a list, it describes the elements and the length."""
 
     influences: Influences = frozenset()
-    length: Influences = frozenset()
+    """What makes it higher or lower."""
+    length_influences: Influences = frozenset()
     """What makes a list longer or shorter."""
     facts: frozenset[FactPath] = frozenset()
     """The facts of an object that it can be."""
     fields: frozenset[tuple[str, "Value"]] = frozenset()
     """The fields of a fact that a rule has made."""
-    constants: frozenset[str | Fraction | None] = frozenset((None,))
+    constants: frozenset[str | Fraction | None] = ANY_CONSTANT
     """The texts or numbers that it can be; None stands for any."""
     may_be_negative: bool = False
 
@@ -50,9 +59,13 @@ class Value(NamedTuple):
         """The resources that it can name, as the key of a resource list."""
         return [text if isinstance(text, str) else ANY_RESOURCE for text in self.constants]
 
+    def influenced_by(self, influences: Influences) -> "Value":
+        """Return a value with these further influences, which is therefore not known to be constant."""
+        return merge(self, Value(influences=influences))
+
     def all_influences(self) -> Influences:
         """Return whatever can change anything about the value."""
-        return self.influences.union(self.length, *(value.all_influences() for _, value in self.fields))
+        return self.influences.union(self.length_influences, *(value.all_influences() for _, value in self.fields))
 
 
 def read_field(owner: FactPath, field: Field) -> Value:
@@ -61,7 +74,9 @@ def read_field(owner: FactPath, field: Field) -> Value:
 
     def influences(resource: str, *moves: str, link: Link) -> Influences:
         changes = (Hazard(owner.kind, path, resource, move, row=owner.row) for move in moves)
-        return frozenset(Influence(change, change.move in (Move.UP, Move.ADDED), link) for change in changes)
+        return frozenset(
+            Influence(change, raises=change.move in (Move.UP, Move.ADDED), link=link) for change in changes
+        )
 
     if field.type == QUANTITIES or field.type.numeric:
         resource = SAME_RESOURCE if field.type == QUANTITIES else ""
@@ -70,7 +85,7 @@ def read_field(owner: FactPath, field: Field) -> Value:
         return Value(facts=frozenset([owner._replace(path=path)]))
     if innermost(field.type).kind:
         length = influences("", Move.ADDED, Move.REMOVED, link=Link.COMPUTED)
-        return Value(length=length, facts=frozenset([FactPath(owner.kind, path)]))
+        return Value(length_influences=length, facts=frozenset([FactPath(owner.kind, path)]))
     return Value()
 
 
@@ -80,7 +95,7 @@ def merge(*values: Value) -> Value:
         return Value()
     return Value(
         influences=frozenset().union(*(value.influences for value in values)),
-        length=frozenset().union(*(value.length for value in values)),
+        length_influences=frozenset().union(*(value.length_influences for value in values)),
         facts=frozenset().union(*(value.facts for value in values)),
         fields=frozenset().union(*(value.fields for value in values)),
         constants=frozenset().union(*(value.constants for value in values)),
@@ -89,9 +104,12 @@ def merge(*values: Value) -> Value:
 
 
 def element_of(collection: Value, term: Term) -> Value:
-    """Return the value of an element. In a list of lists, the lengths of both levels are not told apart."""
-    element = term.type.of or term.type.entry
-    return collection if element and element.of else collection._replace(length=frozenset())
+    """Return the value of an element of the list or map ``term``, whose own value is ``collection``."""
+    element_type = term.type.of or term.type.entry
+    is_list_of_lists = element_type and element_type.of
+    if is_list_of_lists:
+        return collection  # the lengths of the two levels are not told apart
+    return collection._replace(length_influences=frozenset())
 
 
 def rising_with(*operands: Value) -> Value:
@@ -101,19 +119,28 @@ def rising_with(*operands: Value) -> Value:
         influence._replace(link=Link.COMPUTED) if influence.link is Link.DIRECT else influence
         for influence in value.influences
     )
-    return value._replace(influences=influences, constants=frozenset((None,)))
+    return value._replace(influences=influences, constants=ANY_CONSTANT)
 
 
 def opaque(*operands: Value) -> Value:
     """Return a value that depends on its operands in an unknown way. It can contain their facts."""
     value = rising_with(*operands)
     influences = both_ways(for_resource(value.all_influences(), ANY_RESOURCE))
-    return value._replace(influences=influences, length=influences, may_be_negative=bool(influences))
+    return value._replace(influences=influences, length_influences=influences, may_be_negative=bool(influences))
 
 
-def with_default(value: Value) -> Value:
-    """Return a value that another one replaces if it is absent. That one can be higher or lower."""
+def with_any_fallback(value: Value) -> Value:
+    """Return a value that another one replaces if it is absent. That one can be higher or lower.
+
+    `limit otherwise 1Gi` rises if a limit of 2Gi is added, and falls if one of 512Mi is.
+    """
     return value._replace(influences=value.influences | both_ways(presence_of(value)))
+
+
+def is_lowest_when_absent(value: Value) -> bool:
+    """Whether 0 in place of an absent value is the lowest it gets, as for `limit`, but not for `8 / limit`."""
+    additions = [influence for influence in value.influences if influence.change.move == Move.ADDED]
+    return not value.may_be_negative and all(addition.raises for addition in additions)
 
 
 def presence_of(value: Value) -> Influences:
