@@ -4,6 +4,12 @@
 
 Here the *owner* is the container, the *field* is ``limits``, and the *key* is ``memory``. A field that is a single
 amount has the key None. Each new amount gets an :class:`Origin`, with which the verdict explains where it came from.
+
+An *alias* is another field for the same JSON. If a folder declares ``ownLimits`` at ``spec.resources.limits``, then
+``pod.ownLimits["memory"]`` and ``pod.resources.limits["memory"]`` are one amount, and an effect changes both.
+``action.shared`` lists the fields that may be aliases; usually there are none.
+
+``run.compute`` is the generated code of the rule's expressions. It runs for each amount, so it returns plain tuples.
 """
 
 from collections.abc import Sequence
@@ -20,6 +26,9 @@ from podlaw.engine.values.functions import shown
 from podlaw.engine.values.quantity import Quantity
 from podlaw.engine.verdict import REMOVED, Origin, Value
 
+_Target = tuple[FactRecord, str, str | None]
+"""An owner, field and key, like :class:`AmountField`, which is slower to create."""
+
 _UNTRACKED_ORIGIN = Origin("filled")
 """Stands for every origin if the answer shows none."""
 
@@ -31,7 +40,7 @@ def set_amount(effects: Effects, run: CaseRun, facts: Facts) -> None:
         return
 
     owner, key, amount, source, note = run.compute(effects.environment, facts)
-    if action.within:
+    if action.within:  # the field is in an optional fact, such as `pod.resources`, which may have to be created
         owner = getattr(owner, owner.attributes[action.within]) or effects.reader.create_fact(owner, action.within)
         if owner is None:  # this Kubernetes version lacks the field
             return
@@ -60,11 +69,12 @@ def set_amount(effects: Effects, run: CaseRun, facts: Facts) -> None:
 
 def _prepare_targets(
     effects: Effects, action: Action, owner: FactRecord, key: str | None, amount: Quantity
-) -> Sequence[tuple[FactRecord, str, str | None]]:
+) -> Sequence[_Target]:
     """Return the owner, field and key of an amount and of its aliases, or nothing if the old amount stays."""
     aliased = find_aliased_amount(effects, action, owner, key) if action.shared else None
     old_amount = aliased.aliases()[0].amount if aliased else amount_of(owner, action.field, key)
-    if old_amount is not None and (action.kind != "overwrite" or old_amount == amount):
+    keeps_old_amount = old_amount is not None and (action.kind != "overwrite" or old_amount == amount)
+    if keeps_old_amount:
         return ()
     if aliased is None:
         return ((owner, action.field, key),)
@@ -96,7 +106,7 @@ def remove_amount(effects: Effects, run: CaseRun, facts: Facts) -> None:
     owner, key, _amount, _source, note = run.compute(effects.environment, facts)
     aliased = find_aliased_amount(effects, action, owner, key) if action.shared else None
     targets = aliased.aliases() if aliased else [AmountField(owner, action.field, key)]
-    main = targets[0]
+    main = targets[0]  # the alias by which the verdict names the amount
     amount = main.amount
     if amount is None:
         return
@@ -106,11 +116,8 @@ def remove_amount(effects: Effects, run: CaseRun, facts: Facts) -> None:
     if aliased and main.key is None:
         aliased.remove_from_sources()
 
-    # The verdict lists the amount as removed, whichever rule had set it before.
     path = main.owner.at(_steps_to(effects, main.owner, main.field), main.key)
-    value = Value(path, main.owner.title, main.field, main.key or "", amount.text, Origin(REMOVED, rule=rule))
-    effects.environment.removed += ((main.owner, main.field, main.key, value),)
-
+    _record_removal(effects, action, main, path, amount)
     effects.record_change(main.owner)
     if rule.house:
         effects.house_changes += (rule,)
@@ -118,6 +125,14 @@ def remove_amount(effects: Effects, run: CaseRun, facts: Facts) -> None:
         add_note(effects, action, note)
     if effects.tracing:
         effects.record_firing(action, facts, target=f"{main.owner.root}.{path}")
+
+
+def _record_removal(effects: Effects, action: Action, target: AmountField, path: str, amount: Quantity) -> None:
+    """Let the verdict list an amount as removed, whichever rule had set it before."""
+    owner, field, key = target
+    origin = Origin(REMOVED, rule=action.reference)
+    value = Value(path, owner.title, field, key or "", amount.text, origin)
+    effects.environment.removed += ((owner, field, key, value),)
 
 
 def _clear_amount(effects: Effects, target: AmountField) -> None:

@@ -1,7 +1,17 @@
 """Applies the effects that report a problem: `deny`, `warn` and `refuse`.
 
 A denial rejects the object, and a warning does not. `refuse` says that the request itself is invalid, so there is no
-verdict at all.
+verdict at all. Despite its name, the severity ``REFUSED`` is that of a denial.
+
+The *root* of a finding is the input that it is about. Usually that is the requested object, ``effects.judged``. But a
+stage that ``judges_others`` checks another input, so the root is that of the *subject*: the first fact of `for each`.
+
+    in a request about a Pod, the stage checks    subject                    root
+    the Pod against a LimitRange                  an item of a LimitRange    pod
+    whether the LimitRange itself is valid        an item of a LimitRange    limitRanges[0]
+
+``run.compute`` is the generated code of a rule. It returns the messages, the path of the offending field, the texts
+under `explain`, and the comparisons that held.
 """
 
 import re
@@ -9,7 +19,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from podlaw.engine.errors import FieldViolation, RequestError
-from podlaw.engine.runtime.actions import CaseRun, Facts
+from podlaw.engine.runtime.actions import Action, CaseRun, Facts
 from podlaw.engine.runtime.effects import Effects, PendingDenial
 from podlaw.engine.runtime.facts import FactRecord
 from podlaw.engine.verdict import REFUSED, WARNING, Check, Comparison, Finding, new_finding
@@ -24,6 +34,7 @@ def deny(effects: Effects, run: CaseRun, facts: Facts) -> None:
     subject = _find_subject(facts)
     findings, comparisons = _build_findings(effects, run, facts, REFUSED, subject)
 
+    # A rule set can stop after the first container, for example, that it denies. Its denials are grouped by that fact.
     group = None
     stop_after = action.rule_set.stop_after
     if stop_after in action.bindings:
@@ -73,13 +84,7 @@ def _build_findings(
     if not all(explanation.values()):
         explanation = select_details(explanation)
 
-    # A finding is about the requested object, unless its stage checks another input, such as a LimitRange.
-    subject_root = subject.root if subject else ""
-    if action.judges_others:
-        root = subject_root or effects.judged
-    else:
-        root = effects.judged or subject_root
-
+    root = _choose_root(effects, action, subject)
     findings = []
     for message in messages:
         finding = new_finding(
@@ -97,6 +102,15 @@ def _build_findings(
         )
         findings.append(finding)
     return findings, comparisons
+
+
+def _choose_root(effects: Effects, action: Action, subject: FactRecord | None) -> str:
+    """Return the input that a finding is about. Either the subject or the requested object can be missing."""
+    requested_root = effects.judged
+    subject_root = subject.root if subject else ""
+    if action.judges_others:
+        return subject_root or requested_root
+    return requested_root or subject_root
 
 
 def plain_text(field: str, type_: str, message: str) -> str:

@@ -1,4 +1,18 @@
-"""Creates a Python class for each kind of fact: ``Container`` gets one with ``f_name``, ``f_limits`` and so on."""
+"""Creates a Python class for each kind of fact. For a kind ``Container`` with two fields, it amounts to:
+
+    class FactRecordContainer(FactRecord):
+        f_name: Any = ""
+        f_limits: Any = {}
+
+        kind = "Container"
+        attributes = {"name": "f_name", "limits": "f_limits"}
+        paths = {"name": "name", "limits": "resources.limits"}
+        written_at = (("f_name", "name", ("name",)), ("f_limits", "", ("resources", "limits")))
+        amounts = (("f_limits", ("resources", "limits")),)
+        nested = ()
+
+The last three hold plain tuples, which Python unpacks faster than named ones.
+"""
 
 from sys import intern
 from typing import Any, cast
@@ -12,31 +26,34 @@ from podlaw.engine.syntax.types import QUANTITIES, QUANTITY
 
 
 def make_record_class(kind: Kind) -> type[FactRecord]:
-    """Create the subclass of :class:`FactRecord` for a kind. That class documents the class variables."""
-    fields = kind.fields
-    attributes = {name: intern(f"f_{name}") for name in fields}
-    written_at = []
-    for name, field in fields.items():
-        steps = field.path or (name,)
-        key = steps[0] if len(steps) == 1 else ""
-        written_at.append((attributes[name], key, steps))
-
-    amounts = [(f"f_{field.name}", field.path) for field in fields.values() if has_amounts(field)]
-    nested = [(f"f_{field.name}", field.path) for field in fields.values() if has_facts(field)]
+    """Create the subclass of :class:`FactRecord` for a kind."""
+    fields = kind.fields.values()
     class_variables = {
         "kind": kind.name,
-        "attributes": attributes,
-        "paths": {name: ".".join(field.path) for name, field in fields.items()},
-        "written_at": tuple(written_at),
-        "amounts": tuple(amounts),
-        "nested": tuple(nested),
+        "attributes": {field.name: _attribute(field) for field in fields},
+        "paths": {field.name: ".".join(field.path) for field in fields},
+        "written_at": tuple(map(_locate_in_json, fields)),
+        "amounts": tuple((_attribute(field), field.path) for field in fields if has_amounts(field)),
+        "nested": tuple((_attribute(field), field.path) for field in fields if has_facts(field)),
     }
 
-    members = [(attributes[name], Any, absent_value(field)) for name, field in fields.items()]
-    if any(field.is_own for field in fields.values()):
+    members = [(_attribute(field), Any, absent_value(field)) for field in fields]
+    if any(field.is_own for field in fields):
+        # A folder's own field can meet any value, such as "large" for a quantity. The fact then keeps the error here.
         members.append(("unreadable", Any, None))
     record_class = msgspec.defstruct(f"FactRecord{kind.name}", members, bases=(FactRecord,), namespace=class_variables)
     return cast("type[FactRecord]", record_class)
+
+
+def _attribute(field: Field) -> str:
+    return intern(f"f_{field.name}")
+
+
+def _locate_in_json(field: Field) -> tuple[str, str, tuple[str, ...]]:
+    """Return the attribute of a field, its key if it is at the top level of the JSON or else "", and its path."""
+    path = field.path or (field.name,)
+    top_level_key = path[0] if len(path) == 1 else ""
+    return _attribute(field), top_level_key, path
 
 
 def has_amounts(field: Field) -> bool:

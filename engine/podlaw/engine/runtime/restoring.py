@@ -5,19 +5,20 @@ A fact has only the declared fields, so restoring starts with the JSON that the 
 the way there are copied, and everything else is shared with the request.
 
 Two fields *overlap* if one has the same path as the other, or lies within it. The one that is written last wins.
+For example, a folder may add ``pod.ownLimits`` at ``spec.resources.limits``, which lies within ``pod.resources``.
+Kubernetes' defaults reach only the latter, so the added field is written first.
 """
 
 from collections.abc import Callable, Iterable
-from functools import lru_cache
 from operator import is_
 from sys import intern
 from typing import Any, NamedTuple
 
-from podlaw.engine.runtime.facts import Emptied, FactRecord, Steps
+from podlaw.engine.runtime.facts import Emptied, FactRecord
 from podlaw.engine.runtime.json_compare import put
 from podlaw.engine.runtime.own_fields import has_written_amounts
 from podlaw.engine.runtime.record_classes import has_amounts, has_facts
-from podlaw.engine.syntax.facts import FactSchema, Field
+from podlaw.engine.syntax.facts import FactSchema, Field, Kind
 from podlaw.engine.syntax.types import QUANTITIES, QUANTITY, Type
 from podlaw.engine.values.functions import Memo
 
@@ -31,22 +32,12 @@ class _ChangeableField(NamedTuple):
     is_nested: bool
 
 
-class FieldLocation(NamedTuple):
-    """Where and when restoring writes a field."""
-
-    order: int
-    """Its number among the changeable fields of its fact."""
-    steps: Steps
-    """Its path in the whole object, such as ``("spec", "containers", 0, "resources", "limits")``."""
-
-
 class Restorer:
     """Restores the facts of one schema."""
 
     def __init__(self, fact_schema: FactSchema) -> None:
         self._kinds = fact_schema.kinds
         self._changeable_fields = Memo(self._list_changeable_fields)
-        self.locate_field = lru_cache(1024)(self._locate_field)
 
     def restore(self, record: FactRecord) -> Any:
         """Return a fact's object as JSON, with its current quantities."""
@@ -54,14 +45,14 @@ class Restorer:
         for attribute, field, to_json, is_nested in self._changeable_fields[record.kind]:
             value = getattr(record, attribute)
             if not value and type(value) is not Emptied:
-                continue
+                continue  # it was empty from the start; `Emptied` means that a rule has removed the last entry
 
             # A nested fact is compared with the request. If it is unchanged, it must not undo an overlapping field.
             old = record.source if is_nested else result
             for step in field.path:
                 old = old.get(step) if type(old) is dict else None
             if field.is_own and not is_nested and has_written_amounts(record, field, old):
-                continue  # the value keeps its spelling
+                continue  # an unchanged field of the folder's own keeps its spelling: 8000 must not become 8k
 
             new = to_json(value)
             if new is not old and _differs(new, old):
@@ -71,19 +62,16 @@ class Restorer:
 
     def _list_changeable_fields(self, kind: str) -> list[_ChangeableField]:
         """Return the fields that effects can change, in the order in which they are written."""
-        fields = self._select_changeable(kind)
+        fields = select_changeable(self._kinds[kind])
         originals = [field for field in fields if not field.is_added]
 
         # A folder's alias of an original field lacks Kubernetes' defaults, so it is written first.
-        aliases = [field for field in fields if field.is_added and _overlaps_any(field, originals)]
+        aliases = [field for field in fields if field.is_added and overlaps_any(field, originals)]
         others = [field for field in fields if field not in aliases]
         return [
             _ChangeableField(intern(f"f_{field.name}"), field, self._choose_converter(field.type), has_facts(field))
             for field in aliases + others
         ]
-
-    def _select_changeable(self, kind: str) -> list[Field]:
-        return [field for field in self._kinds[kind].fields.values() if has_amounts(field) or has_facts(field)]
 
     def _choose_converter(self, type_: Type) -> Callable[[Any], Any]:
         if type_ == QUANTITIES:
@@ -94,33 +82,14 @@ class Restorer:
             return self.restore
         return lambda facts: [self.restore(fact) for fact in facts]
 
-    def _locate_field(self, kind: str, fact_steps: Steps, name: str) -> FieldLocation | None:
-        """Find the field ``name`` of the fact at ``fact_steps``, within an object of a kind.
 
-        Return None if a later field overlaps it, because only :meth:`restore` can then say what ends up there.
-        """
-        fields = self._select_changeable(kind)
-        for order, field in enumerate(fields):
-            is_target = not fact_steps and field.name == name
-            leads_to_fact = fact_steps[: len(field.path)] == field.path
-            if not is_target and not leads_to_fact:
-                continue
-            if _overlaps_any(field, fields[order + 1 :]):
-                return None
-            return FieldLocation(order, field.path) if is_target else self._locate_within(field, fact_steps, name)
-        return None
-
-    def _locate_within(self, field: Field, fact_steps: Steps, name: str) -> FieldLocation | None:
-        """Continue the search in the nested fact that a field contains."""
-        element = field.type.of or field.type
-        depth = len(field.path) + 1 if field.type.of else len(field.path)  # an element of a list has an index
-        inner = self._locate_field(element.name, fact_steps[depth:], name)
-        if inner is None:
-            return None
-        return FieldLocation(inner.order, fact_steps[:depth] + inner.steps)
+def select_changeable(kind: Kind) -> list[Field]:
+    """Return the fields that contain amounts, directly or in nested facts."""
+    return [field for field in kind.fields.values() if has_amounts(field) or has_facts(field)]
 
 
-def _overlaps_any(field: Field, others: Iterable[Field]) -> bool:
+def overlaps_any(field: Field, others: Iterable[Field]) -> bool:
+    """Whether the path of a field begins with that of another, or the other way round."""
     return any(field.path[: len(other.path)] == other.path[: len(field.path)] for other in others)
 
 
@@ -137,5 +106,7 @@ def _differs(new: Any, old: Any) -> bool:
         return True
     if type(new) is str:
         return False
-    # Equal dictionaries can differ in the order of their keys, or in that of a nested one.
-    return [*new] != [*old] or dict in map(type, new.values())
+    # Equal dictionaries can differ in the order of their keys. Nested ones are not searched, but assumed to differ.
+    is_reordered = [*new] != [*old]
+    has_nested_dictionary = dict in map(type, new.values())
+    return is_reordered or has_nested_dictionary
