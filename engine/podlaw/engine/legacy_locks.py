@@ -1,5 +1,12 @@
 """Computes a lock as releases before 0.7.0 did, so that the locks that users have stored still hold.
 
+A lock has an entry for the policy, and one for each rule set that the folder adds:
+
+    {"the policy": {"version": "1.2.0", "digest": "..."}, "rule set limits": {"version": "1.0.0", "digest": "..."}}
+
+A folder's *own* rules are those in its files, and not in a folder that it extends. If they only replace rules of an
+extended rule set, they keep its version. They then get no entry, and count only towards the digest of the policy.
+
 Those releases hashed the rule sets *as merged* with the shipped ones, while ``lock_digests.py`` hashes them *as
 written*. The two differ where merging changes a folder:
 
@@ -40,34 +47,41 @@ def digest_as_merged(
     """Return the lock of a folder.
 
     :param recorded: the stored lock, which shows the rule sets that the old release did not rename anything in.
-    :param dropping: the unedited copies that the old release left out: all if they were copied from that release, and
-        none if from an earlier one. A lock does not say which, so the caller tries each.
+    :param dropping: the unedited copies that the old release left out: ``ALL`` if they were copied from that release,
+        ``NONE`` if from an earlier one, or ``PUBLIC`` as today. A lock does not say which, so the caller tries each.
     """
     main = policy.rules.tree
     if files.extends_shipped and dropping is not Dropping.PUBLIC:
         main = policy.rules.merge_again(dropping)
     written = parse_rule_sets(files)
-    unrenamed = _find_unrenamed(main, written, recorded) if recorded and main.extends else {}
+    locked_as_written = _find_locked_as_written(main, written, recorded) if recorded and main.extends else {}
 
-    versions = digest_extended_folders(files, partial(digest_as_merged, dropping=dropping))
-    to_hash: list[Any] = [entry["digest"] for entry in versions.values()]
+    def make_old_entry(tree: PolicyTree, merged: RuleSet) -> dict[str, str]:
+        """Return the entry of a rule set in the form that the old release saw."""
+        if tree.is_own(merged.place.file):
+            return make_entry(locked_as_written.get(merged.place.file, merged))
+        if dropping is Dropping.ALL:
+            return make_entry(_restore_copied_rules(merged, written))
+        return make_entry(merged)
+
+    entries = digest_extended_folders(files, partial(digest_as_merged, dropping=dropping))
+    policy_content: list[Any] = [entry["digest"] for entry in entries.values()]
     for tree in (main, *main.parts.values()):
         for rule_set in _list_own_rule_sets(tree):
-            file = rule_set.place.file
-            if tree.is_own(file):
-                entry = make_entry(unrenamed.get(file, rule_set))
-                versions[f"rule set {rule_set.name}"] = entry
-            else:
-                # The folder only replaces rules here. They keep the extended rule set's version, so it is not listed.
-                entry = make_entry(_restore_copied_rules(rule_set, written) if dropping is Dropping.ALL else rule_set)
-            to_hash.append(entry["digest"])
-
-        own_sources = [source for source in tree.sources() if tree.is_own(source.rule.place.file)]
-        to_hash += map(stage_and_rule_set, own_sources)
-    return {POLICY: make_policy_entry(policy, files, to_hash), **versions}
+            entry = make_old_entry(tree, rule_set)
+            policy_content.append(entry["digest"])
+            if tree.is_own(rule_set.place.file):
+                entries[f"rule set {rule_set.name}"] = entry
+        policy_content += _list_rule_order(tree)
+    return {POLICY: make_policy_entry(policy, files, policy_content), **entries}
 
 
-def _find_unrenamed(main: PolicyTree, written: list[RuleSet], recorded: Versions) -> dict[str, RuleSet]:
+def _list_rule_order(tree: PolicyTree) -> list[Any]:
+    """Return the stage and rule set of each own rule, in the order in which they run."""
+    return [stage_and_rule_set(source) for source in tree.sources() if tree.is_own(source.rule.place.file)]
+
+
+def _find_locked_as_written(main: PolicyTree, written: list[RuleSet], recorded: Versions) -> dict[str, RuleSet]:
     """Return the rule sets that a lock has as they are written, by their files.
 
     None of their names clashed when the lock was made, even if one clashes with the shipped rules of today.

@@ -138,7 +138,7 @@ def _find_replaceable_volume(relevant: Relevant, key: bytes) -> bytes:
     # pod.spec.containers[0].volumeMounts[1].name becomes pod.spec.containers.volumeMounts.name.
     fields = dict.fromkeys([path[:3] + path[4::2] for path in paths])
     # Rules compare volumes with mounts, which is harmless if both are renamed. So mounts count even if there are none.
-    return name if relevant.is_only_shown(*fields, _MOUNTS) else b""
+    return name if relevant.can_rename(*fields, _MOUNTS) else b""
 
 
 def _find_volume_paths(inputs: Mapping[str, Any], name: str) -> list[Steps]:

@@ -2,12 +2,22 @@
 
 The compiler knows that a rule reads ``("Container", "name")``. In a request, that field is at paths such as
 ``("pod", "spec", "containers", "name")``. One path can also be read through several fields.
+
+Such a pair of kind and field is a *source*. From the sources that rules read, ``select_input`` builds a *selection*,
+which says what matters of the JSON. If they read the names of containers but not the images, it contains:
+
+    Members({"spec": Members({"containers": Elements(Members({
+        "name": WHOLE,       # the value matters
+        "image": is_text,    # a validator: all that matters is whether the value is valid
+    }))})})
+
+``find_sources`` goes the other way, from a path to the sources.
 """
 
 from collections.abc import Collection, Iterator
 from typing import Final
 
-from podlaw.engine.cache_key.projection import WHOLE, Elements, Members, Selection, merge_selections, nest
+from podlaw.engine.cache_key.projection import WHOLE, Elements, Members, Selection, Validator, merge_selections, nest
 from podlaw.engine.runtime.cache_key_fields import CacheKeyFields, Source
 from podlaw.engine.runtime.field_readers import is_text, is_text_map
 from podlaw.engine.syntax.facts import FactSchema, Field, reachable
@@ -16,7 +26,10 @@ from podlaw.engine.syntax.types import TEXT, Type, map_of
 Path = tuple[str, ...]
 """The name of an input, and the keys that lead to a value in it; lists have no step."""
 
-_VALIDATORS: Final = {TEXT: is_text, map_of(TEXT): is_text_map}
+WITHIN_LARGER_VALUE: Final = None
+"""Stands for the source of a text that has no field of its own, such as one label in a map of labels."""
+
+_VALIDATORS: Final[dict[Type, Validator]] = {TEXT: is_text, map_of(TEXT): is_text_map}
 
 
 class FieldUsage:
@@ -29,22 +42,23 @@ class FieldUsage:
 
     def select_input(self, name: str) -> Selection:
         """Return what matters of an input."""
-        return self._select(self.schema.inputs[name].type, ("input", name), outer_kinds=())
+        return self._select(self.schema.inputs[name].type, _input_source(name), outer_kinds=())
 
     def _select(self, type_: Type, source: Source, outer_kinds: tuple[str, ...]) -> Selection:
         """Return what matters of the value of an input or field, which lies within facts of the ``outer_kinds``."""
-        element = type_.of or type_
-        if not element.kind:
+        kind = _get_kind(type_)
+        if kind is None:
             if source in self._used_fields:
                 return WHOLE
             # An invalid value is an error even if no rule reads it. So a value stays, unless a quick check clears it.
             return _VALIDATORS.get(type_, WHOLE)
-        if element.name in outer_kinds:
+        if kind in outer_kinds:
             return WHOLE  # the kind contains itself, to any depth
-        members = self._select_members(element.name, outer_kinds)
+        members = self._select_members(kind, outer_kinds)
         return Elements(members) if type_.of else members
 
     def _select_members(self, kind: str, outer_kinds: tuple[str, ...]) -> Selection:
+        """Return what matters of an object, over all fields of its kind."""
         selection: Selection = Members({})
         for field in self.schema.kinds[kind].fields.values():
             if not field.path:
@@ -55,28 +69,28 @@ class FieldUsage:
             else:
                 of_field = self._select(field.type, source, (*outer_kinds, kind))
             selection = merge_selections(selection, nest(of_field, _get_steps(field)))
-            if field.present_if_only:
+            if field.present_if_only:  # the field counts as present if the object has no keys but these
                 selection = merge_selections(selection, Members({}, only=field.present_if_only))
         return selection
 
     def reads_text(self, path: Path) -> bool:
         """Whether the text at a path can affect the answer."""
-        return any(source is None or source in self._used_fields for source in self.find_sources(path))
+        return any(source is WITHIN_LARGER_VALUE or source in self._used_fields for source in self.find_sources(path))
 
     def find_sources(self, path: Path) -> Iterator[Source | None]:
-        """Yield the fields through which rules read the text at a path; None where it is part of a larger value."""
+        """Yield the fields through which rules read the text at a path, or ``WITHIN_LARGER_VALUE``."""
         name = path[0]
-        return self._follow(("input", name), self.schema.inputs[name].type, path[1:])
+        return self._follow(_input_source(name), self.schema.inputs[name].type, path[1:])
 
     def _follow(self, source: Source, type_: Type, remaining: Path) -> Iterator[Source | None]:
-        element = type_.of or type_
-        if element.kind:
-            for field in self.schema.kinds[element.name].fields.values():
+        """Descend from a source into each field whose path begins the ``remaining`` one."""
+        if kind := _get_kind(type_):
+            for field in self.schema.kinds[kind].fields.values():
                 steps = _get_steps(field)
                 if field.path and steps == remaining[: len(steps)] and not _reads_only_keys(field):
-                    yield from self._follow((element.name, field.name), field.type, remaining[len(steps) :])
+                    yield from self._follow((kind, field.name), field.type, remaining[len(steps) :])
         elif type_ != TEXT:
-            yield None
+            yield WITHIN_LARGER_VALUE
         elif source in self.cache_key.fields:
             yield source
 
@@ -89,17 +103,29 @@ def _select_fields(schema: FactSchema, cache_key: CacheKeyFields, given: Collect
             fields -= dependent_fields
     # An answer refers to containers and other facts by their names, even if no rule reads those.
     for name, declared in schema.inputs.items():
-        if ("input", name) in cache_key.fields:
+        if _input_source(name) in cache_key.fields:
             fields |= {(kind, "name") for kind in reachable(schema, declared.type)}
     # Some conclusions are stored in the object, so its patch depends on what was there before.
     for conclusion in schema.conclusions.values():
         if conclusion.stands_at is not None:
-            name, field = conclusion.stands_at
-            fields.add((schema.inputs[name].type.name, field))
+            input_name, field = conclusion.stands_at
+            fields.add((schema.inputs[input_name].type.name, field))
     return fields
 
 
+def _get_kind(type_: Type) -> str | None:
+    """Return "Container" for a container or a list of them, and None for a type without facts, such as text."""
+    element = type_.of or type_
+    return element.name if element.kind else None
+
+
+def _input_source(name: str) -> Source:
+    """Return the source of a whole input, which counts as a field of the kind "input"."""
+    return "input", name
+
+
 def _reads_only_keys(field: Field) -> bool:
+    """Whether a field lists the keys of an object, and ignores their values."""
     return "names" in field.reading
 
 

@@ -43,7 +43,9 @@ class Elements(NamedTuple):
     element: "Selection"
 
 
-Selection = Members | Elements | Callable[[Any], bool] | None
+Validator = Callable[[Any], bool]
+
+Selection = Members | Elements | Validator | None
 """What matters of a value: some of its content, everything (``WHOLE``), or only its validity.
 
 In the last case, it is ``is_text`` or ``is_text_map``. A valid value is left out, and an invalid one stays.

@@ -1,49 +1,52 @@
-"""Decides whether a text that occurs at several paths of a request can get a stand-in at all of them.
+"""Decides whether a text that occurs at several paths of a request can be renamed at all of them.
 
 Each Pod has a token volume with a random name, which its mounts repeat. A rule that tests ``mount.name = volume.name``
 cannot tell if both are renamed together, but one that tests ``volume.name = "data"`` can.
+
+If no rule can tell, the cache key gets a fixed name instead, and Pods that differ only in that name share an answer.
+A use of a field is *decisive* if it can affect what a rule does, and not just the wording of its message.
 """
 
 from collections.abc import Collection, Mapping
-from typing import Any, Final
+from typing import Any
 
 from podlaw.engine.cache_key.field_usage import FieldUsage, Path
 from podlaw.engine.cache_key.follow_ups import FollowUps
-from podlaw.engine.runtime.cache_key_fields import Source
-
-_EVERY_REQUEST: Final = frozenset[str]()
-"""An empty set of inputs, which every request has."""
+from podlaw.engine.runtime.cache_key_fields import DecisiveUse, Source
 
 
 class RepeatedTexts:
     """Caches that decision for each combination of paths."""
 
     def __init__(self, usage: FieldUsage, follow_ups: FollowUps) -> None:
+        """``follow_ups`` are the further questions whose answers are cached under the same key."""
         self._usage = usage
         self._follow_ups = follow_ups
-        self._decisive_inputs: dict[tuple[Path, ...], list[frozenset[str]]] = {}
+        self._affected_uses: dict[tuple[Path, ...], list[DecisiveUse] | None] = {}
 
-    def is_only_shown(self, inputs: Mapping[str, Any], *paths: Path) -> bool:
+    def can_rename(self, inputs: Mapping[str, Any], *paths: Path) -> bool:
         """Whether no rule that runs for these inputs would notice if a text were renamed at all the paths."""
-        if paths not in self._decisive_inputs:
-            self._decisive_inputs[paths] = self._find_decisive_inputs(paths)
-        return not any(needed <= inputs.keys() for needed in self._decisive_inputs[paths])
+        if paths not in self._affected_uses:
+            self._affected_uses[paths] = self._find_affected_uses(paths)
+        uses = self._affected_uses[paths]
+        if uses is None:
+            return False
+        # A rule runs only if the request has all the inputs that it needs.
+        return not any(use.needed_inputs <= inputs.keys() for use in uses)
 
-    def _find_decisive_inputs(self, paths: Collection[Path]) -> list[frozenset[str]]:
-        """Return, for each rule that would notice the renaming, the inputs without which it does not run."""
-        sources: list[Source | None] = []
+    def _find_affected_uses(self, paths: Collection[Path]) -> list[DecisiveUse] | None:
+        """Return the uses that would notice the renaming, or None if it is never safe."""
+        renamed_fields: list[Source] = []
+        uses_by_field = self._usage.cache_key.decisive
         for path in paths:
-            if path[0] not in self._usage.schema.inputs or self._follow_ups.is_tested(path):
-                return [_EVERY_REQUEST]
-            sources += self._usage.find_sources(path)
+            input_name = path[0]
+            if input_name not in self._usage.schema.inputs or self._follow_ups.is_tested(path):
+                return None
+            for field in self._usage.find_sources(path):
+                if field is None or field not in uses_by_field:
+                    return None  # the compiler has not examined its uses
+                renamed_fields.append(field)
 
-        decisive_inputs = []
-        for source in sources:
-            if source is None or source not in self._usage.cache_key.decisive:
-                return [_EVERY_REQUEST]  # the compiler has not examined its uses
-            for use in self._usage.cache_key.decisive[source]:
-                # Two fields that are renamed together are equal afterwards only if they were before.
-                is_unaffected = use.equated_with is not None and use.equated_with in sources
-                if not is_unaffected:
-                    decisive_inputs.append(use.needed_inputs)
-        return decisive_inputs
+        # Two fields that are renamed together are equal afterwards only if they were before.
+        uses = [use for field in renamed_fields for use in uses_by_field[field]]
+        return [use for use in uses if use.equated_with not in renamed_fields]

@@ -1,8 +1,16 @@
-"""Checks a policy and its subpolicies, but not the rules that have passed an earlier check."""
+"""Checks a policy and its subpolicies, but not the rules that have passed an earlier check.
+
+The cache on disk has two kinds of entries for this:
+
+- The *passed rules* of a policy: ``{digest of a rule: (the fields that it reads, those that it writes)}``. After an
+  edit, only the rules with a new digest are checked.
+- ``True`` for a shipped subpolicy that has passed as a whole. All folders that leave it untouched share this entry.
+
+The result of a check is a ``SoundPolicy``: a policy without errors.
+"""
 
 from collections import ChainMap
-from collections.abc import Sequence
-from functools import partial
+from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Final
 
 from podlaw.engine.caching.keys import PolicyKeys
@@ -36,12 +44,12 @@ class Checks:
         cache = self._source.cache
         names = MAIN, *self._source.tree.parts
         affected = [name for name in names if not self._keys_of(name).is_untouched]
-        marks = {name: self._keys_of(name).about_rules("is sound") for name in names if name not in affected}
-        never_passed = [name for name, mark in marks.items() if not cache.read(mark)]
+        untouched = [name for name in names if name not in affected]
+        never_passed = [name for name in untouched if not cache.read(self._has_passed_key(name))]
 
         results = self.check([*affected, *never_passed])
         for name in never_passed:
-            cache.write(marks[name], lambda: True)
+            cache.write(self._has_passed_key(name), lambda: True)
         return {name: results[name] for name in affected}
 
     def _check_changed_rules(self, names: Sequence[str]) -> "dict[str, SoundPolicy]":
@@ -54,9 +62,16 @@ class Checks:
         results = dict(zip(names, policies, strict=True))
 
         for name, policy in results.items():
-            if policy.touched.keys() != passed_before[name].keys():
-                cache.write(self._keys_of(name).checked_rules(), partial(dict, policy.touched))
+            passed_now = policy.touched
+            if passed_now.keys() != passed_before[name].keys():
+                self._store_passed_rules(name, passed_now)
         return results
+
+    def _store_passed_rules(self, name: str, fields_by_digest: Mapping[bytes, object]) -> None:
+        self._source.cache.write(self._keys_of(name).checked_rules(), lambda: dict(fields_by_digest))
+
+    def _has_passed_key(self, name: str) -> str:
+        return self._keys_of(name).about_rules("is sound")
 
     def _keys_of(self, name: str) -> PolicyKeys:
         if name == MAIN:

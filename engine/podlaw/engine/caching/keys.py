@@ -10,6 +10,15 @@ There are two kinds of entries:
   edit. Each item in it is stored under a digest of its own inputs. Two folders with the same name replace each other's
   items, which costs only time.
 
+A folder's *chain* is the folder and all that it extends; the *root* of the chain extends no other. The *shipped* rules
+are those that come with podlaw, and their *record* has the checksums with which they were released.
+
+    the key of a result      changes with
+    module, about_rules      the files of the chain, except those that have only tests
+    about_folder             all files of the chain
+    about_simulations        all files of the chain, the record, and whether this is the shipped folder itself
+    SharedModuleKeys.module  the root's rules, the merged facts, and the order of the rule sets
+
 When you add a key, add an edit that must change it to ``tests/engine/test_stale_cache.py``.
 """
 
@@ -59,7 +68,8 @@ class PolicyKeys:
 
         has_shipped_root = files.is_shipped or files.extends_shipped
         differences = () if has_shipped_root else _compare_with_shipped(chain[0])
-        rules_digest = meaning(digests, differences, files.extends_shipped, files.simulates).hex()
+        may_replace_shipped_rules = files.simulates
+        rules_digest = _digest_values(digests, differences, files.extends_shipped, may_replace_shipped_rules)
         return cls(
             folder=files.folder,
             rules_digest=rules_digest,
@@ -100,7 +110,7 @@ class PolicyKeys:
 
         The shipped folder and a copy of it can have the same files, but only the first can be edited in place.
         """
-        return f"{self.folder_digest}/{result}/{meaning(recorded(), self.is_shipped).hex()}"
+        return f"{self.folder_digest}/{result}/{_digest_values(recorded(), self.is_shipped)}"
 
     def checked_rules(self) -> str:
         """Return the key of the collection of rules and definitions that have passed a check.
@@ -140,24 +150,26 @@ class SharedModuleKeys:
 
         order = [(source.stage, source.rule_set.name) for source in sources]
         without_stages = question and replace(question, stages=())  # a stage without rules has no code
-        return f"{meaning(self._extended_digest, order, without_stages).hex()}/shared/{minor}/{operation}"
+        return f"{_digest_values(self._extended_digest, order, without_stages)}/shared/{minor}/{operation}"
 
     @cached_property
     def _extended_digest(self) -> bytes | None:
         """The digest of the extended rules, with their places and facts; None if the folder changes these rules."""
         tree = self._tree
-        if not tree.extends or tree.unshipped or tree.replacing_files:
+        root_is_edited_copy = bool(tree.unshipped)
+        if not tree.extends or root_is_edited_copy or tree.replacing_files:
             return None
         extended = [rule_set for rule_set in tree.visible_rule_sets if not tree.is_added(rule_set.place.file)]
         if any(map(tree.has_added_declarations, extended)):
             return None
 
         stages = [(stage.name, stage.of) for stage in tree.policy.stages if stage.of]
+        # A handover says how an admitted object gets to a subpolicy, as a Pod joins those of a node.
         handovers = [subpolicy.policy.handover for subpolicy in (tree, *tree.parts.values())]
-        declarations = meaning(tree.fact_schema, stages, handovers)
+        declarations_digest = meaning(tree.fact_schema, stages, handovers)
         without_examples = to_data(extended, frozenset(("Example",)))
         # Version 2 of the format has no references to shared objects, so equal data gives equal bytes.
-        return hashlib.sha256(marshal.dumps(without_examples, 2) + declarations).digest()
+        return hashlib.sha256(marshal.dumps(without_examples, 2) + declarations_digest).digest()
 
 
 def parsed_root_key(files: RuleFiles) -> str:
@@ -182,6 +194,11 @@ def kinds_key(text: str) -> str:
     return f"kinds/{text}"
 
 
+def _digest_values(*values: object) -> str:
+    """Return a digest of the structure of some values, which ignores where in a file they are written."""
+    return meaning(*values).hex()
+
+
 def _digest_files(files: Iterable[RuleFile]) -> str:
     return hashlib.sha256(b"".join(map(file_key, files))).hexdigest()
 
@@ -193,7 +210,12 @@ def _compare_with_shipped(root: RuleFiles) -> tuple[str, ...]:
     An exact copy has none, so it can use the entries of the shipped folder.
     """
     folder = shipped_folder()
-    shipped = [file for file in rule_files(folder).files if is_covered(file.path)] if folder else []
-    if [file for file in root.files if is_covered(file.path)] == shipped and is_recorded(shipped):
+    shipped = _list_files_affecting_answers(rule_files(folder)) if folder else []
+    is_exact_copy = _list_files_affecting_answers(root) == shipped
+    if is_exact_copy and is_recorded(shipped):
         return ()
     return (_digest_files(shipped),)
+
+
+def _list_files_affecting_answers(folder: RuleFiles) -> list[RuleFile]:
+    return [file for file in folder.files if is_covered(file.path)]

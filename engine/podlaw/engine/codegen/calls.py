@@ -12,10 +12,14 @@ A body is a single expression, so it assigns its variables in a condition that a
     twice(size(names))    becomes    (wrapped(w1 + w1) if (w1 := len(v1)) is w1 else None)
 
 A `let` of a definition is lazy. That condition only marks it as not yet computed, and its first use computes it.
+With `let: {n: size(names)}`, the body `n` becomes:
+
+    ((w1 if w1 is not ... else (w1 := len(v1))) if (w1 := ...) else None)
 """
 
 from collections.abc import Iterable
 from dataclasses import replace
+from typing import NamedTuple
 
 from podlaw.engine.checker.base import CheckedDefinition
 from podlaw.engine.checker.terms import Term
@@ -28,6 +32,14 @@ _LAZY_VARIABLE = "({name} if {name} is not ... else ({name} := {value}))"
 """The use of a `let` whose variable holds ``...`` until it is computed."""
 _LAZY_LIST = "({name}[0] if {name} else {name}.append({value}) or {name}[0])"
 """The use of a `let` whose variable holds a list, which is empty until it is computed."""
+
+
+class _Binding(NamedTuple):
+    """How the body of a definition gets at a parameter or a `let`."""
+
+    variable: str
+    assignment: str = ""
+    """An expression that sets the variable and is always true; "" if it is set already."""
 
 
 def format_application(code: CodeGenerator, term: Term) -> str:
@@ -83,28 +95,38 @@ def format_statements(code: CodeGenerator, definition: CheckedDefinition) -> str
 
 def format_body(code: CodeGenerator, definition: CheckedDefinition, arguments: Iterable[str]) -> str:
     """Return the body of a definition as an expression, with the arguments in place of its parameters."""
-    variables = {}
-    assignments = []  # each is an expression that is always true
-    for slot, argument in zip(definition.slots, arguments, strict=True):
-        first_use, later_use = code.reused(argument)
-        variables[slot] = later_use
-        if first_use != later_use:
-            assignments.append(f"{first_use} is {later_use}")
+    bindings = {
+        slot: _bind_argument(code, argument) for slot, argument in zip(definition.slots, arguments, strict=True)
+    }
 
-    lazy_forms = {}
+    # Loops are in helper functions, which can fill a list of their caller, but not assign its variable.
     has_loops = any(term.loops for term in definition.body.all())
+    lazy_form = _LAZY_LIST if has_loops else _LAZY_VARIABLE
     for let in definition.lets:
-        if has_loops:
-            # Loops are in helper functions, which can fill a list of their caller, but not assign its variable.
-            lazy_forms[let.slot] = _LAZY_LIST
-            assignments.append(f"not ({let.slot} := [])")
-        else:
-            lazy_forms[let.slot] = _LAZY_VARIABLE
-            variables[let.slot] = code.temporary()
-            assignments.append(f"({variables[let.slot]} := ...)")
+        bindings[let.slot] = _bind_lazy_list(let.slot) if has_loops else _bind_lazy_variable(code.temporary())
 
-    within_definition = replace(code, variables=variables, computed={}, lazy_forms=lazy_forms)
+    within_definition = replace(
+        code,
+        variables={slot: binding.variable for slot, binding in bindings.items()},
+        computed={},
+        lazy_forms={let.slot: lazy_form for let in definition.lets},
+    )
     body = within_definition.of(definition.body)
-    if not assignments:
-        return body
-    return f"({body} if {' and '.join(assignments)} else None)"
+    assignments = " and ".join(binding.assignment for binding in bindings.values() if binding.assignment)
+    return f"({body} if {assignments} else None)" if assignments else body
+
+
+def _bind_argument(code: CodeGenerator, argument: str) -> _Binding:
+    """Compute an argument once, as in ``(w1 := len(v1)) is w1``, unless it is cheap enough to repeat."""
+    first_use, later_use = code.reused(argument)
+    if first_use == later_use:
+        return _Binding(argument)
+    return _Binding(later_use, assignment=f"{first_use} is {later_use}")
+
+
+def _bind_lazy_variable(name: str) -> _Binding:
+    return _Binding(name, assignment=f"({name} := ...)")
+
+
+def _bind_lazy_list(name: str) -> _Binding:
+    return _Binding(name, assignment=f"not ({name} := [])")

@@ -36,6 +36,9 @@ _DROPPED_ALTHOUGH_INTERNAL: Final = frozenset(("countedLimits", "limitOfMemory",
 
 Declared = TypeVar("Declared", Definition, Table)
 
+_Declarations = list[tuple[RuleSet, Definition | Table]]
+"""Definitions and tables, each with its rule set."""
+
 
 class Dropping(Enum):
     """Which unedited copies are dropped."""
@@ -90,9 +93,23 @@ def classify_copies(
 
     :param written: the rule sets of the folder, before anything in them is renamed.
     :param shipped: today's definitions and tables of the ``policy``, each with its rule set.
+    :param shadows: the names that the folder and today's rules both declare, with different meanings.
     :param edited_before: the names that the extended folders have edited.
     """
     declarations = list(list_declarations(written))
+    # In the example above, these are `total`, `helper` and `fits`; then `limit`; and then `fits`.
+    untouched = _find_untouched(declarations, shipped, policy, shadows)
+    directly_edited = (_find_repeated_names(declarations, policy, shadows) - untouched) | edited_before
+    indirectly_edited = _find_users(declarations, among=untouched, of=directly_edited)
+
+    edited = directly_edited | indirectly_edited
+    return Copies(unedited=untouched - edited, edited=edited)
+
+
+def _find_untouched(
+    declarations: _Declarations, shipped: Iterable[tuple[RuleSet, Definition | Table]], policy: str, shadows: Shadows
+) -> set[str]:
+    """Return the names whose text is that of today's rules, or of some release."""
     names = {declared.name for _, declared in declarations}
     todays_fingerprints = {fingerprint(rule_set, declared) for rule_set, declared in shipped if declared.name in names}
     released_fingerprints = _load_released().get(policy, {})
@@ -102,20 +119,22 @@ def classify_copies(
         return rule_set.name not in shadows.rule_sets and fingerprint(rule_set, declared) in known
 
     # A definition is declared once for each range of Kubernetes versions, and all of those must be unchanged.
-    verbatim = names - {declared.name for rule_set, declared in declarations if not has_original(rule_set, declared)}
+    return names - {declared.name for rule_set, declared in declarations if not has_original(rule_set, declared)}
 
+
+def _find_repeated_names(declarations: _Declarations, policy: str, shadows: Shadows) -> set[str]:
+    """Return the folder's names that clash with today's rules, or that a release had, as the author wrote them."""
+    # An expression can name a kind, as in `Team(...)`, or any other word, as in `team`, `pod.team` and `team(pod)`.
+    clashing = {unqualified(name) for name in shadows.kinds.union(*shadows.words.values())}
     # An edited helper counts even if no shipped definition has its name any more.
-    repeated = _list_shadowing_names(shadows) | (names & released_fingerprints.keys())
-    directly_edited = (repeated - verbatim) | edited_before
-
-    verbatim_copies = [declared for _, declared in declarations if declared.name in verbatim]
-    edited = directly_edited | {user.name for user in find_dependents(verbatim_copies, directly_edited)}
-    return Copies(unedited=verbatim - edited, edited=edited)
+    released = _load_released().get(policy, {})
+    return clashing | {declared.name for _, declared in declarations if declared.name in released}
 
 
-def _list_shadowing_names(shadows: Shadows) -> set[str]:
-    """Return the shadowing names that expressions can use, as the author has written them."""
-    return {unqualified(name) for names in (shadows.kinds, *shadows.words.values()) for name in names}
+def _find_users(declarations: _Declarations, *, among: set[str], of: set[str]) -> set[str]:
+    """Return the names ``among`` some that use one ``of`` the others, directly or through each other."""
+    candidates = [declared for _, declared in declarations if declared.name in among]
+    return {user.name for user in find_dependents(candidates, of)}
 
 
 def drop_copies(folder: Files, shipped: Iterable[Definition | Table], unedited: Set[str], dropping: Dropping) -> Files:
