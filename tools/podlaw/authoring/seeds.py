@@ -1,12 +1,20 @@
 """Makes the *seeds* of the search for a counter-example: the requests that it starts from.
 
 Most seeds are the examples of the changed rules. These seldom cover what the change is about, so they are also
-rearranged. If a rule now checks init containers too, for example, a container of an example is tried as one.
+rearranged. A seed with one container, ``app``, which requests ``cpu: 1``, can become:
+
+    transplant_elements      the same Pod with an init container that requests ``cpu: 1`` too
+    copy_between_resources   ``app`` requests ``cpu: 1`` and ``memory: 1``
+    lengthen_lists           the containers ``app-0`` and ``app-1``, if a rule compares a count with 2
+
+The :class:`SearchSpace` limits this to what the changed rules mention: its ``words`` are their identifiers, and its
+``texts`` are their strings. Its ``bases`` are the fields that a new object starts with, such as a container's name.
 """
 
 import copy
 from collections.abc import Iterator, Sequence
 from itertools import permutations, product
+from typing import Any, Final
 
 from podlaw.authoring.boundaries import list_field_slots
 from podlaw.authoring.example_inputs import given_inputs
@@ -17,24 +25,37 @@ from podlaw.engine.values.minors import covers
 from podlaw.engine.verdict import Request
 from podlaw.manifests.json_path import at
 
+_FIRST: Final = "0"
+"""The step to the first element of a list, as in the path ``("pod", "spec", "containers", "0")``."""
+
 
 def list_seeds(space: SearchSpace, minor: str) -> Iterator[Request]:
     """Yield the examples of the rules for a minor version, then requests with almost nothing in them."""
-    default_operation = space.operations[0]
-    for source in space.seed_rules:
-        rule = source.rule
-        if covers(rule.since, rule.until, minor):
-            default_operation = (rule.on or space.operations)[0]
-            yield from _convert_examples(space, rule, minor, default_operation)
+    rules = [source.rule for source in space.seed_rules if covers(source.rule.since, source.rule.until, minor)]
+    for rule in rules:
+        yield from _convert_examples(space, rule, minor)
 
-    operation, _, subresource = default_operation.partition("/")
-    for slot in list_field_slots(space):
-        # Setting a field and removing it again leaves just the objects around it.
-        with_field = changed(Request({}, minor, operation, subresource), slot.steps, slot.values[0], space.bases)
-        yield changed(with_field, slot.steps, None, space.bases)
+    operation = _default_operation(space, rules[-1]) if rules else space.operations[0]
+    yield from _list_minimal_requests(space, minor, operation)
 
 
-def _convert_examples(space: SearchSpace, rule: Rule, minor: str, default_operation: str) -> Iterator[Request]:
+def _default_operation(space: SearchSpace, rule: Rule) -> str:
+    """Return the first operation that a rule applies to, with any subresource after a slash."""
+    return rule.on[0] if rule.on else space.operations[0]
+
+
+def _list_minimal_requests(space: SearchSpace, minor: str, full_operation: str) -> Iterator[Request]:
+    """For each field that the rules read, yield a request that has only the objects around that field."""
+    operation, _, subresource = full_operation.partition("/")
+    empty = Request({}, minor, operation, subresource)
+    for path, possible_values in list_field_slots(space):
+        # Setting the field creates the objects, and they stay when None removes it again.
+        with_field = changed(empty, path, possible_values[0], space.bases)
+        yield changed(with_field, path, None, space.bases)
+
+
+def _convert_examples(space: SearchSpace, rule: Rule, minor: str) -> Iterator[Request]:
+    default_operation = _default_operation(space, rule)
     for example in rule.examples:
         if example.kubernetes not in ("", minor) or not covers(example.since, example.until, minor):
             continue
@@ -47,23 +68,35 @@ def _convert_examples(space: SearchSpace, rule: Rule, minor: str, default_operat
 def transplant_elements(space: SearchSpace, seeds: Sequence[Request]) -> Iterator[Request]:
     """Yield each request with an element of another in a similar list: its container as init container, say."""
     for source, target in _find_similar_lists(space):
-        base = space.bases.get(".".join((*source, "0")), {})
         for donor, seed in product(seeds, seeds):
-            element = at(donor.inputs, (*source, 0))
+            element = _first_element(donor, source)
             if isinstance(element, dict):
-                without_base = {key: value for key, value in element.items() if value != base.get(key)}
-                yield changed(seed, (*target, "0"), without_base, space.bases)
+                own_fields = _without_base_fields(space, element, (*source, _FIRST))
+                yield changed(seed, (*target, _FIRST), own_fields, space.bases)
+
+
+def _first_element(request: Request, list_path: Steps) -> Any:
+    """Return the first element of a list; None if it has none, or if it is inside another list."""
+    return at(request.inputs, (*list_path, 0))
+
+
+def _without_base_fields(space: SearchSpace, element: dict[str, Any], path: Steps) -> dict[str, Any]:
+    """Drop the values that every new object at a path starts with."""
+    base = space.bases.get(".".join(path), {})
+    return {key: value for key, value in element.items() if value != base.get(key)}
 
 
 def _find_similar_lists(space: SearchSpace) -> Iterator[tuple[Steps, Steps]]:
     """Yield the paths of two lists in an input that the rules read, and that have the same type."""
     for name, declared in space.fact_schema.inputs.items():
-        if name in space.words and declared.type.kind:
-            fields = space.fact_schema.kinds[declared.type.name].fields.values()
-            lists = [field for field in fields if field.name in space.words and field.path and field.type.of]
-            for source, target in permutations(lists, 2):
-                if source.type == target.type:
-                    yield (name, *source.path), (name, *target.path)
+        if name not in space.words or not declared.type.kind:
+            continue
+        fields = space.fact_schema.kinds[declared.type.name].fields.values()
+        read_fields = [field for field in fields if field.name in space.words and field.path]
+        lists = [field for field in read_fields if field.type.of]
+        for source, target in permutations(lists, 2):
+            if source.type == target.type:
+                yield (name, *source.path), (name, *target.path)
 
 
 def copy_between_resources(space: SearchSpace, seeds: Sequence[Request]) -> Iterator[Request]:
@@ -71,9 +104,9 @@ def copy_between_resources(space: SearchSpace, seeds: Sequence[Request]) -> Iter
     resources = [text for text in space.texts if text in space.fact_schema.unit_of]
     for seed, (source, target) in product(seeds, permutations(resources, 2)):
         request = seed
-        for steps, value in leaves_of(seed.inputs, ()):
-            if steps[-1:] == (source,):
-                request = changed(request, (*steps[:-1], target), value, space.bases)
+        for path, value in leaves_of(seed.inputs, ()):
+            if path[-1:] == (source,):
+                request = changed(request, (*path[:-1], target), value, space.bases)
         yield request
 
 
@@ -90,10 +123,10 @@ def lengthen_lists(space: SearchSpace, seeds: Sequence[Request]) -> Iterator[Req
 
 def _repeat_first_elements(space: SearchSpace, seed: Request, length: int) -> Iterator[Request]:
     """For each list of named objects, yield the request with copies of the first: ``app-0``, ``app-1`` and so on."""
-    for steps, name in leaves_of(seed.inputs, ()):
-        if steps[-2:] != ("0", "name"):
+    for path, name in leaves_of(seed.inputs, ()):
+        if path[-2:] != (_FIRST, "name"):
             continue
-        list_path = steps[:-2]
-        if element := at(seed.inputs, (*list_path, 0)):
+        list_path = path[:-2]
+        if element := _first_element(seed, list_path):
             copies = [copy.deepcopy(element) | {"name": f"{name}-{number}"} for number in range(length)]
             yield changed(seed, list_path, copies, space.bases)
