@@ -1,5 +1,12 @@
 """Reviews a trial of many proposals, and names those that are to blame, as far as one trial can tell.
 
+A *proposal* is the set of field changes that should fix an object. A *trial* applies a group of proposals to a draft
+of the files. Three *runs*, or evaluations of the whole input, are compared:
+
+    trial.baseline    the files as the user has them
+    Reviewer.before   with the fixes that were accepted so far; the proposals were made for this run
+    trial.after       with the group of proposals as well
+
 A proposal is blamed for one of three reasons, which are checked in this order:
 
 1. Its line is shared: it raises the limit of ``web`` in a chart's values, and that of ``worker`` rises too.
@@ -56,7 +63,7 @@ class Reviewer:
         return Review(self._blame_for_no_effect(trial), Harms())
 
     def blame_for_sharing(self, trial: Trial) -> Failures:
-        """Return the proposals whose lines have other dependents that the rules protect."""
+        """Return the proposals whose lines have protected *dependents*: other objects, units or files that use them."""
         first_effects = _trace_side_effects(trial)
         blamed = {}
         for proposal in trial.group:
@@ -69,6 +76,7 @@ class Reviewer:
             if not dependents:
                 continue
 
+            # Ask only about the dependents: the planner has already judged the edited files.
             if objection := self.guard.judge_place(edited=(), dependents=dependents):
                 blamed[proposal] = objection
         return blamed
@@ -79,34 +87,31 @@ class Reviewer:
             return {}
 
         harmed = harms.to_objects
-        after = trial.after
-        short_of_quota = {key for key, answer in after.answers.items() if key in harmed and _has_quota_finding(answer)}
-        forbidden = self._find_forbidden_fields(trial, harms)
+        answers = trial.after.answers
+        short_of_quota = {key for key, answer in answers.items() if key in harmed and _has_quota_finding(answer)}
+        harmful_fields = self._find_harmful_fields(trial, harms)
 
         blamed = {}
         for proposal in trial.group:
-            affected = list(self.objects[proposal])
-            affected += [key for key, fields in forbidden.items() if fields <= fields_of(proposal)]
-            if short_of_quota:  # a person must decide which of several raises gets the remaining quota
-                for key in self.objects[proposal]:
-                    affected += [other for other in after.sharing_quota(key) if other in short_of_quota]
-
-            objections = [harmed[key] for key in affected if key in harmed]
-            if objections:
-                blamed[proposal] = objections[0]
+            own_objects = self.objects[proposal]
+            harmed_directly = [key for key in own_objects if key in harmed]
+            harmed_by_fields = [key for key, fields in harmful_fields.items() if fields <= fields_of(proposal)]
+            harmed_by_quota = _find_quota_rivals(own_objects, short_of_quota, trial.after)
+            if victims := harmed_directly or harmed_by_fields or harmed_by_quota:
+                blamed[proposal] = harmed[victims[0]]
         return blamed
 
-    def _find_forbidden_fields(self, trial: Trial, harms: Harms) -> dict[AnswerKey, set[Written]]:
-        """Return the fields that a trial changes in each object whose new amounts the rules object to."""
+    def _find_harmful_fields(self, trial: Trial, harms: Harms) -> dict[AnswerKey, set[Written]]:
+        """For each object whose new amounts the rules refuse, return its fields that the trial has changed."""
         changed_fields = fields_of(*trial.group)
-        forbidden = {}
+        harmful_fields = {}
         for key, proposal in self.latest_proposals.items():
             objection = harms.to_objects.get(key)
             if objection is None or not objection.is_about_amounts:
                 continue
             if fields := changed_fields & fields_of(proposal):
-                forbidden[key] = fields
-        return forbidden
+                harmful_fields[key] = fields
+        return harmful_fields
 
     def _blame_for_no_effect(self, trial: Trial) -> Failures:
         """Return the proposals that fix none of their objects."""
@@ -115,6 +120,16 @@ class Reviewer:
             if not any(_is_fixed(key, self.before, trial.after) for key in self.objects[proposal]):
                 blamed[proposal] = Objection("the change of the file does not have the effect that the object needs")
         return blamed
+
+
+def _find_quota_rivals(objects: Iterable[AnswerKey], short_of_quota: set[AnswerKey], run: Run) -> list[AnswerKey]:
+    """Return the objects that are short of a quota which one of ``objects`` uses too.
+
+    Every proposal with such a rival is blamed, because a person must decide who gets the remaining quota.
+    """
+    if not short_of_quota:
+        return []
+    return [rival for key in objects for rival in run.sharing_quota(key) if rival in short_of_quota]
 
 
 def find_suspects(draft: Draft, group: Sequence[Proposal], units: Iterable[str]) -> dict[str, list[Proposal]]:
@@ -136,14 +151,15 @@ def _trace_side_effects(trial: Trial) -> dict[Proposal, RunDifference]:
     first_effects: dict[Proposal, RunDifference] = {}
     for unit, suspects in find_suspects(trial.draft, trial.group, trial.side_effects).items():
         for effect in trial.side_effects[unit]:
-            cause = written_change(effect, trial.baseline, trial.after)
+            field_change = written_change(effect, trial.baseline, trial.after)
             for proposal in suspects:
-                if cause in proposal or len(suspects) == 1:
+                if field_change in proposal or len(suspects) == 1:
                     first_effects.setdefault(proposal, effect)
     return first_effects
 
 
 def _is_fixed(key: AnswerKey, before: Run, after: Run) -> bool:
+    """Whether the findings about an object asked for changes, and no longer do."""
     if key not in before.answers or key not in after.answers:
         return False
     return bool(changes_of(before.answers[key])) and not changes_of(after.answers[key])
