@@ -2,6 +2,9 @@
 
 An edit of ``charts/web/values.yaml`` also reaches whoever installs the chart with ``prod.yaml``. The additional unit
 ``charts/web with prod.yaml`` shows what the edit does to them.
+
+A ``chart`` here is a :class:`RenderJob`: a folder with the settings of its unit. The *draft* holds the unsaved edits,
+and keeps a ``draft_job`` for each chart, which records the files that the chart reads.
 """
 
 from collections.abc import Iterable, Sequence
@@ -11,7 +14,7 @@ from pathlib import Path
 from podlaw.manifests.contents import Documents
 from podlaw.repositories.charts import CHART
 from podlaw.repositories.discovery import InputLayout
-from podlaw.repositories.drafts import Draft
+from podlaw.repositories.drafts import Draft, JobKey
 from podlaw.repositories.files import Files, real
 from podlaw.repositories.further_values import further_values, installers
 from podlaw.repositories.gitops import is_deployer
@@ -22,24 +25,29 @@ from podlaw.repositories.sources import file_source
 from podlaw.repositories.units import UnitPlan, UnitReader, Units
 
 
-def render_chart_variants(
-    units: Units, planner: Planner, reader: UnitReader, common: SharedConstraints
-) -> list[Documents]:
-    """Return a unit for each edited chart and values file, under the same constraints as the unit of the chart."""
-    draft = reader.settings.draft
-    if draft is None or not draft.watched:
-        return []
-    edited = {(job.unit, job.file) for job in draft.readers_of(draft.watched)}
-    charts = {job.folder: job for job in units.jobs if (job.unit.name, job.folder / CHART) in edited}
-    _register_installers(draft, charts.values(), units.all, planner.layout)
+def find_edited_charts(draft: Draft, units: Units) -> list[RenderJob]:
+    """Return the charts that read a file which is being edited, one for each folder."""
+    edited = {draft_job.key for draft_job in draft.readers_of(draft.watched)}
+    by_folder = {chart.folder: chart for chart in units.jobs if _key_in_draft(chart) in edited}
+    return list(by_folder.values())
 
+
+def _key_in_draft(chart: RenderJob) -> JobKey:
+    return JobKey(unit_name=chart.unit.name, file=chart.folder / CHART)
+
+
+def render_chart_variants(
+    charts: Iterable[RenderJob], units: Units, planner: Planner, reader: UnitReader, common: SharedConstraints
+) -> list[Documents]:
+    """Return a unit for each chart and unused values file, under the same constraints as the unit of the chart."""
     used_values = {real(name) for plan in units.plans for name in plan.settings.all_values}
     variants = []
-    for folder, job in charts.items():
-        original = next(unit for unit in units.all if unit.name == job.unit.name)
-        possible_values = set(further_values(folder, planner.layout.files, planner.discovery))
+    for chart in charts:
+        original = next(unit for unit in units.all if unit.name == chart.unit.name)
+        possible_values = set(further_values(chart.folder, planner.layout.files, planner.discovery))
         for values_file in sorted(possible_values - used_values):
-            (variant,) = reader.render([_plan_variant(job, values_file, planner.files)])
+            plan = _plan_variant(chart, values_file, planner.files)
+            (variant,) = reader.render([plan])
             variant.foreign_paths = original.foreign_paths
             common.apply_to(variant)
             give_outer_constraints(original, variant)
@@ -53,15 +61,19 @@ def _plan_variant(chart: RenderJob, values_file: Path, files: Files) -> UnitPlan
     return UnitPlan(settings, [RenderJob(chart.folder, settings, kustomizations=())], plain=[])
 
 
-def _register_installers(
+def register_installers(
     draft: Draft, charts: Iterable[RenderJob], units: Sequence[Documents], layout: InputLayout
 ) -> None:
-    """Tell a draft what tools such as Helmfile install from these charts, as jobs that are not rendered."""
+    """Add a job to the draft for each file that installs one of the charts, such as a ``helmfile.yaml``.
+
+    podlaw cannot render these, but an edit of the chart reaches them. The files of Argo CD and Flux are left out.
+    """
     deployer_files = {subject.file for unit in units for subject in unit.state.objects if is_deployer(subject)}
     sources = [*layout.unlisted, *layout.plain_sources, *map(file_source, layout.templates)]
     candidates = [source for source in sources if source.label not in deployer_files]
 
     for chart in charts:
-        job = draft.jobs[chart.unit.name, chart.folder / CHART]
-        for label in installers(chart.folder, candidates):
-            draft.jobs[label, job.file] = replace(job, unit=label, is_rendered=False)
+        draft_job = draft.jobs[_key_in_draft(chart)]
+        for installer_file in installers(chart.folder, candidates):
+            installer_job = replace(draft_job, unit=installer_file, is_rendered=False)
+            draft.jobs[installer_job.key] = installer_job

@@ -13,7 +13,11 @@ speaks against it:
     better receiver    web/eu     api/us           web/us is a variant of the unit              UNKNOWN
     optional           web        api/large        its variant api/small has no LimitRange      UNKNOWN
 
-*Variants* define the same workload or constraint, so that a cluster can only have one of them.
+- *Variants* define the same workload or constraint, so that a cluster can only have one of them.
+- The *plain unit* collects the files that belong to no other unit.
+- A constraint is *loose* if it is in the plain unit or in an unused file. Its owner then has no name to go by.
+- A unit is *complete* if podlaw.yaml lists all that goes with it. It neither takes constraints nor gives any.
+- A *tenant* is a unit as seen from one namespace: its workloads, their files, and its quotas there.
 """
 
 from enum import Enum, auto
@@ -56,20 +60,46 @@ def judge_relation(unit: Documents, owned: OwnedConstraint, index: UnitIndex) ->
     if is_foreign or are_apart(unit, owner):
         return Relation.APART
 
+    if index.share_cluster(unit, owner):
+        return _judge_in_shared_cluster(unit, owned, index)
+    return _judge_by_clues(unit, owned, index)
+
+
+def _judge_in_shared_cluster(unit: Documents, owned: OwnedConstraint, index: UnitIndex) -> Relation:
+    """Judge units that Argo CD or Flux deploys to one cluster. They are never APART."""
+    if _is_sharing_barred(unit, owned.owner, index):
+        return Relation.UNKNOWN
+    if unit.clusters <= owned.owner.clusters:
+        return Relation.CERTAIN
+
+    # The unit also goes to other clusters, for which there are only clues.
     clues = _Clues(unit, owned, index)
-    shares_cluster = index.share_cluster(unit, owner)
-    # If podlaw.yaml lists all that goes with a unit, it neither takes constraints from others nor gives them any.
-    is_complete = unit.name in index.complete_names
-    if not shares_cluster and (is_complete or clues.rule_it_out()):
+    if clues.judge_environment() is Relation.LIKELY and clues.judge_privacy() is Relation.LIKELY:
+        return clues.judge_variants()
+    return Relation.UNKNOWN
+
+
+def _judge_by_clues(unit: Documents, owned: OwnedConstraint, index: UnitIndex) -> Relation:
+    """Go through the table above. APART wins over UNKNOWN, which wins over LIKELY."""
+    clues = _Clues(unit, owned, index)
+    if unit.name in index.complete_names or clues.is_in_other_example():
+        return Relation.APART
+    by_environment = clues.judge_environment()
+    if by_environment is Relation.APART:
+        return Relation.APART
+    by_privacy = clues.judge_privacy()
+    if by_privacy is Relation.APART or clues.has_better_owner():
         return Relation.APART
 
-    is_unused_file = owner.name not in index.units
-    if is_unused_file or is_complete or owner.name in index.complete_names:
+    if Relation.UNKNOWN in (by_environment, by_privacy) or _is_sharing_barred(unit, owned.owner, index):
         return Relation.UNKNOWN
-    owner_goes_to_all_clusters = unit.clusters <= owner.clusters
-    if shares_cluster and owner_goes_to_all_clusters:
-        return Relation.CERTAIN
-    return Relation.UNKNOWN if clues.leave_doubt() else Relation.LIKELY
+    return clues.judge_variants()
+
+
+def _is_sharing_barred(unit: Documents, owner: Documents, index: UnitIndex) -> bool:
+    """Whether the owner's constraints must not be applied to the unit, whatever the clues say."""
+    is_unused_file = owner.name not in index.units
+    return is_unused_file or unit.name in index.complete_names or owner.name in index.complete_names
 
 
 class _Clues:
@@ -83,25 +113,7 @@ class _Clues:
         self._namespace = owned.constraint.namespace
         self._index = index
 
-    def rule_it_out(self) -> bool:
-        """Whether a clue shows that the constraint is not meant for the unit."""
-        return (
-            self._is_in_other_example()
-            or self._judge_environment() is Relation.APART
-            or self._judge_privacy() is Relation.APART
-            or self._has_better_owner()
-        )
-
-    def leave_doubt(self) -> bool:
-        """Whether a clue suggests that the constraint may not be meant for the unit."""
-        return (
-            self._judge_environment() is not Relation.LIKELY
-            or self._judge_privacy() is not Relation.LIKELY
-            or self._has_better_receiver()
-            or self._is_optional()
-        )
-
-    def _is_in_other_example(self) -> bool:
+    def is_in_other_example(self) -> bool:
         """Whether the constraint belongs to an example that nothing deploys, and that the unit takes no files from."""
         folder = str(PurePosixPath(self._constraint.file).parent) if self._owned.is_loose else self._owner.name
         example = example_of(folder)
@@ -110,7 +122,7 @@ class _Clues:
         paths = (self._unit.name, *self._tenant(self._unit).files)
         return not any(f"{path}/".startswith(f"{example}/") for path in paths)
 
-    def _judge_environment(self) -> Relation:
+    def judge_environment(self) -> Relation:
         """Compare the environments that the two paths name."""
         unit = self._unit
         if environments_in(self._namespace):  # the namespace settles it, whatever the paths say
@@ -142,7 +154,7 @@ class _Clues:
             for other in self._index.constraints[self._namespace]
         )
 
-    def _judge_privacy(self) -> Relation:
+    def judge_privacy(self) -> Relation:
         """Judge whether the constraint is meant only for the workloads of its owner."""
         owner_has_workloads = self._owner.name in self._index.users[self._namespace]
         if self._owned.is_loose or not owner_has_workloads:
@@ -160,7 +172,7 @@ class _Clues:
             return Relation.APART
         return Relation.UNKNOWN
 
-    def _has_better_owner(self) -> bool:
+    def has_better_owner(self) -> bool:
         """Whether the unit is itself a variant of the owner, or its name fits another variant better."""
         if self._owned.is_loose:
             return False
@@ -168,6 +180,10 @@ class _Clues:
         variants = self._variants(self._owner)
         to_owner = closeness(name, self._owner.name)
         return name in variants or any(closeness(name, variant) > to_owner for variant in variants)
+
+    def judge_variants(self) -> Relation:
+        """Judge whether a variant of the unit or of the owner casts doubt on the constraint."""
+        return Relation.UNKNOWN if self._has_better_receiver() or self._is_optional() else Relation.LIKELY
 
     def _has_better_receiver(self) -> bool:
         """Whether the path of the constraint fits a variant of the unit better."""
@@ -187,11 +203,13 @@ class _Clues:
         return self._index.tenant(unit.name, self._namespace)
 
     def _variants(self, unit: Documents) -> dict[str, bool]:
+        """Return the names of the variants of a unit, each with whether it has a constraint of this kind."""
         return self._index.variants(unit.name, self._namespace, self._constraint.kind)
 
 
 def _offers_quota(owner: Tenant, other: Tenant) -> bool:
     """Whether an owner defines a quota that another unit is likely to rely on."""
+    # A chart stands alone if it is in `default` only because nothing says where it is installed.
     if owner.stands_alone or other.has_own_quota:
         return False
     return owner.has_own_quota

@@ -12,7 +12,7 @@ from pathlib import Path
 from podlaw.manifests.positions import FieldPath
 from podlaw.manifests.subjects import Source, Written
 from podlaw.repositories.discovery import Discovery
-from podlaw.repositories.drafts import Draft, DraftJob, RenderingKey
+from podlaw.repositories.drafts import Draft, DraftJob, JobKey, RenderingKey
 from podlaw.repositories.files import Files, is_within, real
 from podlaw.repositories.programs import RenderError
 from podlaw.repositories.rendering import Renderer, RenderJob
@@ -55,7 +55,7 @@ class DraftRenderer(Renderer):
 
     def _register(self, job: RenderJob, result: Result) -> None:
         """Tell the draft what a job reads, so that the users of an edited file can be found."""
-        self._draft.jobs[job.unit.name, job.file] = DraftJob(
+        self._draft.jobs[JobKey(job.unit.name, job.file)] = DraftJob(
             unit=job.unit.name,
             file=job.file,
             values=job.unit.values,

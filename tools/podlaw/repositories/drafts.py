@@ -9,6 +9,13 @@ from podlaw.manifests.subjects import Source
 from podlaw.repositories.programs import RenderError
 
 
+class JobKey(NamedTuple):
+    """Identifies a chart or kustomization by its unit and the file that defines it."""
+
+    unit_name: str
+    file: Path
+
+
 class RenderingKey(NamedTuple):
     """What a rendering depends on: the file that defines it, the settings of its unit, and the edits that it reads."""
 
@@ -29,6 +36,11 @@ class DraftJob:
     render: Callable[["Draft"], list[Source] | RenderError]
     """Renders this job alone, with the changes of a draft."""
 
+    @property
+    def key(self) -> JobKey:
+        """Its key in :attr:`Draft.jobs`."""
+        return JobKey(self.unit, self.file)
+
     def reads(self, file: Path) -> bool:
         """Whether it reads a file, given by its real path."""
         return not self.inputs.isdisjoint((file, *file.parents))
@@ -44,7 +56,7 @@ class Draft:
     """The new contents, by real path."""
     renderings: dict[RenderingKey, list[Source] | RenderError] = field(default_factory=dict)
     """A cache of what Helm and Kustomize have produced."""
-    jobs: dict[tuple[str, Path], DraftJob] = field(default_factory=dict)
+    jobs: dict[JobKey, DraftJob] = field(default_factory=dict)
     """The charts and kustomizations, by the name of their unit and the file that defines them."""
     watched: frozenset[Path] = frozenset()
     """The charts that read one of these files are also rendered with each values file that no unit names."""

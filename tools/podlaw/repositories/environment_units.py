@@ -9,15 +9,16 @@ These plain files are at first one unit, because no two objects have the same na
 
 ``limits/dev.yaml`` is then *foreign* to ``plain files for prod``, and is not applied there. A file that the user has
 *picked*, as in ``-f apps limits/dev.yaml``, is never foreign.
+
+Each namespace has an ``index`` of the *paths* of its objects: their plain files, or the units that render them.
 """
 
 from collections import defaultdict
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from itertools import chain
 
 from podlaw.answers.placing.node_files import node_files
-from podlaw.manifests.contents import ConstraintsByEnvironment, Documents
-from podlaw.manifests.missing_constraints import EVERYWHERE
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.state import is_surrounding
 from podlaw.manifests.subjects import LIMITING, Subject
 from podlaw.repositories.foreign_constraints import find_foreign_paths
@@ -26,31 +27,28 @@ from podlaw.repositories.namespace_paths import Constraint, NamespacePaths
 from podlaw.repositories.units import PLAIN, Units
 
 
-def separate_environments(units: Units, namespaces: Mapping[str, NamespacePaths], picked: set[str]) -> Units:
+def separate_environments(units: Units, indexes: Mapping[str, NamespacePaths], picked: set[str]) -> Units:
     """Tell each unit what is foreign to it, and return the units after dividing those that mix environments."""
-    for paths in namespaces.values():
-        for unit, foreign in find_foreign_paths(paths):
+    for index in indexes.values():
+        for unit, foreign in find_foreign_paths(index):
             unit.foreign_paths |= foreign - picked
 
     new_units = []
     for unit in units.plain:
-        new_units += _split_unit(unit, namespaces, picked)
-
-    for paths in namespaces.values():
-        _record_possible_environments(paths, picked)
+        new_units += _split_unit(unit, indexes, picked)
     return units._replace(plain=units.plain + new_units)
 
 
-def _split_unit(unit: Documents, namespaces: Mapping[str, NamespacePaths], picked: set[str]) -> list[Documents]:
+def _split_unit(unit: Documents, indexes: Mapping[str, NamespacePaths], picked: set[str]) -> list[Documents]:
     """Move workloads into a new unit for each environment that has constraints, and return the new units."""
-    if _is_one_cluster(unit):
+    if is_one_cluster(unit):
         return []
 
     new_units: dict[str, Documents] = {}
-    for namespace in sorted(unit.used_namespaces & namespaces.keys()):
-        paths = namespaces[namespace]
-        by_environment = _group_constraint_paths(unit, paths, picked)
-        has_matching_workloads = not paths.workload_names.isdisjoint(by_environment)
+    for namespace in sorted(unit.used_namespaces & indexes.keys()):
+        index = indexes[namespace]
+        by_environment = group_constraint_paths(unit, index, picked)
+        has_matching_workloads = not index.workload_names.isdisjoint(by_environment)
         if len(by_environment) <= 1 or not has_matching_workloads:
             continue
 
@@ -58,20 +56,22 @@ def _split_unit(unit: Documents, namespaces: Mapping[str, NamespacePaths], picke
         for environment in sorted(by_environment):
             new_unit = new_units.setdefault(environment, _make_unit(unit, environment))
             new_unit.foreign_paths |= all_paths - by_environment[environment]
-        _move_objects(unit, {environment: new_units[environment] for environment in by_environment}, paths)
+        destinations = {environment: new_units[environment] for environment in by_environment}
+        _move_objects(unit, destinations, index)
     return [new_unit for new_unit in new_units.values() if new_unit.state.objects]
 
 
-def _is_one_cluster(unit: Documents) -> bool:
+def is_one_cluster(unit: Documents) -> bool:
     """Whether a destination or a Node shows that all objects of a unit run together."""
     return bool(unit.clusters or node_files(unit).nodes)
 
 
-def _group_constraint_paths(unit: Documents, paths: NamespacePaths, picked: set[str]) -> dict[str, set[str]]:
+def group_constraint_paths(unit: Documents, index: NamespacePaths, picked: set[str]) -> dict[str, set[str]]:
     """Return the paths of the constraints that may apply to a unit, as in ``{"dev": {"limits/dev.yaml"}}``."""
     by_environment = defaultdict(set)
-    for constraint in paths.constraints:
-        environments = paths.words_by_constraint_path[constraint.path] & paths.environments
+    for constraint in index.constraints:
+        # For a constraint, a word within a name is enough: `limits/prod-eu.yaml` is for prod.
+        environments = index.words_by_constraint_path[constraint.path] & index.environments
         if environments and constraint.path not in picked and _may_apply(constraint, unit):
             for environment in environments:
                 by_environment[environment].add(constraint.path)
@@ -79,7 +79,7 @@ def _group_constraint_paths(unit: Documents, paths: NamespacePaths, picked: set[
 
 
 def _may_apply(constraint: Constraint, unit: Documents) -> bool:
-    """Whether a constraint is the unit's own, a loose file, or in a unit that has no workloads to use it."""
+    """Whether a constraint is the unit's own, in ``plain files``, or in a unit that has no workloads to use it."""
     owner = constraint.owner
     if owner is unit:
         return True
@@ -98,67 +98,37 @@ def _make_unit(unit: Documents, environment: str) -> Documents:
     )
 
 
-def _move_objects(unit: Documents, new_units: Mapping[str, Documents], paths: NamespacePaths) -> None:
+def _move_objects(unit: Documents, new_units: Mapping[str, Documents], index: NamespacePaths) -> None:
     """Move the objects of a namespace to the units of their environments. If there is no such unit, they stay."""
 
     def destinations_of(subject: Subject) -> list[Documents]:
-        if subject.namespace != paths.namespace or _serves_others(subject):
+        if subject.namespace != index.namespace or _serves_others(subject):
             return [unit]
-        environments = paths.names_in(subject.file) & paths.environments
+        # For a workload, the whole name of a folder or file must match: `apps/dev-tools.yaml` is not for dev.
+        environments = index.names_in(subject.file) & index.environments
         if not environments:
             return list(new_units.values())
         matching = [new_units[name] for name in environments if name in new_units]
         return matching or [unit]
 
+    # A unit lists objects in three ways. Each list is emptied and dealt out again, first the objects to evaluate.
     subjects, unit.subjects = unit.subjects, []
     for subject in subjects:
         for destination in destinations_of(subject):
             destination.subjects.append(subject)
 
+    # The objects that make up the state of the cluster.
     objects, unit.state.objects = unit.state.objects, []
     for subject in objects:
         for destination in destinations_of(subject):
             destination.state.objects.append(subject)
 
-    for subject in unit.state.unknown_users.pop(paths.namespace, ()):
+    # The objects that use an unknown amount of quota.
+    for subject in unit.state.unknown_users.pop(index.namespace, ()):
         for destination in destinations_of(subject):
-            destination.state.unknown_users[paths.namespace].append(subject)
+            destination.state.unknown_users[index.namespace].append(subject)
 
 
 def _serves_others(subject: Subject) -> bool:
+    """Whether other units must still find an object: a constraint, Namespace, class, or one of Argo CD or Flux."""
     return subject.kind in LIMITING or is_surrounding(subject) or is_deployer(subject)
-
-
-def _record_possible_environments(paths: NamespacePaths, picked: set[str]) -> None:
-    """Record what each environment would apply to a workload whose path names none, so that each is tried alone."""
-    owners = {constraint.path: constraint.owner for constraint in paths.constraints}
-    by_unit: dict[str, ConstraintsByEnvironment] = {}
-    for workload in paths.workloads:
-        unit = workload.unit
-        if unit.name not in by_unit:
-            by_unit[unit.name] = _collect_constraints(unit, paths, picked, owners)
-        by_environment = by_unit[unit.name]
-        if len(by_environment) > 1 and paths.words_in(workload.path).isdisjoint(paths.environments):
-            unit.possible_environments[paths.namespace, workload.subject.place] = by_environment
-
-
-def _collect_constraints(
-    unit: Documents, paths: NamespacePaths, picked: set[str], owners: Mapping[str, Documents]
-) -> ConstraintsByEnvironment:
-    """Return the constraints that may apply to a unit. ``owners`` has the unit that defines those at each path."""
-    if _is_one_cluster(unit):
-        return {}
-    constraints: ConstraintsByEnvironment = {}
-    for environment, its_paths in _group_constraint_paths(unit, paths, picked).items():
-        constraints[environment] = []
-        for path in sorted(its_paths):
-            constraints[environment] += _constraints_at(path, owners[path], paths.namespace)
-    return constraints
-
-
-def _constraints_at(path: str, owner: Documents, namespace: str) -> Iterator[Subject]:
-    """Yield the constraints for a namespace at a path, which is a plain file or the name of a rendered unit."""
-    for subject in owner.subjects:
-        is_at_path = path in (subject.file, owner.name)
-        if is_at_path and subject.kind in LIMITING and subject.namespace in (namespace, EVERYWHERE):
-            yield subject

@@ -121,7 +121,7 @@ class GitOpsUnits:
                 without_subjects.discard(label)
                 yield Content(real(label), subjects, unit, settings_by_unit.get(unit.name, default_settings))
         for label in without_subjects:
-            yield Content(real(label), [], units.plain[0], default_settings)
+            yield Content(real(label), [], units.plain_unit, default_settings)
 
 
 def _release_names(chart: str, settings: UnitSettings) -> Iterator[str]:

@@ -10,8 +10,9 @@ from podlaw.answers.answer import AFTER_ERROR
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.missing_constraints import MissingConstraints
+from podlaw.manifests.misspellings import DUPLICATE_OBJECT
 from podlaw.manifests.state import EVERYWHERE, NAMESPACE, ClusterState, is_surrounding
-from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, Subject
+from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, ObjectKey, Subject
 from podlaw.repositories.unapplied_constraints import copy_missing, state_lacking
 
 
@@ -118,3 +119,19 @@ def give_outer_constraints(original: Documents, variant: Documents) -> None:
     for constraint in chain(*original.limit_ranges.values(), *original.quotas.values()):
         if id(constraint.source) not in rendered_ids:
             variant.state.add_stored(constraint)
+
+
+def excuse_duplicates(unit: Documents, units: Sequence[Documents]) -> None:
+    """Drop the warning that a constraint replaces another, if some unit gets only the earlier one."""
+    latest: dict[ObjectKey, Subject] = {}
+    excused = set()
+    for subject in unit.subjects:
+        earlier = latest.get(subject.object_key)
+        if earlier and any(_gets_only_earlier(other, earlier, subject) for other in units):
+            excused.add((DUPLICATE_OBJECT, subject.title, subject.file))
+        latest[subject.object_key] = subject
+    unit.warnings = [notice for notice in unit.warnings if (notice.name, notice.title, notice.file) not in excused]
+
+
+def _gets_only_earlier(unit: Documents, earlier: Subject, later: Subject) -> bool:
+    return later.file in unit.foreign_paths and earlier.file not in unit.foreign_paths

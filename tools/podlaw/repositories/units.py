@@ -60,6 +60,11 @@ class Units(NamedTuple):
     """The results of the plans that had to be rendered."""
 
     @property
+    def plain_unit(self) -> Documents:
+        """The unit :data:`PLAIN`, which has the files that belong to no other."""
+        return self.plain[0]
+
+    @property
     def all(self) -> list[Documents]:
         """The units that have been read."""
         return self.plain + self.rendered

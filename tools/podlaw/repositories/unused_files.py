@@ -18,7 +18,7 @@ _UNLISTED: Final = "no kustomization deploys it: if it is applied by hand, name 
 
 def note_unused_files(units: Units, planner: Planner, reader: UnitReader) -> list[Documents]:
     """Report what no unit uses, and return the manifests among it: they may hold constraints."""
-    plain_unit = units.plain[0]
+    plain_unit = units.plain_unit
     layouts = planner.all_layouts
     unlisted = note_unlisted(layouts, reader, plain_unit)
     plain_unit.unchecked += find_unused_components(layouts, units.plans, planner.files)
