@@ -8,6 +8,7 @@ from typing import Final
 
 from podlaw.manifests.json_path import is_below
 from podlaw.messages.outcome import UNUSABLE
+from podlaw.messages.topics import FIELD_PROBLEM
 from podlaw.v1 import policy_pb2 as pb
 
 _PATH: Final = re.compile(r"node\.(?P<part>(?P<name>\w+)(?:\[\d+\])?)(?:\[(?P<key>.*)\]|\.?(?P<rest>.*))")
@@ -68,6 +69,11 @@ class InputNames:
         if _PATH.fullmatch(unknown.input):
             return self.text(unknown.input, unknown.reason)
         return f"{unknown.input} {unknown.reason}"
+
+    def summary(self, finding: pb.Finding) -> str:
+        """Return the summary of a warning. One about a misspelt field names the file."""
+        problem = finding.explanation.more.get(FIELD_PROBLEM)
+        return self.text(finding.field, problem) if problem else finding.summary
 
     def errors(self, findings: Iterable[pb.Finding]) -> dict[str, str]:
         """Return the errors among findings by their paths. The same field of all items of a list counts once."""

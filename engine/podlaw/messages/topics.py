@@ -45,6 +45,9 @@ class FindingTopic(StrEnum):
     """A doubt about a result on a node. Commands print it next to the fit, and it changes no exit status."""
 
 
+FIELD_PROBLEM: Final = "fieldProblem"
+"""The key in the explanation of a node note that says what is wrong with its ``field``, without naming that field."""
+
 NO_ROOM: Final = (FindingTopic.REPLICAS, FindingTopic.ROOM, FindingTopic.STUCK_UPDATE)
 """The topics of a quota that stops Pods now, or at the next update."""
 

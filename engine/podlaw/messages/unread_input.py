@@ -17,7 +17,7 @@ from podlaw.messages.misspelt_constraints import misspelt_constraints
 from podlaw.messages.outcome import is_rejected
 from podlaw.messages.request import admission_inputs, proto_path
 from podlaw.messages.snake_case import UnreadField, snake_case_field, snake_case_on_node
-from podlaw.messages.topics import mark_as_node_note
+from podlaw.messages.topics import FIELD_PROBLEM, mark_as_node_note
 from podlaw.messages.withdrawal import withdraw_assurances
 from podlaw.v1 import policy_pb2 as pb
 
@@ -65,6 +65,7 @@ def _warn(response: pb.EvaluateResponse, unread: UnreadField, *, is_note: bool =
     )
     if is_note:
         mark_as_node_note(finding)
+        finding.explanation.more[FIELD_PROBLEM] = unread.reason
     if response.HasField("node_report"):
         response.node_report.findings.append(finding)
     if response.verdict.HasField("on_node"):

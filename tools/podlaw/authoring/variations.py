@@ -134,9 +134,8 @@ def _vary(node: Any, neighbours: Neighbours) -> Iterator[Variation]:
         for index, item in enumerate(node):
             for variation in _vary(item, neighbours):
                 yield replace(variation, becomes=splice(node, index, variation.becomes))
-    elif is_dataclass(node):
-        class_: type = node.__class__  # unlike `type()`, this is also right for a packed expression
-        for vary_node in VARIED.get(class_, ()):
+    elif is_dataclass(node) and not isinstance(node, type):
+        for vary_node in VARIED.get(node.__class__, ()):  # `type()` would be wrong for a packed expression
             yield from vary_node(node, neighbours)
         yield from _vary_fields(node, neighbours)
 

@@ -159,7 +159,7 @@ def remarks(details: Details, report: pb.NodeReport, fields: Collection[str] = _
         yield f"may be evicted for {eviction}"
 
     yield from details.unanswered
-    yield from (f"warning: {finding.summary}" for finding in report.findings if finding.name != UNUSABLE)
+    yield from (f"warning: {details.names.summary(finding)}" for finding in report.findings if finding.name != UNUSABLE)
     yield from _house_warnings_about_pods(report)
     yield from _unknown_lines(details, report, fields)
 
@@ -200,7 +200,7 @@ def _other_warnings(details: Details, report: pb.NodeReport, cause_text: CauseTe
             continue
         if details.lacks_pods and finding.name == _WITHOUT_POD:  # the next step asks for the Pods
             continue
-        yield f"warning: {finding.summary}"
+        yield f"warning: {details.names.summary(finding)}"
 
 
 def _lacks_statistics(pod: pb.PodOnNode) -> bool:
