@@ -12,6 +12,9 @@ from podlaw.engine.runtime.kept import derived
 from podlaw.engine.values.wording import closest
 from podlaw.manifests.json_path import Steps
 
+SPELLING_RESULT: Final = "spelling"
+"""The name under which a cached object keeps the result of the search."""
+
 _Fields = Mapping[str, "_Fields"]
 """The names of an object's fields, each with the fields below it."""
 
@@ -51,10 +54,10 @@ def find_misspelt_field(inputs: Mapping[str, Any]) -> MisspeltField | None:
     """Return the first misspelt field in the Node, the documents of its kubelet, or its Pods."""
     for name, fields in _OTHER_INPUTS.items():
         value = inputs.get(name)
-        if found := derived(value, __name__, (), partial(_search, value, fields)):
+        if found := derived(value, SPELLING_RESULT, (), partial(_search, value, fields)):
             return found.below(name)
     for index, pod in enumerate(inputs.get("nodePods", ())):
-        if found := derived(pod, __name__, (), partial(_search, pod, _POD)):
+        if found := derived(pod, SPELLING_RESULT, (), partial(_search, pod, _POD)):
             return found.below("nodePods", index)
     return None
 

@@ -9,6 +9,7 @@ from typing import Any, Final, Protocol
 
 from podlaw.engine.errors import FieldViolation
 from podlaw.engine.runtime.kept import CachedObject
+from podlaw.manifests.node_spelling import SPELLING_RESULT
 
 # Estimates of the memory that an object takes. The factors are bytes of memory for each byte that was sent.
 _JSON_FACTOR: Final = 12
@@ -57,7 +58,10 @@ class NodeObjects:
 
 def _estimate_size(value: CachedObject, sent_bytes: int) -> int:
     """Return about how many bytes an object takes, with everything that was derived from it."""
-    size = _OVERHEAD + sent_bytes * _JSON_FACTOR + len(value.derived) * (_OVERHEAD + sent_bytes * _DERIVED_FACTOR)
+    large_results = len(value.derived)
+    if SPELLING_RESULT in value.derived:  # at most one path, whatever the size of the object
+        large_results -= 1
+    size = _OVERHEAD + sent_bytes * _JSON_FACTOR + large_results * (_OVERHEAD + sent_bytes * _DERIVED_FACTOR)
     revision = value.derived.get("revision")  # a changed copy, which has derived results of its own
     if revision is not None:
         size += _estimate_size(revision, sent_bytes)
