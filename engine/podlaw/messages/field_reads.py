@@ -10,7 +10,7 @@ from functools import cache
 from typing import Final, NamedTuple
 
 from podlaw.engine import Policy
-from podlaw.engine.syntax.field_places import FieldPlace, field_places
+from podlaw.engine.syntax.field_paths import FieldAtPath, list_field_paths
 from podlaw.engine.syntax.types import TEXT, innermost
 from podlaw.engine.value_reads import RuleUses, Use, find_uses
 from podlaw.v1 import policy_pb2 as pb
@@ -45,7 +45,7 @@ def _analyse(policy: Policy, minor: str) -> pb.FieldReads:
 
 def _list_fields(policy: Policy, minor: str, *, is_about_node: bool) -> Iterator[pb.FieldRead]:
     rules = find_uses(policy, minor)
-    for place in field_places(policy.outline.fact_schema):
+    for place in list_field_paths(policy.outline.fact_schema):
         type_ = place.field.type
         holds_objects = bool(innermost(type_).kind)
         if holds_objects:  # their own fields are listed instead
@@ -59,7 +59,7 @@ def _list_fields(policy: Policy, minor: str, *, is_about_node: bool) -> Iterator
             )
 
 
-def _merge_uses(place: FieldPlace, rules: Sequence[RuleUses], *, is_about_node: bool) -> list[pb.FieldUse]:
+def _merge_uses(place: FieldAtPath, rules: Sequence[RuleUses], *, is_about_node: bool) -> list[pb.FieldUse]:
     """Return one use for all rules that run for the same requests."""
     merged: dict[_Condition, Use] = defaultdict(Use)
     for rule in rules:

@@ -17,7 +17,7 @@ from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.effects import Fill
-from podlaw.engine.syntax.field_places import FieldName, FieldPlace, field_places
+from podlaw.engine.syntax.field_paths import FieldAtPath, FieldName, list_field_paths
 from podlaw.engine.syntax.types import QUANTITIES, QUANTITY
 
 
@@ -72,13 +72,13 @@ class FieldAliases:
             return ()
         return tuple(dict.fromkeys(alias.name for alias in (*amounts, *enclosing_facts)))
 
-    def _find_other_amounts(self, amount: FieldPlace) -> Iterator[FieldPlace]:
+    def _find_other_amounts(self, amount: FieldAtPath) -> Iterator[FieldAtPath]:
         for other in self._amounts:
             has_same_path = other.input == amount.input and (_covers(other, amount) or _covers(amount, other))
             if has_same_path and other is not amount and not self._keeps_written_value(other):
                 yield other
 
-    def _find_enclosing_facts(self, amount: FieldPlace) -> Iterator[FieldPlace]:
+    def _find_enclosing_facts(self, amount: FieldAtPath) -> Iterator[FieldAtPath]:
         """Yield the optional facts that setting an amount makes present, although the rule does not name them.
 
         For `pod.ownLimits` in the example, that is `pod.resources`.
@@ -89,7 +89,7 @@ class FieldAliases:
             if other.field.optional and other.path == amount.path[: len(other.path)]:
                 yield other
 
-    def _precedence(self, amount: FieldPlace) -> _Precedence:
+    def _precedence(self, amount: FieldAtPath) -> _Precedence:
         return _Precedence(
             keeps_written_value=self._keeps_written_value(amount),
             is_added=self._is_added(amount),
@@ -97,26 +97,26 @@ class FieldAliases:
             position=self._amounts.index(amount),
         )
 
-    def _keeps_written_value(self, amount: FieldPlace) -> bool:
+    def _keeps_written_value(self, amount: FieldAtPath) -> bool:
         """Whether a field has the unrounded amounts of an alias that Kubernetes rounds, as ``writtenLimits`` has."""
         if amount.field.reading or amount.field.is_added:
             return False
         siblings = self._tree.fact_schema.kinds[amount.kind].fields.values()
         return any(other.path == amount.field.path and "rounded to milli" in other.reading for other in siblings)
 
-    def _is_added(self, amount: FieldPlace) -> bool:
+    def _is_added(self, amount: FieldAtPath) -> bool:
         return not self._tree.added_fields.isdisjoint((*amount.parents, amount.name))
 
     @cached_property
-    def _all_fields(self) -> list[FieldPlace]:
-        return field_places(self._tree.fact_schema)
+    def _all_fields(self) -> list[FieldAtPath]:
+        return list_field_paths(self._tree.fact_schema)
 
     @cached_property
-    def _amounts(self) -> list[FieldPlace]:
+    def _amounts(self) -> list[FieldAtPath]:
         return [declared for declared in self._all_fields if declared.field.type in (QUANTITY, QUANTITIES)]
 
 
-def _covers(first: FieldPlace, second: FieldPlace) -> bool:
+def _covers(first: FieldAtPath, second: FieldAtPath) -> bool:
     """Whether two fields have the same path, or the second is one entry of the first."""
     if first.field.type == second.field.type:
         return first.path == second.path

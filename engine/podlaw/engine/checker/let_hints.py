@@ -41,9 +41,9 @@ def suggest_quotes(use: Tree, rule_sets: Iterable[RuleSet]) -> str:
     return ""
 
 
-def suggest_unit(use: Term, wanted: Type) -> str:
+def suggest_unit(use: Term, expected: Type) -> str:
     """Say how to make a quantity of a plain number that `let` names; "" for any other term."""
-    if wanted != QUANTITY or use.definition is None or use.definition.tree.form != "number":
+    if expected != QUANTITY or use.definition is None or use.definition.tree.form != "number":
         return ""
     thousandths = Decimal(use.definition.tree.word).scaleb(3)
     return f"under `let`, a quantity needs a suffix: write `{use.tree}: {thousandths:f}m`, or an amount such as `1Gi`"

@@ -57,7 +57,7 @@ from podlaw.engine.hazards.values import (
     with_any_fallback,
 )
 from podlaw.engine.loading.policy_tree import PolicyTree
-from podlaw.engine.syntax.field_places import field_places
+from podlaw.engine.syntax.field_paths import list_field_paths
 from podlaw.engine.syntax.outline import ANY_RESOURCE
 from podlaw.engine.syntax.types import TEXT, innermost
 from podlaw.engine.values.quantity import Quantity
@@ -223,7 +223,7 @@ class Interpreter(TermWalker[Value]):
         """Yield the value of each field in the objects that the facts belong to."""
         schema = self._checker.fact_schema
         kinds = {fact.kind for fact in facts}
-        for declared in field_places(schema):
+        for declared in list_field_paths(schema):
             kind = innermost(schema.inputs[declared.input].type).name
             if kind in kinds:
                 yield read_field(FactPath(kind), replace(declared.field, path=declared.path))

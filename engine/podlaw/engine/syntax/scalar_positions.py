@@ -8,11 +8,11 @@ import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
-_UNITS = {
+_TOKENS = {
     '"': re.compile(r"\\(?:x..|u.{4}|U.{8}|.)|.", re.DOTALL),
     "'": re.compile(r"''|.", re.DOTALL),
 }
-"""For each style of quotes, the pattern of the source of one character, which may be an escape."""
+"""For each style of quotes, the pattern of a token: the source of one character, which may be an escape."""
 _WHITE = frozenset(" \t\r\n\x85\u2028\u2029\xa0")
 _WORD = re.compile(f"[^{''.join(_WHITE)}]+")
 _WHITE_ESCAPES = frozenset("t\tn_NLPr \r\n")
@@ -43,16 +43,16 @@ class Layout:
 
     def _align(self) -> list[int]:
         """Return the offset in the source of every character of the text, and of its end."""
-        if self.style not in _UNITS:
+        if self.style not in _TOKENS:
             return self._align_by_words()
-        units = self._units()
+        spans = self._token_spans()
         offsets = []
         end = self._start()
         for character in self.value:
             if character in _WHITE:
                 offsets.append(end)
             else:
-                start, end = next(units, (end, end))
+                start, end = next(spans, (end, end))
                 offsets.append(start)
         return [*offsets, end]
 
@@ -72,16 +72,16 @@ class Layout:
             return self.source.find("\n") + 1
         return 1 if self.style else 0
 
-    def _units(self) -> Iterator[tuple[int, int]]:
+    def _token_spans(self) -> Iterator[tuple[int, int]]:
         """Return start and end of each piece of the source that represents one character other than white space."""
-        units = _UNITS[self.style].finditer(self.source, self._start(), len(self.source) - 1)
-        return (unit.span() for unit in units if not self._is_white(unit[0]))
+        tokens = _TOKENS[self.style].finditer(self.source, self._start(), len(self.source) - 1)
+        return (token.span() for token in tokens if not self._is_white(token[0]))
 
-    def _is_white(self, unit: str) -> bool:
-        if len(unit) == 1 or self.style != '"':
-            return unit in _WHITE
-        escape = unit[1]
+    def _is_white(self, token: str) -> bool:
+        if len(token) == 1 or self.style != '"':
+            return token in _WHITE
+        escape = token[1]
         if escape in "xuU":
-            code_point = unit[2:]
+            code_point = token[2:]
             return chr(int(code_point, base=16)) in _WHITE
         return escape in _WHITE_ESCAPES

@@ -50,15 +50,15 @@ def _build_validator(name: str) -> Any:
     return validator_class(_inline_references(schema, root=schema))
 
 
-def _inline_references(part: Any, root: Any) -> Any:
+def _inline_references(subschema: Any, root: Any) -> Any:
     """Replace each ``$ref`` with its target, in place; resolving it for every value takes far longer."""
-    if isinstance(part, dict):
-        if "$ref" in part:
-            return _resolve_reference(part["$ref"], root)
-        part.update({key: _inline_references(value, root) for key, value in part.items()})
-    elif isinstance(part, list):
-        part[:] = [_inline_references(item, root) for item in part]
-    return part
+    if isinstance(subschema, dict):
+        if "$ref" in subschema:
+            return _resolve_reference(subschema["$ref"], root)
+        subschema.update({key: _inline_references(value, root) for key, value in subschema.items()})
+    elif isinstance(subschema, list):
+        subschema[:] = [_inline_references(item, root) for item in subschema]
+    return subschema
 
 
 def _resolve_reference(reference: str, root: Any) -> Any:
@@ -214,9 +214,9 @@ def _explain_count(error: Any, node: Node, title: str) -> Iterator[Problem]:
     if not error.instance:
         yield node.place.problem(f"{title} is empty", "add at least one")
         return
-    wanted = error.validator_value
-    verb = "belongs" if wanted == 1 else "belong"
-    yield node.place.problem(f"{title} has {len(error.instance)} where {wanted} {verb}")
+    expected_count = error.validator_value
+    verb = "belongs" if expected_count == 1 else "belong"
+    yield node.place.problem(f"{title} has {len(error.instance)} where {expected_count} {verb}")
 
 
 def _explain_range(error: Any, node: Node, title: str) -> Iterator[Problem]:

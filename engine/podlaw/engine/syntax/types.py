@@ -95,7 +95,7 @@ def kind(name: str) -> Type:
 
 
 def fits(given: Type, wanted: Type) -> bool:
-    """Whether a value of one type can be used where another type is wanted."""
+    """Whether a value of one type can be used where another type is expected."""
     if given in (wanted, NOTHING):
         return True
     if given == NUMBER:

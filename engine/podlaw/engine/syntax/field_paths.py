@@ -1,4 +1,4 @@
-"""Lists where the declared fields are in the inputs. Several fields can have one place."""
+"""Lists where the declared fields are in the inputs. Several fields can have one path."""
 
 from collections.abc import Iterator
 from typing import NamedTuple
@@ -10,7 +10,7 @@ FieldName = tuple[str, str]
 """The name of a kind, and that of one of its fields."""
 
 
-class FieldPlace(NamedTuple):
+class FieldAtPath(NamedTuple):
     """A field at one path of an input. The path has no steps for the elements of lists."""
 
     input: str
@@ -26,17 +26,17 @@ class FieldPlace(NamedTuple):
         return self.kind, self.field.name
 
 
-def field_places(schema: FactSchema) -> list[FieldPlace]:
-    """Return the places of all fields, except of those that list only the keys of an object."""
-    places: list[FieldPlace] = []
+def list_field_paths(schema: FactSchema) -> list[FieldAtPath]:
+    """Return each field at each of its paths, except those that list only the keys of an object."""
+    fields: list[FieldAtPath] = []
     for name, declared in schema.inputs.items():
-        places += _places_within(schema, name, declared.type, (), ())
-    return places
+        fields += _fields_within(schema, name, declared.type, (), ())
+    return fields
 
 
-def _places_within(
+def _fields_within(
     schema: FactSchema, input_name: str, type_: Type, path: tuple[str, ...], parents: tuple[FieldName, ...]
-) -> Iterator[FieldPlace]:
+) -> Iterator[FieldAtPath]:
     element = innermost(type_)
     if not element.kind:
         return
@@ -44,6 +44,6 @@ def _places_within(
         return  # the kind contains itself
     for field in schema.kinds[element.name].fields.values():
         if field.path and "names" not in field.reading:
-            place = FieldPlace(input_name, path + field.path, element.name, field, parents)
-            yield place
-            yield from _places_within(schema, input_name, field.type, place.path, (*parents, place.name))
+            found = FieldAtPath(input_name, path + field.path, element.name, field, parents)
+            yield found
+            yield from _fields_within(schema, input_name, field.type, found.path, (*parents, found.name))
