@@ -22,9 +22,7 @@ from podlaw.answers.placing.rolling_update import Ending, RollingUpdate
 from podlaw.answers.placing.running_replicas import Replica
 from podlaw.answers.placing.update_hosts import UpdatePlanner
 from podlaw.answers.placing.update_strategy import Strategy, find_pinned_ordinals, find_strategy
-from podlaw.answers.placing.update_warnings import (
-    has_room_for_all,
-)
+from podlaw.answers.placing.update_warnings import describe_ending, has_room_for_all
 from podlaw.manifests.subjects import Owner, Subject
 from podlaw.v1 import policy_pb2 as pb
 
@@ -50,10 +48,8 @@ class Rollout(NamedTuple):
 class Stall(NamedTuple):
     """A rolling update that gets stuck, or may."""
 
-    ending: Ending
-    update: RollingUpdate
-    owner: Owner
-    strategy: Strategy
+    is_certain: bool
+    description: str
 
 
 class RolloutOutcome(NamedTuple):
@@ -97,10 +93,7 @@ class RolloutSimulator:
             at_end = self._fill_nodes(new_pod, search, nodes, rollout)
 
         # The steps matter only if all replicas have room at the end.
-        if update is None or not has_room_for_all(at_end):
-            return RolloutOutcome(new_pod, at_end, replaces_pods=True)
-        ending = update.find_ending(strategy)
-        stall = None if ending is Ending.FINISHES else Stall(ending, update, owner, strategy)
+        stall = _find_stall(update, owner, strategy) if update and has_room_for_all(at_end) else None
         return RolloutOutcome(new_pod, at_end, replaces_pods=True, stall=stall)
 
     def find_displaced(self, admitted: Subject, rollout: Rollout) -> Replica | None:
@@ -136,3 +129,10 @@ class RolloutSimulator:
             if node.name in freed_slots:
                 missing -= self._room.take(search.try_on(node), min(freed_slots[node.name], missing))
         return self._filler.fill(new_pod, search, nodes, missing)
+
+
+def _find_stall(update: RollingUpdate, owner: Owner, strategy: Strategy) -> Stall | None:
+    ending = update.find_ending(strategy)
+    if ending is Ending.FINISHES:
+        return None
+    return Stall(is_certain=ending is Ending.GETS_STUCK, description=describe_ending(ending, update, owner, strategy))

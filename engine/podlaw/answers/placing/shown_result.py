@@ -1,29 +1,26 @@
 """Chooses the one ``PodOnNode`` that the answer about a running workload shows. Nothing here takes room.
 
-Where it can, the result is a *preview*: what would happen to one more Pod of the template, beside all that run now.
-But suppose that the replicas of a Deployment fill their node. The preview then says "does not fit", although the
-Deployment needs no further Pod. So the result shows the template as one of those replicas instead.
+Suppose that a node of 2 CPUs runs both replicas of a Deployment, each with 1 CPU. There are up to three candidates:
 
-A result's fit is about one Pod, and is yes, no or unknown; ``has_room`` means yes. If the other replicas do not fit as
-well, it has a *room warning*; ``has_room_for_all`` means a yes without one.
+    the preview    one more Pod, beside all that run now                   does not fit
+    a replica      the template, instead of one of the running Pods        fits
+    the end        a new Pod, once a rollout has stopped the old ones      fits
 
-The result is about the template as it is *written* if that fits. Otherwise it is about the *likely* Pod, which has the
-changes that admission made to the running Pods, such as a lower request.
+The preview is preferred. Here it would mislead, because the Deployment needs no third Pod, so a replica is shown.
+
+A fit is about one Pod, and is yes, no or unknown. If any replica lacks room, the result also has a *room warning*.
 """
 
 from podlaw.answers.placing.admitted_template import AdmittedTemplate
-from podlaw.answers.placing.node_filling import NodeFiller, is_definite
-from podlaw.answers.placing.node_room import make_room_warning
+from podlaw.answers.placing.node_filling import NodeFiller
 from podlaw.answers.placing.node_trials import NodeTrials, as_further_replica
-from podlaw.answers.placing.rolling_update import Ending
 from podlaw.answers.placing.rollout import Rollout, RolloutOutcome, Stall
 from podlaw.answers.placing.running_replicas import Replica
 from podlaw.answers.placing.update_warnings import (
-    ONLY_AFTER_UPDATE,
-    add_sentence,
-    describe_ending,
+    copy_room_warning,
     find_room_warnings,
     has_room_for_all,
+    warn_of_stall,
 )
 from podlaw.messages.outcome import has_room
 from podlaw.v1 import policy_pb2 as pb
@@ -41,65 +38,71 @@ class ResultChooser:
         preview = self._filler.preview(template.written)
         if has_room(preview):
             return preview
-        result = self._trials.try_as(template.written, replica.node, replica.pod)
-        if not has_room(result) and template.is_changed:
-            result = self._trials.try_as(template.likely, replica.node, replica.pod)
-        result.object.CopyFrom(preview.object)
-        result.fit.is_node_empty = False  # the replica shows that the node's Pods were given
+        result = self._try_as_replica(template, replica)
+        result.object.CopyFrom(preview.object)  # the trial had to borrow the name of the replica
         return result
 
     def for_rollout(self, outcome: RolloutOutcome) -> pb.PodOnNode:
-        """Return a result that has a warning if the new Pods lack room, at the end or on the way."""
+        """Return a result that has a room warning if the new Pods lack room, on the way or at the end."""
         if outcome.stall is not None:
-            return self._for_stall(outcome, outcome.stall)
-        if outcome.replaces_pods and not has_room_for_all(outcome.at_end):
-            return self._for_shortage(outcome)
-        return outcome.at_end
+            shown = self._choose_for_stall(outcome, outcome.stall)
+            warn_of_stall(shown, outcome.stall.description)
+            return shown
+        if not outcome.replaces_pods or has_room_for_all(outcome.at_end):
+            return outcome.at_end
 
-    def for_success(self, template: AdmittedTemplate, rollout: Rollout, simulated: pb.PodOnNode) -> pb.PodOnNode:
-        """Return the result for a rollout that succeeds: the written template if it fits, or else ``simulated``."""
+        shown = self._choose_for_shortage(outcome)
+        only_some_fit = has_room(outcome.at_end)
+        if only_some_fit and shown is not outcome.at_end:
+            copy_room_warning(outcome.at_end, shown)
+        return shown
+
+    def for_success(self, template: AdmittedTemplate, rollout: Rollout, at_end: pb.PodOnNode) -> pb.PodOnNode:
+        """Return the result for a rollout that succeeds.
+
+        ``at_end`` includes what admission is likely to change, such as a lower request. Users know the template as they
+        wrote it, so that is shown if it fits too.
+        """
         if rollout.leaving:
             as_written = self.for_running(AdmittedTemplate.unchanged(template.written), rollout.leaving[0])
         elif template.is_changed:
             as_written = self._filler.preview(as_further_replica(template.written))
         else:
-            return simulated
-        return as_written if has_room(as_written) else simulated
+            return at_end
+        return as_written if has_room(as_written) else at_end
 
-    def _for_stall(self, outcome: RolloutOutcome, stall: Stall) -> pb.PodOnNode:
-        """Return the result for replicas that lack room on the way. The fit is a no only if the stall is certain."""
-        preview = self._filler.preview(outcome.new_pod)
-        result = preview if has_room(preview) or stall.ending is Ending.GETS_STUCK else outcome.at_end
-        if not find_room_warnings(result):
-            result.findings.append(make_room_warning(result, ONLY_AFTER_UPDATE))
-        add_sentence(result, describe_ending(stall.ending, stall.update, stall.owner, stall.strategy))
+    def _try_as_replica(self, template: AdmittedTemplate, replica: Replica) -> pb.PodOnNode:
+        """Try the template instead of a running Pod: as it is written, or else as admission is likely to change it."""
+        result = self._trials.try_instead_of(template.written, replica.node, replica.pod)
+        if not has_room(result) and template.is_changed:
+            result = self._trials.try_instead_of(template.likely, replica.node, replica.pod)
+        result.fit.is_node_empty = False  # the replica shows that the node's Pods were given
         return result
 
-    def _for_shortage(self, outcome: RolloutOutcome) -> pb.PodOnNode:
-        """Return the result for replicas that lack room at the end of the rollout.
+    def _choose_for_stall(self, outcome: RolloutOutcome, stall: Stall) -> pb.PodOnNode:
+        """Choose for replicas that have room at the end, but not on the way. Only a certain stall may show a no.
 
-        One Pod fits at the end   The preview                    Result
-        no                        any                            the end
-        unknown                   any                            the preview
-        yes                       fits, or has a room warning    the preview, with the warning of the end
-        yes                       says nothing about room        the end
+        The stall    The preview    Shown
+        certain      any            the preview
+        possible     fits           the preview
+        possible     any other      the end
         """
-        at_end = outcome.at_end
-        if at_end.fit.fits == pb.DECISION_NO:
-            return at_end
         preview = self._filler.preview(outcome.new_pod)
-        if not is_definite(at_end):
-            return preview
-        if has_room(preview) or find_room_warnings(preview):
-            _copy_room_warning(at_end, preview)
-            return preview
-        return at_end
+        return preview if stall.is_certain or has_room(preview) else outcome.at_end
 
+    def _choose_for_shortage(self, outcome: RolloutOutcome) -> pb.PodOnNode:
+        """Choose for replicas that may lack room even at the end.
 
-def _copy_room_warning(at_end: pb.PodOnNode, preview: pb.PodOnNode) -> None:
-    """Make a preview say how many replicas fit at the end."""
-    (shortage,) = find_room_warnings(at_end)
-    if has_room(preview):
-        preview.findings.append(shortage)
-    else:  # its own warning would count the old Pods against the new ones
-        find_room_warnings(preview)[0].summary = shortage.summary
+        Fit at the end    The preview                    Shown
+        no                any                            the end
+        unknown           any                            the preview
+        yes               fits, or has a room warning    the preview
+        yes               any other                      the end
+        """
+        fit_at_end = outcome.at_end.fit.fits
+        if fit_at_end == pb.DECISION_NO:
+            return outcome.at_end
+        preview = self._filler.preview(outcome.new_pod)
+        if fit_at_end != pb.DECISION_YES:
+            return preview
+        return preview if has_room(preview) or find_room_warnings(preview) else outcome.at_end

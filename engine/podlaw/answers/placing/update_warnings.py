@@ -6,7 +6,7 @@ StatefulSet waits for a replica that was added, the warning wrongly names the ol
 
 from typing import Final
 
-from podlaw.answers.placing.node_room import TOGETHER
+from podlaw.answers.placing.node_room import TOGETHER, make_room_warning
 from podlaw.answers.placing.pod_identity import pod_key
 from podlaw.answers.placing.rolling_update import Ending, RollingUpdate
 from podlaw.answers.placing.running_replicas import Replica
@@ -16,7 +16,7 @@ from podlaw.messages.outcome import has_room
 from podlaw.messages.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
-ONLY_AFTER_UPDATE: Final = "all new Pods fit only once the old ones are gone"
+_ONLY_AFTER_UPDATE: Final = "all new Pods fit only once the old ones are gone"
 IF_NOT_LOWERED: Final = (
     "the update may get stuck: its new Pods have room only if their requests are lowered, as those of the running "
     "ones were. Make room, or lower the requests in the template"
@@ -73,6 +73,22 @@ def find_room_warnings(result: pb.PodOnNode) -> list[pb.Finding]:
 def has_room_for_all(result: pb.PodOnNode) -> bool:
     """Whether a Pod fits, and so do all other replicas of its workload."""
     return has_room(result) and not find_room_warnings(result)
+
+
+def warn_of_stall(result: pb.PodOnNode, description: str) -> None:
+    """Add the text of :func:`describe_ending` to the warnings about room. A result without any gets one."""
+    if not find_room_warnings(result):
+        result.findings.append(make_room_warning(result, _ONLY_AFTER_UPDATE))
+    add_sentence(result, description)
+
+
+def copy_room_warning(at_end: pb.PodOnNode, preview: pb.PodOnNode) -> None:
+    """Make the preview of one more Pod say how many replicas fit at the end of their update."""
+    (shortage,) = find_room_warnings(at_end)
+    if has_room(preview):
+        preview.findings.append(shortage)
+    else:  # its own warning would count the old Pods against the new ones
+        find_room_warnings(preview)[0].summary = shortage.summary
 
 
 def add_sentence(result: pb.PodOnNode, sentence: str) -> None:
