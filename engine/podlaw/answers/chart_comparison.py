@@ -68,7 +68,7 @@ class ChartComparison:
             else:
                 result = answer
             results.append(without_fix(result) if amounts.fix_fills_limit(result) else result)
-        return Compared(results, warnings)
+        return results, warnings
 
     def find_dependent(self, helm_answers: Iterable[Answer]) -> Iterator[Answer]:
         """Yield one of Helm's answers for each object that only one of the tools gets rejected."""

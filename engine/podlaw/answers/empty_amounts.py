@@ -7,14 +7,12 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable
 from copy import deepcopy
 from dataclasses import replace
-from typing import Final, NamedTuple
+from typing import Final
 
 from podlaw.answers.answer import Answer
 from podlaw.answers.places import Field, fill_places
 from podlaw.manifests.contents import Documents
-from podlaw.manifests.empty_amounts import (
-    find_empty_amounts,
-)
+from podlaw.manifests.empty_amounts import find_empty_amounts
 from podlaw.manifests.json_path import Steps, path_text, steps_of
 from podlaw.manifests.notices import Notice
 from podlaw.manifests.subjects import Subject
@@ -34,13 +32,8 @@ _MAX_WARNINGS: Final = 10
 
 ObjectKey = tuple[str, ...]
 Evaluate = Callable[[Documents], Iterable[Answer]]
-
-
-class Compared(NamedTuple):
-    """The answers after a comparison of tools, and the warnings about the empty amounts that make a difference."""
-
-    answers: list[Answer]
-    warnings: list[Notice]
+Compared = tuple[list[Answer], list[Notice]]
+"""The answers after a comparison of tools, and the warnings about the empty amounts that make a difference."""
 
 
 class EmptyAmounts:

@@ -13,7 +13,7 @@ A fix that reduces amounts can have an alternative that does not. Its keys begin
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Hashable, Iterable, Sequence
 from typing import Final, NamedTuple
 
 from podlaw.answers.answer import Answer
@@ -50,18 +50,6 @@ class _Need(NamedTuple):
 
     finding: pb.Finding
     prefix: str = ""
-
-
-class _NeedKey(NamedTuple):
-    """Which object lacks how much of which quota."""
-
-    title: str
-    finding_name: str
-    quota: str
-    resource: str
-    at_least: str
-    for_updates: str | None
-    table: str | None
 
 
 def note_quota_after_fixes(
@@ -159,17 +147,12 @@ def _write_note(fix: _Fix, needs: list[_Need]) -> None:
         notes[key + BESIDE_TABLE] = f"after the {change}, {short_summaries}"
 
 
-def _identify_need(member: Member, finding: pb.Finding) -> _NeedKey:
+def _identify_need(member: Member, finding: pb.Finding) -> Hashable:
+    """Return a key that says which object lacks how much of which quota."""
     explanation = finding.explanation
-    return _NeedKey(
-        member.subject.title,
-        finding.name,
-        quota=explanation.subject,
-        resource=explanation.resource,
-        at_least=explanation.at_least,
-        for_updates=explanation.more.get("forUpdates"),
-        table=explanation.more.get("table"),
-    )
+    quota_entry = explanation.subject, explanation.resource
+    amounts = explanation.at_least, explanation.more.get("forUpdates"), explanation.more.get("table")
+    return member.subject.title, finding.name, quota_entry, amounts
 
 
 def drop_repeated_need(findings: Iterable[pb.Finding], member: Member) -> None:

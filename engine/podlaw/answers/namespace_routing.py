@@ -8,7 +8,7 @@ The rules name an object by its path in the request. For a namespace with three 
 """
 
 from collections.abc import Mapping, Sequence
-from typing import Final, NamedTuple
+from typing import Final
 
 from podlaw.answers.answer import RefusedQuestion
 from podlaw.answers.ignoring import is_ignored
@@ -22,15 +22,6 @@ from podlaw.v1 import policy_pb2 as pb
 
 _NOT_CHECKED: Final = "notChecked"
 _CONSTRAINT_KINDS: Final = {"resourceQuotas": QUOTA, "limitRanges": LIMIT_RANGE}
-
-
-class _Suitability(NamedTuple):
-    """How a member suits a finding about its namespace. Earlier fields count more: an admitted workload is best."""
-
-    has_no_errors: bool
-    is_admitted: bool
-    is_evaluated: bool
-    is_no_constraint: bool
 
 
 def route_finding(finding: pb.Finding, question: NamespaceQuestion, index: MemberIndex) -> Member | None:
@@ -53,14 +44,13 @@ def route_finding(finding: pb.Finding, question: NamespaceQuestion, index: Membe
     return max(reversed(members), key=_suitability)
 
 
-def _suitability(member: Member) -> _Suitability:
+def _suitability(member: Member) -> tuple[bool, ...]:
+    """Rank a member for a finding about its namespace. Earlier criteria count more: an admitted workload is best."""
     has_no_errors = all(answer.verdict is not None for answer in member.answers)
-    return _Suitability(
-        has_no_errors=has_no_errors,
-        is_admitted=has_no_errors and not any(answer.refused for answer in member.answers),
-        is_evaluated=bool(member.answers),
-        is_no_constraint=member.subject.kind not in LIMITING,
-    )
+    is_admitted = has_no_errors and not any(answer.refused for answer in member.answers)
+    is_evaluated = bool(member.answers)
+    is_constraint = member.subject.kind in LIMITING
+    return has_no_errors, is_admitted, is_evaluated, not is_constraint
 
 
 def report_finding(finding: pb.Finding, member: Member, ignored: Mapping[str, str]) -> None:

@@ -6,7 +6,6 @@ LimitRange with a maximum of 2Gi rejects. If it is admitted, the quotas are chec
 
 from collections.abc import Iterable, Sequence
 from copy import deepcopy
-from typing import NamedTuple
 
 from podlaw.answers.answer import RefusedQuestion
 from podlaw.answers.namespace_findings import parse_request_path
@@ -18,10 +17,7 @@ from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import QUOTA
 from podlaw.v1 import policy_pb2 as pb
 
-
-class _ResizedPod(NamedTuple):
-    resize: Resize
-    template: pb.EvaluatedTemplate
+_ResizedPod = tuple[Resize, pb.EvaluatedTemplate]
 
 
 def check_resizes(question: NamespaceQuestion, verdict: pb.Verdict) -> None:
@@ -53,7 +49,7 @@ def _check_admission(question: NamespaceQuestion, resizes: Iterable[Resize]) -> 
             member.add_finding(resize.warn_of_rejection(rejection))
         elif resize.is_largest and question.state.constraints_in(question.namespace, QUOTA):
             verdict.ClearField("findings")  # so that the Pod counts as admitted
-            largest_pods.append(_ResizedPod(resize, evaluated_template(pod, verdict)))
+            largest_pods.append((resize, evaluated_template(pod, verdict)))
     return largest_pods
 
 
@@ -71,7 +67,7 @@ def _build_resized_objects(question: NamespaceQuestion, pods: Iterable[_ResizedP
 
 def _warn_of_new_shortages(verdict: pb.Verdict, members: Sequence[Member], pods: Iterable[_ResizedPod]) -> None:
     """Warn each resized member of the first quota that it newly exceeds."""
-    not_warned = {pod.resize.member: pod.resize for pod in pods}
+    not_warned = {resize.member: resize for resize, _ in pods}
     for finding in verdict.findings:
         path = parse_request_path(finding.root)
         if path is None or path.input != "objects" or path.position not in not_warned:

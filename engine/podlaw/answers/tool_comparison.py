@@ -28,11 +28,7 @@ from podlaw.answers.empty_amounts import (
     without_fix,
 )
 from podlaw.manifests.contents import Documents
-from podlaw.manifests.empty_amounts import (
-    documents_as_applied,
-    find_empty_amounts,
-    is_sent_by_helm,
-)
+from podlaw.manifests.empty_amounts import documents_as_applied, find_empty_amounts, is_sent_by_helm
 from podlaw.manifests.notices import Notice
 
 _REMOVE_KEY: Final = "{amount} has no value: `kubectl apply` drops it, but other tools store 0. Remove that key"
@@ -131,7 +127,7 @@ def _compare_plain_files(
             causes.add(key)
             result = without_fix(answer)
         results.append(leave_unchecked(result) if differences[key] is Difference.OUTCOME else result)
-    return Compared(results, amounts.make_warnings(causes, _REMOVE_KEY))
+    return results, amounts.make_warnings(causes, _REMOVE_KEY)
 
 
 def _summarize(answers: Sequence[Answer]) -> ToolResult:

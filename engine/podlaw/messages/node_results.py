@@ -25,13 +25,7 @@ from podlaw.analysis.handover import PRESENCE
 from podlaw.analysis.node_report import NEW_POD_QUESTION, OUTLOOK_QUESTION, NodeSurvey, QuestionResult
 from podlaw.engine import FieldViolation
 from podlaw.manifests.json_path import at
-from podlaw.messages.node_conclusions import (
-    NodeConclusions,
-    PodConclusions,
-    Unknown,
-    has_conclusions,
-    read_conclusions,
-)
+from podlaw.messages.node_conclusions import NodeConclusions, PodConclusions, Unknown, has_conclusions, read_conclusions
 
 NEW_POD_PATH: Final = "pod"
 WHOLE_NODE: Final = ""

@@ -4,10 +4,7 @@ from collections.abc import Mapping
 from typing import Final
 
 from podlaw.messages.filling import DECISIONS, fill_message
-from podlaw.messages.node_conclusions import (
-    PodConclusions,
-    Unknown,
-)
+from podlaw.messages.node_conclusions import PodConclusions, Unknown
 from podlaw.messages.pod_eviction import PodOutlook
 from podlaw.v1 import policy_pb2 as pb
 

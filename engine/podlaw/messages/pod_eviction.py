@@ -21,14 +21,7 @@ from typing import Final, NamedTuple
 from msgspec.structs import replace
 
 from podlaw.messages.filling import DECISIONS
-from podlaw.messages.node_conclusions import (
-    Eviction,
-    FirstCycle,
-    LaterCycle,
-    MessageFields,
-    NodeConclusions,
-    Unknown,
-)
+from podlaw.messages.node_conclusions import Eviction, FirstCycle, LaterCycle, MessageFields, NodeConclusions, Unknown
 from podlaw.messages.node_results import NodeResults
 from podlaw.messages.outcome import OTHER_SIGNALS
 from podlaw.v1 import policy_pb2 as pb

@@ -8,11 +8,7 @@ from collections.abc import Iterable
 from typing import Final
 
 from podlaw.messages.filling import DECISIONS, fill_message
-from podlaw.messages.node_conclusions import (
-    FitConclusions,
-    NodeConclusions,
-    Unknown,
-)
+from podlaw.messages.node_conclusions import FitConclusions, NodeConclusions, Unknown
 from podlaw.messages.withdrawal import fit_in_doubt
 from podlaw.v1 import policy_pb2 as pb
 

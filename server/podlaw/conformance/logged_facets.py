@@ -54,8 +54,8 @@ def read_node_facets(logged: LoggedRequest) -> dict[str, Any]:
 
 def read_defaults_facet(logged: LoggedRequest, masked_inputs: Mapping[str, Any]) -> dict[str, Any]:
     """Return the facet with the values that admission has changed, if the caller has received them."""
-    is_requested = wanted(_requested_sections(logged))
-    if outcome(logged.response) == REJECTED or not any(map(is_requested, _SECTIONS_WITH_DEFAULTS)):
+    has_section = wanted(logged.message.facets)
+    if outcome(logged.response) == REJECTED or not any(map(has_section, _SECTIONS_WITH_DEFAULTS)):
         return {}
 
     verdict = logged.response.verdict
@@ -99,7 +99,7 @@ def _is_repeatable(facet: str, logged: LoggedRequest) -> bool:
     if facet in TOTALS:  # for the QoS class, requests and limits of a stored Pod, a replay asks another question
         return not logged.node_inputs.get("stored")
     if facet == "warnings":  # `onNode` adds warnings about the node, and `decision` leaves out most warnings
-        sections = _requested_sections(logged)
+        sections = logged.message.facets
         return ON_NODE not in sections and DECISION not in sections
     return True
 
@@ -109,9 +109,9 @@ def _stand_in_for_engine(logged: LoggedRequest) -> Ask:
 
     A facet that needs another question or other inputs gets :class:`UnsupportedRequest`, and so stays out of the case.
     """
-    is_requested = wanted(_requested_sections(logged))
+    has_section = wanted(logged.message.facets)
     verdict = read_verdict(logged.response.verdict)
-    conclusions = {name: value for name, value in verdict.conclusions.items() if is_requested(name)}
+    conclusions = {name: value for name, value in verdict.conclusions.items() if has_section(name)}
     received = replace(verdict, conclusions=conclusions)
     input_names = _nonempty_names(logged.inputs)
 
@@ -121,10 +121,6 @@ def _stand_in_for_engine(logged: LoggedRequest) -> Ask:
         return received
 
     return ask
-
-
-def _requested_sections(logged: LoggedRequest) -> list[str]:
-    return list(logged.message.facets)
 
 
 def _nonempty_names(inputs: Mapping[str, Any]) -> frozenset[str]:

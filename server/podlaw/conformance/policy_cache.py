@@ -1,7 +1,7 @@
 """Finds the policy that answered a logged call, although the server may have reloaded its rules since."""
 
 from collections.abc import Callable, Sequence
-from typing import Final, NamedTuple
+from typing import Final
 
 from podlaw.conformance.masking import Masking
 from podlaw.engine import Policy
@@ -10,11 +10,8 @@ _MAX_EARLIER_POLICIES: Final = 8
 """How many replaced policies are kept, for calls that began before a reload."""
 
 
-class LoadedPolicy(NamedTuple):
-    """A policy, and the masking that hides what its rules cannot read."""
-
-    policy: Policy
-    masking: Masking
+LoadedPolicy = tuple[Policy, Masking]
+"""A policy, and the masking that hides what its rules cannot read."""
 
 
 class PolicyCache:
@@ -42,4 +39,4 @@ class PolicyCache:
 
 
 def _by_digest(policies: Sequence[Policy]) -> dict[str, LoadedPolicy]:
-    return {policy.digest: LoadedPolicy(policy, Masking(policy)) for policy in policies}
+    return {policy.digest: (policy, Masking(policy)) for policy in policies}

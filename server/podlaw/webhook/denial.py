@@ -23,14 +23,10 @@ from podlaw.webhook.evaluation import Evaluated, Evaluation
 from podlaw.webhook.forecast import describe_findings
 from podlaw.webhook.messages import Review
 from podlaw.webhook.partial_fixes import is_partial_fix
-from podlaw.webhook.regressions import Regression, find_regressions
+from podlaw.webhook.regressions import find_regressions
 from podlaw.webhook.view import Limits, View, as_if_empty, state_of
 from podlaw.webhook.violations import Revision
-from podlaw.webhook.wording import (
-    ReviewText,
-    forbidden_change_remark,
-    title_of,
-)
+from podlaw.webhook.wording import ReviewText, forbidden_change_remark, title_of
 from podlaw.webhook.workload_change import WorkloadChange, deletes_pods_first, outlives_pod
 
 _EXCUSED: Final = (
@@ -51,47 +47,31 @@ class Decision(NamedTuple):
 _ALLOWED: Final = Decision()
 
 
-class _Revisions(NamedTuple):
-    """A Pod or claim before and after the review."""
-
-    before: Revision | None
-    after: Revision
-    orders: pb.Orders
-    """What happens to ``after`` in each order of the LimitRanges."""
-
-
-class _Progress(NamedTuple):
-    """How a rejected Pod or claim compares with its stored version."""
-
-    regressions: Sequence[Regression] = ()
-    is_partial_fix: bool = False
-
-
 async def decide_denial(
     evaluation: Evaluation, view: View, change: WorkloadChange, subject: Subject, limits: Limits
 ) -> Decision:
     """Go through the four cases above for one rejected Pod or claim, and deny if none applies."""
     state = _build_empty_namespace(subject, limits, evaluation.review.namespace)
-    revisions = await _evaluate_revisions(evaluation, change.find_stored(subject), subject, state)
-    verdict = revisions.after.verdict
-    rejections = findings_of(verdict)
+    before, after, orders = await _evaluate_revisions(evaluation, change.find_stored(subject), subject, state)
+    rejections = findings_of(after.verdict)
     if not rejections:
         return _ALLOWED
 
-    progress = await _compare_with_stored(evaluation, subject.kind, revisions)
-    is_old_problem = progress.is_partial_fix or subject not in change.changed
+    regressions = await find_regressions(evaluation, subject.kind, before, after) if before else []
+    makes_progress = before and not regressions and await is_partial_fix(evaluation, subject.kind, before, after)
+    is_old_problem = makes_progress or subject not in change.changed
     if is_old_problem and not await deletes_pods_first(evaluation, change):
         return _ALLOWED
 
-    if all(doubt_about(finding, subject, verdict, limits) for finding in rejections):
+    if all(doubt_about(finding, subject, after.verdict, limits) for finding in rejections):
         _log_other_mutators(evaluation.review, subject, limits)
         return _ALLOWED
 
-    if reason := await _why_controller_may_succeed(view, subject, revisions.orders):
+    if reason := await _why_controller_may_succeed(view, subject, orders):
         return Decision(doubts=[ReviewText(title_of(subject), reason)])
 
-    denials = describe_findings([Evaluated(subject, state, verdict)], limits)
-    for regression in progress.regressions:
+    denials = describe_findings([Evaluated(subject, state, after.verdict)], limits)
+    for regression in regressions:
         if regression.change:
             denials.append(ReviewText(title_of(subject), forbidden_change_remark(regression.change)))
     if is_old_problem:
@@ -109,7 +89,8 @@ def _build_empty_namespace(subject: Subject, limits: Limits, namespace: str) -> 
 
 async def _evaluate_revisions(
     evaluation: Evaluation, stored: Subject | None, subject: Subject, state: ClusterState
-) -> _Revisions:
+) -> tuple[Revision | None, Revision, pb.Orders]:
+    """Return a Pod or claim before and after the review, and what the latter gets in each order of the LimitRanges."""
     request = evaluation.build_request(subject, state, orders=True)
     if stored is None:
         response = await evaluation.send(request)
@@ -119,15 +100,7 @@ async def _evaluate_revisions(
         response, old_response = await evaluation.send_all([request, old_request])
         before = Revision(stored.value, old_request, old_response.verdict)
     after = Revision(subject.value, request, response.verdict)
-    return _Revisions(before, after, response.orders)
-
-
-async def _compare_with_stored(evaluation: Evaluation, kind: str, revisions: _Revisions) -> _Progress:
-    if revisions.before is None:
-        return _Progress()
-    if regressions := await find_regressions(evaluation, kind, revisions.before, revisions.after):
-        return _Progress(regressions=regressions)
-    return _Progress(is_partial_fix=await is_partial_fix(evaluation, kind, revisions.before, revisions.after))
+    return before, after, response.orders
 
 
 def _log_other_mutators(review: Review, subject: Subject, limits: Limits) -> None:

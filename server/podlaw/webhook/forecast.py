@@ -19,13 +19,7 @@ from podlaw.webhook.certainty import doubt_about
 from podlaw.webhook.evaluation import Check, Evaluated, Evaluation
 from podlaw.webhook.room import check_room
 from podlaw.webhook.view import MUTATORS, Limits, missing_classes, state_of
-from podlaw.webhook.wording import (
-    ReviewText,
-    not_checked_text,
-    rejection_text,
-    title_of,
-    warning_text,
-)
+from podlaw.webhook.wording import ReviewText, not_checked_text, rejection_text, title_of, warning_text
 from podlaw.webhook.workload_change import WorkloadChange, is_needed
 
 

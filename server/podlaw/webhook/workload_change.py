@@ -7,7 +7,7 @@ from ``volumeClaimTemplates`` stay.
 
 from dataclasses import dataclass, replace
 from itertools import islice
-from typing import Any, Final, NamedTuple
+from typing import Any, Final
 
 from podlaw.manifests.subjects import CLAIM, POD, Owner, Subject
 from podlaw.manifests.workloads import subjects_of
@@ -17,11 +17,6 @@ from podlaw.webhook.messages import Review
 
 _MAX_SUBJECTS: Final = 100
 """The most objects that are checked for a workload: its Pod and the claims."""
-
-
-class _Workloads(NamedTuple):
-    stored: Owner
-    updated: Owner
 
 
 @dataclass(frozen=True, slots=True)
@@ -81,10 +76,11 @@ async def unblocks_rollout(evaluation: Evaluation, change: WorkloadChange) -> bo
     workloads = _find_running_workloads(change)
     if workloads is None or evaluation.review.only_scales:
         return False
-    before = await evaluation.look_up_rollout(workloads.stored)
+    stored, updated = workloads
+    before = await evaluation.look_up_rollout(stored)
     if before.stops_pods_first or not before.has_old_pods:
         return False
-    after = await evaluation.look_up_rollout(workloads.updated)
+    after = await evaluation.look_up_rollout(updated)
     return after.stops_pods_first
 
 
@@ -93,7 +89,8 @@ async def deletes_pods_first(evaluation: Evaluation, change: WorkloadChange) -> 
     workloads = _find_running_workloads(change)
     if workloads is None or not change.replaces_pods:
         return False
-    rollout = await evaluation.look_up_rollout(workloads.updated)
+    _, updated = workloads
+    rollout = await evaluation.look_up_rollout(updated)
     return rollout.stops_pods_first
 
 
@@ -110,14 +107,14 @@ def is_needed(subject: Subject) -> bool:
     return owner.wanted > 0 or owner.kind == "DaemonSet"  # a new one has not counted its nodes yet
 
 
-def _find_running_workloads(change: WorkloadChange) -> _Workloads | None:
+def _find_running_workloads(change: WorkloadChange) -> tuple[Owner, Owner] | None:
     """Return the workload before and after an update; None if it has no Pods."""
     stored = change.stored[0].owner if change.stored else None
     updated = change.subjects[0].owner if change.subjects else None
     if stored is None or updated is None:
         return None
     has_pods = stored.value.get("status") and stored.missing < stored.wanted
-    return _Workloads(stored, updated) if has_pods else None
+    return (stored, updated) if has_pods else None
 
 
 def _subjects_created_by(review: Review, value: dict[str, Any]) -> list[Subject]:
