@@ -18,6 +18,7 @@ from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import at
 from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import LIMITING, QUOTA, Subject
+from podlaw.messages.findings import SHORT_SUMMARY
 from podlaw.messages.fix_notes import ALTERNATIVE_QUOTA_NEEDED, BESIDE_TABLE, QUOTA_NEEDED
 from podlaw.v1 import policy_pb2 as pb
 
@@ -93,8 +94,8 @@ def _prefix(finding: pb.Finding) -> None:
     if finding.severity == pb.SEVERITY_WARNING:  # a rejection has the message of Kubernetes
         finding.message = _ASSUMPTION + finding.message
     finding.summary = _ASSUMPTION + finding.summary
-    if short := finding.explanation.more.get("besideTable"):
-        finding.explanation.more["besideTable"] = _ASSUMPTION + short
+    if short := finding.explanation.more.get(SHORT_SUMMARY):
+        finding.explanation.more[SHORT_SUMMARY] = _ASSUMPTION + short
 
 
 def _keys_in_use(quotas: Iterable[Subject]) -> set[str]:

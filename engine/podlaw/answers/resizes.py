@@ -7,6 +7,7 @@ from typing import Any, Final
 
 from podlaw.manifests.json_path import changed, steps_of
 from podlaw.manifests.subjects import Subject, container_names
+from podlaw.messages.findings import SHORT_SUMMARY
 from podlaw.messages.outcome import rejections_among
 from podlaw.messages.topics import TOPIC
 from podlaw.v1 import policy_pb2 as pb
@@ -88,8 +89,8 @@ class Resize:
         warning.explanation.CopyFrom(shortage.explanation)
         for key in ("shortage", TOPIC):  # today's replicas have room
             warning.explanation.more.pop(key, None)
-        if beside_table := shortage.explanation.more.get("besideTable"):
-            warning.explanation.more["besideTable"] = self._at_bound(beside_table + _LOWER_MAXIMUM_HINT)
+        if beside_table := shortage.explanation.more.get(SHORT_SUMMARY):
+            warning.explanation.more[SHORT_SUMMARY] = self._at_bound(beside_table + _LOWER_MAXIMUM_HINT)
         return warning
 
     def _at_bound(self, text: str) -> str:
