@@ -2,7 +2,7 @@
 
 import pytest
 
-from podlaw.conformance.ambiguity import NotComparableError, certain_parts
+from podlaw.conformance.ambiguity import NotComparableError, certain_fields
 from podlaw.engine import UnsupportedRequest
 
 ADMITTED = {"allowed": True}
@@ -13,7 +13,7 @@ def parts_with_limit_ranges(count):
         raise UnsupportedRequest(request.operation)
 
     limit_ranges = [{"metadata": {"name": f"range-{number}"}} for number in range(count)]
-    return certain_parts(ADMITTED, [{"pod": {}, "limitRanges": limit_ranges}], "1.35", answer_nothing)
+    return certain_fields(ADMITTED, [{"pod": {}, "limitRanges": limit_ranges}], "1.35", answer_nothing)
 
 
 def test_a_single_order_needs_no_rules():

@@ -15,12 +15,12 @@ class NotComparableError(Exception):
     """A request whose answer cannot be compared. The message is a general reason, without the request's details."""
 
 
-def certain_parts(
+def certain_fields(
     admission: Mapping[str, Any], candidates: Iterable[Mapping[str, Any]], minor: str, ask: Ask
 ) -> dict[str, Any]:
-    """Return the parts of a server's answer that hold for all candidate inputs, in all orders of their constraints.
+    """Return the fields of a server's answer that hold for all candidate inputs, in all orders of their constraints.
 
-    ``admission`` is that answer, with parts such as ``errors`` and LimitRanger's ``annotation``. There are several
+    ``admission`` is that answer, with fields such as ``errors`` and LimitRanger's ``annotation``. There are several
     ``candidates`` if it is uncertain which constraints were in force.
 
     podlaw's answers are compared only with each other, so disagreeing with the server never excludes a case.
@@ -40,10 +40,10 @@ def certain_parts(
             "the rules cannot tell whether the order of the LimitRanges and quotas matters"
         ) from None
 
-    varying = {part for part in admission if _varies(part, answers)}
+    varying = {field for field in admission if _varies(field, answers)}
     if varying - {"annotation"}:
         raise NotComparableError("the answer depends on the order or timing of the LimitRanges and quotas")
-    return {part: value for part, value in admission.items() if part not in varying}
+    return {field: value for field, value in admission.items() if field not in varying}
 
 
 def _in_every_order(candidates: Iterable[Mapping[str, Any]]) -> Iterator[dict[str, Any]]:
@@ -54,9 +54,9 @@ def _in_every_order(candidates: Iterable[Mapping[str, Any]]) -> Iterator[dict[st
                 yield {**inputs, "limitRanges": list(limit_ranges), "resourceQuotas": list(quotas)}
 
 
-def _varies(part: str, answers: list[dict[str, Any]]) -> bool:
-    """Whether a part of the first answer, such as its errors, is different in any other answer."""
+def _varies(field: str, answers: list[dict[str, Any]]) -> bool:
+    """Whether a field of the first answer, such as its errors, is different in any other answer."""
     first, *others = answers
-    if part not in first:
+    if field not in first:
         return False
-    return any(differences("admission", {part: first[part]}, other, {}) for other in others)
+    return any(differences("admission", {field: first[field]}, other, {}) for other in others)

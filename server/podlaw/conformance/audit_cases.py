@@ -25,7 +25,7 @@ from typing import IO, Any, Final
 
 import msgspec
 
-from podlaw.conformance.ambiguity import NotComparableError, certain_parts
+from podlaw.conformance.ambiguity import NotComparableError, certain_fields
 from podlaw.conformance.api_responses import admitted_facets, is_about_other_fields, rejection
 from podlaw.conformance.audit_events import Event
 from podlaw.conformance.audit_updates import ObjectHistory, is_object, requested_object
@@ -147,7 +147,7 @@ class AuditCases:
         settings = _request_settings(event)
         stage = expect["admission"]["stage"]
         candidates = [inputs | settings for inputs in self._candidate_inputs(event, stage, old_object)]
-        expect["admission"] = certain_parts(expect["admission"], candidates, minor, self._policy.evaluate)
+        expect["admission"] = certain_fields(expect["admission"], candidates, minor, self._policy.evaluate)
 
         inputs_at_arrival = candidates[0]
         return {

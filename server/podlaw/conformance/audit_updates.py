@@ -97,7 +97,7 @@ def _writes_around(history: list[_Write], begin: float, end: float) -> list[_Wri
 
 def is_object(value: Any) -> bool:
     """Whether a body is a whole Pod or claim."""
-    return all(isinstance(at(value, (part,)), dict) for part in ("metadata", "spec"))
+    return all(isinstance(at(value, (field,)), dict) for field in ("metadata", "spec"))
 
 
 def requested_object(event: Event, stored: Any) -> Any:

@@ -15,7 +15,7 @@ from typing import Any, Final
 from podlaw.cluster.connection import Connection
 from podlaw.cluster.errors import ClusterError, NotFoundError
 from podlaw.cluster.resources import CLASS_RESOURCES, LIMIT_RANGES, PODS, QUOTAS, Resource
-from podlaw.conformance.ambiguity import NotComparableError, certain_parts
+from podlaw.conformance.ambiguity import NotComparableError, certain_fields
 from podlaw.conformance.api_responses import admitted_facets, is_about_other_fields, rejection
 from podlaw.conformance.facets import Ask
 from podlaw.conformance.format import Case
@@ -82,8 +82,8 @@ class DryRuns:
         if had_masks and is_about_other_fields(response):
             raise NotComparableError("it is invalid without its masked fields")
 
-        parts = certain_parts(answers["admission"], [inputs], case.kubernetes, self._ask)
-        return _compare_answered(_keep_admission_parts(case, parts), facets, validations | answers)
+        fields = certain_fields(answers["admission"], [inputs], case.kubernetes, self._ask)
+        return _compare_answered(_keep_admission_fields(case, fields), facets, validations | answers)
 
     def _validate(self, inputs: Mapping[str, Any], facet: str) -> list[list[Any]]:
         """Return the cluster's errors for each LimitRange or each ResourceQuota of a case."""
@@ -146,10 +146,10 @@ def _for_scratch_namespace(original: Mapping[str, Any]) -> dict[str, Any]:
     return manifest
 
 
-def _keep_admission_parts(case: Case, parts: Container[str]) -> Case:
-    """Return a copy of a case that expects only these parts of the facet ``admission``."""
+def _keep_admission_fields(case: Case, fields: Container[str]) -> Case:
+    """Return a copy of a case that expects only these fields of the facet ``admission``."""
     recorded = case.expect.get("admission", {})
-    admission = {part: value for part, value in recorded.items() if part in parts}
+    admission = {field: value for field, value in recorded.items() if field in fields}
     return replace(case, expect=case.expect | {"admission": admission})
 
 

@@ -35,9 +35,9 @@ _ANNOTATION: Final = ("metadata", "annotations", "kubernetes.io/limit-ranger")
 """It only repeats which defaults were set."""
 
 
-def companions_of(parts: Iterable[str]) -> list[str]:
+def companions_of(paths: Iterable[str]) -> list[str]:
     """Return the facets that complete others. For example, ``admission.allowed`` is true for an unchecked object."""
-    return list(dict.fromkeys(facet for part in parts for facet in _COMPANIONS.get(part, ())))
+    return list(dict.fromkeys(facet for path in paths for facet in _COMPANIONS.get(path, ())))
 
 
 def outcome(response: pb.EvaluateResponse) -> str:

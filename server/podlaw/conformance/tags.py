@@ -29,7 +29,7 @@ _CHECKS: Final = {
     "node-pressure": ("configError", "thresholds", "steps", "nodeConditions", "onNode.evicted"),
     "whole-call": ("onNode", "evictionOrder", "podEviction", "nodeEvictions", "nodeReport"),
 }
-"""The facets, and parts of them, by the tag that they give a case."""
+"""The facets, and paths within them, by the tag that they give a case."""
 
 _INPUTS: Final = {
     "limit-ranges": ("limitRanges",),
@@ -64,7 +64,7 @@ _MAX_USER_PRIORITY: Final = 1_000_000_000
 
 def tags_of(given: Mapping[str, Any], expect: Mapping[str, Any]) -> list[str]:
     """Return the sorted tags for the input and the answers of a case; the input can be damaged."""
-    checked = set(_checked_parts(expect))
+    checked = set(_checked_paths(expect))
     tags = {tag for tag, facets in _CHECKS.items() if not checked.isdisjoint(facets)}
     tags |= {tag for tag, path in _INPUTS.items() if at(given, path)}
     if given.get("operation") == "UPDATE":
@@ -82,19 +82,19 @@ def tags_of(given: Mapping[str, Any], expect: Mapping[str, Any]) -> list[str]:
 def facets_showing(tag: str, expect: Mapping[str, Any], compared: Collection[str]) -> list[str]:
     """Return the facets among ``compared`` that test what a tag of the case stands for."""
     if tag in _CHECKS:
-        return [facet for facet in compared if not set(_checked_parts({facet: expect[facet]})).isdisjoint(_CHECKS[tag])]
+        return [facet for facet in compared if not set(_checked_paths({facet: expect[facet]})).isdisjoint(_CHECKS[tag])]
     if expect.keys() <= set(compared):
         return list(compared)
     # The feature may matter only to a facet that was left out.
     return ["admission"] if tag in _ADMISSION_TAGS and "admission" in compared else []
 
 
-def _checked_parts(expect: Mapping[str, Any]) -> Iterator[str]:
-    """Yield the facets that a case expects, and the parts of ``onNode``, named as in ``_CHECKS``."""
+def _checked_paths(expect: Mapping[str, Any]) -> Iterator[str]:
+    """Yield the facets that a case expects, and the fields of ``onNode``, named as in ``_CHECKS``."""
     yield from expect
-    yield from (f"onNode.{part}" for part in _fields(expect.get("onNode")))
+    yield from (f"onNode.{field}" for field in _fields(expect.get("onNode")))
     for container in _fields(at(expect, ("onNode", "containers"))).values():
-        yield from (f"onNode.containers.{part}" for part in _fields(container))
+        yield from (f"onNode.containers.{field}" for field in _fields(container))
 
 
 def _pod_tags(pod: Any) -> Iterator[str]:

@@ -12,18 +12,18 @@ Item = TypeVar("Item")
 
 
 class QueueFull(Exception):
-    """There is no place for another item of this caller."""
+    """There is no room for another item of this caller."""
 
 
 class FairQueue(Generic[Item]):
     """A queue in which callers take turns, no matter how much each one sends.
 
-    If all places are taken, the caller with the most waiting items loses its last one to a caller with fewer.
+    If the queue is full, the caller with the most waiting items loses its last one to a caller with fewer.
     """
 
     def __init__(self, places: int, share: int) -> None:
         """Make room for ``places`` waiting items. Each caller can have ``share`` items in use at the same time."""
-        self._places = places
+        self._max_size = places
         self._share = share
         self._waiting: dict[str, deque[Item]] = {}
         self._taken: dict[str, int] = {}
@@ -40,10 +40,10 @@ class FairQueue(Generic[Item]):
     def put(self, caller: str, item: Item) -> Item | None:
         """Add an item behind the others of its caller. Return the item that was dropped to make room, if any.
 
-        :raises QueueFull: if all places are taken, and the caller would have as many waiting items as any other.
+        :raises QueueFull: if the queue is full, and the caller would have as many waiting items as any other.
         """
         dropped = None
-        if self._size >= self._places:
+        if self._size >= self._max_size:
             busiest = max(self._waiting, key=self._count_waiting, default=caller)
             if self._count_waiting(busiest) <= self._count_waiting(caller) + 1:
                 raise QueueFull
@@ -58,7 +58,7 @@ class FairQueue(Generic[Item]):
         return len(self._waiting.get(caller, ()))
 
     def put_back(self, caller: str, item: Item) -> None:
-        """Make an item that was taken out the next one, even if all places are taken."""
+        """Make an item that was taken out the next one, even if the queue is full."""
         self._waiting = {caller: deque(), **self._waiting}  # moves the caller to the front, with its items
         self._waiting[caller].appendleft(item)
         self._size += 1

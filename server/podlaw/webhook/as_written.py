@@ -48,10 +48,10 @@ def amounts_in(verdict: pb.Verdict) -> Amounts:
     return amounts
 
 
-def differences(actual: Amounts, wanted: Amounts) -> Changes:
-    """Return the changes that turn the actual amounts into the wanted ones."""
-    paths = dict.fromkeys((*wanted, *actual))
-    return {path: wanted.get(path) for path in paths if not _is_same(actual.get(path), wanted.get(path))}
+def differences(actual: Amounts, desired: Amounts) -> Changes:
+    """Return the changes that turn the actual amounts into the desired ones."""
+    paths = dict.fromkeys((*desired, *actual))
+    return {path: desired.get(path) for path in paths if not _is_same(actual.get(path), desired.get(path))}
 
 
 def with_changes(pod: Any, changes: Changes) -> Any:

@@ -72,8 +72,8 @@ def selects_creation(webhook: Mapping[str, Any], subject: Subject, namespace: An
 
 
 def _covers_creation(rule: Mapping[str, Any], plural: str) -> bool:
-    wanted = {"operations": {"CREATE"}, "apiGroups": {""}, "resources": {plural, f"{plural}/*", "*/*"}}
-    return all((names | {"*"}).intersection(rule.get(key) or ()) for key, names in wanted.items())
+    required = {"operations": {"CREATE"}, "apiGroups": {""}, "resources": {plural, f"{plural}/*", "*/*"}}
+    return all((names | {"*"}).intersection(rule.get(key) or ()) for key, names in required.items())
 
 
 def _selects(selector: Any, value: Any) -> bool:

@@ -39,5 +39,5 @@ def _is_rolled_out(deployment: Any) -> bool:
     status = deployment.get("status")
     if not status or status.get("observedGeneration") != at(deployment, ("metadata", "generation")):
         return False
-    wanted: int = at(deployment, ("spec", "replicas"))
-    return wanted != 0 and all(status.get(count, 0) == wanted for count in ("replicas", "updatedReplicas"))
+    desired: int = at(deployment, ("spec", "replicas"))
+    return desired != 0 and all(status.get(count, 0) == desired for count in ("replicas", "updatedReplicas"))

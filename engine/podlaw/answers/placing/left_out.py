@@ -13,7 +13,7 @@ def describe_left_out(subject: Subject) -> str:
     """Return words such as "with host ports left out", to follow those that a Pod fits; "" if there are none."""
     pod = subject.value
     if subject.owner is None and bound_node(pod):
-        return ""  # it has its place
+        return ""  # it is scheduled already
 
     spread = items_at(pod, "spec", "topologySpreadConstraints")
     settings = {

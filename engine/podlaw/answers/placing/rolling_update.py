@@ -100,13 +100,13 @@ class RollingUpdate:
         return self._keep_tightest(map(_rank_again, clusters))
 
     def _must_finish(self, cluster: _Cluster, min_available: int) -> bool:
-        places = self._count_places(cluster)
-        if places + sum(host.new_pods for host in cluster) >= self._replicas:
+        slots = self._count_slots(cluster)
+        if slots + sum(host.new_pods for host in cluster) >= self._replicas:
             return True
-        can_go_on = places > 0 or _count_pods(cluster) > min_available
-        return can_go_on and all(map(self._frees_a_place_at_each_stop, cluster))
+        can_go_on = slots > 0 or _count_pods(cluster) > min_available
+        return can_go_on and all(map(self._frees_a_slot_at_each_stop, cluster))
 
-    def _frees_a_place_at_each_stop(self, host: Host) -> bool:
+    def _frees_a_slot_at_each_stop(self, host: Host) -> bool:
         if not host.old_pods:
             return True
         are_large_enough = all(_fits(self._requests, pod.requests) for pod in host.old_pods)
@@ -129,17 +129,17 @@ class RollingUpdate:
                 free = tuple(map(sub, host.free, self._requests))
                 yield _swap(cluster, host, host._replace(free=free, new_pods=host.new_pods + 1))
 
-    def _count_places(self, cluster: _Cluster) -> int:
-        return sum(count_places(host, self._requests) for host in cluster)
+    def _count_slots(self, cluster: _Cluster) -> int:
+        return sum(count_slots(host, self._requests) for host in cluster)
 
     def _keep_tightest(self, clusters: Iterable[_Cluster]) -> list[_Cluster]:
         """Return the clusters to go on with. If there are too many, those with the least room get stuck first."""
-        ordered = sorted(set(clusters), key=lambda cluster: (self._count_places(cluster), cluster))
+        ordered = sorted(set(clusters), key=lambda cluster: (self._count_slots(cluster), cluster))
         self._has_dropped_courses |= len(ordered) > self._max_courses
         return ordered[: self._max_courses]
 
 
-def count_places(host: Host, requests: Amounts) -> int:
+def count_slots(host: Host, requests: Amounts) -> int:
     """Return how many more new Pods a host has room for."""
     if not host.is_open:
         return 0

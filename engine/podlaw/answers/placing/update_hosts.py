@@ -11,7 +11,7 @@ from podlaw.answers.placing.known_nodes import Node
 from podlaw.answers.placing.node_filling import NodeSearch
 from podlaw.answers.placing.node_room import SharedRoom, requested_in, to_numbers
 from podlaw.answers.placing.node_trials import NodeTrials
-from podlaw.answers.placing.rolling_update import Amounts, Host, OldPod, RollingUpdate, count_places
+from podlaw.answers.placing.rolling_update import Amounts, Host, OldPod, RollingUpdate, count_slots
 from podlaw.answers.placing.running_replicas import Replica
 from podlaw.engine.values.quantity import parse
 from podlaw.manifests.subjects import Owner
@@ -72,7 +72,7 @@ class UpdatePlanner(NamedTuple):
     ) -> list[Host]:
         """Return further hosts, until all new Pods would have room even if each added old Pod filled one."""
         requests = self._to_amounts(self.requests)
-        slots = [count_places(host, requests) for host in own]
+        slots = [count_slots(host, requests) for host in own]
         # An old Pod may fit on a node that is too full for a new one.
         results = map(self.search.try_on, nodes) if added_old_pods else self.search.beside_new_pods(nodes)
 
@@ -82,9 +82,9 @@ class UpdatePlanner(NamedTuple):
             if result is None:
                 break
             host = self._describe(result, [])
-            if host.is_open and (added_old_pods or count_places(host, requests)):
+            if host.is_open and (added_old_pods or count_slots(host, requests)):
                 hosts.append(host)
-                slots.append(count_places(host, requests))
+                slots.append(count_slots(host, requests))
         return hosts
 
     def _describe(self, result: pb.PodOnNode, old_pods: Sequence[OldPod]) -> Host:
