@@ -5,7 +5,7 @@ from itertools import islice, permutations
 from typing import Any, Final
 
 from podlaw.conformance.comparison import differences
-from podlaw.conformance.facets import Ask, Question
+from podlaw.conformance.facets import Ask, CaseEvaluator
 from podlaw.engine import RequestError, UnsupportedRequest
 
 MAX_VARIANTS: Final = 150
@@ -34,7 +34,7 @@ def certain_fields(
         raise NotComparableError("the LimitRanges and quotas have too many possible orders or states")
 
     try:
-        answers = [Question(inputs, minor, ask).answer("admission") for inputs in variants]
+        answers = [CaseEvaluator(inputs, minor, ask).answer("admission") for inputs in variants]
     except (RequestError, UnsupportedRequest):
         raise NotComparableError(
             "the rules cannot tell whether the order of the LimitRanges and quotas matters"

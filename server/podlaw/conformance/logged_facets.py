@@ -15,8 +15,7 @@ from dataclasses import replace
 from typing import Any, Final
 
 from podlaw.analysis.binding import BIND
-from podlaw.conformance.facets import OF_INPUT, OF_QUESTION, Answered, Ask, CaseError, subject_of
-from podlaw.conformance.facets import Question as FacetEvaluator
+from podlaw.conformance.facets import OF_INPUT, OF_QUESTION, Answered, Ask, CaseError, CaseEvaluator, subject_of
 from podlaw.conformance.logged_request import LoggedRequest
 from podlaw.conformance.messages import read_verdict
 from podlaw.conformance.node_facets import TOTALS
@@ -74,7 +73,7 @@ def read_defaults_facet(logged: LoggedRequest, masked_inputs: Mapping[str, Any])
 
 def _read_verdict_facets(logged: LoggedRequest) -> dict[str, Any]:
     """Answer facets with the same code as a replay, but from the logged verdict."""
-    evaluator = FacetEvaluator(logged.inputs, logged.request.kubernetes, _stand_in_for_engine(logged))
+    evaluator = CaseEvaluator(logged.inputs, logged.request.kubernetes, _stand_in_for_engine(logged))
     expect = {}
     for facet in _list_facets(logged):
         try:

@@ -20,7 +20,7 @@ class HasConclusions(Protocol):
 
 
 class Case(Protocol):
-    """The parts of :class:`podlaw.conformance.facets.Question` that node facets need; ``given`` is the input."""
+    """What node facets need of :class:`podlaw.conformance.facets.CaseEvaluator`; ``given`` is the input."""
 
     given: Mapping[str, Any]
 

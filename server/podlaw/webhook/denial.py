@@ -24,7 +24,7 @@ from podlaw.webhook.forecast import describe_findings
 from podlaw.webhook.messages import Review
 from podlaw.webhook.partial_fixes import is_partial_fix
 from podlaw.webhook.regressions import find_regressions
-from podlaw.webhook.view import Limits, View, as_if_empty, state_of
+from podlaw.webhook.view import NamespaceSnapshot, View, as_if_empty, state_of
 from podlaw.webhook.violations import Revision
 from podlaw.webhook.wording import ReviewText, forbidden_change_remark, title_of
 from podlaw.webhook.workload_change import WorkloadChange, deletes_pods_first, outlives_pod
@@ -48,10 +48,10 @@ _ALLOWED: Final = Decision()
 
 
 async def decide_denial(
-    evaluation: Evaluation, view: View, change: WorkloadChange, subject: Subject, limits: Limits
+    evaluation: Evaluation, view: View, change: WorkloadChange, subject: Subject, snapshot: NamespaceSnapshot
 ) -> Decision:
     """Go through the four cases above for one rejected Pod or claim, and deny if none applies."""
-    state = _build_empty_namespace(subject, limits, evaluation.review.namespace)
+    state = _build_empty_namespace(subject, snapshot, evaluation.review.namespace)
     before, after, orders = await _evaluate_revisions(evaluation, change.find_stored(subject), subject, state)
     rejections = findings_of(after.verdict)
     if not rejections:
@@ -63,14 +63,14 @@ async def decide_denial(
     if is_old_problem and not await deletes_pods_first(evaluation, change):
         return _ALLOWED
 
-    if all(doubt_about(finding, subject, after.verdict, limits) for finding in rejections):
-        _log_other_mutators(evaluation.review, subject, limits)
+    if all(doubt_about(finding, subject, after.verdict, snapshot) for finding in rejections):
+        _log_other_mutators(evaluation.review, subject, snapshot)
         return _ALLOWED
 
     if reason := await _why_controller_may_succeed(view, subject, orders):
         return Decision(doubts=[ReviewText(title_of(subject), reason)])
 
-    denials = describe_findings([Evaluated(subject, state, after.verdict)], limits)
+    denials = describe_findings([Evaluated(subject, state, after.verdict)], snapshot)
     for regression in regressions:
         if regression.change:
             denials.append(ReviewText(title_of(subject), forbidden_change_remark(regression.change)))
@@ -79,11 +79,11 @@ async def decide_denial(
     return Decision(denials=denials)
 
 
-def _build_empty_namespace(subject: Subject, limits: Limits, namespace: str) -> ClusterState:
-    state = state_of(as_if_empty(limits), namespace)
+def _build_empty_namespace(subject: Subject, snapshot: NamespaceSnapshot, namespace: str) -> ClusterState:
+    state = state_of(as_if_empty(snapshot), namespace)
     if state.why_not_checked(subject):
         # Something that the subject depends on is unknown, so the rejection by a quota could be wrong.
-        return state_of({**limits, QUOTA: {}}, namespace)
+        return state_of({**snapshot, QUOTA: {}}, namespace)
     return state
 
 
@@ -103,8 +103,8 @@ async def _evaluate_revisions(
     return before, after, response.orders
 
 
-def _log_other_mutators(review: Review, subject: Subject, limits: Limits) -> None:
-    if names := list(other_mutators(subject, limits)):
+def _log_other_mutators(review: Review, subject: Subject, snapshot: NamespaceSnapshot) -> None:
+    if names := list(other_mutators(subject, snapshot)):
         log_event("workload excused", logging.WARNING, requestId=review.uid, mutators=names, message=_EXCUSED)
 
 

@@ -22,7 +22,7 @@ from podlaw.webhook.failures import NoAnswerError
 from podlaw.webhook.messages import Review
 from podlaw.webhook.mutators import mutator_of
 from podlaw.webhook.owners import controller_user
-from podlaw.webhook.view import MUTATORS, Limits
+from podlaw.webhook.view import MUTATORS, NamespaceSnapshot
 
 SECONDS: Final = 0.6
 """How long the evaluation of a review can take."""
@@ -55,7 +55,7 @@ class Evaluation:
     calls: Calls
     kubernetes: str
     end: float
-    limits: Callable[[], Limits]
+    snapshot: Callable[[], NamespaceSnapshot]
     has_house_rules: bool
     _recorded: list[tuple[pb.EvaluateRequest, pb.BatchResult]] = field(default_factory=list)
 
@@ -89,10 +89,10 @@ class Evaluation:
 
     def _may_get_house_values(self, subject: Subject, inputs: Mapping[str, Any]) -> bool:
         """Whether podlaw's mutating webhook selects a Pod or claim, or that is unknown."""
-        limits = self.limits()
-        if MUTATORS not in limits:
+        snapshot = self.snapshot()
+        if MUTATORS not in snapshot:
             return True
-        mutators = chain.from_iterable(limits[MUTATORS].values())
+        mutators = chain.from_iterable(snapshot[MUTATORS].values())
         return bool(mutator_of(subject, inputs.get("namespace"), mutators, own=True))
 
     async def evaluate(

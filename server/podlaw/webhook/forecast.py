@@ -18,7 +18,7 @@ from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.certainty import doubt_about
 from podlaw.webhook.evaluation import Check, Evaluated, Evaluation
 from podlaw.webhook.room import check_room
-from podlaw.webhook.view import MUTATORS, Limits, missing_classes, state_of
+from podlaw.webhook.view import MUTATORS, NamespaceSnapshot, missing_classes, state_of
 from podlaw.webhook.wording import ReviewText, not_checked_text, rejection_text, title_of, warning_text
 from podlaw.webhook.workload_change import WorkloadChange, is_needed
 
@@ -42,7 +42,7 @@ class _Results(NamedTuple):
 
 
 async def make_forecast(
-    evaluation: Evaluation, change: WorkloadChange, limits: Limits, *, must_be_complete: bool
+    evaluation: Evaluation, change: WorkloadChange, snapshot: NamespaceSnapshot, *, must_be_complete: bool
 ) -> Forecast:
     """Evaluate what the controller will create.
 
@@ -53,13 +53,13 @@ async def make_forecast(
         return Forecast(warnings=[], rejected=[], unreadable=[])
 
     review = evaluation.review
-    evaluated = await _evaluate(evaluation, change, limits, must_be_complete=must_be_complete)
+    evaluated = await _evaluate(evaluation, change, snapshot, must_be_complete=must_be_complete)
     with_quota_findings = await check_room(evaluation, evaluated.new, replaced=evaluated.replaced)
     results = [with_quota_findings.get(result, result) for result in evaluated.new]
     if not change.adds_pods:  # a further replica needs all subjects, but an update only those that it affects
         results = [result for result in results if change.affects(result.subject)]
 
-    warnings = describe_findings(results, limits)
+    warnings = describe_findings(results, snapshot)
     # Injectors have already seen a reviewed Pod, and every rollout in a mesh would repeat the same doubt.
     if review.kind == POD or review.old is not None:
         warnings = [warning for warning in warnings if warning.name != INJECTED]
@@ -79,12 +79,12 @@ async def make_forecast(
 
 
 async def _evaluate(
-    evaluation: Evaluation, change: WorkloadChange, limits: Limits, *, must_be_complete: bool
+    evaluation: Evaluation, change: WorkloadChange, snapshot: NamespaceSnapshot, *, must_be_complete: bool
 ) -> _Results:
     """Evaluate the new subjects and those that they replace, in one batch."""
-    state = _build_state(change.subjects, limits, evaluation.review.namespace)
+    state = _build_state(change.subjects, snapshot, evaluation.review.namespace)
     new = change.subjects
-    replaced = change.stored if change.changed and limits[QUOTA] else []
+    replaced = change.stored if change.changed and snapshot[QUOTA] else []
     new_checks = [Check(subject if change.adds_pods else _as_existing(subject), state) for subject in new]
     replaced_checks = [Check(_as_existing(subject), state) for subject in replaced]
 
@@ -109,25 +109,25 @@ def _is_created_later(subject: Subject) -> bool:
     return subject.owner is not None
 
 
-def _build_state(subjects: Sequence[Subject], limits: Limits, namespace: str) -> ClusterState:
+def _build_state(subjects: Sequence[Subject], snapshot: NamespaceSnapshot, namespace: str) -> ClusterState:
     """Return the cluster state for warnings, including the classes that the workload names and the cluster lacks.
 
     Denials ignore a missing class, because it may be applied right after the workload.
     """
-    state = state_of(limits, namespace)
+    state = state_of(snapshot, namespace)
     for subject in subjects:
         if _is_created_later(subject):
-            for kind, name in missing_classes(subject, state, limits):
+            for kind, name in missing_classes(subject, state, snapshot):
                 state.add_missing_class(kind, name)
     return state
 
 
-def describe_findings(results: Sequence[Evaluated], limits: Limits) -> list[ReviewText]:
+def describe_findings(results: Sequence[Evaluated], snapshot: NamespaceSnapshot) -> list[ReviewText]:
     """Return the texts of the rejections, then of the doubts about them, and then of the warnings."""
-    return [*_describe_rejections(results, limits), *_describe_warnings(results, limits)]
+    return [*_describe_rejections(results, snapshot), *_describe_warnings(results, snapshot)]
 
 
-def _describe_rejections(results: Sequence[Evaluated], limits: Limits) -> list[ReviewText]:
+def _describe_rejections(results: Sequence[Evaluated], snapshot: NamespaceSnapshot) -> list[ReviewText]:
     """Return the rejections of what a workload creates, followed by the doubts about them."""
     rejections = []
     doubts = []
@@ -136,18 +136,18 @@ def _describe_rejections(results: Sequence[Evaluated], limits: Limits) -> list[R
         if verdict is None or not _is_created_later(subject):
             continue
         for finding in findings_of(verdict):
-            doubt = doubt_about(finding, subject, verdict, limits)
+            doubt = doubt_about(finding, subject, verdict, snapshot)
             rejections.append(rejection_text(subject, finding, is_certain=not doubt))
             if doubt:
                 doubts.append(ReviewText(title_of(subject), doubt))
     return rejections + doubts
 
 
-def _describe_warnings(results: Sequence[Evaluated], limits: Limits) -> Iterator[ReviewText]:
+def _describe_warnings(results: Sequence[Evaluated], snapshot: NamespaceSnapshot) -> Iterator[ReviewText]:
     for result in results:
         subject, verdict = result.subject, result.verdict
         for finding in findings_of(verdict, pb.SEVERITY_WARNING):
-            if finding.name == ASSUMED.finding and MUTATORS in limits:
+            if finding.name == ASSUMED.finding and MUTATORS in snapshot:
                 continue  # the mutators were read, so house defaults are not merely assumed
             if finding.rule.house and not _is_created_later(subject):
                 continue  # HouseReview reports those about the reviewed object itself

@@ -13,7 +13,7 @@ from podlaw.manifests.json_path import at, items_at
 from podlaw.manifests.names import listed
 from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, QUOTA, Subject
 from podlaw.webhook.certainty import UNREAD_MUTATORS, other_mutators
-from podlaw.webhook.view import MUTATORS, Limits
+from podlaw.webhook.view import MUTATORS, NamespaceSnapshot
 
 _SIDECAR_RESOURCES: Final = ("cpu", "memory", "ephemeral-storage")
 _DEFAULTS: Final = ("default", "defaultRequest")
@@ -30,7 +30,9 @@ class _Setting(NamedTuple):
     resource: str
 
 
-def note_on_injected(pods: Sequence[Subject], before: Limits, after: Limits, constraint: str) -> str:
+def note_on_injected(
+    pods: Sequence[Subject], before: NamespaceSnapshot, after: NamespaceSnapshot, constraint: str
+) -> str:
     """Return a note if a mutator selects one of the Pods, and the change may reject what it adds; else ""."""
     if not pods or not _is_stricter(_read_settings(before), _read_settings(after)):
         return ""
@@ -58,17 +60,17 @@ def _is_stricter(old: dict[_Setting, Fraction], new: dict[_Setting, Fraction]) -
     return changes_default and any(setting.field in ("hard", _RATIO) or setting.scope == "Pod" for setting in new)
 
 
-def _read_settings(limits: Limits) -> dict[_Setting, Fraction]:
+def _read_settings(snapshot: NamespaceSnapshot) -> dict[_Setting, Fraction]:
     """Return the amounts of a namespace's LimitRanges and quotas that apply to containers."""
     amounts = {}
-    for name, limit_range in limits[LIMIT_RANGE].items():
+    for name, limit_range in snapshot[LIMIT_RANGE].items():
         items = [item for item in items_at(limit_range, "spec", "limits") if item.get("type") != CLAIM]
         for item in items:
             for field in ("min", "max", _RATIO, *_DEFAULTS):
                 for resource, amount in (item.get(field) or {}).items():
                     amounts[_Setting(name, item.get("type", ""), field, resource)] = amount
 
-    for name, quota in limits[QUOTA].items():
+    for name, quota in snapshot[QUOTA].items():
         scopes = f"{at(quota, ('spec', 'scopes'))} {at(quota, ('spec', 'scopeSelector'))}"
         for resource, amount in (at(quota, ("spec", "hard")) or {}).items():
             if resource.rpartition(".")[2] in _SIDECAR_RESOURCES:

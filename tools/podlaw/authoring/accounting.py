@@ -14,7 +14,7 @@ from podlaw.authoring.cross_references import RuleName
 from podlaw.authoring.mutants import Mutant
 from podlaw.authoring.mutation import Mutation
 from podlaw.conformance.comparison import differences
-from podlaw.conformance.facets import CaseError, Question
+from podlaw.conformance.facets import CaseError, CaseEvaluator
 from podlaw.conformance.format import Case
 from podlaw.conformance.whole_call import local_call
 from podlaw.engine import Cancelled, EvaluationFault, Policy, Request, RequestError, UnsupportedRequest, Verdict
@@ -46,9 +46,9 @@ class Evidence:
         """
         for number in self.list_candidates(mutant, was_active=was_active):
             case = self.cases[number]
-            question = _make_question(case, policy)
+            evaluator = _make_evaluator(case, policy)
             facets = self.facets[number]
-            if not all(_answers_as_recorded(question, case, facet, by_value=self.by_value) for facet in facets):
+            if not all(_answers_as_recorded(evaluator, case, facet, by_value=self.by_value) for facet in facets):
                 self._move_to_front(number, mutant.concerns)
                 return case.id
         return ""
@@ -84,8 +84,8 @@ def evidence(mutation: Mutation, cases: Iterable[Case]) -> Evidence:
     for case in cases:
         observer.judged.clear()
         observer.spoke.clear()
-        question = _make_question(case, mutation.policy)
-        facets = [facet for facet in sorted(case.expect) if _answers_as_recorded(question, case, facet)]
+        evaluator = _make_evaluator(case, mutation.policy)
+        facets = [facet for facet in sorted(case.expect) if _answers_as_recorded(evaluator, case, facet)]
         if not facets:
             continue  # a case that already fails says nothing about a mutant
 
@@ -108,9 +108,9 @@ def evidence(mutation: Mutation, cases: Iterable[Case]) -> Evidence:
 def ask_all(policy: Policy, cases: Iterable[Case]) -> None:
     """Evaluate every facet of the cases and ignore the answers: the observer of the policy records what was used."""
     for case in cases:
-        question = _make_question(case, policy)
+        evaluator = _make_evaluator(case, policy)
         for facet in case.expect:
-            _answers_as_recorded(question, case, facet)
+            _answers_as_recorded(evaluator, case, facet)
 
 
 class _TimedEvaluator:
@@ -128,14 +128,14 @@ class _TimedEvaluator:
         return local_call(self.policy, lambda: time.process_time() > deadline)(message)
 
 
-def _make_question(case: Case, policy: Policy) -> Question:
+def _make_evaluator(case: Case, policy: Policy) -> CaseEvaluator:
     timed = _TimedEvaluator(policy)
-    return Question(case.input, case.kubernetes, timed, timed.call)
+    return CaseEvaluator(case.input, case.kubernetes, timed, timed.call)
 
 
-def _answers_as_recorded(question: Question, case: Case, facet: str, *, by_value: bool = False) -> bool:
+def _answers_as_recorded(evaluator: CaseEvaluator, case: Case, facet: str, *, by_value: bool = False) -> bool:
     try:
-        answered = question.answer(facet)
+        answered = evaluator.answer(facet)
     except (UnsupportedRequest, CaseError, RequestError, EvaluationFault, Cancelled):
         return False
     return not differences(facet, case.expect[facet], answered, case.expect, by_value=by_value)
