@@ -83,8 +83,8 @@ class Mutation:
     def was_active(self, mutant: Mutant) -> bool:
         """Whether the rules that a mutant concerns exist in the original policy on the mutant's minor versions."""
         tree = self.of(mutant)
-        parts = tree, *tree.parts.values()
-        sources = (source for part in parts for minor in mutant.minors for source in part.sources(minor))
+        subtrees = tree, *tree.parts.values()
+        sources = (source for subtree in subtrees for minor in mutant.minors for source in subtree.sources(minor))
         return mutant.concerns <= {(source.rule_set.name, source.rule.name) for source in sources}
 
     def by_example(self, mutant: Mutant, policy: Policy) -> str:

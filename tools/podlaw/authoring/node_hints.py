@@ -88,7 +88,7 @@ def _find_storage_edits(tree: PolicyTree) -> Iterator[Place]:
     removals = [off for off in tree.switched_off if off.name == _STORAGE_RULE and not off.originals]
     if not copies and not removals:
         return
-    edits = [part for part in list_copies(tree) if part.edited_minors]
+    edits = [copy for copy in list_copies(tree) if copy.edited_minors]
     if any(edit.rule_set.name == _REPORT for edit in edits):
         return  # the author has adapted the report
 

@@ -47,7 +47,7 @@ class TestResult:
 
 
 def run_tests(policy: Policy, folder: Path) -> Iterator[TestResult]:
-    """Run each test of a folder or file when its result is wanted, on each minor that it is for.
+    """Run each test of a folder or file when its result is needed, on each minor that it is for.
 
     :raises PolicyError: for test files that cannot be read.
     """
@@ -210,16 +210,16 @@ def _compare_verdict(fact_schema: FactSchema, verdict: Verdict, expected: Mappin
     if "warns" in expected and not same_messages(expected["warns"], warnings):
         yield f"warns {warnings}, not {expected['warns']}"
 
-    for place, amount in expected.get("values", {}).items():
-        value = found_at(fact_schema, verdict, place)
-        if value is None and (unknown := unknown_path(fact_schema, place)):
+    for path, amount in expected.get("values", {}).items():
+        value = found_at(fact_schema, verdict, path)
+        if value is None and (unknown := unknown_path(fact_schema, path)):
             yield unknown
         elif value != (None if amount is None else as_texts(amount)):
-            yield f"{place} is {_show(value)}, not {_show(amount)}"
+            yield f"{path} is {_show(value)}, not {_show(amount)}"
 
-    for name, wanted in expected.get("concludes", {}).items():
+    for name, expected_value in expected.get("concludes", {}).items():
         value = verdict.conclusions.get(resolved(name, verdict.conclusions))
-        if difference := describe_difference(name, wanted, value):
+        if difference := describe_difference(name, expected_value, value):
             yield difference
 
 

@@ -50,9 +50,9 @@ class _Reducer:
             return root
 
         for key in keys:
-            place = (*path, key)
-            smaller = self._try_change(root, place, _DROPPED)
-            root = self.reduce(root, place) if smaller is None else smaller
+            child_path = (*path, key)
+            smaller = self._try_change(root, child_path, _DROPPED)
+            root = self.reduce(root, child_path) if smaller is None else smaller
         return root
 
     def _shorten(self, root: Any, path: Path, text: str) -> Any:

@@ -1,4 +1,4 @@
-"""Finds what an example gives, but no rule can read: usually a field in the wrong place."""
+"""Finds what an example gives, but no rule can read: usually a field at the wrong path."""
 
 from collections.abc import Iterator
 

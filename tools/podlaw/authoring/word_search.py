@@ -49,12 +49,12 @@ def _mentions_all(word: Word, terms: list[str]) -> bool:
     return all(term in description for term in terms)
 
 
-def _rank(word: Word, wanted: str) -> int:
+def _rank(word: Word, query: str) -> int:
     """Return a sort key: an exact name comes first, then a part of the name, then all other matches."""
     name = word.name.casefold()
-    if wanted in (name, name.rpartition(".")[2]):
+    if query in (name, name.rpartition(".")[2]):
         return 0
-    return 1 if wanted in name else 2
+    return 1 if query in name else 2
 
 
 def _collect_public_words(tree: PolicyTree) -> dict[str, list[Word]]:
@@ -62,9 +62,9 @@ def _collect_public_words(tree: PolicyTree) -> dict[str, list[Word]]:
     main_words = [word for word in _list_words(tree) if not word.internal_to]
     main_signatures = {word.signature for word in main_words}
     words = {"": main_words}
-    for name, part in public_subpolicies(tree).items():
+    for name, subpolicy in public_subpolicies(tree).items():
         words[name] = [
-            word for word in _list_words(part) if not word.internal_to and word.signature not in main_signatures
+            word for word in _list_words(subpolicy) if not word.internal_to and word.signature not in main_signatures
         ]
     return words
 

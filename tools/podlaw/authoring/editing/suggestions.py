@@ -232,9 +232,9 @@ class _Completer:
                 yield Word(table.name, Role.KEY, "table", table.about, table.place, internal_to=table.internal_to)
 
     def _list_stages(self) -> Iterator[Word]:
-        for name, part in {**self._main.parts, "": self._main}.items():
+        for name, subpolicy in {**self._main.parts, "": self._main}.items():
             type_ = f"stage of {name}/" if name else "stage"
-            for stage in part.policy.stages:
+            for stage in subpolicy.policy.stages:
                 yield Word(stage.name, Role.VALUE, type_, stage.about, stage.place, internal_to=stage.internal_to)
 
     def _list_rule_sets(self) -> Iterator[Word]:
@@ -244,9 +244,9 @@ class _Completer:
 
     def _list_questions(self) -> Iterator[Word]:
         # A test can ask any subpolicy, but an example only that of its rule.
-        parts = [*self._main.parts.values(), self._main] if self._file_kind == "tests" else [self._tree]
-        for part in parts:
-            for question in part.policy.questions:
+        subpolicies = [*self._main.parts.values(), self._main] if self._file_kind == "tests" else [self._tree]
+        for subpolicy in subpolicies:
+            for question in subpolicy.policy.questions:
                 yield Word(question.name, Role.VALUE, "question", question.about, question.place)
 
     def _list_types(self) -> Iterator[Word]:

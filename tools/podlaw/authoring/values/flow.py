@@ -215,7 +215,7 @@ class Flow(TermWalker[FlowValue]):
             return replace(value, is_choice=source.operation == "list")
         return value
 
-    def _visit_parts(self, term: Term, known: Known) -> list[FlowValue]:
+    def _visit_operands(self, term: Term, known: Known) -> list[FlowValue]:
         return [self.of(subterm, known) for subterm in term.parts]
 
     def _read_resource(self, resource_list: FlowValue, key: FlowValue) -> FlowValue:
@@ -259,7 +259,7 @@ class Flow(TermWalker[FlowValue]):
         return _make_declared_value(declared.type, self._sets.of(word, declared.words), unit)
 
     def _index(self, term: Term, known: Known) -> FlowValue:
-        owner, key = self._visit_parts(term, known)
+        owner, key = self._visit_operands(term, known)
         if term.parts[0].type == QUANTITIES:
             return self._read_resource(owner, key)
         return FlowValue(declared_set=owner.declared_set, unit=owner.unit)
@@ -273,7 +273,7 @@ class Flow(TermWalker[FlowValue]):
         return FlowValue()
 
     def _keys(self, term: Term, known: Known) -> FlowValue:
-        all_keys = [value.map_keys for value in self._visit_parts(term, known)]
+        all_keys = [value.map_keys for value in self._visit_operands(term, known)]
         written_keys = tuple(keys for keys in all_keys if keys is not None and keys.declared_set is None)
         are_resources = all(subterm.type == QUANTITIES for subterm in term.parts)
         return FlowValue(declared_set=self._sets.resources if are_resources else None, origins=written_keys)
@@ -283,10 +283,10 @@ class Flow(TermWalker[FlowValue]):
             table = self._checker.tables.get(term.tree.parts[0].word)
             if table is not None:
                 return _read_table_keys(table, 0)
-        return _merge(self._visit_parts(term, known))
+        return _merge(self._visit_operands(term, known))
 
     def _otherwise(self, term: Term, known: Known) -> FlowValue:
-        preferred, fallback = self._visit_parts(term, known)
+        preferred, fallback = self._visit_operands(term, known)
         self.uses.same_unit.append((preferred, fallback))
         merged = _merge([preferred, _mark_as_fallback(fallback)])
         fallback_texts = [written.text for written in fallback.all_texts()]
@@ -299,7 +299,7 @@ class Flow(TermWalker[FlowValue]):
 
     def _if(self, term: Term, known: Known) -> FlowValue:
         condition = term.parts[0]
-        _, first, second = self._visit_parts(term, known)
+        _, first, second = self._visit_operands(term, known)
         if condition.operation == "compare" and condition.data == "=":
             first, second = _label_branches(condition, if_equal=first, if_unequal=second)
         elif condition.operation == "compare" and condition.data == "!=":
@@ -312,7 +312,7 @@ class Flow(TermWalker[FlowValue]):
         return replace(merged, is_choice=is_choice, unit=unit, resource=None)
 
     def _binary(self, term: Term, known: Known) -> FlowValue:
-        left, right = self._visit_parts(term, known)
+        left, right = self._visit_operands(term, known)
         if term.type == TEXT:
             return FlowValue()
         if term.data in ("+", "-"):
@@ -325,7 +325,7 @@ class Flow(TermWalker[FlowValue]):
         return FlowValue()
 
     def _compare(self, term: Term, known: Known) -> FlowValue:
-        left, right = self._visit_parts(term, known)
+        left, right = self._visit_operands(term, known)
         left_type, right_type = (subterm.type for subterm in term.parts)
         if left_type != TEXT:
             self.uses.same_unit.append((left, right))
@@ -337,7 +337,7 @@ class Flow(TermWalker[FlowValue]):
 
     def _call(self, term: Term, known: Known) -> FlowValue:
         function = term.data
-        arguments = self._visit_parts(term, known)
+        arguments = self._visit_operands(term, known)
         if function in _BY_RESOURCES:
             self.uses.expected.append((arguments[1], self._sets.resources))
             return arguments[0]
@@ -354,7 +354,7 @@ class Flow(TermWalker[FlowValue]):
 
     def _apply(self, term: Term, known: Known) -> FlowValue:
         name = term.data
-        arguments = self._visit_parts(term, known)
+        arguments = self._visit_operands(term, known)
         definition = self._checker.definitions.get(name)
         if definition is None:
             return FlowValue()

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from pathlib import Path
 from typing import Final
 
-from podlaw.cli.cases.selection import is_by_value, named_parts
+from podlaw.cli.cases.selection import is_by_value, named_selectors
 from podlaw.cli.connecting import impersonation_flags
 from podlaw.cli.output.text import printable_json, quoted
 from podlaw.conformance.format import FACETS, Case
@@ -63,8 +63,8 @@ def _describe_failure(outcome: CaseResult, repeats: list[CaseResult], options: a
 
 def _replay_command(case: Case, options: argparse.Namespace) -> str:
     """Return the command that replays one case."""
-    # A part must occur in some case, and the file of this one need not have it.
-    files = [case.file] if named_parts(options) <= FACETS else map(str, options.cases)
+    # A path within a facet must occur in some case, and the file of this one need not have it.
+    files = [case.file] if named_selectors(options) <= FACETS else map(str, options.cases)
 
     words = ["podlaw", "cases", "replay"]
     words += [str(Path.cwd() / file) if file.startswith("-") else file for file in files]  # or it is read as an option

@@ -12,8 +12,8 @@ Asked = tuple[Case, list[str]]
 """A case and the facets to compare."""
 
 
-def named_parts(options: argparse.Namespace) -> frozenset[str]:
-    """Return the facets and the parts of facets to compare: those that ``--facets`` names, or else all.
+def named_selectors(options: argparse.Namespace) -> frozenset[str]:
+    """Return the facets, or paths within them, to compare: those that ``--facets`` names, or else all.
 
     Only podlaw itself is asked for its own facets without their being named.
     """
@@ -55,17 +55,17 @@ def cases_of_profile(corpus: Corpus, profile: Profile | None) -> list[Asked]:
 
 def select_cases(offered: list[Asked], options: argparse.Namespace) -> list[Asked]:
     """Return the cases and facets that the options select, in all shards."""
-    parts = named_parts(options)
-    if unknown := sorted(set(map(facet_of, parts)) - FACETS):
+    selectors = named_selectors(options)
+    if unknown := sorted(set(map(facet_of, selectors)) - FACETS):
         raise CasesError([f"no facet is called {', '.join(unknown)}; facets: {', '.join(sorted(FACETS))}"])
-    _check_parts([case for case, _ in offered], parts - FACETS)
+    _check_selectors([case for case, _ in offered], selectors - FACETS)
     _check_tags([case for case, _ in offered], options)
     if options.profile:
         _check_minors({case.kubernetes for case, _ in offered}, options)
 
     chosen = []
     for case, facets in offered:
-        compared = [facet for facet in facets if decides_any(facet, case.expect[facet], parts)]
+        compared = [facet for facet in facets if decides_any(facet, case.expect[facet], selectors)]
         if compared and _is_chosen(case, options):
             chosen.append((case, compared))
     if not chosen:
@@ -75,20 +75,21 @@ def select_cases(offered: list[Asked], options: argparse.Namespace) -> list[Aske
     return chosen
 
 
-def _check_parts(cases: list[Case], parts: frozenset[str]) -> None:
-    """Reject a part that no case has: every answer would pass for a misspelled one."""
+def _check_selectors(cases: list[Case], selectors: frozenset[str]) -> None:
+    """Reject a selector that no case has: every answer would pass for a misspelled one."""
     errors = []
-    for facet in sorted(set(map(facet_of, parts))):
-        known = {part for case in cases if facet in case.expect for part in list_selectors(facet, case.expect[facet])}
-        for part in sorted(parts - known):
-            if facet_of(part) == facet:
-                errors.append(f"--facets: no case has the part {part}{_suggest_part(part, known)}")
+    for facet in sorted(set(map(facet_of, selectors))):
+        recorded = (case.expect[facet] for case in cases if facet in case.expect)
+        known = {selector for answer in recorded for selector in list_selectors(facet, answer)}
+        for selector in sorted(selectors - known):
+            if facet_of(selector) == facet:
+                errors.append(f"--facets: no case has the part {selector}{_suggest_selector(selector, known)}")
     if errors:
         raise CasesError(errors)
 
 
-def _suggest_part(part: str, known: set[str]) -> str:
-    closest = get_close_matches(part, sorted(known), n=1)
+def _suggest_selector(selector: str, known: set[str]) -> str:
+    closest = get_close_matches(selector, sorted(known), n=1)
     return f"; did you mean {closest[0]}?" if closest else ""
 
 

@@ -188,8 +188,8 @@ async def serve(
     try:
         url = web.start(server) if web else ""
         policy = await loading
-        places = "".join(f"serving on {place}\n" for place in (server.address, url) if place)
-        announce(url, f"{places}policy {policy.version} {policy.digest} from {rules}\n")
+        addresses = "".join(f"serving on {address}\n" for address in (server.address, url) if address)
+        announce(url, f"{addresses}policy {policy.version} {policy.digest} from {rules}\n")
         gc.freeze()
         gc.set_threshold(_GARBAGE_THRESHOLD)
         await stop.wait()

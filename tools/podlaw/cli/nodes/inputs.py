@@ -115,10 +115,10 @@ def name_inputs(inputs: NodeInputs, options: argparse.Namespace, policy: Policy)
     files = {"node": options.node, "summary": options.summary, "kubeletConfig": options.kubelet_config}
     for index, place in enumerate(inputs.pod_places):
         files[f"pods[{index}]"] = place
-    named_files = {part: file for part, file in files.items() if file not in (None, "-")}
+    named_files = {key: file for key, file in files.items() if file not in (None, "-")}
 
     has_usage = "metrics" in inputs.state or options.steps
-    hints = {part: hint for part, hint in _HOW_TO_ADD.items() if part not in inputs.state and not has_usage}
+    hints = {key: hint for key, hint in _HOW_TO_ADD.items() if key not in inputs.state and not has_usage}
     # A question that is asked for each signal lists the valid signals.
     for question, _ in questions(policy):
         if question.each == "signal" and isinstance(question.of, tuple):

@@ -87,19 +87,19 @@ def rank_table(pods: Sequence[pb.PodOnNode], signals: Sequence[str], style: Styl
     for mark, column_signals in zip(marks, signals_by_column.values(), strict=True):
         victim = _name_first_victim(orders[column_signals[0]], pods)
         yield f"  {mark} {', '.join(column_signals)}; evicted first: {victim}"
-    if any(place.is_tied for order in orders.values() for place in order):
+    if any(ranked.is_tied for order in orders.values() for ranked in order):
         yield f"  {TIE_NOTE}"
 
 
 def _rank_column(order: Sequence[RankedPod], pods: Sequence[pb.PodOnNode]) -> tuple[str, ...]:
-    cells = {place.pod.about: place.cell for place in order}
+    cells = {ranked.pod.about: ranked.cell for ranked in order}
     return tuple(cells.get(pod.about, "-") for pod in pods)
 
 
 def _name_first_victim(order: Sequence[RankedPod], pods: Sequence[pb.PodOnNode]) -> str:
     """Name the Pod that is evicted first, or all that tie for it. Only an ambiguous name gets its namespace."""
-    evictable = [place for place in order if not place.pod.eviction.is_protected]
-    victims = [place.pod for place in evictable if place.number == evictable[0].number]
+    evictable = [ranked for ranked in order if not ranked.pod.eviction.is_protected]
+    victims = [ranked.pod for ranked in evictable if ranked.number == evictable[0].number]
 
     name_counts = Counter(pod.object.name for pod in pods)
     names = [pod_name(pod) if name_counts[pod.object.name] > 1 else pod.object.name for pod in victims]
@@ -108,12 +108,12 @@ def _name_first_victim(order: Sequence[RankedPod], pods: Sequence[pb.PodOnNode])
 
 
 def order_lines(pods: Sequence[pb.PodOnNode], signal: str) -> Iterator[str]:
-    """Yield the eviction order for a signal, with the reason for each place."""
-    places = order_of(pods, signal)
-    if places:
+    """Yield the eviction order for a signal, with the reason for each rank."""
+    order = order_of(pods, signal)
+    if order:
         yield f"eviction order for {signal} (--signal selects the signal):"
-    for place in places:
-        yield f"  {place.label} {pod_name(place.pod)} {place.rank.reason}"
+    for ranked in order:
+        yield f"  {ranked.label} {pod_name(ranked.pod)} {ranked.rank.reason}"
 
 
 def storage_lines(pod: pb.PodOnNode) -> Iterator[str]:

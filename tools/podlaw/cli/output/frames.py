@@ -75,8 +75,8 @@ def _shorten(text: str) -> str:
 class _Files:
     """The lines of the files that problems name, read on first use."""
 
-    def __init__(self, places: Sequence[Path]) -> None:
-        self.places = places
+    def __init__(self, roots: Sequence[Path]) -> None:
+        self.roots = roots
         self.lines_by_file: dict[str, list[str]] = {}
 
     def line(self, file: str, number: int) -> str:
@@ -87,7 +87,7 @@ class _Files:
         return lines[number - 1] if 0 < number <= len(lines) else ""
 
     def _read_lines(self, file: str) -> list[str]:
-        candidates = (path for place in self.places for path in _candidate_paths(place, file))
+        candidates = (path for root in self.roots for path in _candidate_paths(root, file))
         for path in candidates:
             try:
                 with path.open("rb") as opened:
@@ -98,16 +98,16 @@ class _Files:
         return []
 
 
-def _candidate_paths(place: Path, file: str) -> Iterable[Path]:
+def _candidate_paths(root: Path, file: str) -> Iterable[Path]:
     """Yield the possible paths of a file in a problem: its name begins with the folder that was read or extended."""
-    name = place.name or place.resolve().name
+    name = root.name or root.resolve().name
     if file.startswith(f"{name}/"):
-        yield place / file.removeprefix(f"{name}/")
+        yield root / file.removeprefix(f"{name}/")
     elif file == name:
-        yield place
-    elif (place / MANIFEST).exists() or (place / "policy.yml").exists():
+        yield root
+    elif (root / MANIFEST).exists() or (root / "policy.yml").exists():
         prefix, _, path = file.partition("/")
         with suppress(PolicyError):
-            for base in rule_files(place).extended:
+            for base in rule_files(root).extended:
                 if base.path and base.folder == prefix:
                     yield base.path / path
