@@ -69,10 +69,10 @@ def check(folder: Path, file: Path | None, environment: dict[str, str]) -> float
 
 def main() -> None:
     """Print the times in milliseconds, and how many keystrokes cost as much as one check."""
-    with tempfile.TemporaryDirectory() as place:
+    with tempfile.TemporaryDirectory() as scratch:
         environment = {name: value for name, value in os.environ.items() if name != "PYTHONDONTWRITEBYTECODE"}
-        environment |= {"XDG_CACHE_HOME": f"{place}/cache"}
-        starter, copy = Path(place, "house"), Path(place, "rules")
+        environment |= {"XDG_CACHE_HOME": f"{scratch}/cache"}
+        starter, copy = Path(scratch, "house"), Path(scratch, "rules")
         cpu(["-m", "podlaw", "rules", "init", str(starter)], environment)
         shutil.copytree(ROOT / "rules", copy)
         sys.stdout.write(f"{'':<20}{'keystroke':>10}{'check, changed':>22}{'check, unchanged':>22}\n")

@@ -35,8 +35,8 @@ def requests(
     """
     for number in count():
         name = "known" if is_known else f"node-{number}"
-        generations = ((number // 3 + place) // (size - 1) for place in range(size - 1))
-        pods = [full_node.running_pod(f"{name}-{place}-{age}", name) for place, age in enumerate(generations)]
+        generations = ((number // 3 + slot) // (size - 1) for slot in range(size - 1))
+        pods = [full_node.running_pod(f"{name}-{slot}-{age}", name) for slot, age in enumerate(generations)]
         state = node_state(full_node.node(name), pods, full_node.summary(name, pods, number, pressure))
         state.signal, state.kubelet_config = signal, json.dumps(full_node.KUBELET_CONFIG)
         state.assumed_usage["memory"] = "1Gi"

@@ -75,25 +75,25 @@ def _whole_call(kubernetes: Kubernetes, given: Object) -> Object:
     others = [admitted(kubernetes, other, [])[1] for other in given.get("nodePods", ())]
     state: Object = {name: given[name] for name in _OF_NODE if name in given}
     found = kubernetes(state | {"stored": True, "pod": pod, "nodePods": others}, "scheduling", *OF_KUBELET)
-    parts = _resources(pod, found)
+    fields = _resources(pod, found)
     if "summary" not in given:
-        return {ON_NODE: parts}
+        return {ON_NODE: fields}
     state["nodePods"] = [*others, pod]
     signals: tuple[str, ...] = (given["signal"],) if "signal" in given else SIGNALS
     if "assumedUsage" in given:
-        parts = _under_conditions(kubernetes, state, parts)
+        fields = _under_conditions(kubernetes, state, fields)
         state["summary"], signals = _with_usage(given["summary"], pod, given["assumedUsage"]), _MEMORY_SIGNALS
     else:
-        parts |= _eviction(kubernetes, state, given.get("summaryAfterReclaim"))
+        fields |= _eviction(kubernetes, state, given.get("summaryAfterReclaim"))
     rankings = {signal: kubernetes(state | {"signal": signal}, "ranking")["ranking"] for signal in signals}
-    parts["ranks"] = {signal: ranking.index(_name(pod)) + 1 for signal, ranking in rankings.items()}
+    fields["ranks"] = {signal: ranking.index(_name(pod)) + 1 for signal, ranking in rankings.items()}
     victims = {
         _name(one): f"{one['metadata']['namespace']}/{_name(one)}"
         for one in state["nodePods"]
         if kubernetes(state | {"nodePods": [one], "signal": signals[0]}, "evicted")["evicted"]
     }
     order = {signal: [victims[name] for name in names if name in victims] for signal, names in rankings.items()}
-    return {ON_NODE: parts, EVICTION_ORDER: order}
+    return {ON_NODE: fields, EVICTION_ORDER: order}
 
 
 def _name(pod: Object) -> str:
@@ -134,16 +134,16 @@ def _files(cgroup: Object) -> dict[str, str]:
     }
 
 
-def _under_conditions(kubernetes: Kubernetes, state: Object, parts: Object) -> Object:
-    """Return the parts for a Pod that does not run yet, which a node under pressure can reject.
+def _under_conditions(kubernetes: Kubernetes, state: Object, fields: Object) -> Object:
+    """Return the fields of the answer for a Pod that does not run yet, which a node under pressure can reject.
 
     The recorder has neither the kubelet's reason nor the scheduler's check of taints, so what they decide is left out.
     """
     (cycle,) = kubernetes(state | {"steps": [{"at": "0s", "summary": state["summary"]}]}, "steps")["steps"]
     if not cycle["nodeConditions"]:
-        return parts
-    others = {name: value for name, value in parts.items() if name not in ("fits", "fitReasons")}
-    return others if parts["fits"] and cycle["admit"][_name(state["nodePods"][-1])] else others | {"fits": False}
+        return fields
+    others = {name: value for name, value in fields.items() if name not in ("fits", "fitReasons")}
+    return others if fields["fits"] and cycle["admit"][_name(state["nodePods"][-1])] else others | {"fits": False}
 
 
 def _with_usage(summary: Object, pod: Object, usage: dict[str, str]) -> Object:

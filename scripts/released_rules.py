@@ -1,7 +1,7 @@
 """Records what the releases in ``tests/released`` offered.
 
 Copies of their rules do not count as house rules, and their words can be used even if they are internal today.
-Copies of their public definitions mean the shipped ones, and reports name only the edited parts of a copied file.
+Copies of their public definitions mean the shipped ones, and reports name only what was edited in a copied file.
 """
 
 import json
@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from podlaw.engine import simulations
-from podlaw.engine.copies import fingerprints as copied_parts
+from podlaw.engine.copies import fingerprints as copy_fingerprints
 from podlaw.engine.loading import house_rules, released_copies
 from podlaw.engine.loading.declarations import list_declarations
 from podlaw.engine.loading.loader import load
@@ -42,7 +42,7 @@ def main() -> None:
     fingerprints: set[str] = set()
     words: dict[str, set[str]] = {}
     definitions: dict[str, dict[str, set[str]]] = {}
-    parts: dict[str, dict[str, set[str]]] = {}
+    by_rule_set: dict[str, dict[str, set[str]]] = {}
     digests = []
     root = Path(__file__).resolve().parent.parent
     minors = load(root / "rules").policy.minors
@@ -51,21 +51,21 @@ def main() -> None:
             archive.extractall(folder, filter="data")
             tree = load(Path(folder, "rules"))
         digests.append(simulations.rule_set_digests(tree))
-        for part in (tree, *tree.parts.values()):
-            fingerprints.update(map(house_rules.fingerprint, part.rules()))
-            by_name = definitions.setdefault(part.policy.name, {})
-            for rule_set, declared in list_declarations(part.rule_sets.values()):
+        for subpolicy in (tree, *tree.parts.values()):
+            fingerprints.update(map(house_rules.fingerprint, subpolicy.rules()))
+            by_name = definitions.setdefault(subpolicy.policy.name, {})
+            for rule_set, declared in list_declarations(subpolicy.rule_sets.values()):
                 by_name.setdefault(declared.name, set()).add(released_copies.fingerprint(rule_set, declared))
-            for rule_set in part.rule_sets.values():
-                known = parts.setdefault(rule_set.name, {}).setdefault(rule_set.version, set())
-                known.update(copied_parts.list_fingerprints(rule_set, minors))
+            for rule_set in subpolicy.rule_sets.values():
+                known = by_rule_set.setdefault(rule_set.name, {}).setdefault(rule_set.version, set())
+                known.update(copy_fingerprints.list_fingerprints(rule_set, minors))
             # 44580e0 could not be extended, and 13b3c2b only in its main policy.
-            if path.parent.name != "44580e0" and (path.parent.name != "13b3c2b" or part is tree):
-                words.setdefault(tree.policy.name, set()).update(offered(part))
+            if path.parent.name != "44580e0" and (path.parent.name != "13b3c2b" or subpolicy is tree):
+                words.setdefault(tree.policy.name, set()).update(offered(subpolicy))
     simulations.RELEASED.write_text(wrapped(digests), "ascii")
     house_rules.RELEASED.write_text(wrapped(sorted(fingerprints)), "ascii")
     released_copies.RELEASED.write_text(wrapped(definitions), "ascii")
-    copied_parts.RELEASED.write_text(wrapped(parts), "ascii")
+    copy_fingerprints.RELEASED.write_text(wrapped(by_rule_set), "ascii")
     internal_words.RELEASED.write_text(wrapped({name: sorted(each) for name, each in words.items()}), "ascii")
 
 

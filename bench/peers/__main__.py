@@ -52,9 +52,9 @@ def check_agreement(podlaw: Service, peers: list[Service], fleets: dict[str, lis
         for peer in peers:
             actual = (decision for batch in sample for decision in peer.decide(batch))
             for number, (ours, theirs) in enumerate(zip(expected, actual, strict=True)):
-                for part, value in theirs.items():
-                    if value != ours[part]:
-                        sys.exit(f"{name}, Pod {number}, {part}: podlaw says {ours[part]}, {peer.name} says {value}")
+                for field, value in theirs.items():
+                    if value != ours[field]:
+                        sys.exit(f"{name}, Pod {number}, {field}: podlaw says {ours[field]}, {peer.name} says {value}")
         rejected = sum(not decision["allowed"] for decision in expected)
         sys.stderr.write(f"{name}: all agree on {len(expected)} Pods, and reject {rejected}\n")
 

@@ -93,21 +93,21 @@ def _values(capture: str) -> Iterator[Object]:
     state, observed = _state(capture, has_summary=False), _read(capture, "observed")
     for pod in state["nodePods"]:
         name = pod["metadata"]["name"]
-        parts: Object = {"qosClass": pod["status"]["qosClass"], "containers": {}}
+        fields: Object = {"qosClass": pod["status"]["qosClass"], "containers": {}}
         is_resized = capture == "resize" and name in _RESIZED
         for part, values in observed[name].items():
             files = {file: value for file, value in values.items() if (name, part, file) not in _NOT_KUBERNETES}
             if part == "pod":
-                parts |= {"cgroup": _cgroup(files), "cgroupTier": files["tier"]}
+                fields |= {"cgroup": _cgroup(files), "cgroupTier": files["tier"]}
             elif not part.startswith("volume "):
                 score = {} if is_resized else {"oomScoreAdj": int(files["oom_score_adj"])}
-                parts["containers"][part] = {"cgroup": _cgroup(files), **score}
+                fields["containers"][part] = {"cgroup": _cgroup(files), **score}
             elif files and not is_resized:
-                parts["memoryVolumes"] = {part.removeprefix("volume "): _quantity(int(files["size"]))}
+                fields["memoryVolumes"] = {part.removeprefix("volume "): _quantity(int(files["size"]))}
         reasons = dict.fromkeys(reason for (about, *_), reason in _NOT_KUBERNETES.items() if about == name)
         reasons |= dict.fromkeys(["scores and sizes of volumes date from before the resize"] * is_resized)
         note = "The values in the kernel." + "".join(f" Left out: {reason}." for reason in reasons)
-        yield _case(f"{capture}/{name}", note, state | {"pod": pod, "nodePods": [pod]}, {"onNode": parts})
+        yield _case(f"{capture}/{name}", note, state | {"pod": pod, "nodePods": [pod]}, {"onNode": fields})
 
 
 def _cgroup(files: dict[str, str]) -> dict[str, str]:
@@ -123,10 +123,10 @@ def _storage() -> Iterator[Object]:
     messages = {event["involvedObject"]["name"]: event["message"] for event in _events("storage")}
     for pod in state["nodePods"]:
         name = pod["metadata"]["name"]
-        parts: Object = {"evicted": name in messages}
+        fields: Object = {"evicted": name in messages}
         if name in messages:
             cause = next(cause for start, cause in _CAUSES.items() if messages[name].startswith(start))
-            parts |= {"evictionCause": cause, "evictionMessage": messages[name]}
+            fields |= {"evictionCause": cause, "evictionMessage": messages[name]}
         if name != _NOT_YET_MEASURED:
             note = "What the kubelet did with the Pod after this summary."
-            yield _case(f"storage/{name}", note, state | {"pod": pod}, {"onNode": parts})
+            yield _case(f"storage/{name}", note, state | {"pod": pod}, {"onNode": fields})

@@ -161,8 +161,8 @@ def _cleaned(file_system: str, before: tuple[int, ...], after: tuple[int, ...], 
     statistics = []
     for name, size in (("web", 6), ("small", 4)):
         entry = usage(name, size * MI, {"app": size * GI}, {"app": size * MI})
-        for part in ("rootfs", "logs"):
-            entry["containers"][0][part]["inodesUsed"] = size
+        for section in ("rootfs", "logs"):
+            entry["containers"][0][section]["inodesUsed"] = size
         statistics.append(entry | {"process_stats": {"process_count": size}})
 
     def figures(free: tuple[int, ...]) -> Object:

@@ -98,9 +98,9 @@ def _notations(amount: int) -> list[Any]:
         return found
     found += [f"+{whole}", f" {whole} ", f"0{whole}", f"{whole}e0", _shortened(whole, THOUSAND, _DECIMAL) or str(whole)]
     for power, suffix in enumerate(_BINARY, 1):
-        part = Decimal(whole) / KIBI**power
-        if part >= Decimal("0.1") and len(f"{part:f}") <= _MAX_DIGITS:
-            found.append(f"{part:f}{suffix}")
+        scaled = Decimal(whole) / KIBI**power
+        if scaled >= Decimal("0.1") and len(f"{scaled:f}") <= _MAX_DIGITS:
+            found.append(f"{scaled:f}{suffix}")
     return found
 
 

@@ -71,9 +71,9 @@ def _change(draw: Draw, new: Object) -> None:
     if draw.chance(0.6):
         amount = size(draw, "storage")
         known = draw.requests["storage"][0]
-        wanted = max(amount, known) if draw.chance(0.7) else near(draw, draw.choice((known, amount)))
-        spec["resources"].setdefault("requests", {})["storage"] = written(draw, wanted)
-        draw.requests["storage"].append(wanted)
+        requested = max(amount, known) if draw.chance(0.7) else near(draw, draw.choice((known, amount)))
+        spec["resources"].setdefault("requests", {})["storage"] = written(draw, requested)
+        draw.requests["storage"].append(requested)
     if draw.chance(0.4):
         new["metadata"]["labels"] = texts.labels(draw)
     if draw.chance(0.3):

@@ -86,11 +86,11 @@ def _kinds(facet: str, recorded: Any, answered: Any, found: list[Difference]) ->
     if ours != theirs:
         return
     for one in found:
-        place = _INDEX.sub("[]", _NAMED.sub(r"\1.*", one.place))
+        path = _INDEX.sub("[]", _NAMED.sub(r"\1.*", one.place))
         if ABSENT in (one.recorded, one.answered):
-            yield f"{place}: only {'podlaw' if one.recorded == ABSENT else 'Kubernetes'} has it"
+            yield f"{path}: only {'podlaw' if one.recorded == ABSENT else 'Kubernetes'} has it"
         else:
-            yield f"{place}: another value"
+            yield f"{path}: another value"
 
 
 def _errors(facet: str, value: Any) -> Counter[str]:

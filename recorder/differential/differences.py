@@ -63,22 +63,22 @@ def _reduced(kind: str, case: Case, ask: Ask) -> tuple[Case, Comparison]:
     case = {**case, "input": reduced(case["input"], differs, TWINS)}
     comparison = ask(case)
     source = f"recorded from Kubernetes {case['kubernetes']} by the differential test"
-    parts = {"source": source, "note": kind, "input": case["input"], "expect": comparison.expect}
-    return {"id": case["id"], "kubernetes": case["kubernetes"], **parts}, comparison
+    fields = {"source": source, "note": kind, "input": case["input"], "expect": comparison.expect}
+    return {"id": case["id"], "kubernetes": case["kubernetes"], **fields}, comparison
 
 
 def _updated(given: Mapping[str, Any]) -> set[str]:
     """Return the fields that an update changes, without indices."""
     pairs = [(given.get(new, {}), given.get(old, {})) for new, old in TWINS.items()]
-    return {place for new, old in pairs for place in _changes(new, old, "")} if "operation" in given else set()
+    return {path for new, old in pairs for path in _changes(new, old, "")} if "operation" in given else set()
 
 
-def _changes(new: Any, old: Any, place: str) -> Iterator[str]:
+def _changes(new: Any, old: Any, path: str) -> Iterator[str]:
     if isinstance(new, dict) and isinstance(old, dict):
         for key in new.keys() | old.keys():
-            yield from _changes(new.get(key), old.get(key), f"{place}.{key}")
+            yield from _changes(new.get(key), old.get(key), f"{path}.{key}")
     elif isinstance(new, list) and isinstance(old, list) and len(new) == len(old):
         for pair in zip(new, old, strict=True):
-            yield from _changes(*pair, f"{place}[]")
+            yield from _changes(*pair, f"{path}[]")
     elif new != old:
-        yield place
+        yield path

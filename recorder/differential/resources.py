@@ -69,8 +69,8 @@ def of_pod(draw: Draw) -> Object:
     style = draw.choice(_STYLES[:-1])
     found: Object = {}
     for resource in ("cpu", "memory", *HUGE_PAGES):
-        wanted = 0.8 if resource in ("cpu", "memory") else 0.5 if resource in draw.requests else 0.02
-        if not draw.chance(wanted):
+        probability = 0.8 if resource in ("cpu", "memory") else 0.5 if resource in draw.requests else 0.02
+        if not draw.chance(probability):
             continue
         total = max(sum(draw.requests[resource]), sum(draw.limits[resource])) or size(draw, resource)
         request = _at_least(draw, total, resource)

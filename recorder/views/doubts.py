@@ -55,36 +55,36 @@ def _extremes_of_cleanup(call: Call) -> tuple[Machine, Machine]:
     return replace(machine, image_of_first_victim=0), replace(machine, image_of_first_victim=rest)
 
 
-def _cleanup_decides(call: Call, part: str) -> bool:
+def _cleanup_decides(call: Call, field: str) -> bool:
     if call.machine.resource != "disk":
         return False
     kept, deleted = (outcome(call.kubelet, machine) for machine in _extremes_of_cleanup(call))
-    return kept[part] != deleted[part]
+    return kept[field] != deleted[field]
 
 
-def _images_decide(call: Call, part: str) -> bool:
-    return not call.has_later_summary and _cleanup_decides(call, part)
+def _images_decide(call: Call, field: str) -> bool:
+    return not call.has_later_summary and _cleanup_decides(call, field)
 
 
-def _image_of_victim_decides(call: Call, part: str) -> bool:
-    return call.has_later_summary and _cleanup_decides(call, part)
+def _image_of_victim_decides(call: Call, field: str) -> bool:
+    return call.has_later_summary and _cleanup_decides(call, field)
 
 
-def _grace_period_decides(call: Call, part: str) -> bool:
+def _grace_period_decides(call: Call, field: str) -> bool:
     machine = as_assumed(call)
     if not machine.has_soft_threshold:
         return False
     lasting, brief = (outcome(call.kubelet, replace(machine, is_pressure_brief=is_brief)) for is_brief in (False, True))
-    return lasting[part] != brief[part]
+    return lasting[field] != brief[field]
 
 
-def _images_and_grace_period_decide(call: Call, part: str) -> bool:
+def _images_and_grace_period_decide(call: Call, field: str) -> bool:
     machine = as_assumed(call)
     if machine.resource != "disk" or not machine.has_soft_threshold:
         return False
     kept, deleted = _extremes_of_cleanup(call)
     worst, best = replace(kept, is_pressure_brief=False), replace(deleted, is_pressure_brief=True)
-    return outcome(call.kubelet, worst)[part] != outcome(call.kubelet, best)[part]
+    return outcome(call.kubelet, worst)[field] != outcome(call.kubelet, best)[field]
 
 
 def _disk_is_unmeasured(call: Call, _: str) -> bool:

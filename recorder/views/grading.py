@@ -43,7 +43,7 @@ CRASH: Final = "a crashing neighbour may be running again by then"
 class Result(NamedTuple):
     """The grade of ``evicted`` or ``victims``, with the reason of a fair unknown."""
 
-    part: str
+    field: str
     grade: Grade
     reason: str
     has_eviction: bool
@@ -73,18 +73,18 @@ def graded(call: Call, policy: Policy, minor: str) -> Iterator[Result]:
     request.kubernetes = minor
     answer = evaluate(request, policy).verdict.on_node
     real = outcome(call.kubelet, call.machine)
-    for part, forecast in _forecasts(call, answer):
-        grade, reason = _grade(call, part, forecast, answer.eviction)
-        yield Result(part, grade, reason, has_eviction=bool(real[part].possible))
+    for field, forecast in _forecasts(call, answer):
+        grade, reason = _grade(call, field, forecast, answer.eviction)
+        yield Result(field, grade, reason, has_eviction=bool(real[field].possible))
 
 
-def _grade(call: Call, part: str, forecast: Evictions, eviction: pb.Eviction) -> tuple[Grade, str]:
-    """Return the grade of one part of an answer, and the reason if it is a fair unknown."""
-    real = outcome(call.kubelet, call.machine)[part]
-    assumed = outcome(call.kubelet, as_assumed(call))[part]
-    reasons = [name for name, reason in REASONS.items() if reason.applies(call, part)]
-    shown = outcome(call.kubelet, as_metrics_show(call))[part] if HIDDEN_VOLUME in reasons else real
-    has_caveat = part == "evicted" and "instead" in eviction.message
+def _grade(call: Call, field: str, forecast: Evictions, eviction: pb.Eviction) -> tuple[Grade, str]:
+    """Return the grade of one field of an answer, and the reason if it is a fair unknown."""
+    real = outcome(call.kubelet, call.machine)[field]
+    assumed = outcome(call.kubelet, as_assumed(call))[field]
+    reasons = [name for name, reason in REASONS.items() if reason.applies(call, field)]
+    shown = outcome(call.kubelet, as_metrics_show(call))[field] if HIDDEN_VOLUME in reasons else real
+    has_caveat = field == "evicted" and "instead" in eviction.message
 
     if error := _find_error(forecast, real, has_caveat=has_caveat):
         if eviction.has_assumed_thresholds and not _find_error(forecast, assumed, has_caveat=has_caveat):
@@ -99,7 +99,7 @@ def _grade(call: Call, part: str, forecast: Evictions, eviction: pb.Eviction) ->
     if forecast.certain == forecast.possible:
         return Grade.RIGHT_YES if real.certain else Grade.ONLY_AT_ONCE, ""
 
-    if part == "victims":
+    if field == "victims":
         reasons += _explain_possible_victims(call, forecast, assumed)
     if reasons:
         return Grade.FAIR_UNKNOWN, reasons[0]

@@ -20,7 +20,7 @@ class Row(NamedTuple):
 
     resource: Resource
     view: View
-    part: str
+    field: str
 
 
 class Tally:
@@ -35,32 +35,32 @@ class Tally:
 
     def add(self, call: Call, result: Result) -> None:
         """Count one answer."""
-        row = Row(call.machine.resource, call.view, result.part)
+        row = Row(call.machine.resource, call.view, result.field)
         self.grades[row][result.grade] += 1
         self.evictions[row] += result.has_eviction
-        self.examples.setdefault((call.view, result.part, result.grade), call)
+        self.examples.setdefault((call.view, result.field, result.grade), call)
         if result.reason:
             self.reasons[result.reason] += 1
 
     def faults(self) -> Iterator[str]:
         """Describe each kind of fault. A wrong order is one if it is frequent, which a single case does not show."""
-        for (view, part, grade), call in self.examples.items():
-            grades = self.grades[Row("memory", view, part)] + self.grades[Row("disk", view, part)]
+        for (view, field, grade), call in self.examples.items():
+            grades = self.grades[Row("memory", view, field)] + self.grades[Row("disk", view, field)]
             count, total = grades[grade], grades.total()
             if grade in FAULTS or (grade == Grade.WRONG_ORDER and count >= max(2, _MAX_WRONG_ORDER * total)):
-                yield f"{view}, {part}: {grade} in {count} of {total} answers, as on {call.machine}"
+                yield f"{view}, {field}: {grade} in {count} of {total} answers, as on {call.machine}"
 
     def table(self) -> Iterator[str]:
         """Yield the lines of a Markdown table."""
         yield f"| resource | view | field | real evictions | {' | '.join(Grade)} |"
         yield "|---|---|---|---:|" + "---:|" * len(Grade)
-        for resource, view, part in product(_RESOURCES, View, ("evicted", "victims")):
-            row = Row(resource, view, part)
+        for resource, view, field in product(_RESOURCES, View, ("evicted", "victims")):
+            row = Row(resource, view, field)
             if not self.grades[row]:
                 continue
             counts = [self.evictions[row], *(self.grades[row][grade] for grade in Grade)]
             cells = " | ".join(f"{count:,}" for count in counts)
-            yield f"| {resource} | {view} | `{part}` | {cells} |"
+            yield f"| {resource} | {view} | `{field}` | {cells} |"
 
 
 def compare(policy: Policy, kubelet: Kubelet, minor: str, seed: int, count: int) -> Tally:

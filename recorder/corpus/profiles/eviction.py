@@ -48,7 +48,7 @@ class _Running:
 
 
 def written() -> Iterator[Named]:
-    """Yield the written inputs. No Pod is in its place by accident: most lists are in the opposite order."""
+    """Yield the written inputs. No Pod has its rank by accident: most lists are in the opposite order."""
     for group in (_order, _requests, _disks, _protection, _surprises):
         yield from ((f"{group.__name__[1:]}/{name}", given) for name, given in group())
 

@@ -44,11 +44,11 @@ def drawn_item(draw: Draw, kind: str, ladders: Ladders = LADDERS) -> Object:
     names = ("min", "max") if kind == "Pod" else ("min", "defaultRequest", "default", "max")
     lists = dict.fromkeys((*names, "ratio"), "")
     for resource, ladder in ladders.items():
-        places = sorted(draw.choices(range(len(ladder)), k=6))
-        place_of = {"min": places[0], "defaultRequest": places[2], "default": places[4], "max": places[5]}
+        rungs = sorted(draw.choices(range(len(ladder)), k=6))
+        rung_of = {"min": rungs[0], "defaultRequest": rungs[2], "default": rungs[4], "max": rungs[5]}
         for name in names:
             if draw.chance(0.35):
-                lists[name] += f" {resource}={ladder[place_of[name]]}"
+                lists[name] += f" {resource}={ladder[rung_of[name]]}"
         if draw.chance(0.25):
             lists["ratio"] += f" {resource}={draw.choice(('1', '1.5', '2', '4', '10'))}"
     return _item(kind, **lists)

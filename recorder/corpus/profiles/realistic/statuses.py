@@ -25,10 +25,10 @@ def fill(pod: Object, qos_class: str, draw: Draw, *, is_stale: bool = False, may
     for field, statuses in _LISTS.items():
         for container in sorted(pod["spec"].get(field, ()), key=lambda one: one["name"]):
             phase = status["phase"] if keeps_running(container, pod["spec"]) else "Succeeded"
-            wanted = container["resources"]
-            actual = resources(drawn_resources(draw, LADDERS, 0.9)) if is_stale or is_resizing else wanted
+            desired = container["resources"]
+            actual = resources(drawn_resources(draw, LADDERS, 0.9)) if is_stale or is_resizing else desired
             # The kubelet evicts by what it has allocated, so on a node that must be what the spec says.
-            allocated = (actual if is_stale else wanted).get("requests", {})
+            allocated = (actual if is_stale else desired).get("requests", {})
             amounts = {"name": container["name"], "resources": actual, "allocatedResources": allocated}
             status.setdefault(statuses, []).append(amounts | _state(phase, draw))
     conditions = {"PodScheduled": True, "Ready": all(one["ready"] for one in status["containerStatuses"])}

@@ -61,11 +61,11 @@ def _fill_entry(entry: Object, pod: Object, disk: Object, draw: Draw) -> None:
     entry[_STORAGE] = _files(disk, draw) | entry.get(_STORAGE, {})
     if draw.chance(0.2):  # the logs of earlier containers count only here
         entry[_STORAGE]["usedBytes"] += draw.randint(1, 3000) * MI
-    for part, figure in (("memory", "workingSetBytes"), ("process_stats", "process_count")):
-        if part not in written and draw.chance(0.3):  # not measured yet
-            del entry[part][figure]
+    for section, figure in (("memory", "workingSetBytes"), ("process_stats", "process_count")):
+        if section not in written and draw.chance(0.3):  # not measured yet
+            del entry[section][figure]
             if draw.chance(0.5):
-                del entry[part]
+                del entry[section]
 
 
 def _fill_containers(entry: Object, spec: Object, disk: Object, draw: Draw) -> None:
@@ -75,14 +75,14 @@ def _fill_containers(entry: Object, spec: Object, disk: Object, draw: Draw) -> N
     for container in containers:
         # The Pod is also charged for its volumes in memory, and for containers that have ended.
         container.update(_processes(working_set * draw.randint(5, 100) // 100 // len(containers), draw))
-        for part in ("rootfs", "logs"):
-            figures = container.pop(part, {})
+        for section in ("rootfs", "logs"):
+            figures = container.pop(section, {})
             if figures.get("usedBytes") or draw.chance(0.5 if figures else 0.9):
-                container[part] = _files(disk, draw) | figures
+                container[section] = _files(disk, draw) | figures
 
 
 def _listed(entry: Object, field: str, declared: list[Object], draw: Draw) -> list[Object]:
-    """Add most of the declared containers or volumes to a list of an entry, at random places, and return that list."""
+    """Add most of the declared containers or volumes to a list of an entry, at random positions, and return it."""
     found: list[Object] = entry.pop(field, [])
     for one in declared:
         if all(other["name"] != one["name"] for other in found) and draw.chance(0.9):
