@@ -4,10 +4,10 @@ from collections.abc import Iterator, Sequence
 
 from podlaw.answers.answer import Answer
 from podlaw.cli.output.admission_steps import message_sections, quota_section, value_sections
-from podlaw.cli.output.evaluate_text import report_lines
+from podlaw.cli.output.evaluate_text import ReportContext, report_lines
 from podlaw.cli.output.repeats import RepeatFilter
 from podlaw.cli.output.style import Style
-from podlaw.cli.output.why_text import RestOfReport, rest_lines
+from podlaw.cli.output.why_text import rest_lines
 from podlaw.manifests.contents import Documents
 
 
@@ -17,7 +17,7 @@ def screen(
     """Yield the report of `evaluate`; with ``shown``, the answers that the caller has printed, that of `why`."""
     if shown is None:
         return report_lines(answers, documents, style, detail)
-    return rest_lines(RestOfReport(answers, shown), documents, style, detail, RepeatFilter())
+    return rest_lines(answers, documents, style, detail, ReportContext(RepeatFilter(), shown))
 
 
 def steps(answer: Answer, style: Style) -> Iterator[str]:
