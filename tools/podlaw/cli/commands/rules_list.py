@@ -6,6 +6,7 @@ import sys
 from dataclasses import asdict
 from typing import Final
 
+from podlaw.cli.output.text import align_columns
 from podlaw.cli.rules_folder import rules_folder
 from podlaw.engine import Policy
 from podlaw.engine.inspection import compiled_digest
@@ -32,16 +33,14 @@ def _print_json(policy: Policy) -> None:
 
 
 def _print_table(policy: Policy) -> None:
-    rows = [("rule set", "version", "rules", "digest", "kubernetes")]
+    rows = [["rule set", "version", "rules", "digest", "kubernetes"]]
     for rule_set in policy.describe():
         digest = rule_set.digest[:_DIGEST_SHOWN]
         minors = " ".join(in_order(rule_set.minors))
-        rows.append((rule_set.name, rule_set.version, str(rule_set.rules), digest, minors))
+        rows.append([rule_set.name, rule_set.version, str(rule_set.rules), digest, minors])
 
-    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
-    for row in rows:
-        cells = [cell.ljust(width) for cell, width in zip(row, widths, strict=True)]
-        sys.stdout.write("  ".join(cells).rstrip() + "\n")
+    for line in align_columns(rows):
+        sys.stdout.write(line.rstrip() + "\n")
 
     sys.stdout.write(f"policy {policy.version} {policy.digest}\n")
     for minor in in_order(policy.minors):

@@ -14,9 +14,8 @@ from typing import Final
 
 from podlaw.answers.advice import size_of
 from podlaw.answers.answer import Answer
-from podlaw.cli.output.finding_table import align_columns
 from podlaw.cli.output.style import Style
-from podlaw.cli.output.text import printable
+from podlaw.cli.output.text import align_columns, printable
 from podlaw.engine.values.finding_names import finding_name
 from podlaw.manifests.subjects import POD
 from podlaw.messages.readable_amounts import readable_sizes

@@ -3,7 +3,7 @@
 from collections.abc import Iterator
 
 from podlaw.cli.output.repeats import Line, Once
-from podlaw.cli.output.text import printable
+from podlaw.cli.output.text import align_columns, printable
 
 
 def table_lines(table: str, namespace: str) -> Iterator[Line]:
@@ -24,9 +24,3 @@ def table_lines(table: str, namespace: str) -> Iterator[Line]:
 
     lines = [f"    {line}".rstrip() for line in align_columns(rows)]
     yield Once(f"{namespace}/{table}", lines)
-
-
-def align_columns(rows: list[list[str]]) -> list[str]:
-    """Return a line for each row, with each cell padded to the width of its column."""
-    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
-    return ["  ".join(map(str.ljust, row, widths)) for row in rows]

@@ -57,3 +57,9 @@ def _escape_for_shell(character: str) -> str:
     if character.isprintable() and character != "#":
         return character
     return "".join(f"\\{byte:03o}" for byte in character.encode("utf-8", "surrogatepass"))
+
+
+def align_columns(rows: list[list[str]]) -> list[str]:
+    """Return a line for each row, with each cell padded to the width of its column."""
+    widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
+    return ["  ".join(map(str.ljust, row, widths)) for row in rows]
