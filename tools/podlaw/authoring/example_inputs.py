@@ -6,12 +6,13 @@ has the fields that an object starts with. For example, ``container: {limits: {c
 """
 
 import copy
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
 from podlaw.engine.errors import Problem
 from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.reader import nearest
+from podlaw.engine.syntax.rule_tree import Rule
 from podlaw.engine.syntax.yaml_nodes import Mapping as Keys
 from podlaw.engine.syntax.yaml_nodes import Text, plain_value
 from podlaw.engine.values.go_durations import time_of
@@ -90,3 +91,8 @@ def _merge_child(parent: Any, step: str, value: Any, base: Any) -> None:
         value = {**(base or {}), **existing, **value}
     _ensure_child(parent, step, value)
     parent[key] = value
+
+
+def default_operation(rule: Rule, policy_operations: Sequence[str]) -> str:
+    """Return the operation of an example without ``on``: the first of its rule, such as "UPDATE/resize"."""
+    return rule.on[0] if rule.on else policy_operations[0]

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from podlaw.authoring import unread
-from podlaw.authoring.example_inputs import given_inputs
+from podlaw.authoring.example_inputs import default_operation, given_inputs
 from podlaw.authoring.example_policies import ExamplePolicies
 from podlaw.authoring.expectations import RuleResult, check_expectation
 from podlaw.engine.errors import EvaluationFault, Problem, RequestError, UnsupportedRequest
@@ -61,8 +61,7 @@ def example_problems(
     if CHANGED_RULE_SETS in fact_schema.inputs:  # an example is about its own rule, whatever else was changed
         inputs = {CHANGED_RULE_SETS: [], **inputs}
 
-    rule_operations = source.rule.on or policy.operations
-    operation, _, subresource = (example.on or rule_operations[0]).partition("/")
+    operation, _, subresource = (example.on or default_operation(source.rule, policy.operations)).partition("/")
     try:
         request = Request(inputs, minor, operation, subresource, question=example.question, trace=True)
         verdict = policy.evaluate(request)

@@ -8,6 +8,7 @@ from collections import defaultdict
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass
 
+from podlaw.authoring.example_inputs import default_operation
 from podlaw.engine.checker.rules import ANY_FIELD, NO_ANSWER
 from podlaw.engine.compiler import SoundPolicy
 from podlaw.engine.loading.plain_data import meaning
@@ -64,7 +65,7 @@ class Influences:
 
     def on(self, source: Source, example: Example) -> frozenset[int]:
         """Return the numbers of the rules that can change the result of an example."""
-        operation = example.on or next(iter(source.rule.on), self._tree.policy.operations[0])
+        operation = example.on or default_operation(source.rule, self._tree.policy.operations)
         key = self._numbers[id(source.rule)], operation, example.question, frozenset(_list_expected_names(example))
         if key not in self._influence_cache:
             self._influence_cache[key] = self._follow_dependencies(*key)

@@ -17,7 +17,7 @@ from itertools import permutations, product
 from typing import Any, Final
 
 from podlaw.authoring.boundaries import list_field_slots
-from podlaw.authoring.example_inputs import given_inputs
+from podlaw.authoring.example_inputs import default_operation, given_inputs
 from podlaw.authoring.request_values import Steps, changed, leaves_of
 from podlaw.authoring.search_space import MAX_FACTOR, SearchSpace
 from podlaw.engine.syntax.rule_tree import Rule
@@ -35,13 +35,8 @@ def list_seeds(space: SearchSpace, minor: str) -> Iterator[Request]:
     for rule in rules:
         yield from _convert_examples(space, rule, minor)
 
-    operation = _default_operation(space, rules[-1]) if rules else space.operations[0]
+    operation = default_operation(rules[-1], space.operations) if rules else space.operations[0]
     yield from _list_minimal_requests(space, minor, operation)
-
-
-def _default_operation(space: SearchSpace, rule: Rule) -> str:
-    """Return the first operation that a rule applies to, with any subresource after a slash."""
-    return rule.on[0] if rule.on else space.operations[0]
 
 
 def _list_minimal_requests(space: SearchSpace, minor: str, full_operation: str) -> Iterator[Request]:
@@ -55,13 +50,12 @@ def _list_minimal_requests(space: SearchSpace, minor: str, full_operation: str) 
 
 
 def _convert_examples(space: SearchSpace, rule: Rule, minor: str) -> Iterator[Request]:
-    default_operation = _default_operation(space, rule)
     for example in rule.examples:
         if example.kubernetes not in ("", minor) or not covers(example.since, example.until, minor):
             continue
         inputs, problem = given_inputs(space.fact_schema, example.given)
         if problem is None:
-            operation, _, subresource = (example.on or default_operation).partition("/")
+            operation, _, subresource = (example.on or default_operation(rule, space.operations)).partition("/")
             yield Request(inputs, minor, operation, subresource, example.question)
 
 
