@@ -3,10 +3,7 @@
 from collections import defaultdict
 from collections.abc import Mapping
 
-from podlaw.authoring.variations import (
-    Neighbours,
-    trees,
-)
+from podlaw.authoring.variations import Neighbours, trees
 from podlaw.engine.checker.expressions import Checker
 from podlaw.engine.compiler import lower_policy
 from podlaw.engine.errors import Place

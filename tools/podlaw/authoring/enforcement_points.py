@@ -7,7 +7,7 @@ the webhook sees no nodes, so a rule that reads one has no effect there.
 import textwrap
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
-from typing import Final, NamedTuple
+from typing import Final
 
 from podlaw.engine import Policy, Problem
 from podlaw.engine.copies.comparison import list_copies
@@ -43,13 +43,6 @@ class Enforcement:
     remark: str = ""
 
 
-class _Reach(NamedTuple):
-    """An :class:`Enforcement` without the name of its rule."""
-
-    points: tuple[str, ...]
-    remark: str = ""
-
-
 def locate_house_rules(policy: Policy) -> Iterator[tuple[Source, Enforcement]]:
     """Yield each house rule with the points where it takes effect."""
     main = policy.rules.tree
@@ -59,50 +52,48 @@ def locate_house_rules(policy: Policy) -> Iterator[tuple[Source, Enforcement]]:
         for source in tree.sources():
             if not tree.is_house(source.rule):
                 continue
-            if subpolicy:
-                points, remark = _locate_in_subpolicy(subpolicy)
+
+            finding = source.rule.finding(source.rule_set.name)
+            if subpolicy in _POINTS_BY_SUBPOLICY:
+                enforcement = Enforcement(finding, _POINTS_BY_SUBPOLICY[subpolicy], f"about a {subpolicy}")
+            elif subpolicy:
+                enforcement = Enforcement(finding, (FILES,))
             else:
                 reads, _ = checked_policy.touched[checked_policy.digests.of(source.rule)]
                 inputs = {name for kind, name in reads if kind == "input"}
-                points, remark = _locate_in_main_policy(tree, source, inputs)
+                enforcement = _locate_in_main_policy(finding, tree, source, inputs)
 
-            finding = source.rule.finding(source.rule_set.name)
-            if points and finding in simulated:  # the webhook uses the shipped rule instead
-                points = tuple(point for point in points if point != WEBHOOK)
-                remark = "a simulation"
-            yield source, Enforcement(finding, points, remark)
-
-
-def _locate_in_subpolicy(subpolicy: str) -> _Reach:
-    if subpolicy in _POINTS_BY_SUBPOLICY:
-        return _Reach(_POINTS_BY_SUBPOLICY[subpolicy], f"about a {subpolicy}")
-    return _Reach((FILES,))
+            if enforcement.points and finding in simulated:  # the webhook uses the shipped rule instead
+                points = tuple(point for point in enforcement.points if point != WEBHOOK)
+                enforcement = Enforcement(finding, points, "a simulation")
+            yield source, enforcement
 
 
-def _locate_in_main_policy(tree: PolicyTree, source: Source, inputs: set[str]) -> _Reach:
+def _locate_in_main_policy(finding: str, tree: PolicyTree, source: Source, inputs: set[str]) -> Enforcement:
     """Return where a rule takes effect that reads these inputs."""
     objects = sorted(name for name, old_name in _OBJECTS.items() if name in inputs or old_name in inputs)
     if len(objects) > 1:
-        return _Reach((), f"it reads {' and '.join(objects)}, and a request has only one of them")
+        return Enforcement(finding, (), f"it reads {' and '.join(objects)}, and a request has only one of them")
 
     if node_inputs := sorted(inputs & NODE_INPUTS):
         if not _runs_with_node(tree, source.stage):
-            return _Reach((), f"it reads {node_inputs[0]}, and stage `{source.stage}` never runs with a node")
-        return _Reach((FILES, SERVICE), "about a node")
+            remark = f"it reads {node_inputs[0]}, and stage `{source.stage}` never runs with a node"
+            return Enforcement(finding, (), remark)
+        return Enforcement(finding, (FILES, SERVICE), "about a node")
     if any(stage.for_questions for stage in tree.policy.stages if stage.name == source.stage):
-        return _Reach((FILES, SERVICE), "in questions")
+        return Enforcement(finding, (FILES, SERVICE), "in questions")
 
     operations = set(source.rule.on or tree.policy.operations[:1])
     if stored_objects := sorted(inputs.intersection(_OBJECTS.values())):
         operations.discard("CREATE")  # a new object has no stored version
         if not operations:
-            return _Reach((), f"it reads {stored_objects[0]}, and does not run `on` an update")
+            return Enforcement(finding, (), f"it reads {stored_objects[0]}, and does not run `on` an update")
 
     points = {point for operation in operations for point in _POINTS_BY_OPERATION.get(operation, (SERVICE,))}
     is_default = all(isinstance(case.effect, Fill) for case in source.rule.cases)
     if is_default and not (objects and "CREATE" in operations):  # the webhook changes only new Pods and claims
         points.discard(WEBHOOK)
-    return _Reach(tuple(sorted(points, key=POINTS.index)), _describe_needs(tree, inputs))
+    return Enforcement(finding, tuple(sorted(points, key=POINTS.index)), _describe_needs(tree, inputs))
 
 
 def _runs_with_node(tree: PolicyTree, stage: str) -> bool:

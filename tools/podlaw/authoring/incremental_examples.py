@@ -53,11 +53,6 @@ class _Job(NamedTuple):
     """Covers the example and these rules, so that equal digests mean equal results."""
 
 
-class _JobResult(NamedTuple):
-    job: _Job
-    problems: set[Problem]
-
-
 def find_failed_examples(policy: Policy, sound: SoundPolicy) -> list[FailedExample]:
     """Return the examples that fail, and store the digests of those that pass for the next run."""
     runner = _Runner(policy, sound)
@@ -68,20 +63,22 @@ def find_failed_examples(policy: Policy, sound: SoundPolicy) -> list[FailedExamp
         passed_before = cache.read(cache_key) or frozenset()
 
     passed: set[bytes] = set()  # starts empty, so that the cache loses the digests that no example has any more
-    failures = []
+    failed: dict[Place, FailedExample] = {}
     for minor in policy.minors:
         jobs = list(runner.list_jobs(minor))
         passed |= {job.digest for job in jobs if job.digest in passed_before}
         pending = [job for job in jobs if runner.is_observed or job.digest not in passed]
-        for result in runner.run(pending):
-            if result.problems:
-                failures.append(result)
-            else:
-                passed.add(result.job.digest)
+        for job, problems in runner.run(pending):
+            if not problems:
+                passed.add(job.digest)
+                continue
+            failure = failed.setdefault(job.example.place, FailedExample(job.source, job.example, defaultdict(list)))
+            for problem in problems:
+                failure.minors_by_problem[problem].append(job.minor)
 
     if passed != passed_before:
         cache.write(cache_key, lambda: frozenset(passed))
-    return _group_by_example(failures)
+    return list(failed.values())
 
 
 class _Runner:
@@ -106,7 +103,7 @@ class _Runner:
             digest = meaning(self._example_digests[example.place], self._influences.state(needed_rules, minor))
             yield _Job(source, example, minor, needed_rules, digest)
 
-    def run(self, jobs: list[_Job]) -> Iterator[_JobResult]:
+    def run(self, jobs: list[_Job]) -> Iterator[tuple[_Job, set[Problem]]]:
         """Run the jobs that are not skipped, grouped by their tables, because other tables mean compiling again."""
         by_tables = defaultdict(list)
         for job in jobs:
@@ -117,7 +114,7 @@ class _Runner:
             policies = ExamplePolicies(self._reduce_policy(group), self._tree.house_files)
             for job in group:
                 problems = run_example(policies, self._tree, job.source, job.example, job.minor)
-                yield _JobResult(job, set(problems))
+                yield job, set(problems)
 
     def _reduce_policy(self, jobs: list[_Job]) -> Policy:
         """Return the policy with only the rules that some jobs need, so that no others are compiled."""
@@ -132,14 +129,3 @@ def _digest_example(rule: Rule, example: Example) -> bytes:
     inputs = plain_value(example.given, decimals=True)
     expectations = [(word, plain_value(node)) for word, node in example.expected]
     return meaning(*settings, repr(inputs), repr(expectations))
-
-
-def _group_by_example(failures: list[_JobResult]) -> list[FailedExample]:
-    failed: dict[Place, FailedExample] = {}
-    for job, problems in failures:
-        place = job.example.place
-        if place not in failed:
-            failed[place] = FailedExample(job.source, job.example, defaultdict(list))
-        for problem in problems:
-            failed[place].minors_by_problem[problem].append(job.minor)
-    return list(failed.values())

@@ -4,7 +4,7 @@ Suppose that ``container.limits["memory"] > 2Gi`` becomes ``container.limits["me
 ``limits``, the only map key is ``memory``, and the amounts are 2Gi, 4Gi and a few that are always tried.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
@@ -114,7 +114,8 @@ def _read_rules(tree: PolicyTree, change: RuleChange) -> _RuleVersion:
     definitions = {
         definition.name: definition for rule_set in tree.visible_rule_sets for definition in rule_set.definitions
     }
-    words = _find_used_words(rules, definitions)
+    # The words that the rules use, directly or through definitions.
+    words = reached(words_in(rules), lambda name: words_in(definitions[name]) if name in definitions else ())
     used_definitions = tuple(definitions[name] for name in words & definitions.keys())
 
     tables = []
@@ -140,11 +141,6 @@ def _list_seed_rules(tree: PolicyTree, sources: list[Source]) -> Iterator[Source
     for source in sources + readers:
         with_all_examples = replace(source.rule, examples=all_examples(tree, source.rule))
         yield replace(source, rule=with_all_examples)
-
-
-def _find_used_words(rules: tuple[Rule, ...], definitions: Mapping[str, Definition]) -> set[str]:
-    """Return the words that rules use, directly or through definitions."""
-    return reached(words_in(rules), lambda name: words_in(definitions[name]) if name in definitions else ())
 
 
 def _list_nodes(declarations: tuple[Rule | Definition, ...]) -> list[Tree]:
