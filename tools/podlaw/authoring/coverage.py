@@ -6,9 +6,8 @@ from dataclasses import dataclass
 
 from podlaw.authoring.observer import Observer
 from podlaw.authoring.probes import RuleKey, site_of
-from podlaw.engine.checker.checked_rules import CheckedRule
+from podlaw.engine.checker.checked_rules import CheckedRule, used_lets
 from podlaw.engine.checker.terms import Term
-from podlaw.engine.codegen.rows import used_lets
 from podlaw.engine.compiler import lower_policy
 from podlaw.engine.errors import Place
 from podlaw.engine.loading.policy_tree import PolicyTree

@@ -13,11 +13,10 @@ from collections.abc import Collection
 from dataclasses import replace
 from typing import NamedTuple
 
-from podlaw.engine.checker.checked_rules import CheckedRule
+from podlaw.engine.checker.checked_rules import CheckedRule, used_lets
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.codegen.expressions import PYTHON_COMPARISONS, ExpressionCode
 from podlaw.engine.codegen.functions import FunctionWriter
-from podlaw.engine.codegen.rows import used_lets
 from podlaw.engine.syntax.expression_tree import expressions
 
 OBSERVER = "watch"

@@ -103,7 +103,11 @@ def format_body(code: CodeGenerator, definition: CheckedDefinition, arguments: I
     has_loops = any(term.loops for term in definition.body.all())
     lazy_form = _LAZY_LIST if has_loops else _LAZY_VARIABLE
     for let in definition.lets:
-        bindings[let.slot] = _bind_lazy_list(let.slot) if has_loops else _bind_lazy_variable(code.temporary())
+        if has_loops:
+            bindings[let.slot] = _Binding(let.slot, assignment=f"not ({let.slot} := [])")
+        else:
+            variable = code.temporary()
+            bindings[let.slot] = _Binding(variable, assignment=f"({variable} := ...)")
 
     within_definition = replace(
         code,
@@ -122,11 +126,3 @@ def _bind_argument(code: CodeGenerator, argument: str) -> _Binding:
     if first_use == later_use:
         return _Binding(argument)
     return _Binding(later_use, assignment=f"{first_use} is {later_use}")
-
-
-def _bind_lazy_variable(name: str) -> _Binding:
-    return _Binding(name, assignment=f"({name} := ...)")
-
-
-def _bind_lazy_list(name: str) -> _Binding:
-    return _Binding(name, assignment=f"not ({name} := [])")

@@ -7,7 +7,7 @@ even if the other one cannot be read.
 from dataclasses import replace
 
 from podlaw.engine.checker.checked_rules import CheckedRule
-from podlaw.engine.checker.terms import Term
+from podlaw.engine.checker.terms import Term, conjuncts
 from podlaw.engine.codegen.expressions import ExpressionCode
 from podlaw.engine.codegen.writer import format_call, format_tuple
 from podlaw.engine.syntax.effects import Fill
@@ -46,23 +46,16 @@ def _format_case(rule: CheckedRule, index: int, code: ExpressionCode) -> str:
 
     So a denial is ruled out for an excepted object, even if ``a`` cannot be read.
     """
-    parts = _split_condition(rule.cases[index].when)
+    parts = conjuncts(rule.cases[index].when)
     trees = [part.tree for part in parts]
     tests = [_format_condition(part, code) for part in parts]
     if not rule.rule.exceptions or rule.missing_inputs:  # the terms of a doubt no longer say what their trees say
         return _format_all(tests)
 
     for earlier in rule.cases[:index]:
-        others = [_format_condition(part, code) for part in _split_condition(earlier.when) if part.tree not in trees]
+        others = [_format_condition(part, code) for part in conjuncts(earlier.when) if part.tree not in trees]
         tests.append(f"(not {_format_all(others)})")
     return _format_all(tests)
-
-
-def _split_condition(term: Term | None) -> list[Term]:
-    """Return the conditions that ``and`` joins."""
-    if term is None:
-        return []
-    return [inner for part in term.parts for inner in _split_condition(part)] if term.operation == "and" else [term]
 
 
 def _format_any(tests: list[str]) -> str:

@@ -30,8 +30,7 @@ from typing import Final
 from podlaw.engine.checker.expressions import Checker
 from podlaw.engine.checker.functions import reads_whole_facts
 from podlaw.engine.checker.term_walker import TermWalker
-from podlaw.engine.checker.terms import Term
-from podlaw.engine.codegen.functions import conjuncts
+from podlaw.engine.checker.terms import Term, conjuncts
 from podlaw.engine.hazards.conditions import as_presence_test, has_upper_bounds, is_plain_amount, of_comparison, of_test
 from podlaw.engine.hazards.influences import (
     Influence,

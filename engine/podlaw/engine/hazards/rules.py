@@ -18,8 +18,7 @@ from typing import NamedTuple
 
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.expressions import Checker
-from podlaw.engine.checker.terms import Term
-from podlaw.engine.codegen.functions import conjuncts
+from podlaw.engine.checker.terms import Term, conjuncts
 from podlaw.engine.hazards.influences import Influence, Influences, Link, both_ways, for_resource, hide_tests, negate
 from podlaw.engine.hazards.interpreter import Interpreter, Variables
 from podlaw.engine.hazards.values import Value, element_of, opaque
@@ -145,4 +144,4 @@ def _list_exemptions(rule: CheckedRule, denial: Case[Term]) -> list[Term]:
 
 
 def _list_conditions(cases: Iterable[Case[Term]]) -> list[Term]:
-    return [condition for case in cases if case.when for condition in conjuncts(case.when)]
+    return [condition for case in cases for condition in conjuncts(case.when)]
