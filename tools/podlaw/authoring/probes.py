@@ -15,8 +15,9 @@ from typing import NamedTuple
 
 from podlaw.engine.checker.checked_rules import CheckedRule, used_lets
 from podlaw.engine.checker.terms import Term
-from podlaw.engine.codegen.expressions import PYTHON_COMPARISONS, ExpressionCode
+from podlaw.engine.codegen.expressions import ExpressionCode
 from podlaw.engine.codegen.functions import FunctionWriter
+from podlaw.engine.codegen.operators import PYTHON_COMPARISONS
 from podlaw.engine.syntax.expression_tree import expressions
 
 OBSERVER = "watch"

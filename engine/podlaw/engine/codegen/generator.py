@@ -14,8 +14,10 @@ from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
 from typing import Any
 
+from podlaw.engine.checker.reachability import named
 from podlaw.engine.checker.terms import Term
-from podlaw.engine.codegen.module import GeneratedModule
+from podlaw.engine.codegen.module import GeneratedModule, Strategy
+from podlaw.engine.syntax.types import TEXT
 
 _PLAIN = re.compile(r"\w[\w.]*")
 
@@ -64,6 +66,15 @@ class CodeGenerator(ABC):
     def constant(self, value: Any) -> str:
         """Return the code of a constant."""
         return self.module.constant(value)
+
+    def constant_texts(self, term: Term) -> tuple[str, ...]:
+        """Return the elements of a constant list of texts, nothing for any other term."""
+        term = named(term)
+        if term.operation == "apply" and not term.parts and self.module.strategies.get(term.data) is Strategy.INLINE:
+            return self.constant_texts(self.module.definitions[term.data].body)
+        if term.operation == "list" and all(part.operation == "constant" and part.type == TEXT for part in term.parts):
+            return tuple(part.data for part in term.parts)
+        return ()
 
     def input(self, name: str) -> str:
         """Return the code of an input."""

@@ -15,8 +15,8 @@ The two ``return`` statements are the *fold* of `any`. ``aggregates.py`` has the
 
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.codegen.aggregates import fold_of
-from podlaw.engine.codegen.arithmetic import ARITHMETIC
 from podlaw.engine.codegen.generator import CodeGenerator, is_plain
+from podlaw.engine.codegen.operators import ARITHMETIC
 from podlaw.engine.codegen.writer import Writer, format_call
 from podlaw.engine.syntax.expression_tree import Loop
 from podlaw.engine.syntax.types import QUANTITIES, QUANTITY
