@@ -36,10 +36,10 @@ def _stays_linear(source: Term, outer_slot: str) -> bool:
     return only_reads and source.slots() == {outer_slot}
 
 
-def may_have_slow_rows(rows: RowPlan, strategies: Mapping[str, Strategy]) -> bool:
+def may_have_slow_rows(row_plan: RowPlan, strategies: Mapping[str, Strategy]) -> bool:
     """Whether a single row can take long, because it has loops or calls definitions that may have some."""
-    conditions = [binding.where for binding in rows.shape.bindings if binding.where is not None]
-    for term in (*conditions, *rows.columns.values()):
+    conditions = [binding.where for binding in row_plan.shape.bindings if binding.where is not None]
+    for term in (*conditions, *row_plan.columns.values()):
         for subterm in term.all():
             if subterm.loops:
                 return True

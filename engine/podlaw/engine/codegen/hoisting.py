@@ -22,14 +22,14 @@ from podlaw.engine.syntax.types import TEXT
 class Hoisting:
     """Tells which guards and values of a shape belong to each level."""
 
-    def __init__(self, rows: RowPlan, lets: Sequence[CheckedLet]) -> None:
-        self._rows = rows
+    def __init__(self, row_plan: RowPlan, lets: Sequence[CheckedLet]) -> None:
+        self._row_plan = row_plan
         self._lets = lets
         self._slot_levels: dict[str, int] = {}
         """By the variable of a loop, the level from which it is bound."""
         self._presence_levels: dict[str, int] = {}
         """By the identity of a value, the level from which a `where` ensures that it is present."""
-        for level, binding in enumerate(rows.shape.bindings, 1):
+        for level, binding in enumerate(row_plan.shape.bindings, 1):
             self._slot_levels[binding.slot] = level
             if binding.where is not None:
                 for identity in known_present(binding.where, holds=True):
@@ -37,15 +37,15 @@ class Hoisting:
 
     def guards_at(self, level: int) -> list[Test]:
         """Return the tests that all rules of the shape need, and that become known at a level."""
-        return [test for test in self._rows.guards if self._find_level(test.term) == level]
+        return [test for test in self._row_plan.guards if self._find_level(test.term) == level]
 
     def values_at(self, level: int) -> list[Term]:
         """Return what to compute at a level, before the next loop begins."""
-        sources = [binding.source for binding in self._rows.shape.bindings]
+        sources = [binding.source for binding in self._row_plan.shape.bindings]
         invariant_sources = list(filter(self._is_invariant, sources)) if level == 0 else []
 
         candidates = [let.term for let in self._lets]
-        candidates += self._rows.columns.values()
+        candidates += self._row_plan.columns.values()
         candidates += filter(_is_computed_texts, sources[level + 1 :])
         return invariant_sources + [term for term in candidates if self._find_level(term) == level]
 
@@ -60,7 +60,7 @@ class Hoisting:
         """Whether a list is defined by inputs that are present, so that it can be computed before all loops."""
         if source.operation != "apply":
             return False
-        present = self._rows.shape.inputs
+        present = self._row_plan.shape.inputs
         return all(argument.operation == "input" and argument.data in present for argument in source.parts)
 
 
