@@ -1,12 +1,18 @@
-"""Finds the influences on a comparison or test from the values of its operands.
+"""Finds the influences on a condition from the values of its operands.
 
-A condition *rises* if it becomes true, or holds by a wider margin. A *switch* is a change that only turns it on or off,
-without a margin. For example:
+An *influence* is a change of an amount that raises or lowers a value. A condition *rises* if it becomes true, or holds
+by a wider margin. This is what each change of a limit does, where an absent limit counts as 0 in comparisons:
 
-    limit > 8Gi            rises if the limit goes up, and ends above 8Gi
-    limit > request        rises if the limit goes up, or the request goes down
-    limit = request        can rise or fall with any change of either
-    request is absent      rises if the request is removed, which is a switch
+    condition           goes up             goes down             is added            is removed
+    limit > request     raises              lowers                raises              lowers
+    limit < request     lowers              raises                lowers              raises
+    limit = request     either              either                either              either
+    limit > 8Gi         raises if > 8Gi     lowers if <= 8Gi      raises if > 8Gi     lowers
+    limit > 0           raises              -                     raises              lowers
+    limit is absent     -                   -                     lowers              raises
+
+"If > 8Gi" is a *bound* on the new amount. The changes in the last line are *switches*: they only turn the condition on
+or off, without a margin. If it held before a switch too, nothing has become worse.
 """
 
 from fractions import Fraction
@@ -14,8 +20,17 @@ from typing import Final, NamedTuple
 
 from podlaw.engine.checker.reachability import OPPOSITES
 from podlaw.engine.checker.terms import Term
-from podlaw.engine.hazards.influences import Influence, Influences, Link, as_switches, both_ways, for_resource, negate
-from podlaw.engine.hazards.values import Value, opaque, presence_of
+from podlaw.engine.hazards.influences import (
+    Influence,
+    Influences,
+    Link,
+    as_switches,
+    both_ways,
+    for_resource,
+    negate,
+    without_switches,
+)
+from podlaw.engine.hazards.values import Value, merge, opaque, presence_of
 from podlaw.engine.syntax.outline import ANY_RESOURCE, Move
 from podlaw.engine.syntax.types import QUANTITIES
 
@@ -41,17 +56,19 @@ def of_comparison(term: Term, left: Value, right: Value) -> Influences:
         return opaque(left, right).influences  # without an order, each change counts in both directions
 
     influences = _of_left_side(left, operator, right) | _of_left_side(right, _MIRRORED[operator], left)
-    comparison = str(left_term.tree), operator, str(right_term.tree)
-    return frozenset(_with_comparison(influence, comparison) for influence in influences)
+    return frozenset(_with_comparison(influence, left_term, operator, right_term) for influence in influences)
 
 
 def _of_left_side(value: Value, operator: str, other: Value) -> Influences:
     """Return the influences on ``value OPERATOR other`` that come from its left side."""
     influences = value.influences
-    asks_whether_zero = other.number == 0 and not value.may_be_negative and operator in (">", "!=", "=", "<=")
-    if asks_whether_zero:
-        influences = frozenset(filter(_matters_at_zero, influences))
-        return influences if operator in (">", "!=") else negate(influences)
+    if other.number == 0 and not value.may_be_negative:
+        # Such a value is either 0 or above it, so `!= 0` means `> 0`, and `= 0` and `<= 0` mean the opposite.
+        on_above_zero = frozenset(filter(_matters_at_zero, influences))
+        if operator in (">", "!="):
+            return on_above_zero
+        if operator in ("=", "<="):
+            return negate(on_above_zero)
     if operator in ("=", "!="):
         return both_ways(influences)
 
@@ -63,7 +80,7 @@ def _of_left_side(value: Value, operator: str, other: Value) -> Influences:
 
 
 def _matters_at_zero(influence: Influence) -> bool:
-    """Whether a change matters to `limit = 0`. Nothing lies below 0, so a falling amount does only once it is gone."""
+    """Whether a change matters to `limit > 0`. Nothing lies below 0, so a falling amount does only once it is gone."""
     return influence.raises or influence.adds_or_removes or _comes_through_condition(influence)
 
 
@@ -77,30 +94,39 @@ def _with_bound(influence: Influence, operator: str, number: Fraction) -> Influe
 
     A rising limit raises `limit > 8Gi` only if it ends `> 8Gi`, and a falling one lowers it only if it ends `<= 8Gi`.
     """
-    if influence.link is not Link.DIRECT or influence.change.move == Move.REMOVED:
+    is_the_amount_itself = influence.link is Link.DIRECT  # `limit + request > 8Gi` sets no bound on the limit
+    if not is_the_amount_itself or influence.change.move == Move.REMOVED:
         return influence
     side = operator if influence.raises else OPPOSITES[operator]
     return influence.with_change(bound=(side, str(number)))
 
 
-def _with_comparison(influence: Influence, comparison: tuple[str, ...]) -> Influence:
-    """Name the comparison that measures an influence: its left side, operator and right side as they are written.
+def _with_comparison(influence: Influence, left: Term, operator: str, right: Term) -> Influence:
+    """Name the comparison that measures an influence, so that its two sides can be looked up in a finding.
 
-    It measures nothing if its sides can stay as they are despite the change. A maximum *masks* a change in this way.
+    It measures nothing if they can stay as they are. A maximum of 12Gi *masks* a change from 9Gi to 10Gi in this way.
     """
     if influence.is_masked or _comes_through_condition(influence):
         return influence
-    return influence.with_change(comparison=comparison)
+    return influence.with_change(comparison=(str(left.tree), operator, str(right.tree)))
 
 
 def of_test(term: Term, value: Value) -> Influences:
-    """Return the influences on `value is present`, `is absent` or `is empty`."""
+    """Return the influences on `value is present`, `is absent` or `is empty`.
+
+    Removing a limit is a switch for `limit is absent`. It is none for `is empty`, or for a maximum of limits.
+    """
     test = term.data
     (operand,) = term.parts
     on_presence = for_resource(presence_of(value), ANY_RESOURCE) | value.length_influences
     if test != "empty" and is_plain_amount(on_presence, may_be_computed=operand.type.numeric):
         on_presence = as_switches(on_presence)
     return on_presence if test == "present" else negate(on_presence)
+
+
+def of_alternatives(alternatives: list[Value]) -> Influences:
+    """Return the influences on `a or b`. None is a switch, because it may have held before for another alternative."""
+    return without_switches(merge(*alternatives).influences)
 
 
 def is_plain_amount(influences: Influences, *, may_be_computed: bool = False) -> bool:

@@ -10,6 +10,15 @@ A *hazard* is a change of an object that can bring a denial about, or make it wo
 
 Each of these rules gets the hazard "a memory limit goes up, and ends above 8Gi". Only in the first does a finding show
 the numbers, so only there does the hazard keep its comparison `limit > 8Gi`. ``hide_tests`` takes it from the others.
+
+A rule's *outputs* are its notes and conclusions. An amount can reach a denial through them:
+
+    first rule     when: limit > 8Gi         note: {large: {name: c.name}}
+    second rule    when: size(large) > 2     deny: ...
+
+``record_outputs`` stores that a rising limit lengthens `large`. The second rule reads that, and gets the same hazard.
+
+A variable named ``on_X`` holds the *influences* on X: the changes that raise or lower it.
 """
 
 from collections.abc import Iterable, Iterator
@@ -34,7 +43,7 @@ class _Rows(NamedTuple):
     """The variables of a rule, and the influences on how many rows it has."""
 
     variables: Variables
-    count_influences: Influences
+    on_count: Influences
 
 
 class RuleAnalysis:
@@ -48,15 +57,15 @@ class RuleAnalysis:
         """Yield the changes that raise the conditions under which a rule denies."""
         rows = self._bind_variables(rule, track_rows=True)
         for denial in filter(_is_denial, rule.cases):
-            shown = self._interpreter.of_condition(denial.when, rows.variables)
-            hidden = hide_tests(self._find_hidden_influences(rule, denial, rows))
-            for influence in for_resource(shown | hidden, ANY_RESOURCE):
+            on_condition = self._interpreter.of_condition(denial.when, rows.variables)
+            on_context = hide_tests(self._find_context_influences(rule, denial, rows))
+            for influence in for_resource(on_condition | on_context, ANY_RESOURCE):
                 if influence.raises:
                     yield replace(influence.change, case=denial.number)
 
-    def _find_hidden_influences(self, rule: CheckedRule, denial: Case[Term], rows: _Rows) -> Influences:
-        """Return what selects a further row, ends an exemption, or adds a message."""
-        influences = frozenset(filter(_selects_row_by_amount, rows.count_influences))
+    def _find_context_influences(self, rule: CheckedRule, denial: Case[Term], rows: _Rows) -> Influences:
+        """Return what acts outside the `when` of a denial: it selects a row, ends an exemption, or adds a message."""
+        influences = frozenset(filter(_selects_row_by_amount, rows.on_count))
         for exemption in _list_exemptions(rule, denial):
             influences |= negate(self._interpreter.of_condition(exemption, rows.variables))
         if isinstance(denial.effect, Deny) and denial.effect.each:
@@ -66,32 +75,36 @@ class RuleAnalysis:
 
     def record_outputs(self, rule: CheckedRule) -> None:
         """Keep what is known about the notes and conclusions of a rule, for later rules."""
-        outputs_by_case = [names_left(case.effect) for case in rule.cases]
+        outputs_by_case = [names_left(case.effect) for case in rule.cases]  # such as {"large"}
         if not any(outputs_by_case):
             return
         rows = self._bind_variables(rule, track_rows=False)
-        reaches_case = rows.count_influences
+        on_reaching_case = rows.on_count
         for case, output_names in zip(rule.cases, outputs_by_case, strict=True):
-            condition = self._interpreter.of_condition(case.when, rows.variables)
-            applies = hide_tests(reaches_case | condition)
+            on_condition = self._interpreter.of_condition(case.when, rows.variables)
+            on_taking_effect = hide_tests(on_reaching_case | on_condition)
             for name in output_names:
-                self._interpreter.add_output(name, self._evaluate_output(case, name, applies, rows.variables))
-            reaches_case |= negate(condition)  # a later case applies only if this one does not
+                self._interpreter.add_output(name, self._evaluate_output(case, name, on_taking_effect, rows.variables))
+            on_reaching_case |= negate(on_condition)  # a later case applies only if this one does not
         self._interpreter.end_rule()
 
-    def _evaluate_output(self, case: Case[Term], name: str, applies: Influences, variables: Variables) -> Value:
-        """Return what a case writes under a name, given the influences on whether it ``applies``."""
-        if note := fact_left(case.effect):
+    def _evaluate_output(
+        self, case: Case[Term], name: str, on_taking_effect: Influences, variables: Variables
+    ) -> Value:
+        """Return what a case writes under a name, given the influences on whether it takes effect."""
+        if note := fact_left(case.effect):  # each time, the list of notes gets longer by this fact
             fields = frozenset((field.name, self._interpreter.of(field.value, variables)) for field in note.fields)
-            return Value(length_influences=applies, fields=fields)
+            return Value(length_influences=on_taking_effect, fields=fields)
 
         if isinstance(case.effect, Conclude):
             assignments = [conclusion for conclusion in case.effect.conclusions if conclusion.name == name]
-            if len(assignments) == 1 and assignments[0].key is None:
+            if len(assignments) == 1 and assignments[0].key is None:  # the whole value, not an entry of a map
                 value = self._interpreter.of(assignments[0].value, variables)
-                return value.influenced_by(both_ways(applies))
+                return value.influenced_by(both_ways(on_taking_effect))
+
+        # Any other effect, such as a ranking, can depend on its terms in any way.
         operands = [self._interpreter.of(term, variables) for term in expressions(case.effect, Term)]
-        return opaque(*operands, Value(influences=applies))
+        return opaque(*operands, Value(influences=on_taking_effect))
 
     def _bind_variables(self, rule: CheckedRule, *, track_rows: bool) -> _Rows:
         """Evaluate `for each` and `let`.
@@ -100,7 +113,7 @@ class RuleAnalysis:
             of `c.limits` then concerns only the finding about that container.
         """
         variables: dict[str, Value] = {}
-        count_influences: Influences = frozenset()
+        on_count: Influences = frozenset()
         for binding in rule.shape.bindings:
             source = self._interpreter.of(binding.source, variables)
             element = element_of(source, binding.source)
@@ -108,10 +121,10 @@ class RuleAnalysis:
                 facts = frozenset(fact._replace(row=binding.name) for fact in source.facts)
                 element = element._replace(facts=facts)
             variables[binding.slot] = element
-            count_influences |= source.length_influences | self._interpreter.of_condition(binding.where, variables)
+            on_count |= source.length_influences | self._interpreter.of_condition(binding.where, variables)
         for let in rule.lets:
             variables[let.slot] = self._interpreter.of(let.term, variables)
-        return _Rows(variables, count_influences)
+        return _Rows(variables, on_count)
 
     def _has_names(self, source: Term) -> bool:
         """Whether the elements of a list are facts with a key ``name``."""
@@ -121,12 +134,13 @@ class RuleAnalysis:
 
 
 def _selects_row_by_amount(influence: Influence) -> bool:
-    """Whether a change acts through a condition with a margin, such as `where limit > 8Gi`.
+    """Whether a change selects a row by the size of an amount, as under `where limit > 8Gi`.
 
     A finding shows none of the conditions for its row. Other changes, such as an added container or a removed limit
     under `where limit is absent`, only make a new row, which is seen as such.
     """
-    return influence.link is Link.TESTED and not influence.change.is_switch
+    only_tests_presence = influence.change.is_switch
+    return influence.link is Link.TESTED and not only_tests_presence
 
 
 def _is_denial(case: Case[Term]) -> bool:
