@@ -1,60 +1,124 @@
-"""Finds the *aliases* of an amount: all fields that read it from the same path of an object.
+"""Reads, sets and removes an amount, together with its *aliases*: all fields that read the same path of an object.
 
 Suppose that a folder declares the field ``ownLimits`` at ``spec.resources.limits``. Then ``pod.ownLimits["memory"]``
 and ``pod.resources.limits["memory"]`` are one amount in the JSON, but two values in the facts. A house rule that sets
 one of them must set both. ``checker/field_aliases.py`` lists the fields to look for.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
-from typing import Any, NamedTuple
+from collections.abc import Iterator, Sequence
 
-from podlaw.engine.runtime.fact_reader import RecordReader
+import msgspec
+
+from podlaw.engine.runtime.actions import Action
+from podlaw.engine.runtime.effects import Effects
 from podlaw.engine.runtime.fact_steps import find_object, steps_within
-from podlaw.engine.runtime.facts import FactRecord, Steps
+from podlaw.engine.runtime.facts import Emptied, FactRecord, Steps
 from podlaw.engine.runtime.json_compare import without_field
 from podlaw.engine.syntax.types import QUANTITIES, QUANTITY
 from podlaw.engine.values.quantity import Quantity
+from podlaw.engine.verdict import Origin
 
 
-class AmountField(NamedTuple):
-    """A field of a fact that is a single amount, or one entry of a resource list."""
+class AmountField(msgspec.Struct):
+    """An entry of a resource list, such as ``container.limits["memory"]``. Without a key, the field is the amount."""
 
     owner: FactRecord
     field: str
     key: str | None
 
     @property
-    def amount(self) -> Quantity | None:
-        """The current amount, if there is one."""
-        return amount_of(*self)
+    def main(self) -> "AmountField":
+        """The field by which the verdict names the amount."""
+        return self
+
+    def get(self) -> Quantity | None:
+        """Return the amount, if there is one."""
+        content = getattr(self.owner, self.owner.attributes[self.field])
+        amount: Quantity | None = content if self.key is None else content.get(self.key)
+        return amount
+
+    def set(self, effects: Effects, amount: Quantity, origin: Origin) -> bool:
+        """Set the amount and its origin. Unlike :meth:`AliasedAmount.set`, this always succeeds."""
+        owner = self.owner
+        if self.key is None:
+            setattr(owner, owner.attributes[self.field], amount)
+        else:
+            getattr(owner, owner.attributes[self.field])[self.key] = amount
+        effects.environment.origins.setdefault((owner, self.field), {})[self.key] = origin
+        return True
+
+    def remove(self, effects: Effects) -> None:
+        """Remove the amount and its origin, if there is one."""
+        if self.get() is None:
+            return
+        owner = self.owner
+        attribute = owner.attributes[self.field]
+        if self.key is None:
+            setattr(owner, attribute, None)
+            steps = effects.fact_schema.kinds[owner.kind].fields[self.field].path
+            owner.source = without_field(owner.source, steps)  # or the returned object would still have it
+        else:
+            amounts = getattr(owner, attribute)
+            del amounts[self.key]
+            if not amounts:
+                setattr(owner, attribute, Emptied())
+        effects.environment.origins.setdefault((owner, self.field), {}).pop(self.key, None)
+
+    def path(self, effects: Effects) -> str:
+        """Return the path within the object, such as ``spec.containers[0].resources.limits[memory]``."""
+        return self.owner.at(effects.fact_schema.kinds[self.owner.kind].fields[self.field].path, self.key)
 
 
-def amount_of(owner: FactRecord, field: str, key: str | None) -> Quantity | None:
-    """Return the amount in a field of a fact: with a key, an entry of a resource list."""
-    content = getattr(owner, owner.attributes[field])
-    amount: Quantity | None = content if key is None else content.get(key)
-    return amount
+def find_target(effects: Effects, action: Action, owner: FactRecord, key: str | None) -> "AmountField | AliasedAmount":
+    """Return the amount that an action sets or removes. Usually it has no aliases."""
+    target = AmountField(owner, action.field, key)
+    return AliasedAmount(effects, target, action.shared) if action.shared else target
 
 
 class AliasedAmount:
-    """The amount that an effect sets or removes, with all its aliases."""
+    """Lets an effect treat an amount and all its aliases like a single :class:`AmountField`."""
 
-    def __init__(
-        self, reader: RecordReader, inputs: Mapping[str, Any], target: AmountField, fields: Sequence[tuple[str, str]]
-    ) -> None:
+    def __init__(self, effects: Effects, target: AmountField, fields: Sequence[tuple[str, str]]) -> None:
         """``fields`` are the kinds and names of those that may be aliases, the main one first."""
-        self._reader = reader
+        self._reader = effects.reader
         self._target = target
         self._fields = fields
-        whole = find_object(inputs, target.owner)
+        whole = find_object(effects.environment.inputs, target.owner)
         steps = None if whole is None else steps_within(whole, target.owner)
         self._object = None if steps is None else whole
 
-        path = reader.fact_schema.kinds[target.owner.kind].fields[target.field].path
+        path = self._reader.fact_schema.kinds[target.owner.kind].fields[target.field].path
         key = () if target.key is None else (target.key,)
         self._steps = (*(steps or ()), *path, *key)
 
-    def create_facts(self) -> bool:
+    @property
+    def main(self) -> AmountField:
+        """The alias by which the verdict names the amount."""
+        return self._aliases()[0]
+
+    def get(self) -> Quantity | None:
+        """Return the amount, if there is one."""
+        return self.main.get()
+
+    def set(self, effects: Effects, amount: Quantity, origin: Origin) -> bool:
+        """Set all aliases. Return False if this Kubernetes version lacks the field."""
+        if not self._create_facts():
+            return False
+        for alias in self._aliases():
+            alias.set(effects, amount, origin)
+        return True
+
+    def remove(self, effects: Effects) -> None:
+        """Remove the amount from all aliases."""
+        aliases = self._aliases()
+        for alias in aliases:
+            alias.remove(effects)
+        if aliases[0].key is None:
+            # Remove a single amount from the JSON of each fact around it, or the returned object would still have it.
+            for fact, steps in self._walk(self._object, self._steps):
+                fact.source = without_field(fact.source, [str(step) for step in steps])
+
+    def _create_facts(self) -> bool:
         """Create the optional facts around the amount. Return False if this Kubernetes version drops one of them."""
         for fact, steps in self._walk(self._object, self._steps):
             for attribute, path in fact.nested:
@@ -64,18 +128,13 @@ class AliasedAmount:
                     return False
         return True
 
-    def aliases(self) -> list[AmountField]:
+    def _aliases(self) -> list[AmountField]:
         """Return the aliases of the amount, the main one first."""
         facts = self._walk(self._object, self._steps)
         found = [alias for fact, steps in facts for alias in self._aliases_in(fact, steps)]
         if self._target not in found:  # it belongs to a fact that a rule has made
             return [self._target]
         return sorted(found, key=lambda alias: self._fields.index((alias.owner.kind, alias.field)))
-
-    def remove_from_sources(self) -> None:
-        """Remove a single amount from the JSON of each fact around it, or the returned object would still have it."""
-        for fact, steps in self._walk(self._object, self._steps):
-            fact.source = without_field(fact.source, [str(step) for step in steps])
 
     def _aliases_in(self, fact: FactRecord, steps: Steps) -> Iterator[AmountField]:
         for kind, name in self._fields:

@@ -14,8 +14,8 @@ from functools import partial
 from typing import Any, Final
 
 from podlaw.engine.runtime.actions import CaseRun, Facts
-from podlaw.engine.runtime.aliases import amount_of
-from podlaw.engine.runtime.amount_effects import find_aliased_amount, remove_amount, set_amount
+from podlaw.engine.runtime.aliases import find_target
+from podlaw.engine.runtime.amount_effects import remove_amount, set_amount
 from podlaw.engine.runtime.context import Environment
 from podlaw.engine.runtime.effect_handlers import HANDLERS
 from podlaw.engine.runtime.effects import Effects, UndecidedCase
@@ -126,9 +126,7 @@ class GuardedRule:
         if target is None:
             return True
         key = keys[0] if keys else None
-        if action.shared:
-            return find_aliased_amount(effects, action, target, key).aliases()[0].amount is None
-        return amount_of(target, action.field, key) is None
+        return find_target(effects, action, target, key).get() is None
 
 
 def _test(condition: _Condition, environment: Environment, facts: Facts) -> tuple[bool, Exception | None]:
