@@ -1,21 +1,25 @@
 """Computes a lock as releases before 0.7.0 did, so that the locks that users have stored still hold.
 
-A lock has an entry for the policy, and one for each rule set that the folder adds:
+Suppose that a folder extends the shipped rules with two files. Its *own* rules are those in these files.
+
+- ``limits.yaml`` adds the rule set ``limits``, which defines ``isLarge``.
+- ``copy.yaml`` replaces a shipped rule, and has unedited copies of the definitions that the rule uses.
+
+Only an added rule set gets an entry in the lock. The replacement counts towards the digest of the policy:
 
     {"the policy": {"version": "1.2.0", "digest": "..."}, "rule set limits": {"version": "1.0.0", "digest": "..."}}
 
-A folder's *own* rules are those in its files, and not in a folder that it extends. If they only replace rules of an
-extended rule set, they keep its version. They then get no entry, and count only towards the digest of the policy.
+Today, ``lock_digests.py`` hashes the files *as written*. An old release hashed them *as merged* with its shipped rules,
+which podlaw no longer has. So this module merges with today's rules, and then undoes three differences:
 
-Those releases hashed the rule sets *as merged* with the shipped ones, while ``lock_digests.py`` hashes them *as
-written*. The two differ where merging changes a folder:
+1. If ``isLarge`` has since become a shipped name too, today's merge renames it to ``own__isLarge``. The old one did
+   not, so the stored lock has the digest of ``limits.yaml`` as written. ``_find_locked_as_written`` looks for that.
+2. The old release dropped all copied definitions if ``copy.yaml`` was copied from that release (``Dropping.ALL``), and
+   none if from an earlier one (``Dropping.NONE``). Today's drops the public ones (``Dropping.PUBLIC``). A lock does
+   not say which happened, so the caller tries each.
+3. Today's merge reorders the rules of ``copy.yaml``, and adds to them. ``_restore_copied_rules`` undoes that.
 
-    the folder has                           as written   as merged
-    `isLarge`, which is a shipped name too   `isLarge`    `own__isLarge`
-    an unedited copy of a definition         the copy     nothing
-
-So an old lock depends on the shipped rules of its release, which podlaw no longer has. This module merges with today's
-rules, and then undoes the known differences. Nothing here may change, not even the order of hashing.
+Nothing here may change, not even the order of hashing.
 """
 
 from dataclasses import replace
@@ -44,34 +48,24 @@ from podlaw.engine.values.own_names import unqualified
 def digest_as_merged(
     policy: Policy, files: RuleFiles, recorded: Versions | None = None, dropping: Dropping = Dropping.PUBLIC
 ) -> Versions:
-    """Return the lock of a folder.
-
-    :param recorded: the stored lock, which shows the rule sets that the old release did not rename anything in.
-    :param dropping: the unedited copies that the old release left out: ``ALL`` if they were copied from that release,
-        ``NONE`` if from an earlier one, or ``PUBLIC`` as today. A lock does not say which, so the caller tries each.
-    """
+    """Return the lock that an old release would write for a folder. ``recorded`` is the lock that is stored."""
     main = policy.rules.tree
     if files.extends_shipped and dropping is not Dropping.PUBLIC:
         main = policy.rules.merge_again(dropping)
     written = parse_rule_sets(files)
     locked_as_written = _find_locked_as_written(main, written, recorded) if recorded and main.extends else {}
 
-    def make_old_entry(tree: PolicyTree, merged: RuleSet) -> dict[str, str]:
-        """Return the entry of a rule set in the form that the old release saw."""
-        if tree.is_own(merged.place.file):
-            return make_entry(locked_as_written.get(merged.place.file, merged))
-        if dropping is Dropping.ALL:
-            return make_entry(_restore_copied_rules(merged, written))
-        return make_entry(merged)
-
     entries = digest_extended_folders(files, partial(digest_as_merged, dropping=dropping))
     policy_content: list[Any] = [entry["digest"] for entry in entries.values()]
     for tree in (main, *main.parts.values()):
         for rule_set in _list_own_rule_sets(tree):
-            entry = make_old_entry(tree, rule_set)
-            policy_content.append(entry["digest"])
-            if tree.is_own(rule_set.place.file):
+            file = rule_set.place.file
+            if tree.is_own(file):  # the folder adds this rule set
+                entry = make_entry(locked_as_written.get(file, rule_set))
                 entries[f"rule set {rule_set.name}"] = entry
+            else:  # the folder replaces rules of an extended rule set, and keeps its version
+                entry = make_entry(_restore_copied_rules(rule_set, written) if dropping is Dropping.ALL else rule_set)
+            policy_content.append(entry["digest"])
         policy_content += _list_rule_order(tree)
     return {POLICY: make_policy_entry(policy, files, policy_content), **entries}
 
@@ -91,8 +85,8 @@ def _find_locked_as_written(main: PolicyTree, written: list[RuleSet], recorded: 
 
     for rule_set in written:
         if not rule_set.rules and rule_set.place.file not in files_kept_separate:
-            # Merging moved its definitions into an extended rule set, so they have no entry. They show only as
-            # prefixes on the names in other rule sets, which must therefore all be hashed as merged.
+            # Merging moved this file's definitions into an extended rule set, so they have no entry. They show only
+            # as names like `own__isLarge` in other rule sets, which must therefore all be hashed as merged.
             return {}
     return {rule_set.place.file: rule_set for rule_set in written if make_entry(rule_set) in recorded.values()}
 
@@ -120,7 +114,7 @@ def _restore_copied_rules(merged: RuleSet, written: list[RuleSet]) -> RuleSet:
     for rule_set in written:
         for rule in explained_rules(rule_set):
             if merged_rule := merged_by_place.get(rule.place):
-                # The name of an edited definition had its prefix in that release too.
+                # The name of an edited definition had the prefix `own__` in that release too.
                 has_prefix = any(word != unqualified(word) for word in used_words(merged_rule))
                 rules.append(merged_rule if has_prefix else rule)
     return replace(merged, rules=tuple(rules))

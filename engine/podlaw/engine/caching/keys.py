@@ -10,14 +10,15 @@ There are two kinds of entries:
   edit. Each item in it is stored under a digest of its own inputs. Two folders with the same name replace each other's
   items, which costs only time.
 
-A folder's *chain* is the folder and all that it extends; the *root* of the chain extends no other. The *shipped* rules
-are those that come with podlaw, and their *record* has the checksums with which they were released.
+For example, the folder ``house`` extends the *shipped* rules, which come with podlaw. The two form a *chain*, whose
+*root* is the one that extends no other. The keys of :class:`PolicyKeys` use three digests:
 
-    the key of a result      changes with
-    module, about_rules      the files of the chain, except those that have only tests
-    about_folder             all files of the chain
-    about_simulations        all files of the chain, the record, and whether this is the shipped folder itself
-    SharedModuleKeys.module  the root's rules, the merged facts, and the order of the rule sets
+    digest           changes with an edit of                    is in the keys of
+    shipped_digest   a shipped rule                             the rules of a subpolicy that `house` leaves alone
+    rules_digest     a shipped rule, or a rule of `house`       compiled modules, and other results about rules
+    folder_digest    any of these, or a file with only tests    results about the whole folder, such as its mistakes
+
+So an edited test compiles nothing again, and a new house rule about Pods does not recompile the subpolicy ``node``.
 
 When you add a key, add an edit that must change it to ``tests/engine/test_stale_cache.py``.
 """
@@ -51,6 +52,7 @@ class PolicyKeys:
     shipped_digest: str = ""
     """Covers the shipped rules, if the folder extends them."""
     is_shipped: bool = False
+    """Whether this is the shipped folder itself, and not a copy of it."""
     is_untouched: bool = False
     """Whether this is a shipped subpolicy that the folder does not change."""
 
@@ -66,10 +68,11 @@ class PolicyKeys:
         test_names = {file.name for file in tests}
         digests = [_digest_files(file for file in folder.files if file.name not in test_names) for folder in chain]
 
+        # Besides the files, three things decide which rules the loader builds.
         has_shipped_root = files.is_shipped or files.extends_shipped
-        differences = () if has_shipped_root else _compare_with_shipped(chain[0])
+        baseline = () if has_shipped_root else _digest_baseline(root=chain[0])
         may_replace_shipped_rules = files.simulates
-        rules_digest = _digest_values(digests, differences, files.extends_shipped, may_replace_shipped_rules)
+        rules_digest = _digest_values(digests, baseline, files.extends_shipped, may_replace_shipped_rules)
         return cls(
             folder=files.folder,
             rules_digest=rules_digest,
@@ -106,11 +109,13 @@ class PolicyKeys:
         return f"{self.folder_digest}/{result}"
 
     def about_simulations(self, result: str) -> str:
-        """Return the key of a result that also compares the tree with the record of the shipped rules.
+        """Return the key of a result that says which of Kubernetes' rules a user has changed.
 
-        The shipped folder and a copy of it can have the same files, but only the first can be edited in place.
+        Checksums from the release reveal an edit of the shipped folder itself. A copy can have the same files, but does
+        not count as edited in place, so it needs another key.
         """
-        return f"{self.folder_digest}/{result}/{_digest_values(recorded(), self.is_shipped)}"
+        released_checksums = recorded()
+        return f"{self.folder_digest}/{result}/{_digest_values(released_checksums, self.is_shipped)}"
 
     def checked_rules(self) -> str:
         """Return the key of the collection of rules and definitions that have passed a check.
@@ -133,8 +138,9 @@ class PolicyKeys:
 class SharedModuleKeys:
     """The keys of the modules in which none of a folder's own rules takes part.
 
-    Such a module depends only on the extended rules, the merged facts and the order of its rule sets, so folders that
-    agree on these can share it. Unlike :meth:`PolicyKeys.module`, this needs the tree, which is slow to load.
+    If ``house`` only adds a rule for CREATE, its module for UPDATE has shipped rules alone. That code depends only on
+    those rules, the merged facts and the order of the rule sets, so folders that agree on these can share it. Unlike
+    :meth:`PolicyKeys.module`, this key needs the parsed rules, which are slow to load.
     """
 
     def __init__(self, tree: "PolicyTree") -> None:
@@ -154,22 +160,27 @@ class SharedModuleKeys:
 
     @cached_property
     def _extended_digest(self) -> bytes | None:
-        """The digest of the extended rules, with their places and facts; None if the folder changes these rules."""
+        """The digest of the extended rules; None if the folder changes them."""
         tree = self._tree
         root_is_edited_copy = bool(tree.unshipped)
         if not tree.extends or root_is_edited_copy or tree.replacing_files:
             return None
         extended = [rule_set for rule_set in tree.visible_rule_sets if not tree.is_added(rule_set.place.file)]
-        if any(map(tree.has_added_declarations, extended)):
+        if any(map(tree.has_added_declarations, extended)):  # the folder has replaced something within one
             return None
 
-        stages = [(stage.name, stage.of) for stage in tree.policy.stages if stage.of]
-        # A handover says how an admitted object gets to a subpolicy, as a Pod joins those of a node.
-        handovers = [subpolicy.policy.handover for subpolicy in (tree, *tree.parts.values())]
-        declarations_digest = meaning(tree.fact_schema, stages, handovers)
-        without_examples = to_data(extended, frozenset(("Example",)))
+        # Compiled code names the file and line of each rule, so these count. Examples are not compiled.
+        rules = to_data(extended, left_out=frozenset(("Example",)))
         # Version 2 of the format has no references to shared objects, so equal data gives equal bytes.
-        return hashlib.sha256(marshal.dumps(without_examples, 2) + declarations_digest).digest()
+        return hashlib.sha256(marshal.dumps(rules, 2) + _digest_settings(tree)).digest()
+
+
+def _digest_settings(tree: "PolicyTree") -> bytes:
+    """Return a digest of what the compiler reads from ``facts.yaml`` and ``policy.yaml``, whatever their layout."""
+    inputs_of_stages = [(stage.name, stage.of) for stage in tree.policy.stages if stage.of]
+    # A handover says how an admitted object gets to a subpolicy, as a Pod joins those of a node.
+    handovers = [subpolicy.policy.handover for subpolicy in (tree, *tree.parts.values())]
+    return meaning(tree.fact_schema, inputs_of_stages, handovers)
 
 
 def parsed_root_key(files: RuleFiles) -> str:
@@ -203,7 +214,7 @@ def _digest_files(files: Iterable[RuleFile]) -> str:
     return hashlib.sha256(b"".join(map(file_key, files))).hexdigest()
 
 
-def _compare_with_shipped(root: RuleFiles) -> tuple[str, ...]:
+def _digest_baseline(root: RuleFiles) -> tuple[str, ...]:
     """Return the digest of the shipped rules, unless a folder is an exact copy of the unedited ones.
 
     The loader compares a folder without ``extends`` with the shipped rules, to tell which rules and fields are its own.
@@ -212,7 +223,7 @@ def _compare_with_shipped(root: RuleFiles) -> tuple[str, ...]:
     folder = shipped_folder()
     shipped = _list_files_affecting_answers(rule_files(folder)) if folder else []
     is_exact_copy = _list_files_affecting_answers(root) == shipped
-    if is_exact_copy and is_recorded(shipped):
+    if is_exact_copy and is_recorded(shipped):  # the shipped files have the checksums that they were released with
         return ()
     return (_digest_files(shipped),)
 
