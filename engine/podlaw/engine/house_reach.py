@@ -26,8 +26,8 @@ def find_house_reach(policy: Policy, *, stage: str, subpolicy: str, inputs: Set[
 
     tree = policy.rules.tree
     rules = list(_find_house_rules(tree, stage, inputs))
-    if part := tree.parts.get(subpolicy):
-        rules += filter(part.is_house, part.rules())
+    if subtree := tree.parts.get(subpolicy):
+        rules += filter(subtree.is_house, subtree.rules())
 
     if not rules:
         return Reach.NOTHING

@@ -76,46 +76,46 @@ class ValueReads:
         for term in expressions((rule.shape.bindings, rule.cases), Term):
             self._visit(term, texts)
 
-    def _visit(self, term: Term, texts: Mapping[str, Keys], wanted: Keys = None) -> None:
-        """``texts`` has what each variable can be, and ``wanted`` the entries that are needed of the term's value."""
+    def _visit(self, term: Term, texts: Mapping[str, Keys], needed: Keys = None) -> None:
+        """``texts`` has what each variable can be, and ``needed`` the entries that are used of the term's value."""
         term = named(term)
         match term.operation:
             case "field":
-                self._note(term, wanted)
+                self._note(term, needed)
                 self._visit(term.parts[0], texts)
             case "index":
                 collection, key = term.parts
-                self._visit(collection, texts, _NO_KEYS if wanted == _NO_KEYS else _possible_texts(key, texts))
+                self._visit(collection, texts, _NO_KEYS if needed == _NO_KEYS else _possible_texts(key, texts))
                 self._visit(key, texts)
             case "compare" if term.data == "in" and term.parts[1].type.entry:
                 self._visit(term.parts[0], texts)
                 self._visit(term.parts[1], texts, _NO_KEYS)
             case "apply":
-                self._visit_definition(term, texts, wanted)
+                self._visit_definition(term, texts, needed)
             case _:
                 inner_texts = {**texts, **{loop.name: _list_texts(loop.source) for loop in term.loops}}
                 for subterm in term.below():
                     self._visit(subterm, inner_texts, _NO_KEYS if _asks_for_shape(term) else None)
 
-    def _visit_definition(self, term: Term, texts: Mapping[str, Keys], wanted: Keys) -> None:
+    def _visit_definition(self, term: Term, texts: Mapping[str, Keys], needed: Keys) -> None:
         for argument in term.parts:
             self._visit(argument, texts)
 
         definition = self._definitions[term.data]
         arguments = tuple(_possible_texts(argument, texts) for argument in term.parts)
-        visit = term.data, arguments, wanted
+        visit = term.data, arguments, needed
         if definition is not None and visit not in self._visited:
             self._visited.add(visit)
-            self._visit(definition.body, dict(zip(definition.slots, arguments, strict=True)), wanted)
+            self._visit(definition.body, dict(zip(definition.slots, arguments, strict=True)), needed)
 
-    def _note(self, term: Term, wanted: Keys) -> None:
+    def _note(self, term: Term, needed: Keys) -> None:
         if not self._counts(term):
             return
         use = self.uses[term.data]
-        if wanted is None:
+        if needed is None:
             use.needs_whole_value = True
         else:
-            use.entries |= wanted
+            use.entries |= needed
 
 
 def _asks_for_shape(term: Term) -> bool:
@@ -135,6 +135,6 @@ def _possible_texts(term: Term, texts: Mapping[str, Keys]) -> Keys:
 def _list_texts(source: Term) -> Keys:
     """Return the elements of a list of constant texts, None for any other term."""
     source = named(source)
-    if source.operation != "list" or any(part.operation != "constant" for part in source.parts):
+    if source.operation != "list" or any(item.operation != "constant" for item in source.parts):
         return None
-    return frozenset(str(part.data) for part in source.parts)
+    return frozenset(str(item.data) for item in source.parts)

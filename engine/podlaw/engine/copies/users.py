@@ -67,10 +67,10 @@ class UserIndex:
 def _find_loaded(tree: PolicyTree, written: Declaration) -> Declaration | None:
     """Return a definition or table as the loader has named it; None if the policy does not have it."""
     for rule_set in tree.visible_rule_sets:
-        parts: list[Declaration] = [*rule_set.definitions, *rule_set.tables]
-        for part in parts:
-            if part.place.file == written.place.file and unqualified(part.name) == written.name:
-                return part
+        declarations: list[Declaration] = [*rule_set.definitions, *rule_set.tables]
+        for declaration in declarations:
+            if declaration.place.file == written.place.file and unqualified(declaration.name) == written.name:
+                return declaration
     return None
 
 
@@ -87,12 +87,12 @@ def _index_words(tree: PolicyTree) -> dict[str, list[tuple[str, Declaration]]]:
     return index
 
 
-def _list_nodes(part: Declaration) -> list[Tree]:
-    return [node for tree in expressions(part, Tree, without=("examples",)) for node in tree.walk()]
+def _list_nodes(declaration: Declaration) -> list[Tree]:
+    return [node for tree in expressions(declaration, Tree, without=("examples",)) for node in tree.walk()]
 
 
 def _refers_to(user: Declaration, used: Declaration, *, only_values: bool) -> bool:
-    """Whether a part names a definition or table, rather than a variable or field with the same name."""
+    """Whether a declaration names a definition or table, rather than a variable or field with the same name."""
     nodes = _list_nodes(user)
     mentions = [node for node in nodes if node.word == used.name]
     if only_values and isinstance(used, Table):
@@ -105,10 +105,10 @@ def _refers_to(user: Declaration, used: Declaration, *, only_values: bool) -> bo
     return "name" in forms and unqualified(used.name) not in _list_variables(user, nodes)
 
 
-def _list_variables(part: Declaration, nodes: list[Tree]) -> set[str]:
+def _list_variables(declaration: Declaration, nodes: list[Tree]) -> set[str]:
     names = {loop.name for node in nodes for loop in node.loops}
-    if isinstance(part, Rule):
-        names.update(dict(part.lets), (binding.loop.name for binding in part.bindings))
-    elif isinstance(part, Definition):
-        names.update(dict(part.lets), dict(part.given))
+    if isinstance(declaration, Rule):
+        names.update(dict(declaration.lets), (binding.loop.name for binding in declaration.bindings))
+    elif isinstance(declaration, Definition):
+        names.update(dict(declaration.lets), dict(declaration.given))
     return names

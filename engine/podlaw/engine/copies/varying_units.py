@@ -33,9 +33,9 @@ def check_varying_units(rule: Rule) -> Iterator[Problem]:
 def _scales_with_unit(value: Tree, varying: Mapping[str, str]) -> bool:
     """Whether a value is 0, one of the varying names, or a sum or multiple of those."""
     if value.form == "binary" and value.word in ("+", "-"):
-        return all(_scales_with_unit(part, varying) for part in value.parts)
+        return all(_scales_with_unit(operand, varying) for operand in value.parts)
     if value.form == "binary" and value.word == "*":
-        scaled, factor = sorted(value.parts, key=lambda part: part.form == "number")
+        scaled, factor = sorted(value.parts, key=lambda operand: operand.form == "number")
         is_valid_factor = factor.word.isdigit() or varying.get(scaled.word) != _WHOLE_NUMBER
         return factor.form == "number" and is_valid_factor and _scales_with_unit(scaled, varying)
     return value.word in varying or value.word == "0"

@@ -59,7 +59,7 @@ def _reinterprets_text(field: Field, kind: Kind) -> bool:
 
 
 def _find_added_to_copy(schema: FactSchema) -> set[FieldName]:
-    """Return the fields that the built-in rules have neither under that name, nor with that type at that place."""
+    """Return the fields that the built-in rules have neither under that name, nor with that type at that path."""
     added = _list_field_names(schema).difference(*map(_list_field_names, shipped_facts()))
     if not added:
         return added

@@ -52,8 +52,8 @@ def _is_read(schema: FactSchema, kind: str, name: str, rule_sets: Collection[Rul
 
 
 def _find_files_with(files: RuleFiles, text: str) -> set[str]:
-    wanted = text.encode()
-    return {file.name for file in (*files.base, *files.files) if isinstance(file.data, bytes) and wanted in file.data}
+    encoded = text.encode()
+    return {file.name for file in (*files.base, *files.files) if isinstance(file.data, bytes) and encoded in file.data}
 
 
 def _list_scopes(rule_sets: Collection[RuleSet], files: set[str]) -> Iterator[tuple[object, set[str]]]:

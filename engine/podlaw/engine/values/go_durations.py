@@ -143,8 +143,8 @@ def _format_in_unit(nanoseconds: int, unit: int) -> str:
     whole, rest = divmod(nanoseconds, unit)
     if not rest:
         return str(whole)
-    places = len(str(unit)) - 1
-    return f"{whole}.{rest:0{places}d}".rstrip("0")
+    decimals = len(str(unit)) - 1
+    return f"{whole}.{rest:0{decimals}d}".rstrip("0")
 
 
 def _invalid(text: str) -> DurationError:

@@ -24,7 +24,7 @@ def product(amount: Quantity, factor: int) -> Quantity:
 
 def copies_within(amounts: Quantities, bounds: Quantities) -> int | None:
     """Return how often quantities fit into bounds; None if no quantity above 0 has a bound."""
-    counts = [bounds[name].exact // part.exact for name, part in amounts.items() if part.sign > 0 and name in bounds]
+    counts = [bounds[name].exact // each.exact for name, each in amounts.items() if each.sign > 0 and name in bounds]
     return max(min(*counts, 2**63 - 1), 0) if counts else None
 
 
