@@ -8,7 +8,7 @@ from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import Any, NamedTuple
 
-from podlaw.engine.runtime.facts import FactRecord, Steps, Top, format_steps
+from podlaw.engine.runtime.facts import FactRecord, Steps, TopLevelObject, format_steps
 from podlaw.engine.runtime.field_readers import (
     FieldReader,
     absent_value,
@@ -36,7 +36,7 @@ class FactLocation(NamedTuple):
     root: str
     path: str = ""
     position: int = 0
-    top: Top | None = None
+    top: TopLevelObject | None = None
     steps: Steps = ()
     """The path as keys and indices."""
 
@@ -71,7 +71,7 @@ class ValidatingReader:
             errors.wrong(f"{location.root}.{location.path}".rstrip("."), "an object")
             return None
 
-        top = location.top or Top(kind, value)
+        top = location.top or TopLevelObject(kind, value)
         record = self._classes[kind](location.root, location.path, location.position, value, top)
         errors.record_steps(record, location.steps)
         for field in self._plans[kind]:
