@@ -9,14 +9,14 @@ from math import ceil, floor
 from typing import Final
 
 from podlaw.engine.values.quantity.quantity import Quantity
+from podlaw.engine.values.scaling import THREE_DIGITS
 
 _UNITS: Final = {
     **{f"{prefix}i": Fraction(1024**power) for power, prefix in reversed(list(enumerate("KMGTPE", 1)))},
     "": Fraction(1),
     "m": Fraction(1, 1000),
 }
-_THREE_DIGITS: Final = 100
-"""An amount that is not a whole number of any unit is written in one that leaves three digits, if there is one."""
+"""An amount that is not a whole number of any of these is written in one that leaves three digits, if there is one."""
 
 
 def level(amounts: Sequence[Quantity | None], total: Quantity, *, is_upper: bool) -> str:
@@ -48,7 +48,7 @@ def _format_rounded(amount: Fraction, *, is_upper: bool) -> str:
     rounded = floor if is_upper else ceil
     for suffix, unit in _UNITS.items():
         number = amount / unit
-        if number.denominator == 1 or number >= _THREE_DIGITS:
+        if number.denominator == 1 or number >= THREE_DIGITS:
             return f"{rounded(number)}{suffix}"
     thousandths = rounded(amount * 1000)
     return f"{thousandths}m" if thousandths else ""

@@ -12,13 +12,13 @@ from typing import Final
 from podlaw.analysis.exact_sizes import exact_size
 from podlaw.engine.values.functions import quantity_of
 from podlaw.engine.values.quantity import parse
+from podlaw.engine.values.scaling import THREE_DIGITS
 
 Rounding = Callable[[Fraction], int]
 
 _BINARY: Final = ("Ei", "Pi", "Ti", "Gi", "Mi", "Ki", "")
 _DECIMAL: Final = ("E", "P", "T", "G", "M", "k", "", "m")
 _UNITS: Final = {suffix: parse(f"1{suffix}").exact for suffix in (*_BINARY, *_DECIMAL)}
-_THREE_DIGITS: Final = 100
 _SMALLEST_SIZE: Final = 100_000
 """An amount of at least this is a number of bytes, which nobody means to write in thousandths."""
 
@@ -51,6 +51,6 @@ def in_units_of(text: str, samples: Iterable[str], rounding: Rounding | None = N
         # Up to three decimals are fine in a unit in which the author uses decimals.
         if "." in by_suffix.get(suffix, "") and (number * 1000).denominator == 1:
             return f"{Decimal(number.numerator) / number.denominator}{suffix}"
-        if number >= _THREE_DIGITS:
+        if number >= THREE_DIGITS:
             return f"{rounding(number)}{suffix}" if rounding else text
     return text

@@ -8,16 +8,6 @@ from podlaw.analysis.fixes.trials import FindingGroup, Trials
 from podlaw.engine.verdict import Finding
 
 
-class Check(NamedTuple):
-    """What an object has failed, such as the cpu maximum in one item of a LimitRange. It names no container."""
-
-    finding_name: str
-    rule_branch: Hashable
-    limit_range: str | None
-    item: str | None
-    resource: str | None
-
-
 class Rejection(NamedTuple):
     """A finding that a fix has to solve, and the holder and resource that it is about."""
 
@@ -25,16 +15,11 @@ class Rejection(NamedTuple):
     group: FindingGroup
 
     @property
-    def check(self) -> Check:
-        """What has failed; it is equal for the same rejection of different containers."""
+    def check(self) -> Hashable:
+        """What has failed, such as the cpu maximum in one item of a LimitRange. It is equal for all containers."""
         explanation = self.finding.explanation
-        return Check(
-            finding_name=self.finding.name,
-            rule_branch=self.finding.rule.case,
-            limit_range=explanation.get("limitRange"),
-            item=explanation.get("item"),
-            resource=explanation.get("resource"),
-        )
+        constraint = explanation.get("limitRange"), explanation.get("item"), explanation.get("resource")
+        return self.finding.name, self.finding.rule.case, constraint
 
     @property
     def key(self) -> Hashable:

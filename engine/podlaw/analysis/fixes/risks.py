@@ -4,28 +4,16 @@ The rules judge raises and *cuts*, which are changes that can harm the workload,
 module adds the risks of likely typos, such as a memory limit of 512m for 512Mi.
 """
 
-from typing import Any, Final, NamedTuple
+from collections.abc import Hashable
+from typing import Any, Final
 
-from podlaw.analysis.fixes.amounts import Amount, Amounts, Holder, direction
+from podlaw.analysis.fixes.amounts import Amount, Amounts, direction
 from podlaw.analysis.fixes.preferences import FixAdvice
 from podlaw.analysis.fixes.trials import Trials
 from podlaw.analysis.fixes.whole_amounts import round_up
 from podlaw.engine.values.functions import quantity_of
-from podlaw.engine.values.quantity import Quantity
 
 _TYPO_TOPIC: Final = "slip"
-
-
-class _NewValue(NamedTuple):
-    """What a request and its limit have in common if both change to the same quantity."""
-
-    holder: Holder
-    resource: str
-    quantity: Quantity | None
-
-    @classmethod
-    def of(cls, amount: Amount, text: str) -> "_NewValue":
-        return cls(amount.holder, amount.resource, quantity_of(text))
 
 
 def ask_for_advice(trials: Trials, changes: Amounts) -> FixAdvice:
@@ -63,18 +51,23 @@ def without_cuts(trials: Trials, changes: Amounts) -> Amounts:
     to rise to 4 instead.
     """
     harmless = {}
-    before_cut: dict[_NewValue, str] = {}
+    before_cut = {}
     for amount, text in changes.items():
         is_cut = bool(trials.harm(amount, text).weight)
         if is_cut:
-            before_cut[_NewValue.of(amount, text)] = round_up(trials, amount, trials.effective(amount))
+            before_cut[_new_value(amount, text)] = round_up(trials, amount, trials.effective(amount))
         else:
             harmless[amount] = text
 
     for amount, text in harmless.items():
-        if original := before_cut.get(_NewValue.of(amount, text)):
+        if original := before_cut.get(_new_value(amount, text)):
             harmless[amount] = original
     return harmless
+
+
+def _new_value(amount: Amount, text: str) -> Hashable:
+    """Return what a request and its limit have in common if both change to the same quantity."""
+    return amount.holder, amount.resource, quantity_of(text)
 
 
 def risks_of_corrected_typos(trials: Trials, edits: Amounts) -> list[str]:

@@ -9,12 +9,12 @@ For a house rule without ``atMost``, it lowers only resources that ``explain`` o
 more than eight amounts must fall, and miss the best value if the rule allows only some, such as multiples of 256Mi.
 """
 
-from collections.abc import Container
+from collections.abc import Container, Iterator
+from itertools import product
 from typing import Final, NamedTuple
 
-from podlaw.analysis.fixes.amounts import Amounts
+from podlaw.analysis.fixes.amounts import Amount, Amounts
 from podlaw.analysis.fixes.best_first import BestFirstSearch
-from podlaw.analysis.fixes.brute_force import BruteForceSearch
 from podlaw.analysis.fixes.candidates import MAX_HOLDERS
 from podlaw.analysis.fixes.costs import CostModel
 from podlaw.analysis.fixes.rejections import RejectionLog
@@ -22,6 +22,7 @@ from podlaw.analysis.fixes.shallow_cuts import shallowest
 from podlaw.analysis.fixes.trials import Trials
 from podlaw.analysis.fixes.whole_amounts import in_whole_amounts
 from podlaw.engine.verdict import Finding
+from podlaw.manifests.json_path import at
 
 MAX_EVALUATIONS: Final = 400
 """The most changes that are tried for one object."""
@@ -49,12 +50,41 @@ def find_changes(trials: Trials, scarce: Container[str] = ()) -> SearchResult:
 
     changes = search.run()
     if changes is None and not search.conflict:
-        changes = BruteForceSearch(trials, log, costs, MAX_COMBINATIONS).run()
+        changes = _search_by_brute_force(trials, log, costs)
     if changes is not None:
         changes = _minimize(trials, log, changes)
     if changes is not None:
         changes = in_whole_amounts(trials, changes)
     return SearchResult(changes, search.conflict)
+
+
+def _search_by_brute_force(trials: Trials, log: RejectionLog, costs: CostModel) -> Amounts | None:
+    """Solve one resource after another with values that occur in the request; return None if that fails."""
+    resources = dict.fromkeys(rejection.group.resource for rejection in log.try_changes({}))
+    if "" in resources:  # a rejection names no resource
+        return None
+    lists = [resource_list for resource_list in trials.lists if at(trials.object, resource_list.holder)]
+
+    changes: Amounts = {}
+    for resource in resources:
+        amounts = [resource_list.amount(resource) for resource_list in lists]
+        cheapest_first = sorted(_list_combinations(trials, resource, amounts), key=costs.cost)
+        for combination in cheapest_first:
+            if all(rejection.group.resource != resource for rejection in log.try_changes(changes | combination)):
+                changes |= combination
+                break
+        else:
+            return None
+    return None if log.try_changes(changes) else changes
+
+
+def _list_combinations(trials: Trials, resource: str, amounts: list[Amount]) -> Iterator[Amounts]:
+    """Yield each way to give the amounts a known value, or to remove them; nothing if there are too many ways."""
+    known = trials.known.get(resource, ())
+    texts = dict.fromkeys((*known, *map(trials.written, amounts), ""))
+    if len(texts) ** len(amounts) <= MAX_COMBINATIONS:
+        for choice in product(texts, repeat=len(amounts)):
+            yield trials.without_unchanged(dict(zip(amounts, choice, strict=True)))
 
 
 def _minimize(trials: Trials, log: RejectionLog, changes: Amounts) -> Amounts | None:

@@ -111,9 +111,7 @@ def _compare_namesakes(
     rule_set: RuleSet, base: Sequence[RuleSet], own_words: set[str], minors: Sequence[str]
 ) -> Iterator[CopiedDeclaration]:
     """Yield the definitions and tables of any other file that seem meant to change those of the extended policy."""
-    declared = {
-        declaration.name for _, declaration in list_declarations([rule_set]) if not is_released(rule_set, declaration)
-    }
+    declared = {item.name for _, item in list_declarations([rule_set]) if not is_released(rule_set, item)}
     candidates = declared - own_words
     for name, variants in group_variants(rule_set).items():
         if name in candidates and (originals := _find_namesake(variants[0], base)):
@@ -131,11 +129,7 @@ def _compare_variants(
 
 def _find_namesake(copy: Declaration, base: Sequence[RuleSet]) -> list[Declaration]:
     """Return the variants of the table, or of the definition with the same parameter types, that has a copy's name."""
-    namesakes = [
-        declaration
-        for _, declaration in list_declarations(base)
-        if declaration.name == copy.name and _is_alike(declaration, copy)
-    ]
+    namesakes = [other for _, other in list_declarations(base) if other.name == copy.name and _is_alike(other, copy)]
     if not namesakes:
         return []
     # Several subpolicies can define a name. The subfolder of the copy tells which one is meant.

@@ -1,9 +1,10 @@
 """Says how far each edit in a copied file reaches. All reports about such edits are based on this."""
 
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 
 from podlaw.engine.copies.comparison import CopiedDeclaration, list_copies
+from podlaw.engine.copies.fingerprints import Declaration
 from podlaw.engine.copies.users import Use, UserIndex
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.tables import Table
@@ -40,33 +41,29 @@ def list_edits(tree: PolicyTree, declarations: Sequence[CopiedDeclaration]) -> l
             edits.append(Edit(declaration, declaration.edited_minors))
             continue
 
-        minors = {use.minor for use in index.find_uses(declaration.variants[0], declaration.edited_minors)}
+        copy = declaration.variants[0]
+        minors = {use.minor for use in index.find_uses(copy, declaration.edited_minors)}
         missed = []
         if declaration.originals:
-            missed = index.find_uses(
-                declaration.originals[0], declaration.edited_minors, only_values=_keeps_keys(declaration)
-            )
+            original = declaration.originals[0]
+            missed = index.find_uses(original, declaration.edited_minors, only_values=_keeps_keys(copy, original))
         edits.append(Edit(declaration, minors, missed))
     return edits
 
 
-def _keeps_keys(declaration: CopiedDeclaration) -> bool:
-    copy = declaration.variants[0]
-    original = declaration.originals[0]
+def _keeps_keys(copy: Declaration, original: Declaration) -> bool:
     return isinstance(copy, Table) and isinstance(original, Table) and copy.rows.keys() == original.rows.keys()
 
 
-def find_unedited_rules(declarations: Sequence[CopiedDeclaration]) -> dict[str, CopiedDeclaration]:
+def find_unedited_rules(copies: Sequence[CopiedDeclaration]) -> dict[str, CopiedDeclaration]:
     """Return the rules that were copied without a change, by name. In a chain, the last copy is the one that runs."""
-    running = {declaration.name: declaration for declaration in declarations if declaration.is_rule}
-    return {name: declaration for name, declaration in running.items() if not declaration.edited_minors}
+    running = {copy.name: copy for copy in copies if copy.is_rule}
+    return {name: copy for name, copy in running.items() if not copy.edited_minors}
 
 
-def describe_changes(tree: PolicyTree, declarations: Sequence[CopiedDeclaration]) -> dict[str, str]:
+def describe_changes(tree: PolicyTree, copies: Sequence[CopiedDeclaration]) -> dict[str, str]:
     """Return the edits that have an effect, and the replaced definitions, each with a phrase for its caveats or ""."""
-    caveats = {
-        edit.declaration.name: edit.describe_caveats(tree) for edit in list_edits(tree, declarations) if edit.minors
-    }
+    caveats = {edit.declaration.name: edit.describe_caveats(tree) for edit in list_edits(tree, copies) if edit.minors}
 
     replaced_minors: dict[str, set[str]] = {}
     for definition in (definition for rule_set in tree.written for definition in rule_set.replacements):
@@ -82,33 +79,22 @@ def describe_simulations(tree: PolicyTree, lost_scopes: Mapping[str, str]) -> li
 
     :param lost_scopes: all simulations by name, each with where the replaced rule no longer applies.
     """
-    declarations = list_copies(tree)
-    caveats = describe_changes(tree, declarations)
+    copies = list_copies(tree)
+    caveats = describe_changes(tree, copies)
     caveats |= {name: f"not applied {lost}" for name, lost in lost_scopes.items() if lost}
 
-    unedited = find_unedited_rules(declarations)
+    unedited = find_unedited_rules(copies)
     names = {name for name in lost_scopes if name in caveats or name not in unedited}
-    names |= {
-        declaration.name for declaration in declarations if not declaration.is_rule and declaration.name in caveats
-    }
+    names |= {copy.name for copy in copies if not copy.is_rule and copy.name in caveats}
     texts = [f"{name} ({caveats[name]})" if caveats.get(name) else name for name in sorted(names)]
 
     # A copy without edits is still a simulation, because the corrections of later releases do not reach it.
-    edited_files = {declaration.file for declaration in declarations if declaration.name in names}
-    unedited_copies = [
-        declaration
-        for declaration in unedited.values()
-        if declaration.name in lost_scopes and declaration.file not in edited_files
-    ]
+    edited_files = {copy.file for copy in copies if copy.name in names}
+    unedited_copies = [copy for copy in unedited.values() if copy.name in lost_scopes and copy.file not in edited_files]
     if texts:  # beside real edits, only those copies are worth naming that already lack a correction
-        unedited_copies = [declaration for declaration in unedited_copies if declaration.is_outdated]
-    return texts + list(_describe_unedited_files(unedited_copies))
-
-
-def _describe_unedited_files(declarations: Sequence[CopiedDeclaration]) -> Iterator[str]:
-    versions = {declaration.rule_set.name: declaration.rule_set.version for declaration in declarations}
-    for name, version in versions.items():
-        yield f"{name} (unedited rules, copied from version {version})"
+        unedited_copies = [copy for copy in unedited_copies if copy.is_outdated]
+    versions = {copy.rule_set.name: copy.rule_set.version for copy in unedited_copies}
+    return texts + [f"{name} (unedited rules, copied from version {version})" for name, version in versions.items()]
 
 
 def _describe_minors(tree: PolicyTree, minors: Collection[str]) -> str:
