@@ -26,44 +26,56 @@ from podlaw.engine.syntax.rule_tree import RuleSet
 from podlaw.engine.syntax.yaml_nodes import Text
 from podlaw.engine.values.own_names import resolved
 
+_Fields = Mapping[str, Collection[str]]
+"""The names of fields, by kind."""
+
 _EMPTY: Final = {types.TEXT: '""', types.BOOL: "false"} | dict.fromkeys(types.NUMERIC, "0")
 
 
 def fill_gained_fields(
-    schema: FactSchema, gained: Mapping[str, Collection[str]], node: object, *, qualify_names: bool = True
+    schema: FactSchema, gained: _Fields, node: object, *, qualify_names: bool = True
 ) -> dict[str, Any]:
     """If a node constructs a fact, return the changes with which :func:`rewritten` completes it.
 
     :param gained: the fields that may be left out, by kind.
     :param qualify_names: where two folders declare a field, whether the node means that of the later folder.
     """
-
-    def resolve(name: str, kind: str) -> str:
-        return resolved(name, schema.kinds[kind].fields) if qualify_names else name
-
-    def make_defaults(kind: str, present: Collection[str], place: Place) -> dict[str, Tree]:
-        fields = schema.kinds[kind].fields
-        missing = [name for name in gained[kind] if name not in present]
-        return {name: parse(Text(_write_empty_value(schema, fields[name]), place)) for name in missing}
-
     if isinstance(node, Tree) and node.form == "fact":
-        kind, *written_names = node.word.split()  # such as "Team name owner"; the values are its parts
-        if kind in gained:
-            names = [resolve(name, kind) for name in written_names]
-            defaults = make_defaults(kind, names, node.place)
-            return {"word": " ".join((kind, *names, *defaults)), "parts": (*node.parts, *defaults.values())}
-
+        return _fill_expression(schema, gained, node, qualify_names=qualify_names)
     if isinstance(node, NewFact):
-        target = schema.memories.get(node.into) or schema.notes.get(node.into)
-        if target is None:
-            return {}  # the checker reports it
-        kind = types.innermost(target.type).name
-        if kind in gained:
-            assignments = [replace(field, name=resolve(field.name, kind)) for field in node.fields]
-            defaults = make_defaults(kind, [field.name for field in assignments], node.place)
-            assignments += [Assignment(name, None, value, node.place) for name, value in defaults.items()]
-            return {"fields": tuple(assignments)}
+        return _fill_effect(schema, gained, node, qualify_names=qualify_names)
     return {}
+
+
+def _fill_expression(schema: FactSchema, gained: _Fields, fact: Tree, *, qualify_names: bool) -> dict[str, Any]:
+    kind, *names = fact.word.split()  # such as "Team name owner"; the values are its operands
+    if kind not in gained:
+        return {}
+    if qualify_names:
+        names = [resolved(name, schema.kinds[kind].fields) for name in names]
+    defaults = {name: _make_default(schema, kind, name, fact.place) for name in gained[kind] if name not in names}
+    return {"word": " ".join((kind, *names, *defaults)), "parts": (*fact.parts, *defaults.values())}
+
+
+def _fill_effect(schema: FactSchema, gained: _Fields, effect: NewFact[Tree], *, qualify_names: bool) -> dict[str, Any]:
+    target = schema.memories.get(effect.into) or schema.notes.get(effect.into)
+    if target is None:
+        return {}  # the checker reports it
+    kind = types.innermost(target.type).name
+    if kind not in gained:
+        return {}
+
+    assignments = list(effect.fields)
+    if qualify_names:
+        assignments = [replace(field, name=resolved(field.name, schema.kinds[kind].fields)) for field in assignments]
+    names = {field.name for field in assignments}
+    defaults = {name: _make_default(schema, kind, name, effect.place) for name in gained[kind] if name not in names}
+    assignments += [Assignment(name, None, value, effect.place) for name, value in defaults.items()]
+    return {"fields": tuple(assignments)}
+
+
+def _make_default(schema: FactSchema, kind: str, name: str, place: Place) -> Tree:
+    return parse(Text(_write_empty_value(schema, schema.kinds[kind].fields[name]), place))
 
 
 def may_construct(rule_set: RuleSet, kinds: Collection[str]) -> bool:
@@ -73,7 +85,7 @@ def may_construct(rule_set: RuleSet, kinds: Collection[str]) -> bool:
     return any(word in kinds for tree in expressions(rule_set, Tree, without=("examples",)) for word in tree.words())
 
 
-def gained_fields(fields: Mapping[str, Collection[str]], original: OriginalNames) -> dict[str, list[str]]:
+def gained_fields(fields: _Fields, original: OriginalNames) -> dict[str, list[str]]:
     """Return those fields of the extended policy that it has not always had, by kind."""
     return {kind: [name for name in names if not original.has_field(kind, name)] for kind, names in fields.items()}
 
@@ -98,9 +110,7 @@ def mark_added(schema: FactSchema, added: Collection[tuple[str, str]]) -> FactSc
     return replace(schema, kinds=kinds)
 
 
-def with_added_fields(
-    rule_set: RuleSet, schema: FactSchema, added: Mapping[str, Collection[str]], folder: str
-) -> RuleSet:
+def with_added_fields(rule_set: RuleSet, schema: FactSchema, added: _Fields, folder: str) -> RuleSet:
     """Return a rule set in which the facts that one folder constructs have empty values for the added fields."""
 
     def fill(node: object) -> dict[str, Any]:
