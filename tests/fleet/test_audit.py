@@ -112,6 +112,24 @@ def test_defaults_of_a_stored_pod_are_replaced(audit, tmp_path):
     assert amounts["cpu", "0"] == amounts["cpu", "1"] == 1000
 
 
+@pytest.mark.parametrize(("default", "status"), [("500m", 0), ("2", 1)])
+def test_a_running_pod_counts_once_although_an_empty_amount_is_read_twice(audit, tmp_path, default, status):
+    """The running Pod takes 2 of the quota's 3 CPUs, and the Deployment gets the new default."""
+    new = tmp_path / "new.yaml"
+    new.write_text(yaml.safe_dump(limit_range(defaultRequest={"cpu": default})))
+    old = limit_range(defaultRequest={"cpu": "100m"})
+    metadata = {"name": "api", "namespace": "shop"}
+    bounds = {"hard": {"requests.cpu": "3"}}
+    quota = {"apiVersion": "v1", "kind": "ResourceQuota", "metadata": metadata, "spec": bounds}
+    quota["status"] = bounds | {"used": {"requests.cpu": "2"}}
+    template = builders.pod(builders.container(requests={"ephemeral-storage": None}))
+    deployment = {"apiVersion": "apps/v1", "kind": "Deployment", "metadata": metadata, "spec": {"template": template}}
+    running = pod("aaaaa", resources={"requests": {"cpu": "2"}})
+
+    facts = audit([quota, old, running, deployment], "--limit-ranges", new, "--strict", status=status)
+    assert any("quota" in one.get("rule", "") for one in facts) == bool(status)
+
+
 def test_what_is_not_asked_about(audit):
     """Finished Pods are not created again, and what a workload owns is asked about there."""
     owned = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "web-5d9c", "ownerReferences": [WEB]}}
