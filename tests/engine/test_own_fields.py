@@ -23,6 +23,7 @@ kinds:
       tier: {type: text, path: tier, about: A text.}
       lost: {type: text, about: It lacks a path.}
       settings: {type: list of Setting, path: env, about: Variables.}
+      main: {type: optional Setting, path: main, about: One variable.}
   Setting:
     about: A variable.
     fields:
@@ -65,6 +66,13 @@ UNDECIDED = ["inputs/undecided"]
             {"env": [DEBUG] * 20 + [{"name": 1}]},
             NOT_CHECKED,
         ),
+        ("when: pod.main.size is present and pod.main.size > 1Gi, deny: bad", {"main": {}}, []),
+        ("when: pod.main.size is present and pod.main.size > 1Gi, deny: bad", {"main": LARGE}, DENIED),
+        ("when: (pod.main.size otherwise 0) > 1Gi, deny: bad", {"main": {}}, []),
+        ("when: (pod.main.size otherwise 0) > 1Gi, deny: bad", {"main": DEBUG}, NOT_CHECKED),
+        ("when: pod.main is present and pod.main.size is absent, deny: bad", {"main": {}}, DENIED),
+        ("when: pod.main is present and pod.main.size > 1Gi, deny: bad", {"main": {}}, NOT_CHECKED),
+        ("let: {s: pod.main.size}, when: pod.main is present and s > 1Gi, deny: bad", {"main": {}}, NOT_CHECKED),
         ("fill: pod.budget, with: 1Gi", {}, []),
         (EACH + "fill: s.size, with: pod.budget", {"env": [LARGE]}, []),
         (EACH + "fill: s.size, with: pod.budget", {"env": [{"name": "CACHE"}]}, NOT_CHECKED),

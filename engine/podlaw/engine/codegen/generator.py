@@ -48,6 +48,10 @@ class CodeGenerator(ABC):
         """Return the Python expression of a term."""
 
     @abstractmethod
+    def format_or_absent(self, term: Term) -> str:
+        """Return the code of a value whose absence the rule handles, with `is present`, `is absent` or `otherwise`."""
+
+    @abstractmethod
     def format_source(self, slot: str, source: Term, where: Term | None, inner_slots: Collection[str] = ()) -> str:
         """Return what the loop `SLOT in SOURCE where WHERE` iterates over. The caller must still test ``where``.
 

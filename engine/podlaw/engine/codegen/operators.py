@@ -69,7 +69,8 @@ def concatenate(texts: list[str]) -> str:
 
 def format_otherwise(code: CodeGenerator, term: Term) -> str:
     """`labels["a"] otherwise "b"` becomes ``(w1 if (w1 := v1.get(k0)) is not None else k1)``."""
-    value, default = map(code.of, term.parts)
+    value_term, default_term = term.parts
+    value, default = code.format_or_absent(value_term), code.of(default_term)
     if value in code.present:
         return value
     if term.type == QUANTITY:  # a shortcut, since even a quantity of 0 is true
@@ -128,7 +129,7 @@ def format_test(code: CodeGenerator, term: Term) -> str:
         form = "({1} not in {0})" if test == "absent" else "({1} in {0})"
         return code.strict(form, value.parts)
     operator = "is" if test == "absent" else "is not"
-    return _infix(code.of(value), operator, "None")
+    return _infix(code.format_or_absent(value), operator, "None")
 
 
 def _infix(left: str, operator: str, right: str) -> str:
