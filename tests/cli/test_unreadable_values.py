@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from podlaw.engine import Policy
+from podlaw.engine import Policy, RequestError
 from podlaw.messages.evaluation import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from tests.rule_folders import write
@@ -125,3 +125,39 @@ def test_the_fit_is_unknown_if_a_default_is_undecided(house, annotations, fits):
     request.pod.manifest = json.dumps(pod_with(annotations)).encode()
     request.node.node.manifest = json.dumps(node).encode()
     assert evaluate(request, house).verdict.on_node.fit.fits == fits
+
+
+def call_with_usage(annotations, **fields):
+    """A call about an empty node that has plenty of memory for the Pod."""
+    room = {"cpu": "2", "memory": "16Gi", "pods": "10"}
+    node = {"metadata": {"name": "one"}, "status": {"allocatable": room, "capacity": room}}
+    memory = {"memory": {"availableBytes": 15 * 2**30, "workingSetBytes": 2**30}}
+    summary = {"node": memory | {"systemContainers": [memory | {"name": "pods"}]}, "pods": []}
+    state = {
+        "node": {"manifest": json.dumps(node).encode()},
+        "summary": json.dumps(summary),
+        "signal": "memory.available",
+        "assumed_usage": {"memory": "1Mi"},
+    }
+    return pb.EvaluateRequest(pod={"manifest": json.dumps(pod_with(annotations)).encode()}, node=state, **fields)
+
+
+@pytest.mark.parametrize("facets", [[], ["onNode"]])
+def test_the_node_gives_no_answer_that_rests_on_an_undecided_default(house, facets):
+    response = evaluate(call_with_usage(VALID | {"heap": "8GB"}, facets=facets), house)
+    on_node = response.verdict.on_node
+    assert response.outcome == pb.ADMISSION_NOT_CHECKED
+    assert on_node.eviction.evicted == pb.DECISION_UNKNOWN
+    assert {"qos", "oomScoreAdj", "eviction"} <= {one.part for one in on_node.unknown if "heap" in one.input}
+
+
+def test_an_undecided_check_leaves_the_answers_of_the_node(house):
+    on_node = evaluate(call_with_usage(UNREADABLE | {"heap": "8G"}), house).verdict.on_node
+    assert (on_node.qos.qos_class, on_node.eviction.evicted) == ("Burstable", pb.DECISION_NO)
+
+
+@pytest.mark.parametrize("question", ["totals", "oomScore"])
+def test_a_question_for_the_kubelet_needs_every_default(house, question):
+    with pytest.raises(RequestError, match="our-defaults/heap is undecided"):
+        evaluate(call_with_usage(VALID | {"heap": "8GB"}, question=question), house)
+    assert evaluate(call_with_usage(UNREADABLE | {"heap": "8G"}, question=question), house).verdict.conclusions

@@ -1,10 +1,10 @@
 """Reports the rules that are undecided because a declared field is unreadable or missing."""
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import Final
 
-from podlaw.engine.errors import FieldViolation, RequestError
+from podlaw.engine.errors import FieldViolation
 from podlaw.engine.runtime.effects import Effects, UndecidedCase
 from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.outline import Stage
@@ -52,12 +52,12 @@ def report_undecided(effects: Effects, stages: Mapping[str, Stage], *, is_allowe
     return list(findings.values())
 
 
-def require_conclusions(effects: Effects) -> None:
-    """Raise :class:`RequestError` if the answer to a question would rest on an undecided rule, such as a default."""
+def find_unreadable_inputs(effects: Effects) -> Iterator[FieldViolation]:
+    """Yield why each undecided rule is so, if the answer to a question would rest on it, such as a default."""
     for case in effects.undecided_cases:
         is_independent = case.action.reference.house and case.action.kind in _INDEPENDENT_EFFECTS
         if not is_independent and not case.is_detail:
-            raise RequestError([describe_undecided(case, effects.fact_schema)])
+            yield describe_undecided(case, effects.fact_schema)
 
 
 def describe_undecided(case: UndecidedCase, schema: FactSchema) -> FieldViolation:
