@@ -5,7 +5,7 @@ import json
 import pytest
 
 from tests.repositories.gitops import FILES, flux, kustomizations, quota
-from tests.repositories.manifests import CHART, deployment, words
+from tests.repositories.manifests import CHART, deployment, limit_range, words
 
 pytestmark = pytest.mark.renderers
 
@@ -82,3 +82,59 @@ def test_the_settings_can_declare_several_releases(repository):
     files = {f"{name}.yaml": release(name, targetNamespace=name) for name in "ab"}
     ran = repository(CHECKOUT | files | {"podlaw.yaml": json.dumps({"units": units})}, "--strict")
     assert ran.status == 0, ran.out
+
+
+def released_from(folder):
+    return CHECKOUT | kustomizations({folder: [release(targetNamespace="shop")]})
+
+
+TIGHT = limit_range("1Gi", "shop", "tight")
+ROOMY = limit_range("4Gi", "shop", "roomy")
+RIVALS = {"api/dev": [deployment("4Gi", "api", "shop")], "api/prod": [deployment("1Gi", "api", "shop")]}
+
+
+@pytest.mark.parametrize(
+    ("folder", "files"),
+    [
+        ("apps/prod", {"limits/dev.yaml": TIGHT, "limits/prod.yaml": ROOMY}),
+        ("apps/production", {"limits/dev.yaml": TIGHT}),
+        ("apps/prod", kustomizations({"limits/dev": [TIGHT], "limits/prod": [ROOMY]})),
+        ("apps/eu", kustomizations({"limits/us": [TIGHT], "limits/eu": [ROOMY]})),
+        ("apps/eu", {"limits/us.yaml": TIGHT, "limits/eu.yaml": ROOMY}),
+        ("apps/prod", kustomizations(RIVALS) | {"quota.yaml": quota("5Gi", "shop")}),
+    ],
+)
+def test_another_environment_does_not_fail_a_release(repository, folder, files):
+    ran = repository(released_from(folder) | files)
+    assert ran.status == 0, ran.out
+    assert "? HelmRelease" in words(ran), ran.out
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        {"limits/production.yaml": TIGHT},
+        {"limits/a.yaml": TIGHT, "limits/b.yaml": ROOMY},
+        {"limits.yaml": TIGHT, "limits/dev.yaml": limit_range("4Gi", "other")},
+        kustomizations({"limits/prod": [TIGHT], "budget": [quota("5Gi", "shop")]}),
+    ],
+)
+def test_its_own_environment_rejects_a_release(repository, files):
+    ran = repository(released_from("apps/prod") | files)
+    assert ran.status == 1, ran.out
+
+
+@pytest.mark.parametrize("units", ["[]", "[{paths: [chart], release: shop-web, namespace: shop}]"])
+@pytest.mark.parametrize(("environment", "status"), [("dev", 1), ("prod", 0)])
+def test_only_its_own_environment_lets_a_release_pass(repository, units, environment, status):
+    files = {f"limits/{environment}.yaml": ROOMY, "podlaw.yaml": f"units: {units}"}
+    ran = repository(released_from("apps/prod") | files, "--strict")
+    assert ran.status == status, ran.out
+
+
+@pytest.mark.parametrize(("dev", "prod", "status"), [(TIGHT, ROOMY, 0), (ROOMY, TIGHT, 1)], ids=["fits", "too large"])
+def test_the_settings_can_give_a_release_its_environment(repository, dev, prod, status):
+    units = "units: [{name: prod, paths: [chart, limits/prod.yaml], release: shop-web, namespace: shop}]"
+    files = {"limits/dev.yaml": dev, "limits/prod.yaml": prod, "podlaw.yaml": units}
+    ran = repository(released_from("apps/prod") | files, "--strict")
+    assert ran.status == status, ran.out

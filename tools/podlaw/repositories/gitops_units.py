@@ -19,6 +19,7 @@ from podlaw.repositories.files import real
 from podlaw.repositories.gitops import Content, is_deployer
 from podlaw.repositories.helm_releases import find_releases, would_lose_constraints
 from podlaw.repositories.planning import Planner
+from podlaw.repositories.release_environments import depends_on_environment
 from podlaw.repositories.settings import UnitSettings
 from podlaw.repositories.units import PLAIN, PlanFilter, UnitPlan, UnitReader, Units
 
@@ -91,6 +92,8 @@ class GitOpsUnits:
             (release,) = releases[job.folder]
             target = release.target
             if target is None or would_lose_constraints(job.unit, target.namespace, units.all):
+                continue
+            if depends_on_environment(release.path, target.namespace, units.without(plan).all):
                 continue
 
             settings = replace(job.unit, release=target.release, namespace=target.namespace)

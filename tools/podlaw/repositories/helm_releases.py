@@ -13,6 +13,7 @@ from podlaw.manifests.subjects import LIMITING, Subject
 from podlaw.repositories.checkout import address, is_checkout_of, remotes, working_tree
 from podlaw.repositories.files import real
 from podlaw.repositories.gitops import Content, DeployedFolder, charts_of, is_deployer, targets
+from podlaw.repositories.release_environments import mix_environments, path_of
 from podlaw.repositories.settings import NAME, UnitSettings
 
 _MAX_RELEASE_NAME: Final = 53
@@ -26,6 +27,11 @@ class Release(NamedTuple):
     unit: Documents
     target: DeployedFolder | None
     """How Flux renders the chart; None if podlaw cannot reproduce that."""
+
+    @property
+    def path(self) -> str:
+        """The path that may say which environment the release is for."""
+        return path_of(self.subject, self.unit)
 
     def matches(self, settings: UnitSettings) -> bool:
         """Whether these settings render the chart as Flux does."""
@@ -94,6 +100,9 @@ def mark_as_checked(release: Release, rendering: Content, shared: Iterable[Share
     namespace = rendering.settings.namespace or "default"
     for used in rendering.unit.used_namespaces:
         if _constraint_places(unit, used) - _constraint_places(rendering.unit, used):
+            return
+        applied = (constraint for kind in LIMITING for constraint in rendering.unit.state.constraints_in(used, kind))
+        if any(mix_environments([release.path, constraint.file], used) for constraint in applied):
             return
     has_rivals = unit is not rendering.unit and namespace in unit.used_namespaces and unit.quotas.get(namespace)
     groups = ({member.name for member in group.units} for group in shared)

@@ -1,0 +1,45 @@
+"""Keeps the chart of a HelmRelease from being checked in another environment.
+
+A unit's name decides which constraints it gets, and ``charts/web`` does not say that its HelmRelease is in
+``apps/prod``. So a chart can join the namespace of its release only if there is no environment to choose.
+"""
+
+from collections.abc import Iterable, Sequence
+from itertools import combinations
+
+from podlaw.manifests.contents import Documents
+from podlaw.manifests.subjects import LIMITING, QUOTA, Subject
+from podlaw.repositories.folder_names import closeness, differ_in_environment, environments_in
+
+
+def depends_on_environment(release_path: str, namespace: str, units: Sequence[Documents]) -> bool:
+    """Whether some constraints of a namespace, or workloads under its quotas, may be apart from a release."""
+    paths = {release_path}
+    for kind in LIMITING:
+        owned = [(constraint, unit) for unit in units for constraint in unit.state.constraints_in(namespace, kind)]
+        owners = {unit.name for _, unit in owned}
+        constraint_paths = {path_of(constraint, unit) for constraint, unit in owned}
+        # `limits/eu.yaml` and `limits/us.yaml` have one owner, but only the first fits `apps/eu`.
+        similarities = {closeness(release_path, path, counts_words=True) for path in constraint_paths}
+        if len(owners) > 1 or len(similarities) > 1:
+            return True
+        paths |= constraint_paths
+
+    if any(unit.state.constraints_in(namespace, QUOTA) for unit in units):
+        for unit in units:
+            paths.update(path_of(subject, unit) for subject in unit.subjects if subject.namespace == namespace)
+    return mix_environments(paths, namespace)
+
+
+def mix_environments(paths: Iterable[str], namespace: str) -> bool:
+    """Whether two paths are for different environments. In a namespace such as ``shop-prod``, they never are."""
+    if environments_in(namespace):
+        return False
+    one_per_environment = {frozenset(environments_in(path)): path for path in paths}
+    return any(differ_in_environment(*pair) for pair in combinations(one_per_environment.values(), 2))
+
+
+def path_of(subject: Subject, unit: Documents) -> str:
+    """Return the plain file of an object, or the name of the unit that renders it."""
+    is_rendered = subject.source is not None and subject.source.origin is not None
+    return unit.name if is_rendered else subject.file
