@@ -138,3 +138,12 @@ def test_the_settings_can_give_a_release_its_environment(repository, dev, prod, 
     files = {"limits/dev.yaml": dev, "limits/prod.yaml": prod, "podlaw.yaml": units}
     ran = repository(released_from("apps/prod") | files, "--strict")
     assert ran.status == status, ran.out
+
+
+@pytest.mark.parametrize(
+    ("file", "status"), [("chart/templates/web.yaml", 1), ("apps/prod/kustomization.yaml", 1), ("api/all.yaml", 0)]
+)
+def test_a_change_is_checked_in_the_namespace_of_the_release(repository, file, status):
+    files = kustomizations({"api": [deployment("1Gi", "api", "shop")]}) | {"limits.yaml": TIGHT}
+    ran = repository(released_from("apps/prod") | files, "--changed", file)
+    assert ran.status == status, ran.out

@@ -17,7 +17,7 @@ from podlaw.manifests.subjects import Subject
 from podlaw.repositories.discovery import InputLayout
 from podlaw.repositories.files import real
 from podlaw.repositories.gitops import Content, is_deployer
-from podlaw.repositories.helm_releases import find_releases, would_lose_constraints
+from podlaw.repositories.helm_releases import Release, find_releases, would_lose_constraints
 from podlaw.repositories.planning import Planner
 from podlaw.repositories.release_environments import depends_on_environment
 from podlaw.repositories.settings import UnitSettings
@@ -98,7 +98,7 @@ class GitOpsUnits:
 
             settings = replace(job.unit, release=target.release, namespace=target.namespace)
             jobs = [job._replace(unit=settings)]
-            new_plan = UnitPlan(settings, jobs, plain=[], deployer_files=(real(release.subject.file),))
+            new_plan = UnitPlan(settings, jobs, plain=[], deployer_files=_files_of_release(release, units))
             units = units.without(plan).with_plan(new_plan)
             if select_needed([new_plan]):
                 units = units.with_rendered(self._reader.render([new_plan]))
@@ -125,6 +125,13 @@ class GitOpsUnits:
                 yield Content(real(label), subjects, unit, settings_by_unit.get(unit.name, default_settings))
         for label in without_subjects:
             yield Content(real(label), [], units.plain_unit, default_settings)
+
+
+def _files_of_release(release: Release, units: Units) -> tuple[Path, ...]:
+    """Return the file of a HelmRelease, and the kustomizations that can give it another name or namespace."""
+    jobs = (job for plan in units.plans if plan.name == release.unit.name for job in plan.jobs)
+    kustomizations = (kustomization.file for job in jobs for kustomization in job.kustomizations)
+    return (real(release.subject.file), *kustomizations)
 
 
 def _release_names(chart: str, settings: UnitSettings) -> Iterator[str]:

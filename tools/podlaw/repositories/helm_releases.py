@@ -16,6 +16,7 @@ from podlaw.repositories.gitops import Content, DeployedFolder, charts_of, is_de
 from podlaw.repositories.release_environments import mix_environments, path_of
 from podlaw.repositories.settings import NAME, UnitSettings
 
+HELM_RELEASE_GROUP: Final = "helm.toolkit.fluxcd.io"
 _MAX_RELEASE_NAME: Final = 53
 """Helm's limit. Flux shortens a longer name."""
 
@@ -138,7 +139,7 @@ def _may_be_changed(release: Subject, deployers: Iterable[Subject]) -> bool:
 
 def _installs_from_git(subject: Subject) -> bool:
     """Whether an object is a HelmRelease that sends a chart from Git as it is rendered."""
-    if subject.kind != "HelmRelease" or group_of(text_at(subject.value, "apiVersion")) != "helm.toolkit.fluxcd.io":
+    if subject.kind != "HelmRelease" or group_of(text_at(subject.value, "apiVersion")) != HELM_RELEASE_GROUP:
         return False
     if at(subject.value, ("spec", "postRenderers")):  # a patch may drop empty values
         return False
