@@ -154,6 +154,16 @@ def test_a_trimmed_pod_keeps_its_place_in_a_full_quota(podlaw, export, new_pods,
     assert podlaw("evaluate", "-f", export([full, running, *new_pods])).status == status
 
 
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
+@pytest.mark.parametrize(("allowed", "status"), [("1", 1), ("2", 0)])
+def test_trimmed_pods_count_against_a_quota_without_usage(podlaw, export, command, allowed, status):
+    owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web", "uid": "u", "controller": True}
+    pods = [changed(pod(name=name, nodeName="n1"), ("metadata", "ownerReferences"), [owner]) for name in "ab"]
+    without_status = changed(quota({"pods": allowed}), ("status",), None)
+    ran = podlaw(command, "--strict", "-f", export([without_status, *pods]))
+    assert ran.status == status, ran.out
+
+
 def test_running_pods_without_uids_are_not_new_in_an_audit(podlaw, export):
     pods = [changed(replica(name, {"phase": "Running"}), ("metadata", "uid"), None) for name in "ab"]
     assert podlaw("audit", "-f", export([quota({"pods": "1"}), *pods])).status == 0

@@ -13,9 +13,9 @@ from typing import Final
 
 from podlaw.answers.answer import Answer
 from podlaw.answers.namespace_request import AMOUNTS
-from podlaw.engine.values.quantity import QuantityError, parse
+from podlaw.engine.values.quantity import parse
 from podlaw.manifests.contents import Documents
-from podlaw.manifests.json_path import at
+from podlaw.manifests.reported_usage import keys_in_use
 from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import LIMITING, QUOTA, Subject
 from podlaw.messages.findings import SHORT_SUMMARY
@@ -50,7 +50,7 @@ def with_double_counting_notes(answers: Iterable[Answer], documents: Documents) 
 def namespaces_at_risk(unit: Documents) -> set[str]:
     """Return the namespaces with a quota that reports usage, and a Pod or claim that may be a part of it."""
     namespaces = {subject.namespace for subject in unit.subjects if may_be_deployed(subject)}
-    return {name for name in namespaces if _keys_in_use(unit.state.constraints_in(name, QUOTA))}
+    return {name for name in namespaces if keys_in_use(unit.state.constraints_in(name, QUOTA))}
 
 
 def may_be_deployed(subject: Subject) -> bool:
@@ -63,7 +63,7 @@ def may_be_deployed(subject: Subject) -> bool:
 
 def prefix_assumption(findings: Iterable[pb.Finding], quotas: Sequence[Subject]) -> bool:
     """Put the assumption before each finding that asks for more of a key in use; return whether there is one."""
-    in_use = _keys_in_use(quotas)
+    in_use = keys_in_use(quotas)
     affected = [finding for finding in findings if not in_use.isdisjoint(_keys_to_raise(finding))]
     for finding in affected:
         _prefix(finding)
@@ -72,7 +72,7 @@ def prefix_assumption(findings: Iterable[pb.Finding], quotas: Sequence[Subject])
 
 def _prefix_findings_and_fixes(answer: Answer) -> bool:
     """Put the assumption before each text of an answer that rests on it; return whether there is one."""
-    in_use = _keys_in_use(answer.quotas)
+    in_use = keys_in_use(answer.quotas)
     if not in_use or answer.verdict is None:
         return False
 
@@ -96,23 +96,6 @@ def _prefix(finding: pb.Finding) -> None:
     finding.summary = _ASSUMPTION + finding.summary
     if short := finding.explanation.more.get(SHORT_SUMMARY):
         finding.explanation.more[SHORT_SUMMARY] = _ASSUMPTION + short
-
-
-def _keys_in_use(quotas: Iterable[Subject]) -> set[str]:
-    """Return the keys, as in ``budget/requests.cpu``, under which quotas report more than nothing."""
-    keys = set()
-    for quota in quotas:
-        used = at(quota.value, ("status", "used"))
-        if isinstance(used, dict):
-            keys |= {f"{quota.name}/{resource}" for resource, amount in used.items() if _is_positive(amount)}
-    return keys
-
-
-def _is_positive(amount: object) -> bool:
-    try:
-        return parse(str(amount)).exact > 0
-    except QuantityError:
-        return False  # the answer about the quota reports it
 
 
 def _keys_to_raise(finding: pb.Finding) -> list[str]:

@@ -19,13 +19,13 @@ def is_stored(value: Any) -> bool:
 
 
 def is_exported_pod(pod: Any) -> bool:
-    """Whether a Pod in an export exists. Some exports lack the UID and status, and a new Pod can have an owner too."""
+    """Whether a Pod in an export exists. Some exports lack the UID, and a new Pod can have an owner too."""
     owners = items_at(pod, "metadata", "ownerReferences")
-    return is_stored(pod) or bool(owners and pod.get("status")) or is_bound_replica(pod)
+    return is_stored(pod) or bool(owners and pod.get("status"))
 
 
 def is_bound_replica(pod: Any) -> bool:
-    """Whether a Pod has a controller, a name and a node. It then counts as running, even without a UID."""
+    """Whether a Pod has a controller, a name and a node. It may then be running, even without a UID."""
     owners = items_at(pod, "metadata", "ownerReferences")
     has_controller = any(at(owner, ("controller",)) is True for owner in owners)
     return has_controller and bool(text_at(pod, "metadata", "name") and text_at(pod, "spec", "nodeName"))
