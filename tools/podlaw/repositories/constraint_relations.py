@@ -1,26 +1,26 @@
 """Judges whether a constraint of one unit, its *owner*, is in the same cluster as another unit in its namespace.
 
-What Argo CD or Flux says comes first. Otherwise files prove nothing, and a constraint is LIKELY to apply unless a clue
-speaks against it:
+What Argo CD or Flux says comes first. Otherwise a constraint is LIKELY to apply, unless a clue speaks against it:
 
-    clue               unit       owner            circumstance                                 relation
-    other example      web        examples/demo                                                 APART
-    environment        web/dev    limits/prod      there is a limits/dev                        APART
-                                                   there is none                                UNKNOWN
-    private            web        api              both in `default`, each with a LimitRange    APART
-                                                   both in `default`, only api with one         UNKNOWN
-    better owner       web/eu     limits/us        limits/eu is a variant of the owner          APART
-    better receiver    web/eu     api/us           web/us is a variant of the unit              UNKNOWN
-    optional           web        api/large        its variant api/small has no LimitRange      UNKNOWN
+    clue                unit      owner           circumstance
+    These rule it out (APART):
+    other example       web       examples/demo
+    other environment   web/dev   limits/prod     there is a limits/dev
+    only for owner      web       api             both are in `default`, and each has a LimitRange
+    better owner        web/eu    limits/us       there is a limits/eu
 
-- *Variants* define the same workload or constraint, so that a cluster can only have one of them.
-- The *plain unit* collects the files that belong to no other unit.
-- A constraint is *loose* if it is in the plain unit or in an unused file. Its owner then has no name to go by.
-- A unit is *complete* if podlaw.yaml lists all that goes with it. It neither takes constraints nor gives any.
-- A *tenant* is a unit as seen from one namespace: its workloads, their files, and its quotas there.
+    These only cast doubt on it (UNKNOWN):
+    other environment   web/dev   limits/prod     there is no limits/dev
+    only for owner      web       api             both are in `default`, and only api has a LimitRange
+    better receiver     web/eu    api/us          there is a web/us
+    optional            web       api/large       api/small has no LimitRange
+
+*Variants*, such as ``web/eu`` and ``web/us``, define the same workload or constraint, so that a cluster can only have
+one of them. A *loose* constraint is in the unit ``plain files`` or in an unused file: its owner has no name to go by.
 """
 
 from enum import Enum, auto
+from functools import cached_property
 from pathlib import PurePosixPath
 from typing import Final
 
@@ -60,44 +60,19 @@ def judge_relation(unit: Documents, owned: OwnedConstraint, index: UnitIndex) ->
     if is_foreign or are_apart(unit, owner):
         return Relation.APART
 
-    if index.share_cluster(unit, owner):
-        return _judge_in_shared_cluster(unit, owned, index)
-    return _judge_by_clues(unit, owned, index)
-
-
-def _judge_in_shared_cluster(unit: Documents, owned: OwnedConstraint, index: UnitIndex) -> Relation:
-    """Judge units that Argo CD or Flux deploys to one cluster. They are never APART."""
-    if _is_sharing_barred(unit, owned.owner, index):
+    clues = _Clues(unit, owned, index)
+    is_deployed_together = index.share_cluster(unit, owner)
+    if not is_deployed_together and (unit.name in index.complete_names or clues.rule_out()):
+        return Relation.APART
+    if _is_sharing_barred(unit, owner, index):
         return Relation.UNKNOWN
-    if unit.clusters <= owned.owner.clusters:
+    if is_deployed_together and unit.clusters <= owner.clusters:  # else there are only clues for its other clusters
         return Relation.CERTAIN
-
-    # The unit also goes to other clusters, for which there are only clues.
-    clues = _Clues(unit, owned, index)
-    if clues.judge_environment() is Relation.LIKELY and clues.judge_privacy() is Relation.LIKELY:
-        return clues.judge_variants()
-    return Relation.UNKNOWN
-
-
-def _judge_by_clues(unit: Documents, owned: OwnedConstraint, index: UnitIndex) -> Relation:
-    """Go through the table above. APART wins over UNKNOWN, which wins over LIKELY."""
-    clues = _Clues(unit, owned, index)
-    if unit.name in index.complete_names or clues.is_in_other_example():
-        return Relation.APART
-    by_environment = clues.judge_environment()
-    if by_environment is Relation.APART:
-        return Relation.APART
-    by_privacy = clues.judge_privacy()
-    if by_privacy is Relation.APART or clues.has_better_owner():
-        return Relation.APART
-
-    if Relation.UNKNOWN in (by_environment, by_privacy) or _is_sharing_barred(unit, owned.owner, index):
-        return Relation.UNKNOWN
-    return clues.judge_variants()
+    return Relation.UNKNOWN if clues.cast_doubt() else Relation.LIKELY
 
 
 def _is_sharing_barred(unit: Documents, owner: Documents, index: UnitIndex) -> bool:
-    """Whether the owner's constraints must not be applied to the unit, whatever the clues say."""
+    """Whether the owner is not deployed, or either is *complete*: podlaw.yaml lists all that goes with it."""
     is_unused_file = owner.name not in index.units
     return is_unused_file or unit.name in index.complete_names or owner.name in index.complete_names
 
@@ -113,7 +88,25 @@ class _Clues:
         self._namespace = owned.constraint.namespace
         self._index = index
 
-    def is_in_other_example(self) -> bool:
+    def rule_out(self) -> bool:
+        """Whether the constraint does not concern the unit."""
+        return (
+            self._is_in_other_example()
+            or (self._names_other_environment and self._has_own_environment())
+            or (self._may_be_only_for_owner and self._is_independent())
+            or self._has_better_owner()
+        )
+
+    def cast_doubt(self) -> bool:
+        """Whether the constraint may not concern the unit."""
+        return (
+            self._names_other_environment
+            or self._may_be_only_for_owner
+            or self._has_better_receiver()
+            or self._is_optional()
+        )
+
+    def _is_in_other_example(self) -> bool:
         """Whether the constraint belongs to an example that nothing deploys, and that the unit takes no files from."""
         folder = str(PurePosixPath(self._constraint.file).parent) if self._owned.is_loose else self._owner.name
         example = example_of(folder)
@@ -122,21 +115,20 @@ class _Clues:
         paths = (self._unit.name, *self._tenant(self._unit).files)
         return not any(f"{path}/".startswith(f"{example}/") for path in paths)
 
-    def judge_environment(self) -> Relation:
-        """Compare the environments that the two paths name."""
+    @cached_property
+    def _names_other_environment(self) -> bool:
+        """Whether the paths of the unit and of the constraint name different environments."""
         unit = self._unit
         if environments_in(self._namespace):  # the namespace settles it, whatever the paths say
-            return Relation.LIKELY
-        # The name of the plain unit says nothing, but those of its files may.
+            return False
+        # The name `plain files` says nothing, but those of its files may.
         paths = self._tenant(unit).files if unit is self._index.plain_unit else [unit.name]
-        if not all(differ_in_environment(path, self._owned.path) for path in paths):
-            return Relation.LIKELY
+        return all(differ_in_environment(path, self._owned.path) for path in paths)
 
-        # They differ, which is proof only if the environment of the unit is more than a name.
-        is_declared = unit.name in self._index.declared_names
-        if is_declared or self._owner_has_folder_for_unit() or self._environment_has_constraints():
-            return Relation.APART
-        return Relation.UNKNOWN
+    def _has_own_environment(self) -> bool:
+        """Whether the environment of the unit is more than a word in its path."""
+        is_declared = self._unit.name in self._index.declared_names
+        return is_declared or self._owner_has_folder_for_unit() or self._environment_has_constraints()
 
     def _owner_has_folder_for_unit(self) -> bool:
         """Whether there is a ``platform/dev``, for the unit ``web/dev`` and the owner ``platform/prod``."""
@@ -154,25 +146,24 @@ class _Clues:
             for other in self._index.constraints[self._namespace]
         )
 
-    def judge_privacy(self) -> Relation:
-        """Judge whether the constraint is meant only for the workloads of its owner."""
+    @cached_property
+    def _may_be_only_for_owner(self) -> bool:
+        """Whether the owner has workloads of its own, and may be in the namespace of the unit only by chance."""
         owner_has_workloads = self._owner.name in self._index.users[self._namespace]
         if self._owned.is_loose or not owner_has_workloads:
-            return Relation.LIKELY
+            return False
 
-        # Sharing a namespace proves little if both units are built from the same files, or if it is `default`.
         unit, owner = self._tenant(self._unit), self._tenant(self._owner)
-        is_default = self._namespace == _DEFAULT_NAMESPACE
-        may_meet_by_chance = is_default and not _offers_quota(owner, unit)
-        if unit.files.isdisjoint(owner.files) and not may_meet_by_chance:
-            return Relation.LIKELY
+        if unit.files & owner.files:  # both have the namespace from a common base
+            return True
+        return self._namespace == _DEFAULT_NAMESPACE and not _offers_quota(owner, unit)
 
-        is_chart_without_namespace = is_default and is_from_chart(self._constraint)
-        if is_chart_without_namespace or self._index.defines_constraints(self._unit, self._namespace):
-            return Relation.APART
-        return Relation.UNKNOWN
+    def _is_independent(self) -> bool:
+        """Whether the unit brings its own constraints, or the owner is a chart that could be installed anywhere."""
+        is_chart_without_namespace = self._namespace == _DEFAULT_NAMESPACE and is_from_chart(self._constraint)
+        return is_chart_without_namespace or self._index.defines_constraints(self._unit, self._namespace)
 
-    def has_better_owner(self) -> bool:
+    def _has_better_owner(self) -> bool:
         """Whether the unit is itself a variant of the owner, or its name fits another variant better."""
         if self._owned.is_loose:
             return False
@@ -180,10 +171,6 @@ class _Clues:
         variants = self._variants(self._owner)
         to_owner = closeness(name, self._owner.name)
         return name in variants or any(closeness(name, variant) > to_owner for variant in variants)
-
-    def judge_variants(self) -> Relation:
-        """Judge whether a variant of the unit or of the owner casts doubt on the constraint."""
-        return Relation.UNKNOWN if self._has_better_receiver() or self._is_optional() else Relation.LIKELY
 
     def _has_better_receiver(self) -> bool:
         """Whether the path of the constraint fits a variant of the unit better."""
@@ -200,6 +187,7 @@ class _Clues:
         return any(closeness(self._unit.name, name) == to_owner for name in unconstrained)
 
     def _tenant(self, unit: Documents) -> Tenant:
+        """Return what a unit has in this namespace: its workloads, their files, and its quotas."""
         return self._index.tenant(unit.name, self._namespace)
 
     def _variants(self, unit: Documents) -> dict[str, bool]:
