@@ -1,4 +1,4 @@
-"""Renders charts as the Argo CD and Flux objects of the input install them.
+"""Applies what the Argo CD and Flux objects of the input say: how charts are installed, and in which clusters.
 
 A discovered chart, such as ``charts/web``, is first rendered with its default values. If the Applications ``dev`` and
 ``prod`` turn out to install it, the units ``charts/web:dev`` and ``charts/web:prod`` replace it. A unit that
@@ -6,18 +6,25 @@ A discovered chart, such as ``charts/web``, is first rendered with its default v
 """
 
 from collections import defaultdict
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import chain, count
 from pathlib import Path
 from typing import TYPE_CHECKING, Final
 
-from podlaw.manifests.contents import Documents
+from podlaw.manifests.contents import Documents, SharedNamespace
 from podlaw.manifests.subjects import Subject
 from podlaw.repositories.discovery import InputLayout
 from podlaw.repositories.files import real
 from podlaw.repositories.gitops import Content, is_deployer
-from podlaw.repositories.helm_releases import Release, find_releases, would_lose_constraints
+from podlaw.repositories.helm_releases import (
+    Release,
+    drop_unknown_usage,
+    find_releases,
+    mark_as_checked,
+    pair_with_renderings,
+    would_lose_constraints,
+)
 from podlaw.repositories.planning import Planner
 from podlaw.repositories.release_environments import depends_on_environment
 from podlaw.repositories.settings import UnitSettings
@@ -31,7 +38,7 @@ _MAX_NESTING: Final = 4
 
 
 class GitOpsUnits:
-    """Looks for Applications and HelmReleases in units, and plans their charts again."""
+    """The phases of the assembly that follow *deployers*, such as Applications and HelmReleases, in their order."""
 
     def __init__(self, planner: Planner, reader: UnitReader) -> None:
         self._planner = planner
@@ -45,7 +52,7 @@ class GitOpsUnits:
 
         seen: set[tuple[Path, UnitSettings]] = set()
         for _ in range(_MAX_NESTING):  # a release may contain further Applications
-            deployed = self.find_deployments(units)
+            deployed = self._find_deployments(units)
             if deployed is None:
                 break
 
@@ -104,7 +111,42 @@ class GitOpsUnits:
                 units = units.with_rendered(self._reader.render([new_plan]))
         return units
 
-    def find_deployments(self, units: Units) -> "Deployed | None":
+    def assign_clusters(self, units: Units) -> tuple[dict[Path, set[str]], int]:
+        """Set ``unit.clusters``. Return the clusters of each plain file, and how many clusters there are in all."""
+        all_clusters = set()
+        clusters_by_file: dict[Path, set[str]] = defaultdict(set)
+        if deployed := self._find_deployments(units):
+            for content, cluster in deployed.destinations():
+                all_clusters.add(cluster)
+                content.unit.clusters |= {cluster}
+                if content.path.is_file():
+                    clusters_by_file[content.path].add(cluster)
+        return clusters_by_file, len(all_clusters)
+
+    def record_argo_folders(self, units: Units) -> None:
+        """Tell the reader which folders Argo CD deploys."""
+        if deployed := self._find_deployments(units):
+            self._reader.deployed_by_argo.update(deployed.folders_of_argo())
+
+    def substitute_renderings(self, units: Units) -> list[tuple[Release, Content]]:
+        """Let rendered charts stand for their HelmReleases, which are then no workloads. Return these pairs."""
+        releases = pair_with_renderings(units.all, self._reader.renderings_of(units))
+        for release, _ in releases:
+            drop_unknown_usage(release)
+        return releases
+
+    def check_deployers(
+        self, units: Units, releases: Iterable[tuple[Release, Content]], shared: Sequence[SharedNamespace]
+    ) -> None:
+        """Mark what is deployed otherwise than it was read, and count the remaining deployers as checked."""
+        if deployed := self._find_deployments(units):
+            from podlaw.repositories.deployer_check import DeployerCheck
+
+            DeployerCheck(deployed, self._reader.failed).mark_units()
+        for release, rendering in releases:
+            mark_as_checked(release, rendering, shared)
+
+    def _find_deployments(self, units: Units) -> "Deployed | None":
         """Return what Argo CD and Flux deploy of the units; None if the input uses neither."""
         if not any(is_deployer(subject) for unit in units.all for subject in unit.state.objects):
             return None

@@ -16,7 +16,6 @@ from collections import defaultdict
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from itertools import chain
 from pathlib import Path
-from typing import NamedTuple
 
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.read_error import ReadError
@@ -33,13 +32,6 @@ from podlaw.repositories.shared_constraints import SharedConstraints
 from podlaw.repositories.units import PLAIN, UnitReader, Units
 
 
-class PlainUnits(NamedTuple):
-    """The units of plain files, and for each the names of those in the folders around it."""
-
-    units: list[Documents]
-    outer_names: Mapping[str, Iterable[str]]
-
-
 class PlainFiles:
     """The plain files of the input, and those that the settings name under ``limitRanges`` and ``namespaces``."""
 
@@ -50,7 +42,7 @@ class PlainFiles:
         self._settings = reader.settings
         self._configured = configured_sources(reader.settings)
 
-    def read_units(self, destinations: Mapping[Path, set[str]]) -> PlainUnits:
+    def read_units(self, destinations: Mapping[Path, set[str]]) -> Units:
         """Return the unit ``plain files``, then one for each separate folder or cluster.
 
         ``destinations`` has the clusters that each file is deployed to, if there are several.
@@ -59,7 +51,7 @@ class PlainFiles:
         pooled = self._reader.read(sources, PLAIN)
         separate = environments(pooled)
         if not separate and not destinations:
-            return PlainUnits([pooled], outer_names={})
+            return Units([pooled], outer_names={}, plans=[], rendered=[])
 
         groups, outer_units = _group_by_folder([*sources, *self._follow_links(separate)], separate)
         clusters = split_by_cluster(groups, outer_units, destinations, PLAIN)
@@ -67,7 +59,7 @@ class PlainFiles:
         units = {name: self._reader.read(group, name) for name, group in logged(groups.items(), len(groups), "read")}
         for name, unit_clusters in clusters.items():
             units[name].clusters = unit_clusters
-        return PlainUnits(list(units.values()), outer_units)
+        return Units(list(units.values()), outer_units, plans=[], rendered=[])
 
     def find_picked_files(self, plain_unit: Documents) -> set[str]:
         """Return the files that apply to all environments, because the user has picked them.
@@ -146,21 +138,11 @@ class PlainFiles:
                 yield source._replace(label=label, is_discovered=True)
 
 
-def inherit_constraints(units: Units) -> None:
-    """Give each plain unit the constraints of the unit that it was split from, and of those around it."""
-    shared = {
-        unit.name: SharedConstraints(unit, unit.state.objects, unit.errors, unit.missing_constraints)
-        for unit in units.plain
-    }
-    for unit in units.plain:
-        outer_names = units.outer_names.get(unit.split_from or unit.name, ())
-        for name in (unit.split_from, *outer_names):
-            if name in shared:  # a folder without files of its own is not a unit
-                shared[name].apply_to(unit)
-
-
 def _is_picked(file: Path, arguments: Container[Path]) -> bool:
-    """Whether the closest argument of ``-f`` leaves no choice of environment on the way to a file."""
+    """Whether the closest argument of ``-f`` leaves no choice of environment on the way to a file.
+
+    ``limits/dev/range.yaml`` is picked by its own name and by ``limits/dev``, but not by ``limits`` or ``.``.
+    """
     argument = next((path for path in (file, *file.parents) if path in arguments), file)
     if environments_in(str(file.relative_to(argument))):
         return False

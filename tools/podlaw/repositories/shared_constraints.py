@@ -121,7 +121,7 @@ def give_outer_constraints(original: Documents, variant: Documents) -> None:
             variant.state.add_stored(constraint)
 
 
-def excuse_duplicates(unit: Documents, units: Sequence[Documents]) -> None:
+def drop_false_duplicates(unit: Documents, units: Sequence[Documents]) -> None:
     """Drop the warning that a constraint replaces another, if some unit gets only the earlier one."""
     latest: dict[ObjectKey, Subject] = {}
     excused = set()
