@@ -14,6 +14,7 @@ from podlaw.manifests.json_path import Steps, at, changed
 from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import KINDS, Subject
+from podlaw.manifests.unit_sum import UnitSum
 from podlaw.manifests.variables import walk_fields
 
 _Tool = Callable[[Subject], Subject]
@@ -50,17 +51,15 @@ def as_sent_by_kubectl(subject: Subject) -> Subject:
 
 def documents_as_applied(documents: Documents, send: _Tool = as_applied) -> Documents:
     """Return documents without their empty amounts. The copy shares the remarks, warnings and counts."""
-    if not documents.summed_units:
-        state = state_as_applied(documents.state, send)
-        subjects = list(map(send, documents.subjects))
-        return replace(documents, subjects=subjects, limit_ranges=state.limit_ranges, quotas=state.quotas, _state=state)
+    if not isinstance(documents, UnitSum):
+        return documents.with_state(state_as_applied(documents.state, send), list(map(send, documents.subjects)))
 
     units = {id(unit): documents_as_applied(unit, send) for unit in documents.units}
     shared = [
         namespace._replace(units=[units[id(unit)] for unit in namespace.units])
         for namespace in documents.shared_namespaces
     ]
-    return replace(documents, summed_units=list(units.values()), shared_namespaces=shared)
+    return replace(documents, members=list(units.values()), shared=shared)
 
 
 def state_as_applied(state: ClusterState, send: _Tool = as_applied) -> ClusterState:

@@ -30,7 +30,8 @@ def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
 
     collected.files.extend((file, _NO_CLUSTER) for file in plain_files.names)
     collected.files.extend(export_units(rendered, folder))
-    collected.rendered_units.extend(rendered.summed_units)
+    if len(rendered.units) > 1:
+        collected.rendered_units.extend(rendered.units)
     for unit, nodes in zip(rendered.units, nodes_of_units(rendered), strict=True):
         collected.unit_nodes[unit.name] = nodes
 

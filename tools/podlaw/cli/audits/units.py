@@ -60,7 +60,7 @@ def read_repository(options: argparse.Namespace) -> Repository:
 
     names = [str(path) for path in paths if listings[path]]
     documents = _read_units(names, settings, options)
-    has_units = bool(documents.summed_units)
+    has_units = len(documents.units) > 1
     has_gitops_objects = any(map(is_deployer, documents.state.objects))  # such as an Application of Argo CD
     is_repository = has_units or has_gitops_objects or settings.exclude
     return Repository(names if is_repository else (), documents)
