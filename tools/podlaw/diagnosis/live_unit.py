@@ -19,14 +19,10 @@ from podlaw.manifests.json_path import at, changed
 from podlaw.manifests.pod_groups import has_ended
 from podlaw.manifests.rollouts import update_progress
 from podlaw.manifests.state import Previous
-from podlaw.manifests.subjects import CLAIM, QUOTA, Subject
+from podlaw.manifests.subjects import CLAIM, QUOTA, ObjectKey, Subject
 from podlaw.manifests.workloads import subjects_of
 
 _POD_COUNT: Final = ("spec", "hard", "count/pods")
-
-
-ObjectKey = tuple[str, str, str]
-"""The kind, the namespace and the name of an object."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -8,13 +8,12 @@ from typing import Any, Final
 from podlaw.manifests.file_types import is_object
 from podlaw.manifests.subjects import Source
 from podlaw.repositories.charts import CHART, dependencies
-from podlaw.repositories.discovery import CHART_FOLDERS, Discovery
+from podlaw.repositories.discovery import CHART_FOLDERS, MAX_GUESSED_BYTES, Discovery
 from podlaw.repositories.files import Files, real
 from podlaw.repositories.sources import inside
 
 _STANDARD_ENTRIES: Final = {*CHART_FOLDERS, CHART, "values.yaml", "values.schema.json"} - {"ci"}
 """The entries of a chart that hold no further values. ``ci`` does: tests install the chart with each file in it."""
-_MAX_GUESSED_BYTES: Final = 64 * 1024
 _MANIFEST: Final = re.compile(rb"^apiVersion:", re.MULTILINE)
 _VALUE_REFERENCE: Final = re.compile(rb"""\.Values[. "]+(\w[\w-]*)""")
 _CHART_PATH: Final = re.compile(rb"""\bchart(?:Path)?["']?:[ \t]*["']?([\w./-]+)""")
@@ -41,7 +40,7 @@ def _may_be_values(file: Path) -> bool:
     if file.name.startswith("."):
         return False
     data = Files.data(file)
-    looks_like_data = file.suffix == ".json" or len(data) > _MAX_GUESSED_BYTES
+    looks_like_data = file.suffix == ".json" or len(data) > MAX_GUESSED_BYTES
     if looks_like_data and "values" not in file.name:
         return False
     return not _MANIFEST.search(data)

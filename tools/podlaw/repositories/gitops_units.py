@@ -19,10 +19,8 @@ from podlaw.repositories.files import real
 from podlaw.repositories.gitops import Content, is_deployer
 from podlaw.repositories.helm_releases import (
     Release,
-    drop_unknown_usage,
     find_releases,
     mark_as_checked,
-    pair_with_renderings,
     would_lose_constraints,
 )
 from podlaw.repositories.planning import Planner
@@ -127,13 +125,6 @@ class GitOpsUnits:
         """Tell the reader which folders Argo CD deploys."""
         if deployed := self._find_deployments(units):
             self._reader.deployed_by_argo.update(deployed.folders_of_argo())
-
-    def substitute_renderings(self, units: Units) -> list[tuple[Release, Content]]:
-        """Let rendered charts stand for their HelmReleases, which are then no workloads. Return these pairs."""
-        releases = pair_with_renderings(units.all, self._reader.renderings_of(units))
-        for release, _ in releases:
-            drop_unknown_usage(release)
-        return releases
 
     def check_deployers(
         self, units: Units, releases: Iterable[tuple[Release, Content]], shared: Sequence[SharedNamespace]

@@ -1,7 +1,6 @@
 """Finds the charts of this checkout that Flux installs with Helm, and the HelmReleases that count as checked."""
 
 import re
-from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from pathlib import Path
 from typing import Any, Final, NamedTuple
@@ -12,7 +11,7 @@ from podlaw.manifests.kinds import group_of
 from podlaw.manifests.subjects import LIMITING, Subject
 from podlaw.repositories.checkout import address, is_checkout_of, remotes, working_tree
 from podlaw.repositories.files import real
-from podlaw.repositories.gitops import Content, DeployedFolder, charts_of, is_deployer, targets
+from podlaw.repositories.gitops import Content, DeployedFolder, charts_of, find_git_repositories, is_deployer, targets
 from podlaw.repositories.release_environments import mix_environments, path_of
 from podlaw.repositories.settings import NAME, UnitSettings
 
@@ -45,10 +44,7 @@ def find_releases(units: Sequence[Documents]) -> dict[Path, list[Release]]:
     """Return the HelmReleases by the folder that they name, unless the input shows that it is in another repository."""
     objects = [subject for unit in units for subject in unit.state.objects]
     deployers = list(filter(is_deployer, objects))
-    repositories: dict[tuple[str, str], list[Any]] = defaultdict(list)
-    for subject in objects:
-        if subject.kind == "GitRepository":
-            repositories[subject.namespace, subject.name].append(subject.value)
+    repositories = find_git_repositories(objects)
 
     releases: dict[Path, list[Release]] = {}
     for unit in units:
@@ -78,21 +74,22 @@ def would_lose_constraints(chart: UnitSettings, namespace: str, units: Sequence[
     return bool(limiting and (limiting | users) - {chart.name})
 
 
-def pair_with_renderings(units: Sequence[Documents], renderings: Iterable[Content]) -> list[tuple[Release, Content]]:
-    """Return the releases whose charts were rendered as Flux does it, each with that rendering."""
+def substitute_renderings(units: Sequence[Documents], renderings: Iterable[Content]) -> list[tuple[Release, Content]]:
+    """Return the releases whose charts were rendered as Flux does it, each with that rendering.
+
+    The rendering shows what a HelmRelease uses, so it stops counting as a workload and unknown user of quotas.
+    """
     releases = find_releases(units)
-    return [
+    pairs = [
         (release, rendering)
         for rendering in renderings
         for release in releases.get(rendering.path, ())
         if release.matches(rendering.settings)
     ]
-
-
-def drop_unknown_usage(release: Release) -> None:
-    """Stop counting a HelmRelease as an unknown user of quotas, because its rendering shows what it uses."""
-    for users in release.unit.state.unknown_users.values():
-        users[:] = [user for user in users if user.object_key != release.subject.object_key]
+    for release, _ in pairs:
+        for users in release.unit.state.unknown_users.values():
+            users[:] = [user for user in users if user.object_key != release.subject.object_key]
+    return pairs
 
 
 def mark_as_checked(release: Release, rendering: Content, shared: Iterable[SharedNamespace]) -> None:
