@@ -21,7 +21,7 @@ _PLACEHOLDER: Final = re.compile(f'"{_MARK}([0-9]{{1,9}})"'.encode())
 def split_deep(data: bytes, levels: int = REQUEST.depth) -> tuple[bytes, list[bytes]]:
     """Cut out the values that are nested deeper than ``levels``; return the JSON with placeholders, and those values.
 
-    A rule that does read such a place finds a text instead of an object or list, which is an error.
+    A rule that does read such a value finds a text instead of an object or list, which is an error.
     """
     if is_within(data, levels):
         return data, []

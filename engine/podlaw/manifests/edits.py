@@ -70,17 +70,17 @@ def _line_starts(text: str) -> list[int]:
 
 
 def _differs_only_by(before: bytes, after: bytes, changes: Changes, limits: Limits) -> bool:
-    """Whether an edited file has the wanted changes, and no others."""
+    """Whether an edited file has these changes, and no others."""
     try:
         expected = [document.value for document in decode_all(before, limits)]
         actual = [document.value for document in decode_all(after, limits)]
     except ManifestError:
         return False
 
-    for path, wanted_text in changes.items():
+    for path, new_text in changes.items():
         value = at(actual, path)
         text = "" if value is None else str(value)
-        if text != wanted_text:
+        if text != new_text:
             return False
         expected = changed(expected, path, value)
     return bool(_without_empty(expected) == _without_empty(actual))

@@ -55,7 +55,7 @@ def _has_typical_key(value: Any, kind: str) -> bool:
 def needs_thresholds(summary: Any) -> bool:
     """Whether a summary has figures of the node itself. Those of Pods alone are compared with no threshold."""
     measured = at(summary, ("node",))
-    return isinstance(measured, dict) and any(part and isinstance(part, dict | list) for part in measured.values())
+    return isinstance(measured, dict) and any(item and isinstance(item, dict | list) for item in measured.values())
 
 
 def configuration(value: dict[str, Any]) -> Any:

@@ -69,13 +69,13 @@ def _read_items(value: Any, path: str, errors: list[FieldViolation]) -> Iterator
     else:
         items = [(f"{path}.items[{index}]", item) for index, item in enumerate(value.get("items") or ())]
 
-    for place, item in items:
+    for item_path, item in items:
         item_kind = text_at(item, "kind") or kind.removesuffix("List") or _implied_kind(item)
         if item_kind not in _KINDS or not isinstance(item, dict):
             text = f"is {item_kind[:_MAX_TEXT]!r} where {POD_METRICS}, {NODE_METRICS} or a list of them is wanted"
-            errors.append(FieldViolation(f"{place}.kind", text, INVALID))
+            errors.append(FieldViolation(f"{item_path}.kind", text, INVALID))
         else:
-            yield place, item | {"kind": item_kind}
+            yield item_path, item | {"kind": item_kind}
 
 
 def _implied_kind(value: Any) -> str:

@@ -14,10 +14,10 @@ _MAX_NAMES: Final = 3
 _MAX_TEXT: Final = 200
 
 
-def mismatch(documents: Sequence[Any], kinds: Collection[str], wanted: Sequence[str]) -> str:
+def mismatch(documents: Sequence[Any], kinds: Collection[str], expected: Sequence[str]) -> str:
     """Return why a file cannot be used; "" if it can.
 
-    ``kinds`` are those of the objects that were read from it. One of them must be among ``wanted``, unless that is
+    ``kinds`` are those of the objects that were read from it. One of them must be among ``expected``, unless that is
     :data:`ANY`.
     """
     if not documents:
@@ -31,8 +31,8 @@ def mismatch(documents: Sequence[Any], kinds: Collection[str], wanted: Sequence[
         if text_at(documents[0], "kind", "kind") and "object" in documents[0]:
             return "is an admission request, not a manifest: give podlaw the value of its field `object`"
         return f"has no Kubernetes object{_describe_content(documents[0])}"
-    if kinds_in_file and wanted != ANY and set(wanted).isdisjoint(kinds_in_file):
-        return f"has no {wanted[0]}, only {_list_names(kinds_in_file)}"
+    if kinds_in_file and expected != ANY and set(expected).isdisjoint(kinds_in_file):
+        return f"has no {expected[0]}, only {_list_names(kinds_in_file)}"
     return ""
 
 

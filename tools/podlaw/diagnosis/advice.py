@@ -9,7 +9,7 @@ from podlaw.manifests.subjects import Subject
 class Proposal:
     """An amount to change, such as ``field="limits.memory"`` of ``holder="container app"``.
 
-    ``path`` is its place in the Pod template. ``purpose`` is "need" for what the evidence asks for, "trial" for a
+    ``path`` leads to it in the Pod template. ``purpose`` is "need" for what the evidence asks for, "trial" for a
     higher limit to try, or "cap" for one that protects other Pods.
     """
 

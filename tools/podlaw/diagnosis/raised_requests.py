@@ -43,10 +43,10 @@ def warn_about_room(template: Subject, patch: Mapping[str, str], pods: Sequence[
 
 def _with_requests_of(template: Any, pod: Any) -> Any:
     """Return a stored Pod with those requests of a template that are higher. It keeps its defaults and sidecars."""
-    wanted_by_name = {name: resources for name, _, resources in _resources_in(template)}
+    desired_by_name = {name: resources for name, _, resources in _resources_in(template)}
     for name, path, resources in _resources_in(pod):
-        wanted = wanted_by_name.get(name, {})
-        requests = (wanted.get("limits") or {}) | (wanted.get("requests") or {})  # a limit fills a missing request
+        desired = desired_by_name.get(name, {})
+        requests = (desired.get("limits") or {}) | (desired.get("requests") or {})  # a limit fills a missing request
         for resource, amount in requests.items():
             if size_of(str(amount)) > size_of(text_at(resources, "requests", resource)):
                 pod = changed(pod, (*steps_of(path), "resources", "requests", resource), amount)

@@ -79,7 +79,7 @@ class SavedWorkloads:
         return workload is not None and "" < died_at < text_at(workload.value, "status", "lastSuccessfulTime")
 
     def find_newer_template(self, pod: Any) -> Subject | None:
-        """Return the template of an ended Pod's workload, if a later revision has taken over or no Pod is wanted."""
+        """Return the template of an ended Pod's workload, if a later revision has taken over or it needs no Pod."""
         workload = self._by_name.get(self.workload_of(pod))
         if workload is None or is_active(pod):
             return None

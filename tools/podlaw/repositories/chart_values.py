@@ -48,13 +48,13 @@ class ChartValues:
         # A missing field is traced through the nearest one above it.
         while len(path) > depth and at(rendered, path) is None:
             path = path[:-1]
-        wanted = at(rendered, path)
+        rendered_value = at(rendered, path)
 
-        settings = self._find_equal(_referenced_paths(template or "", path[depth:]), wanted)
+        settings = self._find_equal(_referenced_paths(template or "", path[depth:]), rendered_value)
         if not settings and len(path) >= _SAME_KEYS:
             paths = (steps for values in self._layers.values() for steps in all_paths(values))
             similar = {steps for steps in paths if steps[-_SAME_KEYS:] == path[-_SAME_KEYS:]}
-            settings = self._find_equal(similar, wanted)
+            settings = self._find_equal(similar, rendered_value)
         return settings[0] if len(settings) == 1 else None
 
     def guesses(self, amount: str, path: Steps) -> list[Written]:
@@ -78,10 +78,10 @@ class ChartValues:
 
         return sorted(places, key=resemblance, reverse=True)
 
-    def _find_equal(self, paths: set[Steps], wanted: Any) -> list[Setting]:
+    def _find_equal(self, paths: set[Steps], rendered_value: Any) -> list[Setting]:
         """Return the values at these paths that equal a rendered one, which the template may have quoted."""
         settings = filter(None, map(self._look_up, paths))
-        return [setting for setting in settings if wanted in (setting.value, str(setting.value))]
+        return [setting for setting in settings if rendered_value in (setting.value, str(setting.value))]
 
     def _look_up(self, path: Steps) -> Setting | None:
         for layer, values in self._layers.items():

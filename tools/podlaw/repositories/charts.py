@@ -179,7 +179,7 @@ def _missing_dependencies(chart: Path, files: Files) -> list[dict[str, Any]]:
 
 def _copy_with_dependencies(chart: Path, helm: str, files: Files, runner: Runner) -> Path:
     """Return a complete copy of a chart; the repository stays as it is."""
-    # The copies keep their relative places, so that `file://` dependencies still lead to them.
+    # The copies keep their relative paths, so that `file://` dependencies still lead to them.
     root = runner.folder / "copy"
     copies = {folder: root / folder.relative_to("/") for folder in with_local_dependencies(chart, files)}
 

@@ -51,7 +51,7 @@ class Draft:
     """The input with some files changed. All drafts of one input share their ``renderings`` and ``jobs``."""
 
     folder: Path | None
-    """The place for temporary copies; None once the files are saved."""
+    """The folder for temporary copies; None once the files are saved."""
     files: Mapping[Path, bytes] = field(default_factory=dict)
     """The new contents, by real path."""
     renderings: dict[RenderingKey, list[Source] | RenderError] = field(default_factory=dict)

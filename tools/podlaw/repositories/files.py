@@ -19,9 +19,9 @@ def real(path: Path | str) -> Path:
         return Path(ascii(str(path))).absolute()
 
 
-def is_within(path: Path, places: Set[Path]) -> bool:
+def is_within(path: Path, roots: Set[Path]) -> bool:
     """Whether a path is one of these files and folders, or lies below one."""
-    return not places.isdisjoint((path, *path.parents))
+    return not roots.isdisjoint((path, *path.parents))
 
 
 def documents_in(data: bytes) -> list[Document]:

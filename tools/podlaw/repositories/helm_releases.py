@@ -62,7 +62,7 @@ def find_releases(units: Sequence[Documents]) -> dict[Path, list[Release]]:
 
 
 def would_lose_constraints(chart: UnitSettings, namespace: str, units: Sequence[Documents]) -> bool:
-    """Whether moving a chart to a namespace would part its objects from those of other units, under constraints.
+    """Whether moving a chart to a namespace would split its objects from those of other units, under constraints.
 
     Objects that name no namespace are all read into one, and may well be deployed together.
     """

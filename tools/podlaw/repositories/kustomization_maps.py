@@ -83,8 +83,8 @@ class _Patch(NamedTuple):
 class KustomizationMap(SourceMap):
     """Traces the output of Kustomize to the last patch that sets a field, else to the resource.
 
-    ``parts`` are the one that is built and all that it includes. In the methods, ``text`` is a rendered object, and
-    ``file`` the resource that it comes from.
+    ``kustomizations`` are the one that is built and all that it includes. In the methods, ``text`` is a rendered
+    object, and ``file`` the resource that it comes from.
     """
 
     def __init__(self, files: Files, kustomizations: Sequence[Kustomization]) -> None:

@@ -106,15 +106,15 @@ def walk(folder: Path, suffixes: Container[str], excludes: Callable[[Path], bool
 
     for parent, folder_names, names in os.walk(folder, onerror=note_error):
         subfolders = (Path(parent, name) for name in folder_names)
-        wanted = [path for path in subfolders if not _belongs_to_tool(path) and not excludes(path)]
-        folder_names[:] = [path.name for path in wanted]  # os.walk enters only these
-        listing.links.extend(filter(os.path.islink, wanted))
+        included = [path for path in subfolders if not _belongs_to_tool(path) and not excludes(path)]
+        folder_names[:] = [path.name for path in included]  # os.walk enters only these
+        listing.links.extend(filter(os.path.islink, included))
 
         files = (Path(parent, name) for name in names if not name.startswith(".#"))  # the locks of Emacs are links
         for file in files:
             try:
-                is_wanted = (file.suffix in suffixes or file.name in suffixes) and not excludes(file)
-                if is_wanted and S_ISREG(file.stat().st_mode):
+                is_included = (file.suffix in suffixes or file.name in suffixes) and not excludes(file)
+                if is_included and S_ISREG(file.stat().st_mode):
                     listing.files.append(file)
                 elif file.suffix in TEMPLATE_SUFFIXES and not excludes(file) and file.is_file():
                     listing.templates.append(file)
