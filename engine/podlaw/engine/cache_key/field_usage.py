@@ -11,7 +11,10 @@ which says what matters of the JSON. If they read the names of containers but no
         "image": is_text,    # a validator: all that matters is whether the value is valid
     }))})})
 
-``find_sources`` goes the other way, from a path to the sources.
+``find_sources`` goes the other way, from a path to the sources:
+
+    ("pod", "spec", "containers", "name")    gives ("Container", "name")
+    ("pod", "metadata", "labels", "team")    gives WITHIN_LARGER_VALUE, because the field is the whole map of labels
 """
 
 from collections.abc import Collection, Iterator
@@ -63,22 +66,32 @@ class FieldUsage:
         for field in self.schema.kinds[kind].fields.values():
             if not field.path:
                 continue  # it is not read from the request
-            source = kind, field.name
-            if _reads_only_keys(field):
-                of_field: Selection = Members({}, names=source in self._used_fields)
-            else:
-                of_field = self._select(field.type, source, (*outer_kinds, kind))
-            selection = merge_selections(selection, nest(of_field, _get_steps(field)))
-            if field.present_if_only:  # the field counts as present if the object has no keys but these
+            selection = merge_selections(selection, self._select_field(kind, field, outer_kinds))
+            if field.present_if_only:
+                # With `present if only: [name]`, the object {"name": "a"} counts as having the field.
+                # So it matters whether the object has any other key.
                 selection = merge_selections(selection, Members({}, only=field.present_if_only))
         return selection
+
+    def _select_field(self, kind: str, field: Field, outer_kinds: tuple[str, ...]) -> Selection:
+        """Return what matters of an object because of one field."""
+        source = kind, field.name
+        if _reads_only_keys(field):
+            keys_matter = source in self._used_fields  # {"a": 1} then equals {"a": 2}, but not {"b": 1}
+            of_value: Selection = Members({}, names=keys_matter)
+        else:
+            of_value = self._select(field.type, source, (*outer_kinds, kind))
+        return nest(of_value, _get_steps(field))
 
     def reads_text(self, path: Path) -> bool:
         """Whether the text at a path can affect the answer."""
         return any(source is WITHIN_LARGER_VALUE or source in self._used_fields for source in self.find_sources(path))
 
     def find_sources(self, path: Path) -> Iterator[Source | None]:
-        """Yield the fields through which rules read the text at a path, or ``WITHIN_LARGER_VALUE``."""
+        """Yield the fields through which rules read the text at a path, or ``WITHIN_LARGER_VALUE``.
+
+        This covers all rules, even those that need an input that is not given. ``reads_text`` leaves those out.
+        """
         name = path[0]
         return self._follow(_input_source(name), self.schema.inputs[name].type, path[1:])
 
@@ -98,6 +111,7 @@ class FieldUsage:
 def _select_fields(schema: FactSchema, cache_key: CacheKeyFields, given: Collection[str]) -> set[Source]:
     """Return the inputs and fields that can affect the answer to a request with the ``given`` inputs."""
     fields = set(cache_key.fields)
+    # If an input such as the node is missing, the rules that need it do not run. Drop the fields that only they use.
     for name, dependent_fields in cache_key.only_with.items():
         if name not in given:
             fields -= dependent_fields
@@ -105,7 +119,8 @@ def _select_fields(schema: FactSchema, cache_key: CacheKeyFields, given: Collect
     for name, declared in schema.inputs.items():
         if _input_source(name) in cache_key.fields:
             fields |= {(kind, "name") for kind in reachable(schema, declared.type)}
-    # Some conclusions are stored in the object, so its patch depends on what was there before.
+    # A result that is declared with `stands at: pod.annotation` is written into that field.
+    # The patch then depends on what was there before.
     for conclusion in schema.conclusions.values():
         if conclusion.stands_at is not None:
             input_name, field = conclusion.stands_at

@@ -2,13 +2,21 @@
 
 A call about a Pod also asks what a kubelet would do with it. Those rules read more fields, which the key must cover
 too. If they read the Pod's UID but neither show it nor test its spelling, all UIDs can be *masked*: replaced with the
-same text. ``messages/lone_pod.py`` lists the questions.
+same text. ``messages/lone_pod.py`` lists the questions, and builds a value such as this:
+
+    FollowUps(
+        inputs=[ForwardedInput("pod", forwarded_as="nodePods", usage=...)],  # the Pod becomes one of the node's Pods
+        kept_paths=[("pod", "metadata", "name")],                            # the answer names the Pod
+        masked_input="pod",
+    )
+
+``widen`` then adds the UID to the key, and ``find_masked_paths`` yields ``("pod", "metadata", "uid")``.
 """
 
 from collections.abc import Iterator, Sequence
 from typing import Final, Literal, NamedTuple
 
-from podlaw.engine.cache_key.field_usage import FieldUsage, Path
+from podlaw.engine.cache_key.field_usage import WITHIN_LARGER_VALUE, FieldUsage, Path
 from podlaw.engine.cache_key.projection import WHOLE, Elements, Selection, merge_selections, nest
 from podlaw.engine.syntax.types import TEXT
 
@@ -34,12 +42,16 @@ class ForwardedInput(NamedTuple):
 
     def classify_uses(self, steps: Path) -> Iterator[_TextUse]:
         """Yield what the question does with a text of the input, once for each field through which it reads it."""
-        is_shown = self.usage.cache_key.carried
+        # The compiler lists the fields that no rule tests, each with whether an answer can show it.
+        untested_fields = self.usage.cache_key.carried
         for source in self.usage.find_sources((self.forwarded_as, *steps)):
-            if source is None or source not in is_shown:
-                yield "tested"
+            if source is WITHIN_LARGER_VALUE:
+                yield "tested"  # nothing is known about a single label in a map, so assume the worst
+            elif source in untested_fields:
+                is_shown = untested_fields[source]
+                yield "shown" if is_shown else "passed on"
             else:
-                yield "shown" if is_shown[source] else "passed on"
+                yield "tested"
 
 
 class FollowUps(NamedTuple):
@@ -76,6 +88,7 @@ class FollowUps(NamedTuple):
         kind = admission.schema.inputs[self.masked_input].type.name
         for field in admission.schema.kinds[kind].fields.values():
             path = self.masked_input, *field.path
+            # A mask could hide an error if the field has allowed values (`words`) or options for decoding (`reading`).
             accepts_any_text = field.type == TEXT and not field.words and not field.reading
             if not field.path or not accepts_any_text or path in self.kept_paths:
                 continue

@@ -31,7 +31,14 @@ from podlaw.engine.values.wording import plural
 
 
 class DefinitionChecker(CheckerBase):
-    """The part of the checker for definitions and named values."""
+    """The part of the checker for definitions and named values.
+
+    A definition starts in ``sources``, as it is written. It is on the ``definition_stack`` during its check, and ends
+    in ``definitions`` or ``definition_errors``. All four are inherited, and know a definition by its name.
+
+    Checking turns a ``Tree``, which is syntax, into a ``Term``, which has a type. The ``data`` of a variable's term is
+    its *slot*: its name in generated code, such as ``v3``.
+    """
 
     @cached_property
     def limits(self) -> SizeLimits:
@@ -56,7 +63,7 @@ class DefinitionChecker(CheckerBase):
                 variable = Variable(Term("constant", NOTHING, optional=False, tree=tree), violation=error.problems[0])
             else:
                 checked.append(CheckedLet(slot, term))
-                use = Term("variable", term.type, term.optional, tree, data=slot, definition=term)
+                use = Term("variable", term.type, optional=term.optional, tree=tree, data=slot, definition=term)
                 variable = Variable(use, tree, scope)
             scope = scope.with_variable(name, variable)
         return tuple(checked), scope
@@ -85,7 +92,8 @@ class DefinitionChecker(CheckerBase):
 
     @contextmanager
     def _enter_definition(self, name: str) -> Iterator[None]:
-        # The result serves all uses, so an error around this one must not make the check lenient.
+        # After an error, `recovery_depth` is above 0 and the checker is lenient, to avoid follow-up errors.
+        # A definition is checked once for all its uses, so that check must be strict.
         outer_recovery_depth = self.recovery_depth
         self.recovery_depth = 0
         self.depth += 1  # a definition takes as much of Python's stack as a level of an expression
@@ -102,7 +110,7 @@ class DefinitionChecker(CheckerBase):
         parameters = []
         for name, type_name in source.given:
             type_, is_optional = self._resolve_type(type_name, source.given_at.get(name, source.place))
-            parameter = Term("variable", type_, is_optional, source.body, data=self.slot())
+            parameter = Term("variable", type_, optional=is_optional, tree=source.body, data=self.slot())
             parameters.append(parameter)
             scope = scope.with_variable(name, Variable(parameter))
 
@@ -119,7 +127,9 @@ class DefinitionChecker(CheckerBase):
         self.definition_count += 1
         slots = tuple(parameter.data for parameter in parameters)
         parameter_types = tuple(parameter.type for parameter in parameters)
-        return CheckedDefinition(source.name, self.definition_count, slots, parameter_types, body, lets)
+        return CheckedDefinition(
+            source.name, number=self.definition_count, slots=slots, kinds=parameter_types, body=body, lets=lets
+        )
 
     def _check_body(self, source: Definition, scope: Scope) -> tuple[tuple[CheckedLet, ...], Term]:
         """Check the `let` and the `is` of a definition, and report the errors of both."""
@@ -154,26 +164,33 @@ class DefinitionChecker(CheckerBase):
         if self.sources[name].replaces:
             name = self._resolve_own_name(name)
         definition = self.definition(name, tree)
-        parameters = self.sources[name].given
 
         # Rules test whether the original is absent, and must stay valid if a replacement always has a value.
         may_be_absent = self.definition(find_original(name, self.sources), tree).body.optional
-        is_constant = not parameters and definition.body.operation == "constant"
+        is_constant = not self.sources[name].given and definition.body.operation == "constant"
         if is_constant and may_be_absent == definition.body.optional:
             return replace(definition.body, tree=tree)
 
+        checked = self._check_arguments(name, arguments, parameter_types=definition.kinds, tree=tree)
+        return Term("apply", definition.body.type, optional=may_be_absent, tree=tree, parts=checked, data=name)
+
+    def _check_arguments(
+        self, name: str, arguments: tuple[Term, ...], parameter_types: tuple[Type, ...], tree: Tree
+    ) -> tuple[Term, ...]:
+        """Return the arguments for a definition, converted to the types of its parameters."""
+        parameters = self.sources[name].given
         if len(arguments) != len(parameters):
             message = f"`{name}` takes {plural(len(parameters), 'value')}, not {len(arguments)}"
             names = ", ".join(parameter for parameter, _ in parameters)
             raise fail(tree, message, f"write `{name}({names})`" if names else f"write `{name}`")
 
         checked = []
-        for argument, parameter_type, (_, type_name) in zip(arguments, definition.kinds, parameters, strict=True):
+        for argument, parameter_type, (_, type_name) in zip(arguments, parameter_types, parameters, strict=True):
             converted = self.convert_to(argument, parameter_type)
             if not type_name.startswith("optional "):
                 converted = self.require_present(converted)
             checked.append(converted)
-        return Term("apply", definition.body.type, may_be_absent, tree, parts=tuple(checked), data=name)
+        return tuple(checked)
 
     def _resolve_own_name(self, name: str) -> str:
         """Return the definition that a name means here: within a replacement, its own name means what it replaces."""

@@ -7,14 +7,18 @@ Depending on its :class:`Strategy`, definition 7 is applied to ``v1`` like this:
     REQUEST_CACHE         (w1 if (w1 := e.cache[7].get(v1, e)) is not e else e.cache[7].setdefault(v1, d7(e, v1)))
     INLINE                its body, with v1 in place of the parameter
 
-A body is a single expression, so it assigns its variables in a condition that always holds. If `twice(x)` is `x + x`:
+``e`` is the environment of the request, and ``w1`` a temporary variable. ``REQUEST_CACHE`` means:
 
-    twice(size(names))    becomes    (wrapped(w1 + w1) if (w1 := len(v1)) is w1 else None)
+    if v1 not in e.cache[7]:
+        e.cache[7][v1] = d7(e, v1)
+    return e.cache[7][v1]
+
+A body must be a single expression, so it assigns its variables in a condition that always holds. If `twice(x)` is
+`x + x`, then `twice(size(names))` becomes the following, where ``wrapped`` makes the sum overflow as an int64 does:
+
+    (wrapped(w1 + w1) if (w1 := len(v1)) is w1 else None)    # w1 = len(v1); return wrapped(w1 + w1)
 
 A `let` of a definition is lazy. That condition only marks it as not yet computed, and its first use computes it.
-With `let: {n: size(names)}`, the body `n` becomes:
-
-    ((w1 if w1 is not ... else (w1 := len(v1))) if (w1 := ...) else None)
 """
 
 from collections.abc import Iterable
@@ -28,11 +32,6 @@ from podlaw.engine.codegen.loops import format_fold
 from podlaw.engine.codegen.module import Strategy
 from podlaw.engine.codegen.writer import format_call
 
-_LAZY_VARIABLE = "({name} if {name} is not ... else ({name} := {value}))"
-"""The use of a `let` whose variable holds ``...`` until it is computed."""
-_LAZY_LIST = "({name}[0] if {name} else {name}.append({value}) or {name}[0])"
-"""The use of a `let` whose variable holds a list, which is empty until it is computed."""
-
 
 class _Binding(NamedTuple):
     """How the body of a definition gets at a parameter or a `let`."""
@@ -40,6 +39,8 @@ class _Binding(NamedTuple):
     variable: str
     assignment: str = ""
     """An expression that sets the variable and is always true; "" if it is set already."""
+    lazy_form: str = ""
+    """For a `let`, the template of each use: ``{name}`` is the variable, and ``{value}`` the code that computes it."""
 
 
 def format_application(code: CodeGenerator, term: Term) -> str:
@@ -101,19 +102,14 @@ def format_body(code: CodeGenerator, definition: CheckedDefinition, arguments: I
 
     # Loops are in helper functions, which can fill a list of their caller, but not assign its variable.
     has_loops = any(term.loops for term in definition.body.all())
-    lazy_form = _LAZY_LIST if has_loops else _LAZY_VARIABLE
     for let in definition.lets:
-        if has_loops:
-            bindings[let.slot] = _Binding(let.slot, assignment=f"not ({let.slot} := [])")
-        else:
-            variable = code.temporary()
-            bindings[let.slot] = _Binding(variable, assignment=f"({variable} := ...)")
+        bindings[let.slot] = _bind_lazy_list(let.slot) if has_loops else _bind_lazy_variable(code.temporary())
 
     within_definition = replace(
         code,
         variables={slot: binding.variable for slot, binding in bindings.items()},
         computed={},
-        lazy_forms={let.slot: lazy_form for let in definition.lets},
+        lazy_forms={let.slot: bindings[let.slot].lazy_form for let in definition.lets},
     )
     body = within_definition.of(definition.body)
     assignments = " and ".join(binding.assignment for binding in bindings.values() if binding.assignment)
@@ -126,3 +122,35 @@ def _bind_argument(code: CodeGenerator, argument: str) -> _Binding:
     if first_use == later_use:
         return _Binding(argument)
     return _Binding(later_use, assignment=f"{first_use} is {later_use}")
+
+
+def _bind_lazy_variable(variable: str) -> _Binding:
+    """Keep a `let` in a variable, which holds ``...`` until the first use.
+
+    Each use means:
+
+        if name is ...:
+            name = value
+        return name
+    """
+    return _Binding(
+        variable,
+        assignment=f"({variable} := ...)",
+        lazy_form="({name} if {name} is not ... else ({name} := {value}))",
+    )
+
+
+def _bind_lazy_list(variable: str) -> _Binding:
+    """Keep a `let` in a list, which is empty until the first use.
+
+    Each use means:
+
+        if not name:
+            name.append(value)
+        return name[0]
+    """
+    return _Binding(
+        variable,
+        assignment=f"not ({variable} := [])",
+        lazy_form="({name}[0] if {name} else {name}.append({value}) or {name}[0])",
+    )

@@ -10,11 +10,14 @@ its column is computed in a *branch*. With the container in ``t1``, the statemen
         c0_0 = t1.f_image == "web"                # branch 0, column 0
     else: c0_0 = None
     rows += 1
-    if steps := steps_of[0, t2, c0_0]:            # the number of the loop's shape, and the row
+    if steps := steps_of[0, t2, c0_0]:            # the number of the shape, and the row
         for step in steps: agenda.append(step + ((t1,),))
 
 ``steps_of`` gives a *step* for each case that applies to a row. The *agenda* collects them, each with its facts, so
-that their effects can run afterwards.
+that their effects can run afterwards. A *shape* is the loops of a `for each`, which several rules can share.
+
+``body.compute(terms)`` writes an assignment such as the first line for each term, and makes later code use its
+variable. Equal terms have the same ``identity()``. A ``slot`` is the unique name of a `let` or of a loop's variable.
 """
 
 from collections import Counter
@@ -29,25 +32,30 @@ from podlaw.engine.codegen.writer import Writer, format_tuple
 
 def write_row(body: BlockWriter, row_plan: RowPlan, shape_number: int, lets: list[CheckedLet]) -> None:
     """Write the innermost statements, which compute a row and put its steps on the agenda."""
-    branches = row_plan.branches(body.code.computed.keys())
+    already_computed = body.code.computed.keys()
+    branches = row_plan.branches(already_computed)
     variables = _name_variables(branches)
     other_columns = [column for identity, column in row_plan.columns.items() if identity not in variables]
+
     body.compute(let.term for let in _find_shared_lets(branches, other_columns, lets))
     body.compute(branch.test.term for branch in branches)
-
     lines = []
     for branch in branches:
         lines += _format_branch(body, branch, variables, lets)
+    lines += _format_lookup(body, row_plan, shape_number, variables)
+    body.block.add("\n".join(lines))
 
+
+def _format_lookup(body: BlockWriter, row_plan: RowPlan, shape_number: int, variables: dict[str, str]) -> list[str]:
+    """Return the lines that look up the steps of a row. A column that has no variable is computed in place."""
     values = [variables.get(identity) or body.format_term(column) for identity, column in row_plan.columns.items()]
     row = "".join(f"{value}, " for value in (shape_number, *values))
-    facts = format_tuple(body.code.variables[binding.slot] for binding in row_plan.shape.bindings)
-    lines += [
+    loop_variables = format_tuple(body.code.variables[loop.slot] for loop in row_plan.shape.bindings)
+    return [
         "rows += 1",
         f"if steps := steps_of[{row}]:",
-        f"    for step in steps: agenda.append(step + ({facts},))",
+        f"    for step in steps: agenda.append(step + ({loop_variables},))",
     ]
-    body.block.add("\n".join(lines))
 
 
 def _name_variables(branches: list[Branch]) -> dict[str, str]:
@@ -70,12 +78,13 @@ def _find_shared_lets(branches: list[Branch], other_columns: list[Term], lets: l
 
 def _format_branch(outer: BlockWriter, branch: Branch, variables: dict[str, str], lets: list[CheckedLet]) -> list[str]:
     """Return the lines that compute the columns of a branch if its test holds, and leave them None otherwise."""
-    statement = outer.detach()  # an equal `if` of another shape must not be merged with it
-    body = statement.open_test(branch.test)
+    # The `if` goes into a new, empty block, because `outer` would merge it with an equal `if` of another shape.
+    statement = outer.detach()
+    body = statement.open_test(branch.test)  # writes `if t2:`
     body.compute(let.term for let in used_lets(branch.columns, lets))
     body.compute(_find_shared_operands(branch.columns))
     assignments = {variables[column.identity()]: body.format_term(column) for column in branch.columns}
-    body.block.values |= assignments
+    body.block.values |= assignments  # writes `c0_0 = ...`
 
     writer = Writer()
     statement.block.write(writer, 0)
@@ -87,7 +96,7 @@ def _find_shared_operands(columns: Iterable[Term]) -> list[Term]:
     """Return the amounts that occur in several comparisons."""
     operands: list[Term] = []
     for column in columns:
-        if column.operation == "order":
+        if column.operation == "order":  # a comparison of two amounts, such as `a > b`
             operands += column.parts
     uses = Counter(operand.identity() for operand in operands)
     return [operand for operand in operands if uses[operand.identity()] > 1]
