@@ -16,7 +16,6 @@ from typing import Final
 from podlaw.answers.answer import Answer
 from podlaw.answers.empty_amounts import (
     EMPTY_AMOUNT,
-    Compared,
     EmptyAmounts,
     Evaluate,
     ObjectKey,
@@ -34,6 +33,7 @@ from podlaw.manifests.empty_amounts import (
     documents_as_applied,
     is_in_helm_release,
 )
+from podlaw.manifests.notices import Notice
 
 ASSUMES_HELM: Final = "assumes that Helm installs the chart: it sends an empty value as 0, but `kubectl apply` drops it"
 _REMOVE_FROM_CHART: Final = "{amount} has no value, so Helm sends 0. Remove that key"
@@ -52,8 +52,8 @@ class ChartComparison:
         self._by_kubectl = evaluate_again(documents_as_applied(documents, as_sent_by_kubectl), evaluate)
         self._maybe_rejected = self._find_maybe_rejected(documents, evaluate)
 
-    def compare(self, helm_answers: Sequence[Answer]) -> Compared:
-        """Return Helm's answers, corrected where they depend on the tool."""
+    def compare(self, helm_answers: Sequence[Answer]) -> tuple[list[Answer], list[Notice]]:
+        """Return Helm's answers, corrected where they depend on the tool, and warnings about the causes."""
         by_helm = group_by_object(helm_answers)
         amounts = self._amounts
         results, warnings = [], []

@@ -1,6 +1,15 @@
-"""Traces answers back to amounts without a value, such as ``cpu:``, and withdraws what depends on them.
+"""The steps that :mod:`tool_comparison` and :mod:`chart_comparison` share for amounts without a value.
 
-:mod:`tool_comparison` and :mod:`chart_comparison` decide which answers those are.
+    requests: {cpu: 100m}
+    limits: {cpu: null}
+
+`kubectl apply` drops this limit, so the Pod is admitted. Helm sends 0, which is less than the request, so the Pod is
+rejected. A comparison finds and reports this as follows:
+
+1. ``EmptyAmounts.add`` records the Pod. A ``Subject`` is such a Pod, or a claim, LimitRange or quota.
+2. ``evaluate_again`` gets the answers for the other tool.
+3. Since they differ, ``find_causes`` finds the object to blame, and ``make_warnings`` points at its ``limits.cpu``.
+4. ``leave_unchecked`` and ``without_fix`` remove from the answer what holds for only one tool.
 """
 
 from collections import Counter, defaultdict
@@ -31,9 +40,8 @@ _MAX_WARNINGS: Final = 10
 """How many amounts of one object get a warning."""
 
 ObjectKey = tuple[str, ...]
+"""Identifies one object across the evaluations. It comes from :func:`key_of`, and is never taken apart."""
 Evaluate = Callable[[Documents], Iterable[Answer]]
-Compared = tuple[list[Answer], list[Notice]]
-"""The answers after a comparison of tools, and the warnings about the empty amounts that make a difference."""
 
 
 class EmptyAmounts:
@@ -60,9 +68,10 @@ class EmptyAmounts:
 
     def fix_fills_limit(self, answer: Answer) -> bool:
         """Whether the fix of an object sets a limit where its author has asked for none."""
-        written = self.subjects.get(key_of(answer.subject, answer.unit), ())
-        empty_limits = {path for subject in written for path in find_empty_amounts(subject.value) if "limits" in path}
-        return any(steps_of(change.path) in empty_limits for finding in answer.findings for change in finding.changes)
+        subjects = self.subjects.get(key_of(answer.subject, answer.unit), ())
+        empty_limits = {path for subject in subjects for path in find_empty_amounts(subject.value) if "limits" in path}
+        changes = (change for finding in answer.findings for change in finding.changes)
+        return any(steps_of(change.path) in empty_limits for change in changes)
 
     def make_warnings(self, objects: Iterable[ObjectKey], text: str) -> list[Notice]:
         """Return a warning at each empty amount of some objects. Its name replaces ``{amount}`` in the text."""
@@ -71,7 +80,7 @@ class EmptyAmounts:
             for subject in self.subjects[key]:
                 paths = [path for path in find_empty_amounts(subject.value) if path[0] == "spec"]
                 fields += ((subject, path, pb.Place()) for path in paths[:_MAX_WARNINGS])
-        fill_places(fields)
+        fill_places(fields)  # sets the file, line and column of each empty Place
         return [_make_warning(subject, path, place, text) for subject, path, place in fields]
 
 
@@ -100,7 +109,8 @@ def evaluate_again(documents: Documents, evaluate: Evaluate) -> dict[ObjectKey, 
 
 def without_fix(answer: Answer) -> Answer:
     """Return a copy of an answer that proposes no changes."""
-    later = [] if answer.refused else answer.later  # those of a rejected Pod are about the fixed one
+    # For a rejected Pod, the later findings are about the fixed Pod, so they go with the fix.
+    later = [] if answer.refused else answer.later
     answer = replace(answer, verdict=deepcopy(answer.verdict), later=later, after_changes=None, without_cuts=None)
     for finding in answer.findings:
         withdraw_fix(finding)

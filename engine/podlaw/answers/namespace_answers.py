@@ -3,13 +3,14 @@
 For example, one Pod of a Deployment is admitted, but the quota has room for only two of its three replicas. That
 warning joins the answer about the Pod template. A Service has no answer so far, so it gets one if a quota rejects it.
 
-The namespaces are checked once for each *scope*: a set of objects that are applied together (see :mod:`scopes`).
+The Pod template is a *subject*, which has an answer of its own. The Deployment and the Service are each a ``Member``
+of the namespace. A *unit* is a set of manifests that are deployed together, such as a chart. Units can share a
+namespace, so the check runs once for each *scope*: the objects that are applied together (see :mod:`scopes`).
 """
 
 from collections import Counter
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from functools import partial
 from itertools import islice
 
 from podlaw.answers.answer import Answer, Ask
@@ -28,11 +29,11 @@ from podlaw.v1 import policy_pb2 as pb
 class _Draft:
     """An answer that is collecting findings."""
 
-    def __init__(self, alone: Answer, unit: Documents) -> None:
+    def __init__(self, original: Answer, unit: Documents) -> None:
         self.unit = unit
-        self.alone = alone
+        self.original = original
         """The answer without those findings. An object can be in several scopes, and each starts from this."""
-        self.answer = alone
+        self.answer = original
 
     def add_findings(self, findings: Iterable[pb.Finding]) -> None:
         """Add the findings that no earlier scope has added."""
@@ -56,7 +57,7 @@ class _UnitDrafts:
     def find_or_add_other(self, subject: Subject) -> _Draft:
         """Return the draft for an object such as a Service."""
         for draft in self.of_others:
-            if draft.alone.subject is subject:
+            if draft.original.subject is subject:
                 return draft
         draft = _Draft(empty_answer(subject, self.unit), self.unit)
         self.of_others.append(draft)
@@ -65,30 +66,47 @@ class _UnitDrafts:
 
 def with_namespaces(answers: Iterable[Answer], documents: Documents, ask: Ask, node_count: int = 0) -> Iterator[Answer]:
     """Take one answer for each subject, and yield them in order with the findings about their namespaces."""
-    remaining = iter(list(answers))
-    units = [_UnitDrafts(unit, islice(remaining, len(unit.subjects))) for unit in documents.units]
-
+    units = _split_by_unit(list(answers), documents)
     autoscalers: list[Subject] = []
     for scope in scopes(documents):
-        drafts = [units[unit_index].of_subjects[position] for unit_index, position in scope.positions]
-        alone = [draft.alone for draft in drafts]
-        group = partial(Namespaces, unit=scope.documents, ask=ask, node_count=node_count)
+        autoscalers += _check_scope(scope, units, documents, ask, node_count)
 
-        namespaces = group(alone)
-        members = list(namespaces.check_all())
-        autoscalers += namespaces.autoscalers
-        note_quota_after_fixes(alone, members, group)
-
-        for member in members:
-            _add_results(member, [drafts[position] for position in member.positions], scope, units)
-        for position, reason in find_doubtful_claims(alone, scope.documents.state, documents, ask, group):
-            drafts[position].leave_unchecked(reason)
-
-    others = [draft.alone.subject for unit in units for draft in unit.of_others]
+    others = [draft.original.subject for unit in units for draft in unit.of_others]
     _count_as_used([*autoscalers, *others], documents)
     for unit in units:
         for draft in (*unit.of_subjects, *unit.of_others):
             yield draft.answer
+
+
+def _split_by_unit(answers: list[Answer], documents: Documents) -> list[_UnitDrafts]:
+    """Give each unit its answers: if the first unit has two subjects, it gets the first two answers, and so on."""
+    remaining = iter(answers)
+    return [_UnitDrafts(unit, islice(remaining, len(unit.subjects))) for unit in documents.units]
+
+
+def _check_scope(
+    scope: AppliedTogether, units: list[_UnitDrafts], documents: Documents, ask: Ask, node_count: int
+) -> list[Subject]:
+    """Add the findings about one scope to the drafts in ``units``, and return the autoscalers that were used."""
+
+    def group_by_namespace(answers: Sequence[Answer]) -> Namespaces:
+        return Namespaces(answers, unit=scope.documents, ask=ask, node_count=node_count)
+
+    # The checks refer to an answer by its index in `answers`, which is also that of its draft.
+    drafts = [units[unit_index].of_subjects[subject_index] for unit_index, subject_index in scope.positions]
+    answers = [draft.original for draft in drafts]
+
+    namespaces = group_by_namespace(answers)
+    members = list(namespaces.check_all())
+    autoscalers = list(namespaces.autoscalers)
+    note_quota_after_fixes(answers, members, group_by_namespace)
+    for member in members:
+        member_drafts = [drafts[index] for index in member.positions]
+        _add_results(member, member_drafts, scope, units)
+
+    for index, reason in find_doubtful_claims(answers, scope.documents.state, documents, ask, group_by_namespace):
+        drafts[index].leave_unchecked(reason)
+    return autoscalers
 
 
 def _add_results(member: Member, drafts: list[_Draft], scope: AppliedTogether, units: list[_UnitDrafts]) -> None:

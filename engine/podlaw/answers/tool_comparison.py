@@ -17,7 +17,6 @@ from typing import Final, NamedTuple
 from podlaw.answers.answer import Answer, Outcome
 from podlaw.answers.chart_comparison import ChartComparison
 from podlaw.answers.empty_amounts import (
-    Compared,
     EmptyAmounts,
     Evaluate,
     ObjectKey,
@@ -105,8 +104,8 @@ class ToolComparison:
 
 def _compare_plain_files(
     kubectl_answers: list[Answer], as_zero: dict[ObjectKey, list[Answer]], amounts: EmptyAmounts
-) -> Compared:
-    """Return the answers for `kubectl apply`, corrected where a tool that stores 0 gets others."""
+) -> tuple[list[Answer], list[Notice]]:
+    """Return the answers for `kubectl apply`, corrected where a tool that stores 0 gets others, and the warnings."""
     dropped = group_by_object(kubectl_answers)
     objects = as_zero | dropped
     differences = {key: compare_tools(_summarize(dropped[key]), _summarize(as_zero[key])) for key in objects}

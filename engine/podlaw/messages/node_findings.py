@@ -1,13 +1,15 @@
 """Reports what is wrong on a node: errors in its state, the findings of the rules, and questions that stay open.
 
-They come from these fields of a ``NodeSurvey``:
+Suppose that the questions ``cgroup`` and ``oomScore`` give the same finding about the Pod ``nodePods[3]``:
 
-    placed             the step that admits the request's new Pod, and puts it among the Pods of the node
-    answers, details   the result of each question, such as ``cgroup`` about ``nodePods[3]``
-    lone_outlook       whether the new Pod would be evicted even without the other Pods
+1. ``_collect_rule_findings`` yields it twice, with the path of that Pod.
+2. ``_convert_findings`` keeps one of the two, and turns it into a warning.
+3. ``add_findings`` appends the warning to the message of that Pod.
 
-Several questions can give the same finding about ``nodePods[3]``. It becomes one warning in the message of that Pod.
-Errors, and findings about no Pod, become warnings in the ``NodeReport``.
+Errors in the input, and findings about no Pod, have the path ``WHOLE_NODE``, and go into the ``NodeReport``.
+
+The ``NodeSurvey`` has the results of the questions in ``answers`` and ``details``, which are reported alike. Its field
+``placed`` is the result of the step before them, which admits the request's new Pod and puts it on the node.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -33,9 +35,9 @@ from podlaw.v1 import policy_pb2 as pb
 
 
 class _LocatedFinding(NamedTuple):
-    """A finding of the rules. ``about`` is the path of its Pod, or ``WHOLE_NODE``."""
+    """A finding of the rules. ``pod_path`` is ``WHOLE_NODE`` if it is about no Pod."""
 
-    about: str
+    pod_path: str
     finding: Finding
 
     @property
@@ -45,7 +47,7 @@ class _LocatedFinding(NamedTuple):
     @property
     def identity(self) -> tuple[str, ...]:
         """What is equal if two questions give the same finding."""
-        return self.about, self.finding.name, self.finding.message, self.field
+        return self.pod_path, self.finding.name, self.finding.message, self.field
 
 
 def check_assumed_usage(survey: NodeSurvey) -> None:
@@ -63,18 +65,18 @@ def check_assumed_usage(survey: NodeSurvey) -> None:
 
 def add_findings(pods: Mapping[str, pb.PodOnNode], report: pb.NodeReport, results: NodeResults) -> None:
     """Add each finding to the Pod that it is about, or else to the report. The ``pods`` are keyed by their paths."""
-    for about, finding in _convert_findings(results):
-        if about in pods:
-            finding.root = about
-            finding.object.CopyFrom(pods[about].object)
-            pods[about].findings.append(finding)
-        elif about == WHOLE_NODE and len(report.findings) < MAX_FINDINGS:
+    for pod_path, finding in _convert_findings(results):
+        if pod_path in pods:
+            finding.root = pod_path
+            finding.object.CopyFrom(pods[pod_path].object)
+            pods[pod_path].findings.append(finding)
+        elif pod_path == WHOLE_NODE and len(report.findings) < MAX_FINDINGS:
             finding.root = "node"
             finding.object.CopyFrom(pb.ObjectReference(kind="Node", name=report.name))
             report.findings.append(finding)
 
 
-def warn_of_doubt(pod: pb.PodOnNode, report: pb.NodeReport, results: NodeResults) -> None:
+def warn_if_unknown(pod: pb.PodOnNode, report: pb.NodeReport, results: NodeResults) -> None:
     """Warn if the new Pod's fit or eviction is unknown: an answer without findings must mean that all is well."""
     has_assumed_usage = bool(results.inputs.get(ASSUMED_USAGE))
     is_asked = results.inputs.get("node") is not None or has_assumed_usage
@@ -84,17 +86,19 @@ def warn_of_doubt(pod: pb.PodOnNode, report: pb.NodeReport, results: NodeResults
     if unknown is None:
         return
 
+    # An input that is unusable or not modelled has a warning of its own, which this one would repeat.
     already_reported = [finding.field for finding in report.findings if finding.name == UNUSABLE]
-    already_reported += (proto_path(other.input) for other in results.read_pod(pod.about).concluded.not_modelled)
+    not_modelled = results.read_pod(pod.about).concluded.not_modelled
+    already_reported += (proto_path(other.input) for other in not_modelled)
     if unknown.input not in already_reported:
         pod.findings.append(not_checked_finding(unknown, pod))
 
 
 def _convert_findings(results: NodeResults) -> Iterator[tuple[str, pb.Finding]]:
-    """Yield each error in the inputs and each finding of the rules once, as a warning, with what it is about."""
+    """Yield each error in the inputs and each finding of the rules once, as a warning, with the path of its Pod."""
     survey = results.survey
     answers = [*survey.answers, *survey.details]
-    if survey.lone_outlook and results.has_joined:  # what the new Pod causes without the others
+    if survey.lone_outlook and results.is_new_pod_on_node:  # the eviction forecast for the new Pod alone
         answers.append(survey.lone_outlook)
 
     errors = [(proto_path(error.field), error.description) for error in _collect_input_errors(survey, answers)]
@@ -105,14 +109,14 @@ def _convert_findings(results: NodeResults) -> Iterator[tuple[str, pb.Finding]]:
 
     distinct = {located.identity: located for located in _collect_rule_findings(survey, answers)}
     for located in distinct.values():
-        yield located.about, _as_warning(located)
+        yield located.pod_path, _as_warning(located)
 
 
 def _as_warning(located: _LocatedFinding) -> pb.Finding:
     warning = finding_message(located.finding)
     warning.severity = pb.SEVERITY_WARNING  # a node cannot undo an admission
     warning.reported = False
-    if located.about == WHOLE_NODE:
+    if located.pod_path == WHOLE_NODE:
         warning.field = proto_path(located.field)
         warning.explanation.at = ""
     return warning
@@ -125,7 +129,7 @@ def _collect_input_errors(survey: NodeSurvey, answers: Iterable[QuestionResult])
         yield FieldViolation(ASSUMED_USAGE, "is not used: these rules lack it; the shipped rules have it")
 
     for answer in answers:
-        for violation in (*answer.refused, *answer.ignored):
+        for violation in (*answer.refused, *answer.ignored):  # errors that prevented the answer, and those that did not
             yield locate_in_request(violation, answer)
         if answer.question == FIT_QUESTION:
             fit = read_conclusions(FitConclusions, answer)
@@ -134,18 +138,20 @@ def _collect_input_errors(survey: NodeSurvey, answers: Iterable[QuestionResult])
 
 
 def _collect_rule_findings(survey: NodeSurvey, answers: Iterable[QuestionResult]) -> Iterator[_LocatedFinding]:
-    """Yield the findings that admission has not reported already, with what each is about."""
+    """Yield the findings that admission has not reported already, each with the path of its Pod."""
     for finding in survey.placed.findings:
         yield _LocatedFinding(WHOLE_NODE, finding)
 
     admission = survey.placed.admission
     admission_findings = admission.findings if admission else ()
-    already_reported = {finding.name for finding in admission_findings if UNREADABLE_FIELD not in finding.explanation}
+    # A repeated finding is recognized by its name. But warnings about unreadable fields share their names, whatever
+    # the field, so those are compared as a whole.
+    reported_names = {finding.name for finding in admission_findings if UNREADABLE_FIELD not in finding.explanation}
     for answer in answers:
         if answer.verdict is None:
             continue
         for finding in answer.verdict.findings:
-            if finding.name not in already_reported and finding not in admission_findings:
+            if finding.name not in reported_names and finding not in admission_findings:
                 yield _LocatedFinding(_locate(finding, answer), finding)
 
 

@@ -9,13 +9,11 @@ The rules answer many questions about a node, and a ``NodeSurvey`` holds all res
     fit                 ""                whether the node has room for the new Pod
     newPod              ""                whether the node keeps the new Pod away for another reason
     assumedUsage        ""                what follows from the usage that the caller expects of the new Pod
-    outlook             ""                which Pods the kubelet evicts
+    outlook             ""                which Pods the kubelet evicts: the forecast
 
-The *new Pod* is that of the request, and has the path ``pod``. The others have paths such as ``nodePods[3]``. Once
-admitted, the new Pod *joins* them. That step is the *handover*, and ``survey.placed`` has the inputs after it.
-
-If the new Pod is rejected, or only its own usage is known, the outlook is also asked without the other Pods. That is
-the *lone outlook*.
+Suppose that a request has a new Pod, and a Node with one other Pod but no statistics. The paths of the Pods are ``pod``
+and ``nodePods[0]``. ``read_pod("pod")`` returns the new Pod's QoS class, cgroups and fit. The forecast needs the
+statistics, so it also returns an ``Unknown`` for "eviction" and one for "ranks", which name the missing input.
 """
 
 from collections import defaultdict
@@ -60,10 +58,11 @@ class NodeResults:
     def __init__(self, survey: NodeSurvey) -> None:
         self.survey = survey
         self.inputs = survey.placed.inputs
-        self.has_joined = bool(survey.placed.pod_path)
-        """Whether the new Pod is among the Pods of the node."""
-        self.is_rejected = not self.has_joined and survey.admission is not None and not survey.admission.allowed
-        """Whether admission keeps the new Pod from joining them."""
+        """The inputs of the request after admission, which adds an admitted Pod to ``nodePods``."""
+        self.is_new_pod_on_node = bool(survey.placed.pod_path)
+        admission = survey.admission
+        self.is_rejected = not self.is_new_pod_on_node and admission is not None and not admission.allowed
+        """Whether admission keeps the new Pod off the node."""
         self.has_signal = bool(self.inputs.get("signal"))
         """Whether the request asks about only one kind of node pressure."""
 
@@ -71,7 +70,7 @@ class NodeResults:
         for result in (*survey.answers, *survey.details):
             self._by_path[result.about][result.question] = result
         self._about_node = self._by_path[WHOLE_NODE]
-        self.outlook = read_conclusions(NodeConclusions, self._about_node.get(OUTLOOK_QUESTION))
+        self.forecast = read_conclusions(NodeConclusions, self._about_node.get(OUTLOOK_QUESTION))
         """What follows from the usage of all Pods together."""
 
     def path_of(self, index: int) -> str:
@@ -107,35 +106,40 @@ class NodeResults:
     def read_arrival(self) -> NodeConclusions:
         """Return what happens when the new Pod arrives: what keeps it off the node, and whom it gets evicted.
 
-        An outlook says both. If there is none, the question ``newPod`` says the first.
+        A forecast says both. If there is none, the question ``newPod`` says the first.
         """
         candidates = (
-            self.survey.lone_outlook,
+            self.survey.lone_outlook,  # the forecast for the Pod alone, if it is rejected or only its usage is known
             self._about_node.get(OUTLOOK_QUESTION),
             self._about_node.get(NEW_POD_QUESTION),
         )
         first_answered = next(filter(has_conclusions, candidates), None)
         return read_conclusions(NodeConclusions, first_answered)
 
-    def read_lone_outlook(self) -> NodeConclusions:
+    def read_forecast_alone(self) -> NodeConclusions:
         """Return what follows from the assumed usage of the new Pod, whatever the other Pods use."""
-        if not self.has_joined:
+        if not self.is_new_pod_on_node:
             return NodeConclusions()
         return read_conclusions(NodeConclusions, self.survey.lone_outlook, self._about_node.get(ASSUMED_USAGE))
 
     def _why_unanswered(self, question: str, result: QuestionResult | None, path: str) -> FieldViolation | None:
         """Return why a question has no answer about a Pod; None if it has one."""
+        # The policy's `handover` passes the Pod from admission to the rules about nodes. Only the fit does without.
         if not self.survey.has_handover and question != FIT_QUESTION:
             return FieldViolation("policy", "has no handover to the rules about nodes; the shipped rules have one")
         if result is None:
             return FieldViolation(self.survey.missing.get(question, "policy"), "is missing")
         if result.refused:
             return locate_in_request(result.refused[0], result)
-        if question == OUTLOOK_QUESTION and path == NEW_POD_PATH and not self.has_joined:
-            if self.is_rejected:
-                return FieldViolation(NEW_POD_PATH, "is rejected, so it does not reach the node")
-            return FieldViolation("nodePods", "are taken as stored, so the Pod does not join them")
+        if question == OUTLOOK_QUESTION and path == NEW_POD_PATH and not self.is_new_pod_on_node:
+            return self._why_not_on_node()
         return None if has_conclusions(result) else FieldViolation(path, "cannot be evaluated")
+
+    def _why_not_on_node(self) -> FieldViolation:
+        """Return why the new Pod is not among the Pods of the node, so that the forecast leaves it out."""
+        if self.is_rejected:
+            return FieldViolation(NEW_POD_PATH, "is rejected, so it does not reach the node")
+        return FieldViolation("nodePods", "are taken as stored, so the Pod does not join them")
 
 
 def locate_in_request(violation: FieldViolation, answer: QuestionResult) -> FieldViolation:

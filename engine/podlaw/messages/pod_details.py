@@ -5,7 +5,7 @@ from typing import Final
 
 from podlaw.messages.filling import DECISIONS, fill_message
 from podlaw.messages.node_conclusions import PodConclusions, Unknown
-from podlaw.messages.pod_eviction import PodOutlook
+from podlaw.messages.pod_eviction import PodForecast
 from podlaw.v1 import policy_pb2 as pb
 
 _INT32: Final = range(-(2**31), 2**31)
@@ -31,16 +31,16 @@ def add_resources(pod: pb.PodOnNode, concluded: PodConclusions) -> list[Unknown]
     return [*overflows, *concluded.unknown]
 
 
-def add_usage(pod: pb.PodOnNode, outlook: PodOutlook) -> None:
+def add_usage(pod: pb.PodOnNode, forecast: PodForecast) -> None:
     """Add the storage that a Pod uses, and its rank and usage threshold for each signal."""
-    if outlook.first_cycle is not None:
-        fill_message(pod.storage, outlook.first_cycle.storage)
-    for rank in outlook.ranks:
+    if forecast.first_cycle is not None:
+        fill_message(pod.storage, forecast.first_cycle.storage)
+    for rank in forecast.ranks:
         shared = pb.EvictionRank()
         fill_message(shared, rank)
         for signal in rank["signals"]:
             pod.ranks.add(signal=signal).MergeFrom(shared)
-    for threshold in outlook.usage_thresholds:
+    for threshold in forecast.usage_thresholds:
         fields = threshold | {"canBeFirst": DECISIONS[threshold.get("canBeFirst")]}
         for signal in threshold["signals"]:
             fill_message(pod.usage_thresholds.add(signal=signal), fields)

@@ -4,14 +4,18 @@ The kubelet's eviction manager runs in *cycles*. Suppose that a node is short of
 evicts Pod ``a``, which frees too little. Pod ``b`` is next in rank, so it gets ``first_cycle: NO`` but
 ``evicted: YES``. If the figures do not show whether ``a`` frees enough, ``b`` gets ``evicted: UNKNOWN``.
 
-Without statistics about the node, ``evicted`` is unknown even for a Pod within its storage limits, because node
-pressure could still evict it. ``storage.checks`` answers for the limits alone.
+The functions are called in this order:
 
-An assumed usage does not say where the files are, so it is added to each disk. A caller who knows can instead add the
-Pod to the summary, subtract its usage from that disk, and read ``NodeReport.pods``; ``victims`` is then empty.
+1. ``forecasts_by_pod`` sorts what the rules conclude about the cycles by Pod.
+2. ``find_own_eviction`` checks whether the new Pod is evicted whatever the others use, as for exceeding its own limit.
+3. ``update_unknowns`` brings the list of what is unknown about a Pod in line with its forecast.
+4. ``decide_eviction`` sets ``evicted`` by the first row that applies:
 
-By default, the kubelet measures volumes about once a minute. It ranks a Pod that fills a volume quickly by its old
-usage, and can first evict Pods that are not in ``victims``.
+    the cause is pressure on a node that the rules do not model    UNKNOWN
+    its own usage or a cycle is certain to evict the Pod           YES
+    a check could not run, as without the node's statistics        UNKNOWN (``storage.checks`` still has the limits)
+    the first cycle spares the Pod                                 NO
+    the rules do not say                                           UNKNOWN
 """
 
 from collections import defaultdict
@@ -30,7 +34,7 @@ _PRESSURE: Final = "nodePressure"
 _EVICTION_PARTS: Final = frozenset({"eviction", _PRESSURE})
 
 
-class PodOutlook:
+class PodForecast:
     """What follows for one Pod from the usage of the whole node."""
 
     def __init__(self) -> None:
@@ -64,15 +68,15 @@ class OwnEviction(NamedTuple):
     is_in_first_cycle: bool
 
 
-def group_outlooks(results: NodeResults) -> dict[str, PodOutlook]:
-    """Return the outlook for each Pod, by its path. A Pod that the rules do not mention has an empty one."""
-    node = results.outlook
-    by_index: dict[int, PodOutlook] = defaultdict(PodOutlook)
+def forecasts_by_pod(results: NodeResults) -> dict[str, PodForecast]:
+    """Return the forecast for each Pod, by its path. A Pod that the rules do not mention has an empty one."""
+    node = results.forecast
+    by_index: dict[int, PodForecast] = defaultdict(PodForecast)
     for first_cycle in node.first_cycles:
-        outlook = by_index[first_cycle.index]
-        outlook.first_cycle = first_cycle
-        outlook.has_assumed_thresholds = node.has_assumed_thresholds
-        outlook.unknown += first_cycle.unknown
+        forecast = by_index[first_cycle.index]
+        forecast.first_cycle = first_cycle
+        forecast.has_assumed_thresholds = node.has_assumed_thresholds
+        forecast.unknown += first_cycle.unknown
     for missing in node.missing_usage:
         by_index[missing.index].unknown += missing.unknown
     for cycle in node.later_cycles:
@@ -83,96 +87,103 @@ def group_outlooks(results: NodeResults) -> dict[str, PodOutlook]:
         by_index[rank["index"]].ranks.append(rank)
     for threshold in node.usage_thresholds:
         by_index[threshold["index"]].usage_thresholds.append(threshold)
-    return defaultdict(PodOutlook, {results.path_of(index): outlook for index, outlook in by_index.items()})
+    return defaultdict(PodForecast, {results.path_of(index): forecast for index, forecast in by_index.items()})
 
 
-def find_own_eviction(lone_outlook: NodeConclusions, outlook: PodOutlook) -> OwnEviction | None:
-    """Return the eviction of the new Pod for its own usage, if that says more than its outlook.
+def find_own_eviction(forecast_alone: NodeConclusions, forecast: PodForecast) -> OwnEviction | None:
+    """Return the eviction of the new Pod for its own usage, if that says more than its forecast.
 
-    ``lone_outlook`` is what the rules conclude without the other Pods.
+    ``forecast_alone`` is what the rules conclude without the other Pods.
     """
-    for first_cycle in lone_outlook.first_cycles:
+    for first_cycle in forecast_alone.first_cycles:
         if first_cycle.eviction.evicted:
             return OwnEviction(first_cycle.eviction, is_in_first_cycle=True)
-    if lone_outlook.certain_eviction is None or outlook.is_evicted:
+    if forecast_alone.certain_eviction is None or forecast.is_evicted:
         return None
-    return OwnEviction(replace(lone_outlook.certain_eviction, is_assumed=True), is_in_first_cycle=False)
+    return OwnEviction(replace(forecast_alone.certain_eviction, is_assumed=True), is_in_first_cycle=False)
 
 
-def with_outlook_doubts(earlier: Iterable[Unknown], outlook: PodOutlook) -> list[Unknown]:
-    """Return what is unknown about a Pod after its outlook, which can both add doubts and settle them."""
-    unknowns = [*earlier, *outlook.unknown]
-    for cycle in outlook.later_cycles:
+def update_unknowns(earlier: Iterable[Unknown], forecast: PodForecast) -> list[Unknown]:
+    """Add what the forecast leaves unknown about a Pod, and remove what a certain eviction settles."""
+    unknowns = [*earlier, *forecast.unknown]
+    for cycle in forecast.later_cycles:
         if cycle.is_certain:
-            unknowns = without_eviction_doubts(unknowns)
+            unknowns = without_eviction_unknowns(unknowns)
         else:
             unknowns.append(Unknown("eviction", "summary", f"shows that {cycle.message}"))
     return unknowns
 
 
-def without_eviction_doubts(unknowns: Iterable[Unknown]) -> list[Unknown]:
+def without_eviction_unknowns(unknowns: Iterable[Unknown]) -> list[Unknown]:
     """Return what stays unknown once an eviction is certain, so that other reasons for one no longer matter."""
     return [unknown for unknown in unknowns if unknown.part not in _EVICTION_PARTS]
 
 
 def decide_eviction(
-    outlook: PodOutlook, own: OwnEviction | None, unknowns: Sequence[Unknown], *, is_modelled: bool, has_signal: bool
+    forecast: PodForecast, own: OwnEviction | None, unknowns: Sequence[Unknown], *, is_modelled: bool, has_signal: bool
 ) -> pb.Eviction:
     """Return whether and why a Pod is evicted, given all that is unknown about it.
 
     ``is_modelled`` is false on a node whose pressure the rules do not model. ``has_signal`` says that the request
     names a signal, and so does not ask about the others.
     """
-    eviction = _describe_cycles(outlook, own)
+    eviction = _describe_cycles(forecast, own)
     unknown_parts = {unknown.part for unknown in unknowns}
     lacks_signals = OTHER_SIGNALS in unknown_parts and not has_signal
 
     if eviction.check == _PRESSURE and not is_modelled:
         eviction.evicted = pb.DECISION_UNKNOWN
-    elif own is not None or outlook.is_evicted:
+    elif own is not None or forecast.is_evicted:
         eviction.evicted = pb.DECISION_YES
     elif lacks_signals or unknown_parts & _EVICTION_PARTS:  # a no needs every check
         eviction.evicted = pb.DECISION_UNKNOWN
     else:
-        eviction.evicted = DECISIONS[outlook.is_evicted]
+        eviction.evicted = DECISIONS[forecast.is_evicted]
     return eviction
 
 
 def list_victims(node: NodeConclusions, *, is_modelled: bool) -> Iterator[pb.Victim]:
-    """Yield the Pods that are or may be evicted because of the new one."""
+    """Yield the Pods that are or may be evicted because of the new one.
+
+    An assumed usage does not say where the files are, so it is added to each disk. A caller who knows can instead add
+    the Pod to the summary, subtract its usage from that disk, and read ``NodeReport.pods``; this list is then empty.
+
+    By default, the kubelet measures volumes about once a minute. It ranks a Pod that fills a volume quickly by its old
+    usage, and can first evict Pods that are not in this list.
+    """
     for victim in node.victims:
         is_certain = victim.is_certain and is_modelled
         yield pb.Victim(pod=victim.pod, evicted=pb.DECISION_YES if is_certain else pb.DECISION_UNKNOWN)
 
 
-def _describe_cycles(outlook: PodOutlook, own: OwnEviction | None) -> pb.Eviction:
+def _describe_cycles(forecast: PodForecast, own: OwnEviction | None) -> pb.Eviction:
     """Return all details of an eviction, but not the decision."""
-    cause = _choose_cause(outlook, own)
+    cause = _choose_cause(forecast, own)
     eviction = pb.Eviction(
         check=cause.check,
         signal=cause.signal,
         message=cause.message,
         is_protected=cause.is_protected,
         is_assumed=cause.is_assumed,
-        has_assumed_thresholds=outlook.has_assumed_thresholds,
+        has_assumed_thresholds=forecast.has_assumed_thresholds,
     )
-    for resource, amount in outlook.to_reclaim.items():
+    for resource, amount in forecast.to_reclaim.items():
         eviction.to_reclaim[resource] = amount
 
     if own is not None and own.is_in_first_cycle:
         eviction.first_cycle = pb.DECISION_YES
-    elif outlook.first_cycle is not None:
-        eviction.first_cycle = DECISIONS[outlook.first_cycle.eviction.evicted]
+    elif forecast.first_cycle is not None:
+        eviction.first_cycle = DECISIONS[forecast.first_cycle.eviction.evicted]
     return eviction
 
 
-def _choose_cause(outlook: PodOutlook, own: OwnEviction | None) -> Eviction:
+def _choose_cause(forecast: PodForecast, own: OwnEviction | None) -> Eviction:
     """Return the cause to show: the Pod's own usage, or else the last of the later cycles, or else the first cycle."""
-    cause = Eviction() if outlook.first_cycle is None else outlook.first_cycle.eviction
-    for cycle in outlook.later_cycles:
+    cause = Eviction() if forecast.first_cycle is None else forecast.first_cycle.eviction
+    for cycle in forecast.later_cycles:
         if cycle.is_certain:
             cause = _prefer(Eviction(signal=cycle.signal, message=cycle.message), fallback=cause)
-        else:
+        else:  # an eviction that is only possible changes just the message
             cause = replace(cause, message=cycle.message)
     return cause if own is None else _prefer(own.cause, fallback=cause)
 

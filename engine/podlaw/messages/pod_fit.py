@@ -39,7 +39,7 @@ def find_missing_input(fit: FitConclusions) -> list[Unknown]:
     return [Unknown("fit", fit.missing_for_fit, fit.why_missing_for_fit)]
 
 
-def find_fit_doubts(fit: FitConclusions, node: NodeConclusions) -> list[Unknown]:
+def find_fit_unknowns(fit: FitConclusions, node: NodeConclusions) -> list[Unknown]:
     """Return why the node may not take a Pod for which it has room."""
     if _fit_by_rules(fit, node) != pb.DECISION_YES:
         return []

@@ -7,8 +7,14 @@ Two containers have cpu limits of 3 and 4, and a LimitRange allows the Pod 5. Th
 - All amounts take a value that a LimitRange names, or are removed so that the defaults apply.
 - In an update, all amounts go back to their stored values.
 
-An ``Amount`` is the address of a request or limit, and ``Amounts`` maps addresses to values such as "500m". The
-*holder* of an amount is the ``resources`` field that it is in: that of a container, or of the Pod or claim itself.
+An ``Amount`` is the address of a request or limit, and ``Amounts`` maps addresses to values such as "500m":
+
+    Amount(holder=("spec", "containers", 0, "resources"), requirement="limits", resource="cpu")
+
+``Trials`` has the rejected object, the ``lists`` of requests and limits in it, and the ``baseline`` verdict before any
+of these changes. The ``explanation`` of a rejection gives the bounds to aim at:
+
+    {"at": "spec.containers[0].resources.limits[cpu]", "observed": "4", "atMost": "2"}
 """
 
 from collections.abc import Iterator, Mapping, Sequence
@@ -35,7 +41,7 @@ def forced_changes(trials: Trials) -> Amounts:
     """Return the changes that leave no choice: a limit of 4 under a maximum of 2 becomes 2."""
     changes: Amounts = {}
     requirements = dict.fromkeys(resource_list.requirement for resource_list in trials.lists)
-    for finding in trials.rejections(trials.start):
+    for finding in trials.rejections(trials.baseline):
         holder, resource = trials.group(finding)
         if holder is None or not has_fixed_bound(trials, finding):
             continue
@@ -57,11 +63,11 @@ def propose_changes(trials: Trials, rejection: Rejection, changes: Amounts) -> I
     if not lists:
         return
 
-    resources = [group.resource] if group.resource else list(trials.known)
+    resources = [group.resource] if group.resource else list(trials.outside_values)
     for resource in resources:
         current = trials.effective_after(changes, [resource_list.amount(resource) for resource_list in lists])
-        targets = trials.rules.targets(rejection.finding, trials.verdict(changes))
-        proposer = _Proposer(trials, rejection, resource, current, targets)
+        explanations = trials.rules.targets(rejection.finding, trials.verdict(changes))
+        proposer = _Proposer(trials, rejection, resource, current, explanations)
         bound_filter = BoundFilter(trials, rejection, current)
         yield from filter(bound_filter.may_help, proposer.propose())
 
@@ -84,15 +90,15 @@ class _Proposer:
         rejection: Rejection,
         resource: str,
         current: Amounts,
-        targets: Sequence[Mapping[str, str]],
+        explanations: Sequence[Mapping[str, str]],
     ) -> None:
         self._trials = trials
         self._rejection = rejection
         self._current = current
         """The values after defaults and earlier changes."""
-        self._targets = targets
-        """Explanations with bounds to aim at: the rejection's, and derived ones such as the request for a ratio."""
-        self._outside_values = trials.known.get(resource, [])
+        self._explanations = explanations
+        """That of the rejection, and those that the rules derive from it, such as the request that meets a ratio."""
+        self._outside_values = trials.outside_values.get(resource, [])
         """The values that other inputs name, such as a LimitRange or the stored object."""
         self._by_holder: dict[Holder, list[Amount]] = {}
         for amount in current:
@@ -137,20 +143,20 @@ class _Proposer:
             yield self._set(list(self._current), value)
         if self._trials.stored is not None:  # undo the update
             yield {amount: amount.text_in(self._trials.stored) for amount in self._current}
-        for target in self._targets:
-            if bound := main_bound(target):
+        for explanation in self._explanations:
+            if bound := main_bound(explanation):
                 for amounts, share in divide_total(self._current, bound):
                     yield self._set(amounts, share, bound.rounding)
 
     def _move_to_bounds(self, amount: Amount) -> Iterator[Amounts]:
         """Yield the changes that bring an amount, or the total that it is a part of, to a bound."""
-        for target in self._targets:
-            bounds = all_bounds(target)
+        for explanation in self._explanations:
+            bounds = all_bounds(explanation)
             for bound in bounds:
                 # With two bounds, rounding away from one could cross the other.
                 rounding = bound.rounding if len(bounds) == 1 else None
                 yield self._set([amount], bound.text, rounding)
-                if value := self._make_up_difference(amount, target.get("observed", ""), bound):
+                if value := self._make_up_difference(amount, explanation.get("observed", ""), bound):
                     yield self._set([amount], value, rounding)
 
     def _make_up_difference(self, amount: Amount, observed_total: str, bound: Bound) -> str:
@@ -165,9 +171,9 @@ class _Proposer:
 
     def _set(self, amounts: list[Amount], value: str, rounding: Rounding | None = None) -> Amounts:
         """Return the change that gives all these amounts one value."""
-        return {amount: self._spell(amount, value, rounding) for amount in amounts}
+        return {amount: self._in_authors_units(amount, value, rounding) for amount in amounts}
 
-    def _spell(self, amount: Amount, value: str, rounding: Rounding | None) -> str:
+    def _in_authors_units(self, amount: Amount, value: str, rounding: Rounding | None) -> str:
         """Write the new value of an amount in its author's units.
 
         If the manifest has the request 0.5, a new limit of 500m becomes 0.5 too. Beside 512Mi, 1Gi becomes 1024Mi.
@@ -175,15 +181,17 @@ class _Proposer:
         """
         request_and_limit = self._by_holder[amount.holder]
         in_manifest = [written for written in map(self._trials.written, request_and_limit) if written]
+        if equal := _find_equal(value, in_manifest):
+            return exact_size(equal)
+
         current = [self._current[other] for other in request_and_limit]
-
-        quantity = quantity_of(value)
-        existing = (*in_manifest, *self._outside_values, *current)
-        same_value = next((other for other in existing if quantity_of(other) == quantity), "")
-        if same_value in in_manifest:
-            return exact_size(same_value)
-
         unit_samples = list(filter(shows_unit, in_manifest)) or [*current, *self._outside_values]
-        if same_value:
-            return in_units_of(same_value, unit_samples)
+        if equal := _find_equal(value, [*self._outside_values, *current]):
+            return in_units_of(equal, unit_samples)
         return in_units_of(value, unit_samples, rounding)
+
+
+def _find_equal(value: str, others: list[str]) -> str:
+    """Return the first text with the same quantity, such as "0.5" for "500m", or "" if there is none."""
+    quantity = quantity_of(value)
+    return next((other for other in others if quantity_of(other) == quantity), "")

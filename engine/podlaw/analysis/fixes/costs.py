@@ -34,7 +34,7 @@ class CostModel:
     def __init__(self, trials: Trials, scarce: Container[str]) -> None:
         self._trials = trials
         self._scarce = scarce
-        self._rejected_holders = {trials.group(finding).holder for finding in trials.rejections(trials.start)}
+        self._rejected_holders = {trials.group(finding).holder for finding in trials.rejections(trials.baseline)}
         self._harms_and_sizes: dict[tuple[Amount, str], tuple[float, float]] = {}
 
     def cost(self, changes: Amounts) -> Cost:

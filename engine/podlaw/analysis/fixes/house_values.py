@@ -13,8 +13,8 @@ from podlaw.engine.verdict import Finding, Value, Verdict
 def house_causes(trials: Trials) -> tuple[str, ...]:
     """Return a sentence for each amount that a house rule has set or removed, and that a rejection can be about."""
     causes = []
-    for finding in trials.rejections(trials.start):
-        for amount, value in _house_values(trials, trials.start, finding):
+    for finding in trials.rejections(trials.baseline):
+        for amount, value in _house_values(trials, trials.baseline, finding):
             if rule := value.origin.rule:
                 causes.append(f"house rule {rule.finding} {_describe_effect(trials, amount, value)} ({rule.place})")
     return tuple(dict.fromkeys(causes))
@@ -22,7 +22,7 @@ def house_causes(trials: Trials) -> tuple[str, ...]:
 
 def _describe_effect(trials: Trials, amount: Amount, value: Value) -> str:
     label = f"{value.list}.{value.resource} of {value.subject}"
-    if value in trials.start.removed:
+    if value in trials.baseline.removed:
         return f"removes {label}"
     if written := trials.written(amount):
         return f"changes {label} from {written} to {value.value}"

@@ -80,7 +80,7 @@ def _search_by_brute_force(trials: Trials, log: RejectionLog, costs: CostModel) 
 
 def _list_combinations(trials: Trials, resource: str, amounts: list[Amount]) -> Iterator[Amounts]:
     """Yield each way to give the amounts a known value, or to remove them; nothing if there are too many ways."""
-    known = trials.known.get(resource, ())
+    known = trials.outside_values.get(resource, ())
     texts = dict.fromkeys((*known, *map(trials.written, amounts), ""))
     if len(texts) ** len(amounts) <= MAX_COMBINATIONS:
         for choice in product(texts, repeat=len(amounts)):

@@ -36,9 +36,9 @@ class Trials:
 
     - ``lists`` are the lists of requests and limits that may be changed.
     - ``stored`` is the object before an update, or None.
-    - ``known`` are the amounts of other objects that are worth trying, such as a LimitRange's maximum, by resource.
+    - ``outside_values`` are amounts of other objects to try, such as a LimitRange's maximum, by resource.
     - ``corrections`` say what the author meant by each amount, such as ``512Mi`` by ``512mi``. All changes apply on
-      top of them, and ``start`` is the verdict with no further change.
+      top of them, and ``baseline`` is the verdict with no further change.
     - ``guessed`` are the corrected amounts that were valid as written, and only looked like a typo.
     """
 
@@ -68,7 +68,7 @@ class Trials:
         stored_names = (declared.name for declared in schema.inputs.values() if declared.needed_beside == input_name)
         self.stored_input = next(stored_names, "")
         self.stored = request.inputs.get(self.stored_input)
-        self.known = self._collect_known_amounts(schema)
+        self.outside_values = self._collect_outside_values(schema)
 
         self._verdicts: dict[frozenset[tuple[Amount, str]], Verdict] = {frozenset(): verdict}
         visible = find_corrections(self.rules, self.object, self.lists, verdict)
@@ -77,8 +77,8 @@ class Trials:
         self.corrections = visible.texts | revealed.texts
         self.guessed = visible.guessed | revealed.guessed
 
-        self.start = self.verdict({})
-        self._start_values = values_by_path(self.start)
+        self.baseline = self.verdict({})
+        self._baseline_values = values_by_path(self.baseline)
 
     def verdict(self, changes: Amounts) -> Verdict:
         """Return the verdict on the changed object; it is a rejection if Kubernetes rejects the object in any order."""
@@ -123,7 +123,7 @@ class Trials:
 
     def effective(self, amount: Amount) -> str:
         """Return the text of an amount in the corrected object, or its default."""
-        return self.written(amount) or self._start_values.get(amount.path, "")
+        return self.written(amount) or self._baseline_values.get(amount.path, "")
 
     def effective_after(self, changes: Amounts, amounts: list[Amount]) -> Amounts:
         """Return the texts that some amounts have after changes, including their defaults."""
@@ -153,7 +153,7 @@ class Trials:
                     return FindingGroup(self._holders[prefix], resource)
         return FindingGroup(None, resource)
 
-    def _collect_known_amounts(self, schema: FactSchema) -> dict[str, list[str]]:
+    def _collect_outside_values(self, schema: FactSchema) -> dict[str, list[str]]:
         """Return the valid amounts of the other inputs by resource; equal ones count once, in their first spelling."""
         spellings: dict[str, dict[Quantity, str]] = {}
         for amount, text in self._entries_of_other_inputs(schema):

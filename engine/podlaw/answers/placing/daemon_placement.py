@@ -98,7 +98,7 @@ class DaemonPlacer:
         """Put a Pod on the nodes without one. A stored DaemonSet takes room only for as many as it says it lacks."""
         targets = nodes[: owner.missing] if is_stored(owner.value) else nodes
         additions = self._add_pods(template.likely, targets, self._room)
-        if additions.full_nodes or not self._running.count_waiting(template.written):
+        if additions.full_nodes or not self._running.count_pending(template.written):
             return additions
 
         # Look for the nodes that keep its Pods pending. These may be in the files too, and must not take room twice.

@@ -4,6 +4,15 @@ Suppose that a Deployment asks for three replicas, and that the files have two o
 is unchanged, both Pods are *kept*, and one new Pod needs room. If the template has been edited, both are *leaving*,
 and three new Pods need room, but can reuse that of the two.
 
+For a workload from a cluster, the files may lack some Pods. With ``replicas: 6``, the counts could be:
+
+    owner.wanted   6   should run
+    running        2   are in the files, on a Node
+    pending        1   exists, but may still wait for a Node
+    owner.missing  1   does not exist yet
+
+The other two are taken to run on Nodes that the files lack. So an edited template needs room for 2 + 1 + 1 Pods.
+
 This module makes that plan. :mod:`rollout` simulates it, and :mod:`shown_result` chooses what the answer shows.
 """
 
@@ -31,7 +40,11 @@ from podlaw.v1 import policy_pb2 as pb
 
 
 class ReplicaPlacer:
-    """Places the replicas of the workloads of one unit."""
+    """Places the replicas of the workloads of one unit.
+
+    All workloads take from the same ``room``, the free capacity of the Nodes. The calls of ``place`` and ``simulate``
+    reduce it, except within ``room.trying()``.
+    """
 
     def __init__(self, running: RunningReplicas, filler: NodeFiller, trials: NodeTrials, room: SharedRoom) -> None:
         self._running = running
@@ -86,15 +99,17 @@ class ReplicaPlacer:
                 kept.append(replica)
 
         # A stored workload may have more Pods than the files show. An update needs room for those that may be pending.
-        waiting = self._running.count_waiting(template) if outdated else 0
-        needed = min(owner.wanted, len(running) + new_pod_count(template) + waiting)
-        return Rollout(owner, kept, leaving, new_count=max(needed - len(kept), 0), is_complete=needed == owner.wanted)
+        pending = self._running.count_pending(template) if outdated else 0
+        not_created = new_pod_count(template)  # `owner.missing`, or all replicas if the workload is not from a cluster
+        total = min(owner.wanted, len(running) + pending + not_created)
+        new_count = max(total - len(kept), 0)
+        return Rollout(owner, kept, leaving, new_count, is_complete=total == owner.wanted)
 
     def _roll_out(self, admitted: AdmittedTemplate, rollout: Rollout) -> pb.PodOnNode:
         """Let the new Pods take their room. If all have some, the result still warns of what could go wrong."""
         risk = self._find_risk(admitted, rollout)  # first, because its trials need the room that the rollout takes
         outcome = self._simulator.simulate(admitted.likely, rollout)
-        simulated = self._results.for_rollout(outcome)
+        simulated = self._results.for_simulation(outcome)
         if not has_room_for_all(simulated):
             return simulated
 
@@ -104,12 +119,17 @@ class ReplicaPlacer:
         return result
 
     def _find_risk(self, admitted: AdmittedTemplate, rollout: Rollout) -> str:
-        """Return why a rollout may lack room even if its simulation succeeds, or "". This takes no room."""
+        """Return why a rollout may lack room even if its simulation succeeds, or "". This takes no room.
+
+        If a webhook has lowered the requests of the running Pods, the simulation assumes that it does so again
+        (``admitted.likely``). One risk is that it does not (``admitted.largest``). The other is that a volume ties a
+        Pod to a Node where it no longer fits.
+        """
         fits_at_largest = True
         if admitted.may_be_larger:
             with self._room.trying():
                 outcome = self._simulator.simulate(admitted.largest, rollout)
-                fits_at_largest = has_room_for_all(self._results.for_rollout(outcome))
+                fits_at_largest = has_room_for_all(self._results.for_simulation(outcome))
         if displaced := self._simulator.find_displaced(admitted.likely, rollout):
             return describe_displaced(displaced)
         return "" if fits_at_largest else IF_NOT_LOWERED
@@ -119,9 +139,10 @@ class ReplicaPlacer:
 
         They take none, because the files may have them twice more: as Pods, and in a ReplicaSet.
         """
-        waiting = self._running.count_waiting(template)
-        count = min(waiting + owner.missing, owner.wanted - len(running))
-        if not waiting or count <= 0 or is_daemon(template):
+        pending = self._running.count_pending(template)
+        not_running = owner.wanted - len(running)
+        count = min(pending + owner.missing, not_running)
+        if not pending or count <= 0 or is_daemon(template):
             return None
         if self._running.find_outdated(template, running):
             return None  # the update has counted them

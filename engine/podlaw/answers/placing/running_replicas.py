@@ -70,7 +70,7 @@ class RunningReplicas:
             for workload in find_workloads(pod):
                 self._bound_but_unready[workload].add(pod_key(pod))
 
-    def count_waiting(self, template: Subject) -> int:
+    def count_pending(self, template: Subject) -> int:
         """Return how many Pods of a stored workload may be pending: they are neither ready nor known to be bound."""
         owner = template.owner
         if owner is None or not is_stored(owner.value):

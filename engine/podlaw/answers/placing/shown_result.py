@@ -8,7 +8,11 @@ Suppose that a node of 2 CPUs runs both replicas of a Deployment, each with 1 CP
 
 The preview is preferred. Here it would mislead, because the Deployment needs no third Pod, so a replica is shown.
 
-A fit is about one Pod, and is yes, no or unknown. If any replica lacks room, the result also has a *room warning*.
+A result says whether one Pod fits: yes, no or unknown. If any replica lacks room, it also has a *room warning*. With
+room for two of three replicas, ``has_room`` is true, but there is such a warning, so ``has_room_for_all`` is false.
+
+Call ``for_running`` if the workload needs no new Pods. Otherwise, simulate its rollout and call ``for_simulation``. If
+that result has room for all, pass it on to ``for_success``.
 """
 
 from podlaw.answers.placing.admitted_template import AdmittedTemplate
@@ -42,7 +46,7 @@ class ResultChooser:
         result.object.CopyFrom(preview.object)  # the trial had to borrow the name of the replica
         return result
 
-    def for_rollout(self, outcome: RolloutOutcome) -> pb.PodOnNode:
+    def for_simulation(self, outcome: RolloutOutcome) -> pb.PodOnNode:
         """Return a result that has a room warning if the new Pods lack room, on the way or at the end."""
         if outcome.stall is not None:
             shown = self._choose_for_stall(outcome, outcome.stall)
@@ -50,12 +54,7 @@ class ResultChooser:
             return shown
         if not outcome.replaces_pods or has_room_for_all(outcome.at_end):
             return outcome.at_end
-
-        shown = self._choose_for_shortage(outcome)
-        only_some_fit = has_room(outcome.at_end)
-        if only_some_fit and shown is not outcome.at_end:
-            copy_room_warning(outcome.at_end, shown)
-        return shown
+        return self._choose_for_shortage(outcome)
 
     def for_success(self, template: AdmittedTemplate, rollout: Rollout, at_end: pb.PodOnNode) -> pb.PodOnNode:
         """Return the result for a rollout that succeeds.
@@ -80,29 +79,25 @@ class ResultChooser:
         return result
 
     def _choose_for_stall(self, outcome: RolloutOutcome, stall: Stall) -> pb.PodOnNode:
-        """Choose for replicas that have room at the end, but not on the way. Only a certain stall may show a no.
-
-        The stall    The preview    Shown
-        certain      any            the preview
-        possible     fits           the preview
-        possible     any other      the end
-        """
+        """Choose for a rolling update that gets stuck, or may, although all replicas would have room at the end."""
         preview = self._filler.preview(outcome.new_pod)
-        return preview if stall.is_certain or has_room(preview) else outcome.at_end
+        if stall.is_certain or has_room(preview):
+            return preview
+        return outcome.at_end  # the update may still finish, so the result must not say that the Pod does not fit
 
     def _choose_for_shortage(self, outcome: RolloutOutcome) -> pb.PodOnNode:
-        """Choose for replicas that may lack room even at the end.
+        """Return the result for replicas that may lack room even at the end."""
+        at_end = outcome.at_end
+        if at_end.fit.fits == pb.DECISION_NO:
+            return at_end  # it shows that stopping the old Pods does not help
 
-        Fit at the end    The preview                    Shown
-        no                any                            the end
-        unknown           any                            the preview
-        yes               fits, or has a room warning    the preview
-        yes               any other                      the end
-        """
-        fit_at_end = outcome.at_end.fit.fits
-        if fit_at_end == pb.DECISION_NO:
-            return outcome.at_end
         preview = self._filler.preview(outcome.new_pod)
-        if fit_at_end != pb.DECISION_YES:
+        if not has_room(at_end):
+            return preview  # the fit at the end is unknown, so it has nothing to add
+
+        # Only some replicas fit, and the warning at the end says how many.
+        # The preview can show that beside a yes, or instead of a warning of its own.
+        if has_room(preview) or find_room_warnings(preview):
+            copy_room_warning(at_end, preview)
             return preview
-        return preview if has_room(preview) or find_room_warnings(preview) else outcome.at_end
+        return at_end
