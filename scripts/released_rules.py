@@ -14,7 +14,7 @@ from pathlib import Path
 from podlaw.engine import simulations
 from podlaw.engine.copies import fingerprints as copy_fingerprints
 from podlaw.engine.loading import house_rules, released_copies
-from podlaw.engine.loading.declarations import list_declarations
+from podlaw.engine.loading.declarations import list_definitions
 from podlaw.engine.loading.loader import load
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax import internal_words
@@ -54,7 +54,7 @@ def main() -> None:
         for subpolicy in (tree, *tree.parts.values()):
             fingerprints.update(map(house_rules.fingerprint, subpolicy.rules()))
             by_name = definitions.setdefault(subpolicy.policy.name, {})
-            for rule_set, declared in list_declarations(subpolicy.rule_sets.values()):
+            for rule_set, declared in list_definitions(subpolicy.rule_sets.values()):
                 by_name.setdefault(declared.name, set()).add(released_copies.fingerprint(rule_set, declared))
             for rule_set in subpolicy.rule_sets.values():
                 known = by_rule_set.setdefault(rule_set.name, {}).setdefault(rule_set.version, set())

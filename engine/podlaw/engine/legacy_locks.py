@@ -14,16 +14,19 @@ which podlaw no longer has. So this module merges with today's rules, and then u
 
 1. If ``isLarge`` has since become a shipped name too, today's merge renames it to ``own__isLarge``. The old one did
    not, so the stored lock has the digest of ``limits.yaml`` as written. ``_find_locked_as_written`` looks for that.
-2. The old release dropped all copied definitions if ``copy.yaml`` was copied from that release (``Dropping.ALL``), and
-   none if from an earlier one (``Dropping.NONE``). Today's drops the public ones (``Dropping.PUBLIC``). A lock does
-   not say which happened, so the caller tries each.
+2. The old release dropped other copies of definitions than today's does. A lock does not say which, so the caller
+   tries each value of ``dropping``; see ``_merge``.
 3. Today's merge reorders the rules of ``copy.yaml``, and adds to them. ``_restore_copied_rules`` undoes that.
+
+    dropping   stands for a lock made by                    ``copy.yaml`` is hashed with
+    ALL        the release that the file was copied from    no copied definitions, and its rules restored
+    NONE       a later release than that                    all copied definitions
+    PUBLIC     a merge like today's                         only the copies of internal definitions
 
 Nothing here may change, not even the order of hashing.
 """
 
 from dataclasses import replace
-from functools import partial
 from typing import Any
 
 from podlaw.engine.loading.declarations import used_words
@@ -49,13 +52,16 @@ def digest_as_merged(
     policy: Policy, files: RuleFiles, recorded: Versions | None = None, dropping: Dropping = Dropping.PUBLIC
 ) -> Versions:
     """Return the lock that an old release would write for a folder. ``recorded`` is the lock that is stored."""
-    main = policy.rules.tree
-    if files.extends_shipped and dropping is not Dropping.PUBLIC:
-        main = policy.rules.merge_again(dropping)
+    main = _merge(policy, files, dropping)
     written = parse_rule_sets(files)
-    locked_as_written = _find_locked_as_written(main, written, recorded) if recorded and main.extends else {}
+    locked_as_written: dict[str, RuleSet] = {}
+    if recorded and main.extends and not _has_absorbed_file(main, written):
+        locked_as_written = _find_locked_as_written(written, recorded)
 
-    entries = digest_extended_folders(files, partial(digest_as_merged, dropping=dropping))
+    def digest_extended(extended_policy: Policy, extended_files: RuleFiles) -> Versions:
+        return digest_as_merged(extended_policy, extended_files, dropping=dropping)
+
+    entries = digest_extended_folders(files, digest_extended)
     policy_content: list[Any] = [entry["digest"] for entry in entries.values()]
     for tree in (main, *main.parts.values()):
         for rule_set in _list_own_rule_sets(tree):
@@ -63,11 +69,21 @@ def digest_as_merged(
             if tree.is_own(file):  # the folder adds this rule set
                 entry = make_entry(locked_as_written.get(file, rule_set))
                 entries[f"rule set {rule_set.name}"] = entry
-            else:  # the folder replaces rules of an extended rule set, and keeps its version
-                entry = make_entry(_restore_copied_rules(rule_set, written) if dropping is Dropping.ALL else rule_set)
+            elif dropping is Dropping.ALL:  # otherwise it replaces rules of an extended one, and keeps its version
+                entry = make_entry(_restore_copied_rules(rule_set, written))
+            else:
+                entry = make_entry(rule_set)
             policy_content.append(entry["digest"])
         policy_content += _list_rule_order(tree)
     return {POLICY: make_policy_entry(policy, files, policy_content), **entries}
+
+
+def _merge(policy: Policy, files: RuleFiles, dropping: Dropping) -> PolicyTree:
+    """Return the folder merged with the rules that it extends, without the copies that ``dropping`` names."""
+    as_loaded = policy.rules.tree
+    if dropping is Dropping.PUBLIC or not files.extends_shipped:
+        return as_loaded
+    return policy.rules.merge_again(dropping)
 
 
 def _list_rule_order(tree: PolicyTree) -> list[Any]:
@@ -75,19 +91,22 @@ def _list_rule_order(tree: PolicyTree) -> list[Any]:
     return [stage_and_rule_set(source) for source in tree.sources() if tree.is_own(source.rule.place.file)]
 
 
-def _find_locked_as_written(main: PolicyTree, written: list[RuleSet], recorded: Versions) -> dict[str, RuleSet]:
+def _has_absorbed_file(main: PolicyTree, written: list[RuleSet]) -> bool:
+    """Whether merging has moved a file with only definitions into an extended rule set.
+
+    Such definitions have no entry in the lock. They show only as names like `own__isLarge` in other rule sets, which
+    must therefore all be hashed as merged.
+    """
+    trees = (main, *main.parts.values())
+    files_kept_separate = {rule_set.place.file for tree in trees for rule_set in tree.rule_sets.values()}
+    return any(not rule_set.rules and rule_set.place.file not in files_kept_separate for rule_set in written)
+
+
+def _find_locked_as_written(written: list[RuleSet], recorded: Versions) -> dict[str, RuleSet]:
     """Return the rule sets that a lock has as they are written, by their files.
 
     None of their names clashed when the lock was made, even if one clashes with the shipped rules of today.
     """
-    trees = (main, *main.parts.values())
-    files_kept_separate = {rule_set.place.file for tree in trees for rule_set in tree.rule_sets.values()}
-
-    for rule_set in written:
-        if not rule_set.rules and rule_set.place.file not in files_kept_separate:
-            # Merging moved this file's definitions into an extended rule set, so they have no entry. They show only
-            # as names like `own__isLarge` in other rule sets, which must therefore all be hashed as merged.
-            return {}
     return {rule_set.place.file: rule_set for rule_set in written if make_entry(rule_set) in recorded.values()}
 
 

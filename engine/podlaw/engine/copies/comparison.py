@@ -18,7 +18,7 @@ from podlaw.engine.copies.fingerprints import (
     find_source,
     group_variants,
 )
-from podlaw.engine.loading.declarations import list_declarations
+from podlaw.engine.loading.declarations import list_definitions
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.released_copies import is_released, is_released_name
 from podlaw.engine.syntax.facts import reached
@@ -111,7 +111,7 @@ def _compare_namesakes(
     rule_set: RuleSet, base: Sequence[RuleSet], own_words: set[str], minors: Sequence[str]
 ) -> Iterator[CopiedDeclaration]:
     """Yield the definitions and tables of any other file that seem meant to change those of the extended policy."""
-    declared = {item.name for _, item in list_declarations([rule_set]) if not is_released(rule_set, item)}
+    declared = {item.name for _, item in list_definitions([rule_set]) if not is_released(rule_set, item)}
     candidates = declared - own_words
     for name, variants in group_variants(rule_set).items():
         if name in candidates and (originals := _find_namesake(variants[0], base)):
@@ -129,7 +129,7 @@ def _compare_variants(
 
 def _find_namesake(copy: Declaration, base: Sequence[RuleSet]) -> list[Declaration]:
     """Return the variants of the table, or of the definition with the same parameter types, that has a copy's name."""
-    namesakes = [other for _, other in list_declarations(base) if other.name == copy.name and _is_alike(other, copy)]
+    namesakes = [other for _, other in list_definitions(base) if other.name == copy.name and _is_alike(other, copy)]
     if not namesakes:
         return []
     # Several subpolicies can define a name. The subfolder of the copy tells which one is meant.

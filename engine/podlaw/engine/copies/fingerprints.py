@@ -11,7 +11,7 @@ from functools import cache
 from pathlib import Path
 from typing import Final
 
-from podlaw.engine.loading.declarations import list_declarations
+from podlaw.engine.loading.declarations import list_definitions
 from podlaw.engine.loading.digest_format import published_digest
 from podlaw.engine.loading.replacing import explained_rules
 from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet
@@ -29,7 +29,7 @@ def group_variants(rule_set: RuleSet) -> dict[str, list[Declaration]]:
     variants: dict[str, list[Declaration]] = {}
     for rule in explained_rules(rule_set):
         variants.setdefault(rule.finding(rule_set.name), []).append(rule)
-    for _, declared in list_declarations([rule_set]):
+    for _, declared in list_definitions([rule_set]):
         variants.setdefault(declared.name, []).append(declared)
     return variants
 

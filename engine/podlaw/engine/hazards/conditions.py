@@ -11,8 +11,11 @@ by a wider margin. This is what each change of a limit does, where an absent lim
     limit > 0           raises              -                     raises              lowers
     limit is absent     -                   -                     lowers              raises
 
-"If > 8Gi" is a *bound* on the new amount. The changes in the last line are *switches*: they only turn the condition on
-or off, without a margin. If it held before a switch too, nothing has become worse.
+The webhook uses this to decide whether an update makes an existing violation worse. For that, an influence records:
+
+- ``bound``: the "if > 8Gi" above. A limit that goes from 2Gi to 4Gi cannot violate `limit > 8Gi`.
+- ``comparison``: which numbers of a finding to look at. From 9Gi to 10Gi, they show that `limit > 8Gi` got worse.
+- ``is_switch``: that the condition is only on or off. If `limit is absent` held before too, nothing got worse.
 """
 
 from fractions import Fraction
@@ -80,8 +83,9 @@ def _of_left_side(value: Value, operator: str, other: Value) -> Influences:
 
 
 def _matters_at_zero(influence: Influence) -> bool:
-    """Whether a change matters to `limit > 0`. Nothing lies below 0, so a falling amount does only once it is gone."""
-    return influence.raises or influence.adds_or_removes or _comes_through_condition(influence)
+    """Whether a change matters to `limit > 0`. From 2Gi to 1Gi does not; from 2Gi to 0 does, as a removal."""
+    only_shrinks = not influence.raises and not influence.adds_or_removes
+    return not only_shrinks or _comes_through_condition(influence)
 
 
 def _comes_through_condition(influence: Influence) -> bool:
@@ -98,13 +102,14 @@ def _with_bound(influence: Influence, operator: str, number: Fraction) -> Influe
     if not is_the_amount_itself or influence.change.move == Move.REMOVED:
         return influence
     side = operator if influence.raises else OPPOSITES[operator]
-    return influence.with_change(bound=(side, str(number)))
+    return influence.with_change(bound=(side, str(number)))  # such as (">", "8589934592")
 
 
 def _with_comparison(influence: Influence, left: Term, operator: str, right: Term) -> Influence:
-    """Name the comparison that measures an influence, so that its two sides can be looked up in a finding.
+    """Record the text of a comparison, such as ("limit", ">", "8Gi"), to look up its two numbers in a finding.
 
-    It measures nothing if they can stay as they are. A maximum of 12Gi *masks* a change from 9Gi to 10Gi in this way.
+    That is of no use if the numbers can hide the change. Beside a limit of 12Gi, another one can go from 9Gi to 10Gi
+    while their maximum stays the same: the change ``is_masked``.
     """
     if influence.is_masked or _comes_through_condition(influence):
         return influence
@@ -114,12 +119,14 @@ def _with_comparison(influence: Influence, left: Term, operator: str, right: Ter
 def of_test(term: Term, value: Value) -> Influences:
     """Return the influences on `value is present`, `is absent` or `is empty`.
 
-    Removing a limit is a switch for `limit is absent`. It is none for `is empty`, or for a maximum of limits.
+    `limit is present` is about one amount, so adding that limit is a switch. A maximum of limits is already present
+    with one of them, yet adding a second one must still count, so that is no switch. `is empty` never has switches.
     """
     test = term.data
     (operand,) = term.parts
     on_presence = for_resource(presence_of(value), ANY_RESOURCE) | value.length_influences
-    if test != "empty" and is_plain_amount(on_presence, may_be_computed=operand.type.numeric):
+    is_about_one_amount = test != "empty" and is_plain_amount(on_presence, may_be_computed=operand.type.numeric)
+    if is_about_one_amount:
         on_presence = as_switches(on_presence)
     return on_presence if test == "present" else negate(on_presence)
 

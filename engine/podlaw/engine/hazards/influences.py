@@ -93,7 +93,7 @@ def as_masked(influences: Iterable[Influence]) -> Influences:
     return frozenset(influence._replace(is_masked=True) for influence in influences)
 
 
-def hide_tests(influences: Iterable[Influence]) -> Influences:
+def as_not_shown(influences: Iterable[Influence]) -> Influences:
     """Return the influences on a condition about which a finding tells nothing, such as the `where` of an `any`."""
     return frozenset(
         influence.with_change(comparison=(), is_switch=False) if influence.link is Link.TESTED else influence

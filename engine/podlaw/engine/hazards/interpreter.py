@@ -12,12 +12,13 @@ from the inside of a condition outwards:
     ... > 8Gi             of_comparison     raises it, if it ends above 8Gi
     any c in ... where    _of_quantifier    raises it, if it ends above 8Gi      raises it
 
-From `> 8Gi` on, the limit acts only through a condition, which ``Link.TESTED`` records. The influence also names that
-comparison, because its numbers in a finding tell whether things got worse. But a finding does not show what is within
-`any`, so there ``hide_tests`` drops the comparison again.
+At `> 8Gi`, the first of them is held like this, where TESTED says that the limit acts through a condition:
 
-This file handles variables, definitions and loops; the operators are in ``operations.py`` and ``conditions.py``.
-Anything that has no case is ``opaque``: each change counts in both directions. So a new operation or function is safe.
+    Value(influences={Influence(<memory limit goes up, ends above 8Gi>, raises=True, link=Link.TESTED), ...})
+
+``Interpreter.of`` tries conditions (``conditions.py``), then names and loops (this file), and then the other operators
+(``operations.py``). Anything else is ``opaque``: each change counts ``both_ways``, as raising and as lowering. So a new
+operation or function is safe without a case. A variable named ``on_X`` holds the influences on X.
 """
 
 from collections.abc import Iterable, Iterator, Mapping
@@ -35,7 +36,7 @@ from podlaw.engine.hazards.conditions import (
     of_comparison,
     of_test,
 )
-from podlaw.engine.hazards.influences import Influence, Influences, Link, as_masked, both_ways, hide_tests, negate
+from podlaw.engine.hazards.influences import Influence, Influences, Link, as_masked, as_not_shown, both_ways, negate
 from podlaw.engine.hazards.operations import combine_elements, of_operation
 from podlaw.engine.hazards.values import (
     FactPath,
@@ -82,7 +83,6 @@ class Interpreter:
 
     def of(self, term: Term, variables: Variables) -> Value:
         """Return the value of a term."""
-        # A finding shows the comparisons only within these four; see `FunctionWriter.format_comparisons`.
         match term.operation:
             case "and":
                 return self._of_conjunction(conjuncts(term), variables)
@@ -97,7 +97,8 @@ class Interpreter:
         value = self._of_name_or_loop(term, operands, variables) or of_operation(term, operands)
         if value is None:
             return opaque(*operands)
-        return value._replace(influences=hide_tests(value.influences))
+        # A finding shows comparisons only within the four cases above; see `FunctionWriter.format_comparisons`.
+        return value._replace(influences=as_not_shown(value.influences))
 
     def of_condition(self, term: Term | None, variables: Variables) -> Influences:
         """Return the influences on a `when` or `where`, which may be missing."""
@@ -146,7 +147,7 @@ class Interpreter:
         # A built-in definition only classifies amounts, as for the QoS class. It sets no bounds to stay within.
         return Value(influences=frozenset(influence for influence in influences if influence.link is Link.TESTED))
 
-    def _as_extreme(self, term: Term, value: Value) -> Value:
+    def _as_max_or_min(self, term: Term, value: Value) -> Value:
         """Return a maximum or a minimum. It *masks* changes: 9Gi can become 10Gi unseen beside a limit of 12Gi."""
         if self._is_by_author(term):
             return value._replace(influences=as_masked(value.influences))
@@ -160,7 +161,8 @@ class Interpreter:
         values = [value for field_name, value in owner.fields if field_name == name]
         values += [read_field(fact, field) for fact in owner.facts if field.path]
         # A change that selects another owner can move the field either way.
-        return merge(*values, Value(influences=both_ways(owner.influences)))
+        choice_of_owner = Value(influences=both_ways(owner.influences))
+        return merge(*values, choice_of_owner)
 
     def _of_definition(self, name: str, arguments: tuple[Value, ...]) -> Value:
         definition = self._checker.definitions[name]
@@ -179,18 +181,24 @@ class Interpreter:
                 return number
             case name, [number] if name in _RISING:
                 return rising_with(number)
-            case "size", [elements]:
+            case "size", [elements]:  # what lengthens a list raises its size
                 return Value(influences=elements.length_influences)
-            case "larger", _:
-                return self._as_extreme(term, merge(*arguments))
+            case "larger", _:  # rises with either argument
+                return self._as_max_or_min(term, merge(*arguments))
             case "smaller", _:
-                return self._as_extreme(term, with_any_fallback(merge(*arguments)))
-            case "replaced", [amounts, others]:
-                return merge(amounts, with_any_fallback(others))
+                # Likewise, but adding an entry can lower it: with {cpu: 2}, {} gives 2, and {cpu: 1} gives 1.
+                either = with_any_fallback(merge(*arguments))
+                return self._as_max_or_min(term, either)
+            case "replaced", [amounts, overrides]:
+                # Adding an override can go either way: {cpu: 2} falls with {cpu: 1}, and rises with {cpu: 3}.
+                return merge(amounts, with_any_fallback(overrides))
             case "only" | "without", [amounts, names]:
-                return amounts.influenced_by(both_ways(names.all_influences()))
+                # Whatever changes the names can add an entry to the result, or remove one.
+                on_selection = both_ways(names.all_influences())
+                return amounts.influenced_by(on_selection)
         if reads_whole_facts(term):
-            arguments = [*arguments, *self._read_all_fields(merge(*arguments).facts)]
+            facts = merge(*arguments).facts
+            arguments = [*arguments, *self._read_all_fields(facts)]
         return opaque(*arguments)
 
     def _read_all_fields(self, facts: Iterable[FactPath]) -> Iterator[Value]:
@@ -244,12 +252,13 @@ class Interpreter:
         # `first` and `last` pick one element, and so mask the others as a maximum does.
         element = inner[term.loops[0].name]
         choice = self._as_condition(term, both_ways(on_count | on_where))
-        return self._as_extreme(term, merge(element, choice))
+        return self._as_max_or_min(term, merge(element, choice))
 
     def _of_aggregate(self, function: str, term: Term, variables: Variables) -> Value:
         """`sum of limit for c in containers` depends on each limit, and on how many there are."""
         inner, on_count = self._enter_loops(term, variables)
-        on_count |= hide_tests(self.of_condition(term.where, inner))  # a finding does not show the `where`
+        on_where = self.of_condition(term.where, inner)
+        on_count |= as_not_shown(on_where)  # a finding does not show the `where`
         if function == "count":
             return Value(influences=on_count)
 
@@ -258,7 +267,7 @@ class Interpreter:
         if element_term.optional:  # an absent element is left out
             on_count |= presence_of(element)
         result = combine_elements(function, element, on_count)
-        return self._as_extreme(term, result) if function in ("max", "min") else result
+        return self._as_max_or_min(term, result) if function in ("max", "min") else result
 
     def _enter_loops(self, term: Term, variables: Variables) -> tuple[Variables, Influences]:
         """Return the variables within the loops of a term, and what gives the loops more elements."""
@@ -271,5 +280,6 @@ class Interpreter:
             if loop.running_of is not None:  # the loop keeps a running total
                 on_summands = source.length_influences | self.of_condition(loop.running_where, inner)
                 summand = self.of(loop.running_of, inner)
-                inner[loop.running] = rising_with(summand.influenced_by(both_ways(on_summands)))
+                summands = summand.influenced_by(both_ways(on_summands))  # a further one may be negative
+                inner[loop.running] = rising_with(summands)
         return inner, on_count

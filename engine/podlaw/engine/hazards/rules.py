@@ -8,17 +8,21 @@ A *hazard* is a change of an object that can bring a denial about, or make it wo
     first: [{when: limit <= 8Gi, warn: ...}, {deny: ...}]     it ends an exemption
     each: {name: list of c.name for ... where limit > 8Gi}    it adds a message
 
-Each of these rules gets the hazard "a memory limit goes up, and ends above 8Gi". Only in the first does a finding show
-the numbers, so only there does the hazard keep its comparison `limit > 8Gi`. ``hide_tests`` takes it from the others.
+The interpreter finds the *influences* on an expression X, here named ``on_X``: the changes that raise or lower it.
+The hazards are the changes that raise a denial. In each of these rules, one comes from:
 
-A rule's *outputs* are its notes and conclusions. An amount can reach a denial through them:
+    Influence(change=<a memory limit goes up, and ends above 8Gi>, raises=True, link=Link.TESTED)
+
+TESTED says that the limit acts through a condition. Only in the first rule does a finding show the numbers of that
+condition. In the others, ``as_not_shown`` records that it does not.
+
+A rule's *outputs* are the notes and conclusions that it leaves behind: ``names_left`` returns their names, and
+``fact_left`` the note. An amount can reach a denial through them:
 
     first rule     when: limit > 8Gi         note: {large: {name: c.name}}
     second rule    when: size(large) > 2     deny: ...
 
 ``record_outputs`` stores that a rising limit lengthens `large`. The second rule reads that, and gets the same hazard.
-
-A variable named ``on_X`` holds the *influences* on X: the changes that raise or lower it.
 """
 
 from collections.abc import Iterable, Iterator
@@ -28,7 +32,7 @@ from typing import NamedTuple
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.expressions import Checker
 from podlaw.engine.checker.terms import Term, conjuncts
-from podlaw.engine.hazards.influences import Influence, Influences, Link, both_ways, for_resource, hide_tests, negate
+from podlaw.engine.hazards.influences import Influence, Influences, Link, as_not_shown, both_ways, for_resource, negate
 from podlaw.engine.hazards.interpreter import Interpreter, Variables
 from podlaw.engine.hazards.values import Value, element_of, opaque
 from podlaw.engine.loading.policy_tree import PolicyTree
@@ -58,7 +62,7 @@ class RuleAnalysis:
         rows = self._bind_variables(rule, track_rows=True)
         for denial in filter(_is_denial, rule.cases):
             on_condition = self._interpreter.of_condition(denial.when, rows.variables)
-            on_context = hide_tests(self._find_context_influences(rule, denial, rows))
+            on_context = as_not_shown(self._find_context_influences(rule, denial, rows))
             for influence in for_resource(on_condition | on_context, ANY_RESOURCE):
                 if influence.raises:
                     yield replace(influence.change, case=denial.number)
@@ -82,9 +86,10 @@ class RuleAnalysis:
         on_reaching_case = rows.on_count
         for case, output_names in zip(rule.cases, outputs_by_case, strict=True):
             on_condition = self._interpreter.of_condition(case.when, rows.variables)
-            on_taking_effect = hide_tests(on_reaching_case | on_condition)
+            on_taking_effect = as_not_shown(on_reaching_case | on_condition)
             for name in output_names:
-                self._interpreter.add_output(name, self._evaluate_output(case, name, on_taking_effect, rows.variables))
+                output = self._evaluate_output(case, name, on_taking_effect, rows.variables)
+                self._interpreter.add_output(name, output)
             on_reaching_case |= negate(on_condition)  # a later case applies only if this one does not
         self._interpreter.end_rule()
 

@@ -1,6 +1,14 @@
 """Abstract values: what is known about the value of a term without any object at hand.
 
-An *influence* is a change of the object that raises or lowers a value. Its *link* says how the change gets there.
+A *term* is a checked expression. Nobody knows what the term `limit` will be, but an update can do four things to it.
+Each is an *influence*: a change (of the class ``Hazard``), whether it raises the value, and how it is linked to it.
+
+    Value(influences={Influence(<limit goes up>,    raises=True,  link=DIRECT),
+                      Influence(<limit is added>,   raises=True,  link=DIRECT),
+                      Influence(<limit goes down>,  raises=False, link=DIRECT),
+                      Influence(<limit is removed>, raises=False, link=DIRECT)})
+
+The functions here build such values. A *fact* is a record that rules read, such as a Pod or one of its containers.
 
     term                    its value                                                        made by
     pod.containers          the facts at spec.containers; an added container lengthens it    read_field
@@ -20,12 +28,16 @@ from podlaw.engine.syntax.facts import Field
 from podlaw.engine.syntax.outline import ANY_RESOURCE, Hazard, Move
 from podlaw.engine.syntax.types import QUANTITIES, innermost
 
-ANY_CONSTANT: Final = frozenset((None,))
+_ALL_MOVES: Final = Move.UP, Move.DOWN, Move.ADDED, Move.REMOVED
+_NO_RESOURCE: Final = ""
+
+_UNKNOWN: Final = None
+ANY_CONSTANT: Final = frozenset([_UNKNOWN])
 """The ``constants`` of a value that can be any text or number."""
 
 
 class FactPath(NamedTuple):
-    """Where a fact is in an object; see :class:`Hazard`."""
+    """Where a fact is in an object, such as ``FactPath("Pod", ("spec", "containers"))``."""
 
     kind: str
     path: tuple[str, ...] = ()
@@ -45,7 +57,7 @@ class Value(NamedTuple):
     fields: frozenset[tuple[str, "Value"]] = frozenset()
     """The fields of a fact that a rule has made."""
     constants: frozenset[str | Fraction | None] = ANY_CONSTANT
-    """The texts or numbers that it can be; None stands for any."""
+    """The texts or numbers that it can be, such as {"cpu", "memory"}. With ``_UNKNOWN``, it can be any other too."""
     may_be_negative: bool = False
 
     @property
@@ -78,13 +90,14 @@ def read_field(owner: FactPath, field: Field) -> Value:
             Influence(change, raises=change.move in (Move.UP, Move.ADDED), link=link) for change in changes
         )
 
-    if field.type == QUANTITIES or field.type.numeric:
-        resource = SAME_RESOURCE if field.type == QUANTITIES else ""
-        return Value(influences(resource, Move.UP, Move.DOWN, Move.ADDED, Move.REMOVED, link=Link.DIRECT))
-    if field.type.kind:
+    if field.type == QUANTITIES:  # `limits`; a later `["cpu"]` puts its resource in place of SAME_RESOURCE
+        return Value(influences(SAME_RESOURCE, *_ALL_MOVES, link=Link.DIRECT))
+    if field.type.numeric:
+        return Value(influences(_NO_RESOURCE, *_ALL_MOVES, link=Link.DIRECT))
+    if field.type.kind:  # one fact
         return Value(facts=frozenset([owner._replace(path=path)]))
-    if innermost(field.type).kind:
-        length = influences("", Move.ADDED, Move.REMOVED, link=Link.COMPUTED)
+    if innermost(field.type).kind:  # a list of facts
+        length = influences(_NO_RESOURCE, Move.ADDED, Move.REMOVED, link=Link.COMPUTED)
         return Value(length_influences=length, facts=frozenset([FactPath(owner.kind, path)]))
     return Value()
 
@@ -123,9 +136,14 @@ def rising_with(*operands: Value) -> Value:
 
 
 def opaque(*operands: Value) -> Value:
-    """Return a value that depends on its operands in an unknown way. It can contain their facts."""
+    """Return a value that depends on its operands in an unknown way, and so assume the worst.
+
+    For an unknown `f(limits)`, a change of any resource may raise, lower, lengthen or shorten the result. The result
+    may also be negative, or contain the facts of the operands.
+    """
     value = rising_with(*operands)
-    influences = both_ways(for_resource(value.all_influences(), ANY_RESOURCE))
+    of_any_resource = for_resource(value.all_influences(), ANY_RESOURCE)
+    influences = both_ways(of_any_resource)
     return value._replace(influences=influences, length_influences=influences, may_be_negative=bool(influences))
 
 
@@ -144,7 +162,11 @@ def is_lowest_when_absent(value: Value) -> bool:
 
 
 def presence_of(value: Value) -> Influences:
-    """Return what makes a value present or absent. The direction is known only if the value is the amount itself."""
+    """Return the influences on `value is present`.
+
+    Adding a limit makes `limit` present. For a value that is computed from it, the direction is unknown. The size of
+    the limit matters only if a condition tests it: `if limit > 8Gi then a else b` may select an absent value.
+    """
     presence = set()
     for influence in value.influences:
         if influence.adds_or_removes and influence.link is Link.DIRECT:

@@ -1,7 +1,16 @@
-"""Lists what the files of a folder declare. They are not checked yet, so any section can be missing or malformed."""
+"""Lists what the files of a folder declare. They are not checked yet, so any section can be missing or malformed.
 
-from collections.abc import Collection, Iterable, Iterator, Set
-from collections.abc import Mapping as Files
+    this YAML                                             appears in these fields of ``Declarations``
+    policy.yaml   stages: [{stage: audit, after: ...}]    stages, new_stages
+    facts.yaml    inputs: {team: {type: Team}}            facts["inputs"]["team"], global_names
+                  kinds: {Team: {fields: {size: ...}}}    kinds["Team"], fields["Team"]["size"]
+    teams.yaml    {ruleset: teams, stage: audit}          rule_sets, new_rule_sets
+                  define: {isLarge: ...}                  definition_names, global_names
+
+``shadowing.py`` compares these with the names of the extended policy, to find those that must be renamed.
+"""
+
+from collections.abc import Collection, Iterable, Iterator, Mapping, Set
 from typing import Any, NamedTuple
 
 from podlaw.engine.loading.parsed_files import ParsedFile
@@ -11,7 +20,8 @@ from podlaw.engine.syntax.reader import Reader
 from podlaw.engine.syntax.rule_files import MANIFEST
 from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet
 from podlaw.engine.syntax.tables import Table
-from podlaw.engine.syntax.yaml_nodes import Mapping, Node, plain_value
+from podlaw.engine.syntax.yaml_nodes import Mapping as YamlMapping
+from podlaw.engine.syntax.yaml_nodes import Node, plain_value
 
 FACTS = "facts.yaml"
 
@@ -41,7 +51,7 @@ class Declarations(NamedTuple):
     """The names of all definitions, tables and facts."""
 
 
-def read_declarations(files: Files[str, ParsedFile]) -> Declarations:
+def read_declarations(files: Mapping[str, ParsedFile]) -> Declarations:
     """Return the declarations of a folder."""
     reader = Reader()
     manifest = reader.mapping(files[MANIFEST].node)
@@ -52,7 +62,7 @@ def read_declarations(files: Files[str, ParsedFile]) -> Declarations:
     for file in files.values():
         if file.rule_set and (file.stage or file.rule_set.replacements):
             new_rule_sets.add(file.rule_set.name)
-    definition_names = {declared.name for _, declared in list_declarations(rule_sets)}
+    definition_names = {declared.name for _, declared in list_definitions(rule_sets)}
 
     sections = _entries(files[FACTS].node if FACTS in files else None)
     facts = {section: _entries(sections.get(section)) for section in SECTIONS}
@@ -73,8 +83,9 @@ def read_declarations(files: Files[str, ParsedFile]) -> Declarations:
 def with_subpolicies(main: Declarations, files: Collection[ParsedFile], root_folder: str) -> Declarations:
     """Return the declarations of a policy, plus the global names and the fields in the ``files`` of its subpolicies.
 
-    A name is left out if a folder's addition to a subpolicy uses it. That addition is merged already, and would no
-    longer find the folder's definition if this were renamed.
+    Suppose that the shipped subpolicy ``node`` and a folder both define ``isLarge``. The name is included, so the
+    folder's gets renamed. But it is left out if a rule that the folder adds to ``node`` uses it: that rule is merged
+    already, and would no longer find the folder's ``isLarge``.
     """
     rule_sets = list_rule_sets(files)
     in_use = _find_words_of_additions(rule_sets, root_folder)
@@ -86,18 +97,19 @@ def with_subpolicies(main: Declarations, files: Collection[ParsedFile], root_fol
         sections = _entries(file.node)
         for section in SECTIONS:
             names.update(_entries(sections.get(section)))
-        for kind, declaration in _entries(sections.get("kinds")).items():
-            fields = _entries(_entries(declaration).get("fields"))
+        for kind, kind_node in _entries(sections.get("kinds")).items():
+            fields = _entries(_entries(kind_node).get("fields"))
             unused = {name: node for name, node in fields.items() if name not in in_use}
             fields_by_kind[kind] = unused | fields_by_kind.get(kind, {})
     return main._replace(fields=fields_by_kind, global_names=main.global_names | (names - in_use))
 
 
 def _find_words_of_additions(rule_sets: list[RuleSet], root_folder: str) -> set[str]:
-    declarations: list[Rule | Definition] = []
+    """Return the words in the rules and definitions from outside ``root_folder``, the folder that all others extend."""
+    items: list[Rule | Definition] = []
     for rule_set in rule_sets:
-        declarations += (*rule_set.rules, *rule_set.definitions)
-    additions = tuple(declared for declared in declarations if folder_of(declared.place.file) != root_folder)
+        items += (*rule_set.rules, *rule_set.definitions)
+    additions = tuple(item for item in items if folder_of(item.place.file) != root_folder)
     return set(used_words(additions))
 
 
@@ -106,8 +118,8 @@ def list_rule_sets(files: Iterable[ParsedFile]) -> list[RuleSet]:
     return [file.rule_set for file in files if file.rule_set is not None]
 
 
-def list_declarations(rule_sets: Iterable[RuleSet | None]) -> Iterator[tuple[RuleSet, Definition | Table]]:
-    """Yield the tables, and each version of the definitions under ``define``."""
+def list_definitions(rule_sets: Iterable[RuleSet | None]) -> Iterator[tuple[RuleSet, Definition | Table]]:
+    """Yield the tables, and each version of the definitions under ``define``, each with its rule set."""
     for rule_set in filter(None, rule_sets):
         yield from ((rule_set, definition) for definition in rule_set.definitions if not definition.replaces)
         yield from ((rule_set, table) for table in rule_set.tables)
@@ -125,7 +137,7 @@ def find_dependents(candidates: Iterable[Definition | Table], names: Set[str]) -
 
 
 def used_words(node: object) -> Iterable[str]:
-    """Yield the words in the expressions of any part of a rule set."""
+    """Yield the words in the expressions within a node, such as `isLarge` and `pod` in `isLarge(pod)`."""
     for tree in expressions(node, Tree, without=("examples",)):
         for subtree in tree.walk():
             if subtree.form != "text":
@@ -133,17 +145,17 @@ def used_words(node: object) -> Iterable[str]:
 
 
 def declared_meaning(node: Node) -> Any:
-    """Return a declaration without its text for readers, and without who may use it."""
+    """Return an entry of ``facts.yaml`` without its text for readers, and without who may use it."""
     value = plain_value(node)
     if not isinstance(value, dict):
         return value
     return {key: content for key, content in value.items() if key not in ("about", "internal")}
 
 
-def kind_of(declaration: Node) -> str:
+def kind_of(node: Node) -> str:
     """Return the last word of a declared type: ``Pod`` for ``optional list of Pod``."""
-    return Reader().text(_entries(declaration).get("type")).rpartition(" ")[2]
+    return Reader().text(_entries(node).get("type")).rpartition(" ")[2]
 
 
 def _entries(node: Node | None) -> dict[str, Node]:
-    return {key.value: value for key, value in node.entries} if isinstance(node, Mapping) else {}
+    return {key.value: value for key, value in node.entries} if isinstance(node, YamlMapping) else {}

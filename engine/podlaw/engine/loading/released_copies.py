@@ -1,15 +1,16 @@
 """Recognizes the definitions that a folder has copied from some release, and has not edited.
 
-To replace a rule, an author copies its file, with the definitions. In that release, these copies meant the shipped
-definitions, so a replacement reached all rules. That must stay so after the shipped text has been rewritten.
+To replace a rule, an author copies its file, with the definitions. In that release, these copies meant podlaw's own
+definitions, so a replacement reached all rules. That must stay so after those have been rewritten. *Shipped* means
+today's rules, and *released* those of any release.
 
 For example, a copied file may have these four definitions:
 
-    definition            its original   the author has   result
-    `total`               is public      not touched it   dropped, so the name means today's shipped `total`
-    `helper`              is internal    not touched it   kept, because today's `helper` may mean something else
-    `limit`               is either      edited it        kept as the folder's own; see ``shadowing.py``
-    `fits`, using `limit` is either      not touched it   counts as edited too
+    definition              its original   its text     result
+    `total`                 is public      is the same  unedited; dropped, so the name means the shipped `total`
+    `helper`                is internal    is the same  unedited; kept, as the shipped one may mean something else
+    `limit`                 is either      differs      edited; kept as the folder's own, see ``shadowing.py``
+    `fits`, using `limit`   is either      is the same  edited, because `limit` is
 """
 
 import json
@@ -20,7 +21,7 @@ from functools import cache
 from pathlib import Path
 from typing import Final, NamedTuple, TypeVar
 
-from podlaw.engine.loading.declarations import find_dependents, list_declarations
+from podlaw.engine.loading.declarations import find_dependents, list_definitions
 from podlaw.engine.loading.digest_format import published_digest
 from podlaw.engine.loading.parsed_files import Files
 from podlaw.engine.loading.shadowing import Shadows
@@ -96,17 +97,18 @@ def classify_copies(
     :param shadows: the names that the folder and today's rules both declare, with different meanings.
     :param edited_before: the names that the extended folders have edited.
     """
-    declarations = list(list_declarations(written))
-    # In the example above, these are `total`, `helper` and `fits`; then `limit`; and then `fits`.
-    untouched = _find_untouched(declarations, shipped, policy, shadows)
-    directly_edited = (_find_repeated_names(declarations, policy, shadows) - untouched) | edited_before
-    indirectly_edited = _find_users(declarations, among=untouched, of=directly_edited)
+    declarations = list(list_definitions(written))
+    same_text = _find_same_text(declarations, shipped, policy, shadows)  # in the example: total, helper, fits
+    other_text = _find_repeated_names(declarations, policy, shadows) - same_text  # limit
 
-    edited = directly_edited | indirectly_edited
-    return Copies(unedited=untouched - edited, edited=edited)
+    edited = other_text | edited_before
+    copies = [declared for _, declared in declarations if declared.name in same_text]
+    users_of_edited = {user.name for user in find_dependents(copies, edited)}  # fits
+    edited |= users_of_edited
+    return Copies(unedited=same_text - edited, edited=edited)
 
 
-def _find_untouched(
+def _find_same_text(
     declarations: _Declarations, shipped: Iterable[tuple[RuleSet, Definition | Table]], policy: str, shadows: Shadows
 ) -> set[str]:
     """Return the names whose text is that of today's rules, or of some release."""
@@ -119,7 +121,8 @@ def _find_untouched(
         return rule_set.name not in shadows.rule_sets and fingerprint(rule_set, declared) in known
 
     # A definition is declared once for each range of Kubernetes versions, and all of those must be unchanged.
-    return names - {declared.name for rule_set, declared in declarations if not has_original(rule_set, declared)}
+    differing = {declared.name for rule_set, declared in declarations if not has_original(rule_set, declared)}
+    return names - differing
 
 
 def _find_repeated_names(declarations: _Declarations, policy: str, shadows: Shadows) -> set[str]:
@@ -131,17 +134,15 @@ def _find_repeated_names(declarations: _Declarations, policy: str, shadows: Shad
     return clashing | {declared.name for _, declared in declarations if declared.name in released}
 
 
-def _find_users(declarations: _Declarations, *, among: set[str], of: set[str]) -> set[str]:
-    """Return the names ``among`` some that use one ``of`` the others, directly or through each other."""
-    candidates = [declared for _, declared in declarations if declared.name in among]
-    return {user.name for user in find_dependents(candidates, of)}
-
-
 def drop_copies(folder: Files, shipped: Iterable[Definition | Table], unedited: Set[str], dropping: Dropping) -> Files:
     """Return the files of a folder without those ``unedited`` copies that mean the shipped definitions."""
-    dropped = set(unedited)
-    if dropping is Dropping.PUBLIC:
-        dropped &= {declared.name for declared in shipped if _keeps_its_meaning(declared)}
+    match dropping:
+        case Dropping.NONE:
+            return folder
+        case Dropping.PUBLIC:
+            dropped = unedited & {declared.name for declared in shipped if _keeps_its_meaning(declared)}
+        case Dropping.ALL:
+            dropped = unedited
 
     files = dict(folder)
     for path, file in folder.items():
@@ -159,7 +160,8 @@ def _keeps_its_meaning(shipped: Definition | Table) -> bool:
 def _keep_declarations(declarations: Iterable[Declared], unedited: Set[str], dropped: Set[str]) -> Iterator[Declared]:
     for declared in declarations:
         name = unqualified(declared.name)
-        if name not in unedited or (isinstance(declared, Definition) and declared.replaces):
+        is_replacement = isinstance(declared, Definition) and declared.replaces
+        if is_replacement or name not in unedited:
             yield declared
         elif name not in dropped:
             # Its users may be dropped, or be in other shipped files, so `rules check` must not call it unused.

@@ -4,9 +4,16 @@ A fact has only the declared fields, so restoring starts with the JSON that the 
 ``container.limits["cpu"]``, the result is that JSON with new ``resources.limits`` in this container. The objects on
 the way there are copied, and everything else is shared with the request.
 
-Two fields *overlap* if one has the same path as the other, or lies within it. The one that is written last wins.
-For example, a folder may add ``pod.ownLimits`` at ``spec.resources.limits``, which lies within ``pod.resources``.
-Kubernetes' defaults reach only the latter, so the added field is written first.
+    request    {"name": "app", "resources": {"limits": {"memory": "1024Mi"}}}
+    restored   {"name": "app", "resources": {"limits": {"memory": "1Gi", "cpu": "1"}}}
+
+A user's folder of rules can declare further fields, which need care in two ways:
+
+- Kubernetes respells quantities, as above, but not in a field that only the folder declares (``is_own``). If that
+  reads the environment variable ``{"value": "8000"}`` as a quantity, the result must not be ``{"value": "8k"}``.
+- A field that the folder adds to an existing kind (``is_added``) can *overlap* another: ``pod.ownLimits`` at
+  ``spec.resources.limits`` lies within ``pod.resources``. Kubernetes' defaults reach only the latter, so that one is
+  written last, and wins.
 """
 
 from collections.abc import Callable, Iterable
@@ -30,6 +37,9 @@ class _ChangeableField(NamedTuple):
     declared: Field
     to_json: Callable[[Any], Any]
     is_nested: bool
+    """Whether it holds facts, such as containers, rather than amounts."""
+    keeps_spelling: bool
+    """Whether 8000 must stay 8000, and not become 8k."""
 
 
 class Restorer:
@@ -42,17 +52,18 @@ class Restorer:
     def restore(self, record: FactRecord) -> Any:
         """Return a fact's object as JSON, with its current quantities."""
         result = record.source
-        for attribute, field, to_json, is_nested in self._changeable_fields[record.kind]:
+        for attribute, field, to_json, is_nested, keeps_spelling in self._changeable_fields[record.kind]:
             value = getattr(record, attribute)
-            if not value and type(value) is not Emptied:
-                continue  # it was empty from the start; `Emptied` means that a rule has removed the last entry
+            was_always_empty = not value and type(value) is not Emptied  # `Emptied`: a rule removed the last entry
+            if was_always_empty:
+                continue
 
             # A nested fact is compared with the request. If it is unchanged, it must not undo an overlapping field.
             old = record.source if is_nested else result
             for step in field.path:
                 old = old.get(step) if type(old) is dict else None
-            if field.is_own and not is_nested and has_written_amounts(record, field, old):
-                continue  # an unchanged field of the folder's own keeps its spelling: 8000 must not become 8k
+            if keeps_spelling and has_written_amounts(record, field, old):
+                continue  # no rule has changed it
 
             new = to_json(value)
             if new is not old and _differs(new, old):
@@ -69,7 +80,13 @@ class Restorer:
         aliases = [field for field in fields if field.is_added and overlaps_any(field, originals)]
         others = [field for field in fields if field not in aliases]
         return [
-            _ChangeableField(intern(f"f_{field.name}"), field, self._choose_converter(field.type), has_facts(field))
+            _ChangeableField(
+                attribute=intern(f"f_{field.name}"),
+                declared=field,
+                to_json=self._choose_converter(field.type),
+                is_nested=has_facts(field),
+                keeps_spelling=field.is_own and not has_facts(field),
+            )
             for field in aliases + others
         ]
 
@@ -95,9 +112,9 @@ def overlaps_any(field: Field, others: Iterable[Field]) -> bool:
 
 def _differs(new: Any, old: Any) -> bool:
     """Whether a restored value differs from the JSON that was read, if only in its order."""
-    if not new and not old:
+    if not new and not old:  # such as {} and None
         return False
-    if type(new) is not type(old):
+    if type(new) is not type(old):  # such as "1" and 1
         return True
     if type(new) is list:
         # An unchanged fact is restored as the very object that it was read from.
