@@ -36,6 +36,39 @@ def items_at(value: Any, *path: str) -> list[Any]:
     return items if isinstance(items, list) else []
 
 
+class ShapeError(Exception):
+    """An object that does not have the shape of its kind; the text says where and what."""
+
+
+def checked_at(value: Any, *path: str) -> Any:
+    """Return the value at a path of an object, or None; raise :class:`ShapeError` if a parent is not an object."""
+    for number, step in enumerate(path):
+        if not isinstance(value, dict):
+            if value is None:
+                return None
+            raise ShapeError(f"{'.'.join(path[:number]) or 'it'} is not an object")
+        value = value.get(step)
+    return value
+
+
+def object_at(value: Any, *path: str) -> dict[str, Any]:
+    """Return the object at a path; raise :class:`ShapeError` if there is none."""
+    target = checked_at(value, *path)
+    if not isinstance(target, dict):
+        raise ShapeError(f"{'.'.join(path)} is {'missing' if target is None else 'not an object'}")
+    return target
+
+
+def objects_at(value: Any, *path: str) -> list[dict[str, Any]]:
+    """Return the list of objects at a path, empty if nothing is there; raise :class:`ShapeError` for other shapes."""
+    items = checked_at(value, *path)
+    if items is None:
+        return []
+    if not isinstance(items, list) or not all(isinstance(item, dict) for item in items):
+        raise ShapeError(f"{'.'.join(path)} is not a list of objects")
+    return items
+
+
 def other_settings(value: Any, known: Collection[str], prefix: str = "") -> Iterator[str]:
     """Yield the dotted paths of the fields that are set, and are not at or below a known path; lists add no step.
 

@@ -5,8 +5,7 @@ from collections.abc import Iterator
 from typing import Any, Final
 
 from podlaw.manifests.decoder import ManifestError, decode
-from podlaw.manifests.json_path import at, changed, text_at
-from podlaw.manifests.subjects import ShapeError, objects_at
+from podlaw.manifests.json_path import ShapeError, at, changed, objects_at, text_at
 
 _AS_TEXT: Final = re.compile(r"\$\{(\w+)\}", re.ASCII)
 _AS_JSON: Final = re.compile(r"\$\{\{(\w+)\}\}", re.ASCII)

@@ -12,9 +12,19 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
-from podlaw.manifests.json_path import Steps, at, items_at, path_text, steps_of, text_at
+from podlaw.manifests.json_path import (
+    ShapeError,
+    Steps,
+    at,
+    items_at,
+    object_at,
+    objects_at,
+    path_text,
+    steps_of,
+    text_at,
+)
 from podlaw.manifests.kinds import ObjectKind, shipped_kinds
-from podlaw.manifests.subjects import POD, ShapeError, object_at, objects_at
+from podlaw.manifests.subjects import POD
 from podlaw.manifests.variables import ANY_VARIABLE, placeholder_in
 
 MAX_TEMPLATES: Final = 1000

@@ -6,7 +6,7 @@ A PodList with two items gives two objects of the kind Pod, at ``pods.json:1 ite
 from collections.abc import Iterator
 from typing import Any, Final, NamedTuple
 
-from podlaw.manifests.json_path import text_at
+from podlaw.manifests.json_path import ShapeError, text_at
 from podlaw.manifests.kinds import Kinds
 from podlaw.manifests.kubelet_files import kubelet_kind
 from podlaw.manifests.missing_constraints import EVERYWHERE, INCOMPLETE, MissingConstraints, is_incomplete
@@ -16,7 +16,7 @@ from podlaw.manifests.openshift import Templates, is_template
 from podlaw.manifests.read_results import Place, ReadResult
 from podlaw.manifests.state import SURROUNDINGS
 from podlaw.manifests.stored_pods import is_stored
-from podlaw.manifests.subjects import LIMITING, ShapeError
+from podlaw.manifests.subjects import LIMITING
 from podlaw.manifests.unknown_kinds import describe_stray_objects
 
 PAGE: Final = "manifest/incomplete-list"

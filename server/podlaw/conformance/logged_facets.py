@@ -7,6 +7,11 @@
 A case expects only what the caller has received. The caller chooses that with ``EvaluateRequest.facets``, whose entries
 are called *sections* here, to tell them from the facets of a case. For example, a call for the section ``onNode`` gets
 no report on the other Pods, so its case lacks the facet ``evictionOrder``.
+
+    facets                          read from                     a replay needs
+    main, such as qosClass          the verdict and the outcome   ``logged.inputs``, such as the Pod
+    node, such as evictionOrder     the rest of the response      also ``logged.node_inputs``, the state of the node
+    defaults                        the patch of the verdict      ``logged.inputs``
 """
 
 import json
@@ -31,7 +36,7 @@ _SECTIONS_WITH_DEFAULTS: Final = ("values", "object", "jsonPatch")
 
 def read_main_facets(logged: LoggedRequest) -> dict[str, Any]:
     """Return the facets that a replay can answer without the node: those of the verdict, and the outcome."""
-    if logged.request.operation == BIND:  # a binding cannot be replayed without its node
+    if logged.engine_request.operation == BIND:  # a binding cannot be replayed without its node
         return {}
     expect = _read_verdict_facets(logged) if logged.response.HasField("verdict") else {}
     if logged.response.outcome:
@@ -42,38 +47,41 @@ def read_main_facets(logged: LoggedRequest) -> dict[str, Any]:
 def read_node_facets(logged: LoggedRequest) -> dict[str, Any]:
     """Return the facets that a replay can answer only if the case also has the ``node_inputs``."""
     expect = {}
-    if logged.is_whole_call:
+    if logged.is_whole_call:  # it has a node and no single question, so it asks about both admission and the node
         for facet, read in CALL_FACETS.items():  # these are read from the whole response, not from its verdict
             if answer := read(logged.response):
                 expect[facet] = answer
-    if logged.request.operation == BIND and logged.response.outcome:
+    if logged.engine_request.operation == BIND and logged.response.outcome:
         expect[OUTCOME] = outcome(logged.response)
     return expect
 
 
 def read_defaults_facet(logged: LoggedRequest, masked_inputs: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the facet with the values that admission has changed, if the caller has received them."""
-    has_section = wanted(logged.message.facets)
+    """Return the facet with the values that admission has changed, if the caller has received them.
+
+    ``masked_inputs`` are the inputs as the case stores them, with private values hidden.
+    """
+    has_section = wanted(logged.api_request.facets)
     if outcome(logged.response) == REJECTED or not any(map(has_section, _SECTIONS_WITH_DEFAULTS)):
         return {}
 
     verdict = logged.response.verdict
     subject = subject_of(logged.inputs)
-    if verdict.json_patch and logged.request.operation == "CREATE":
+    if verdict.json_patch and logged.engine_request.operation == "CREATE":
         return {DEFAULTS: defaults(logged.inputs[subject], json.loads(verdict.json_patch))}
     if verdict.policy_digest != logged.policy.digest:  # the rules that set the values are gone
         return {}
 
     # The patch of an update can copy private values from the old object, so the rules get the masked objects.
     inputs = {name: masked_inputs[name] for name in logged.inputs}
-    request = replace(logged.request, inputs=inputs, decision_only=True, trace=False)
+    request = replace(logged.engine_request, inputs=inputs, decision_only=True, trace=False)
     patch = logged.policy.evaluate(request).patches[subject]
     return {DEFAULTS: defaults(inputs[subject], without_unknown(patch))}
 
 
 def _read_verdict_facets(logged: LoggedRequest) -> dict[str, Any]:
     """Answer facets with the same code as a replay, but from the logged verdict."""
-    evaluator = CaseEvaluator(logged.inputs, logged.request.kubernetes, _stand_in_for_engine(logged))
+    evaluator = CaseEvaluator(logged.inputs, logged.engine_request.kubernetes, _stand_in_for_engine(logged))
     expect = {}
     for facet in _list_facets(logged):
         try:
@@ -87,8 +95,8 @@ def _read_verdict_facets(logged: LoggedRequest) -> dict[str, Any]:
 
 def _list_facets(logged: LoggedRequest) -> tuple[str, ...]:
     """Return the facets of the request's question, such as ``fit``. Without one, they depend on the kind of object."""
-    if logged.request.question:
-        return OF_QUESTION.get(logged.request.question, ())
+    if logged.engine_request.question:
+        return OF_QUESTION.get(logged.engine_request.question, ())
     subject = next((name for name in OF_INPUT if name in logged.inputs), "")
     return (*OF_INPUT.get(subject, ()), "warnings")
 
@@ -98,7 +106,7 @@ def _is_repeatable(facet: str, logged: LoggedRequest) -> bool:
     if facet in TOTALS:  # for the QoS class, requests and limits of a stored Pod, a replay asks another question
         return not logged.node_inputs.get("stored")
     if facet == "warnings":  # `onNode` adds warnings about the node, and `decision` leaves out most warnings
-        sections = logged.message.facets
+        sections = logged.api_request.facets
         return ON_NODE not in sections and DECISION not in sections
     return True
 
@@ -108,14 +116,14 @@ def _stand_in_for_engine(logged: LoggedRequest) -> Ask:
 
     A facet that needs another question or other inputs gets :class:`UnsupportedRequest`, and so stays out of the case.
     """
-    has_section = wanted(logged.message.facets)
+    has_section = wanted(logged.api_request.facets)
     verdict = read_verdict(logged.response.verdict)
     conclusions = {name: value for name, value in verdict.conclusions.items() if has_section(name)}
     received = replace(verdict, conclusions=conclusions)
     input_names = _nonempty_names(logged.inputs)
 
     def ask(request: Request) -> Answered:
-        if request.question != logged.request.question or _nonempty_names(request.inputs) != input_names:
+        if request.question != logged.engine_request.question or _nonempty_names(request.inputs) != input_names:
             raise UnsupportedRequest(request.question)
         return received
 

@@ -31,7 +31,7 @@ _UNUSED_INPUTS: Final = {"ranking": _UNUSED_FOR_EVICTION, "localStorage": (*_UNU
 class LoggedRequest:
     """A request with its response, and with the unmasked inputs that the rules got for it."""
 
-    message: pb.EvaluateRequest
+    api_request: pb.EvaluateRequest
     """The request as the caller sent it."""
     response: pb.EvaluateResponse
     digest: str
@@ -39,8 +39,8 @@ class LoggedRequest:
     kubernetes: str
     policy: Policy
     masking: Masking
-    request: Request
-    """The request to the engine."""
+    engine_request: Request
+    """What the server made of it for the rules."""
     inputs: dict[str, Any]
     """What a replay needs for the question, or else for admission."""
     is_whole_call: bool
@@ -64,13 +64,13 @@ def read_request(
 
     is_whole_call = completed.HasField("node") and not request.question
     return LoggedRequest(
-        message=message,
+        api_request=message,
         response=response,
         digest=digest,
         kubernetes=kubernetes,
         policy=policy,
         masking=masking,
-        request=request,
+        engine_request=request,
         inputs=_case_inputs(request, message.node),
         is_whole_call=is_whole_call,
         node_inputs=_node_inputs(request, message, policy, kubernetes) if is_whole_call else {},
@@ -124,7 +124,7 @@ def build_case_input(logged: LoggedRequest, *, with_node: bool) -> dict[str, Any
     """Return the ``input`` of a case: the masked objects, and the settings of the node and the request."""
     node_inputs = logged.node_inputs if with_node else {}
     objects = logged.inputs | {name: node_inputs[name] for name in NODE_OBJECTS if name in node_inputs}
-    if "user" in objects and "user" not in inputs_needed(logged.policy, logged.request):
+    if "user" in objects and "user" not in inputs_needed(logged.policy, logged.engine_request):
         objects["user"] = _mask_user(objects["user"])
 
     # The masked objects replace those in `node_inputs`, of which only the settings remain as they are.
@@ -138,7 +138,7 @@ def _mask_user(user: Mapping[str, Any]) -> dict[str, Any]:
 
 def _request_settings(logged: LoggedRequest) -> dict[str, Any]:
     """Return the settings that differ from the defaults of a case."""
-    request = logged.request
+    request = logged.engine_request
     settings: dict[str, Any] = {}
     if "summary" in logged.inputs and "diskInfo" not in logged.inputs:
         settings["detectLayout"] = True  # otherwise a replay assumes one file system for everything

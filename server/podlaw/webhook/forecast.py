@@ -2,6 +2,16 @@
 
 The API server accepts a Deployment whose template exceeds a LimitRange, and rejects only its Pods, later. So the
 webhook evaluates the workload's *subjects* at once: one Pod from its template, and the claims of that Pod.
+
+    the review              in the WorkloadChange     the forecast warns about
+    creates a workload      adds_pods, all changed    all subjects
+    scales it up            adds_pods, none changed   all subjects
+    edits its Pod           replaces_pods             those that it ``affects``: the changed ones and ephemeral claims
+    edits only a claim      that claim is changed     that claim
+    edits something else    none of these             nothing
+
+Any update of a workload that lacks replicas also ``adds_pods``. A rejection can be a reason to deny the review only if
+the change ``affects`` the subject, and the subject ``is_needed``: its workload is neither suspended nor scaled to zero.
 """
 
 from collections.abc import Iterator, Sequence
@@ -88,7 +98,8 @@ async def _evaluate(
     new_checks = [Check(subject if change.adds_pods else _as_existing(subject), state) for subject in new]
     replaced_checks = [Check(_as_existing(subject), state) for subject in replaced]
 
-    # The new subjects come first, because both counts apply to the start of the batch.
+    # The first `required_count` checks must get a verdict, and the first `recorded_count` go to the decision log.
+    # Both are meant only for the new subjects, so these come first.
     is_recorded_by_house_review = evaluation.review.kind in (POD, CLAIM) and evaluation.has_house_rules
     verdicts = await evaluation.evaluate(
         new_checks + replaced_checks,

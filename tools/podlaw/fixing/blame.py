@@ -136,7 +136,7 @@ def find_suspects(draft: Draft, group: Sequence[Proposal], units: Iterable[str])
     """Return the proposals that can have changed each of these units, in their order."""
     affected_units = {}
     for proposal in group:
-        affected_units[proposal] = {job.unit for job in draft.readers_of(files_of(proposal))}
+        affected_units[proposal] = {job.unit_name for job in draft.readers_of(files_of(proposal))}
 
     by_unit = {}
     for unit in units:

@@ -67,7 +67,7 @@ class UncheckedDependents:
         readers = self._draft.readers_of(edited)
         for job in readers:
             if not job.is_rendered:
-                yield Dependent(job.unit, Impact.NOT_RENDERED)
+                yield Dependent(job.unit_name, Impact.NOT_RENDERED)
 
         for cluster in sorted(self._clusters_without_limit_ranges(answer)):
             yield Dependent(f"{answer.unit} in cluster {cluster}", Impact.CHANGED)
@@ -77,7 +77,7 @@ class UncheckedDependents:
         for title in dict.fromkeys(deployers):
             yield Dependent(title, Impact.NOT_CHECKED)
 
-        is_kustomized = any(job.unit == answer.unit and job.file.name != CHART for job in readers)
+        is_kustomized = any(job.unit_name == answer.unit and job.file.name != CHART for job in readers)
         if is_kustomized:
             kind, _, name = answer.subject.object_key
             for file, matches in self._unused_patches.items():

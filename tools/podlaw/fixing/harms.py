@@ -1,4 +1,14 @@
-"""Finds what a trial has made worse, whichever of its proposals is to blame."""
+"""Finds what a *trial* has made worse: an evaluation of the input with some proposed edits, before they are written.
+
+Suppose that the Deployments ``web`` and ``worker`` take their memory limit from one value of a chart. Only ``web`` is
+rejected, and an edit lowers that value. Comparing ``trial.baseline`` with ``trial.after`` can show three harms:
+
+    a side effect   the limit of ``worker`` changes too, although no rejection asks for that
+    bad amounts     the rules for fixes, which the ``FixGuard`` asks, object to an object's new amounts
+    a regression    an answer gets worse, as when an admitted object is now rejected
+
+Each object belongs to a *unit*, the manifests that are deployed together. :mod:`.blame` finds the edit at fault.
+"""
 
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -16,6 +26,7 @@ class Harms:
     """The first objection for each harmed object, and for the input as a whole. It is false if there is none."""
 
     to_objects: Mapping[AnswerKey | ObjectKey, Objection] = field(default_factory=dict)
+    """A side effect has the key of its manifest, and other harms that of their answer. Both keys name the unit."""
     to_input: Objection | None = None
 
     def __bool__(self) -> bool:
@@ -36,6 +47,7 @@ def _judge_side_effects(trial: Trial, guard: FixGuard) -> Harms:
     """Return the objections of the rules to the first side effect in each unit."""
     to_objects: dict[AnswerKey | ObjectKey, Objection] = {}
     for effect, *_ in trial.side_effects.values():
+        # A dependent is another user of the edited lines. Only it is judged here, so no edited files are passed.
         dependent = changed_dependent(effect, trial.baseline, trial.after)
         if objection := guard.judge_place(edited=(), dependents=[dependent]):
             to_objects[effect.key] = objection
@@ -50,6 +62,7 @@ def _judge_answers(trial: Trial, guard: FixGuard, rules: FixRules) -> Harms:
         if not is_rewritten(old, new):
             continue
         if reason := guard.judge(old, new.verdict).objection:
+            # `home` says where the edit belongs instead: in a file that only the rejected object's unit reads.
             to_objects[key] = Objection(f"for {old.label}, {reason}", home="unit", is_about_amounts=True)
 
     to_input = None

@@ -40,7 +40,7 @@ class Homes:
             case "computation":  # no single line sets the amount
                 return "the place that it comes from"
 
-        other_units = {job.unit for job in self._draft.readers_of(edited)} - {answer.unit or PLAIN}
+        other_units = {job.unit_name for job in self._draft.readers_of(edited)} - {answer.unit or PLAIN}
         if objection.home == "unit" or objection.unit in other_units:
             return self._home_for_shared(answer.unit, edited, objection)
 
@@ -105,4 +105,4 @@ class Homes:
         return " and ".join(places)
 
     def _jobs_of(self, unit: str) -> list[DraftJob]:
-        return [job for job in self._draft.jobs.values() if job.unit == unit]
+        return [job for job in self._draft.jobs.values() if job.unit_name == unit]

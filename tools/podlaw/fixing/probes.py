@@ -26,7 +26,7 @@ def has_effect(answer: Answer, draft: Draft, files: WritableFiles, guess: FieldC
         return False
 
     path = (*subject.path, *steps_of(change.path))
-    jobs = [job for job in draft.readers_of([guess.written.file]) if job.unit == answer.unit]
+    jobs = [job for job in draft.readers_of([guess.written.file]) if job.unit_name == answer.unit]
     for job in jobs:
         before = job.render(draft)
         after = job.render(trial)

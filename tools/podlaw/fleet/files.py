@@ -34,15 +34,28 @@ _HEAD: Final = 64 * 1024
 """How much of the start of a file is read to tell its format."""
 _TAIL: Final = 256 * 1024
 """How much of the end of a block is searched for the end of a record."""
+_WHOLE_FILE: Final = 0
+"""The ``size`` of a part that is a whole file."""
 
-# The separators of records: in JSON Lines, in YAML, and in a file that cannot be split.
-_LINES: Final = b"\n"
-_DOCUMENTS: Final = rb"\n(?=---)"
-_NOTHING: Final = b"(?!)"
+# Each format has its own pattern between records, so `Part.separator` also tells the format. The fourth format is the
+# kubectl list, whose pattern depends on its indentation.
+_JSON_LINES_SEPARATOR: Final = b"\n"
+_YAML_SEPARATOR: Final = rb"\n(?=---)"
+_NO_SEPARATOR: Final = b"(?!)"  # never matches, so the file is one record
+
 _KUBECTL_LIST: Final = re.compile(
-    rb'\s*\{\r?\n( ++)(?:(?!"kind": ?"\w+List"|.*"continue": ?"[^"]).*\n\1)*?"items": ?\[\r?\n(?=( +)\{)'
+    rb"\s*\{\r?\n(?P<field_indent> ++)"  # the opening brace
+    rb'(?:(?!"kind": ?"\w+List"|.*"continue": ?"[^"])'  # unless they show a typed list or a page,
+    rb".*\n(?P=field_indent))*?"  # any lines before `items`
+    rb'"items": ?\[\r?\n'
+    rb"(?=(?P<item_indent> +)\{)"  # the match ends before the first item
 )
-"""The beginning of a list as kubectl writes it: only what is directly in ``items`` has this indentation.
+"""The beginning of a list as kubectl writes it. Its items can be found by their indentation:
+
+    {
+        "apiVersion": "v1",
+        "items": [
+            {
 
 In a list such as ``PodList``, the items do not name their kind, so it has to stay whole. So does one page of a list.
 """
@@ -53,11 +66,12 @@ class RecordError(OSError):
 
 
 class Part(NamedTuple):
-    """A part of a file: some of its records. ``size`` is 0 for a file that is read as a whole."""
+    """A part of a file: some of its records."""
 
     file: str
     begin: int
     size: int
+    """Its length in bytes from the offset ``begin``, or ``_WHOLE_FILE``."""
     line: int
     """The line that it begins in."""
     separator: bytes
@@ -68,12 +82,12 @@ class Part(NamedTuple):
     @property
     def is_list(self) -> bool:
         """Whether the records are the items of an indented list, and what follows it."""
-        return self.separator not in (_LINES, _DOCUMENTS, _NOTHING)
+        return self.separator not in (_JSON_LINES_SEPARATOR, _YAML_SEPARATOR, _NO_SEPARATOR)
 
     @property
     def is_json(self) -> bool:
         """Whether each record is an object in JSON, perhaps with the end of the list that contains it."""
-        return self.separator not in (_DOCUMENTS, _NOTHING)
+        return self.separator not in (_YAML_SEPARATOR, _NO_SEPARATOR)
 
 
 class Record(NamedTuple):
@@ -95,7 +109,7 @@ def parts(file: str, cluster: str = "") -> Iterator[tuple[Part, bytes]]:
     with _open_as_utf8(file) as stream:
         can_seek = not _compression(file) and stream.seekable()
         line = stream.read(begin).count(b"\n") + 1
-        whole_file = Part(file, begin, 0, line, separator, cluster)
+        whole_file = Part(file, begin, _WHOLE_FILE, line, separator, cluster)
 
         for block in _read_blocks(stream, re.compile(separator)):
             if can_seek:
@@ -118,7 +132,7 @@ def records(part: Part) -> Iterator[Record]:
 
 def records_and_gaps(part: Part) -> Iterator[Record | Gap]:
     """Yield the :func:`records` in a part and, if it is from a decision log, its gaps."""
-    if part.separator != _LINES:
+    if part.separator != _JSON_LINES_SEPARATOR:
         yield from _split(part)
         return
     for item in entries_and_gaps(Line(record.data, record.line) for record in _split(part)):
@@ -130,7 +144,9 @@ def _split(part: Part) -> Iterator[Record]:
     line = part.line
     with _open_as_utf8(part.file) as stream:
         for block in _read_part(stream, part, separator):
-            for piece in separator.split(data_without_logs(block) if part.separator == _DOCUMENTS else block):
+            text = data_without_logs(block) if part.separator == _YAML_SEPARATOR else block
+            for piece in separator.split(text):
+                # The head of a further list ends with `"items": [`. Stripping only the last bytes avoids a copy.
                 starts_another_list = part.is_list and piece[-4:].rstrip().endswith(b"[")
                 if piece and not piece.isspace() and not starts_another_list:
                     yield Record(piece, line)
@@ -139,7 +155,7 @@ def _split(part: Part) -> Iterator[Record]:
 
 def _read_part(stream: IO[bytes], part: Part, separator: re.Pattern[bytes]) -> Iterator[bytes]:
     """Yield the text of a part: at once, or in blocks if the part is a whole file."""
-    if part.size:
+    if part.size != _WHOLE_FILE:
         stream.seek(part.begin)
         yield stream.read(part.size)
     else:
@@ -172,19 +188,19 @@ def _detect_format(head: bytes) -> tuple[bytes, int]:
     """Return the pattern between the records of a file that begins like this, and where the first record begins."""
     start = len(BOM_UTF8) if head.startswith(BOM_UTF8) else 0
     if kubectl_list := _KUBECTL_LIST.match(head, start):
-        # A record ends before the next item, or before another object or list that follows this list.
-        item_indentation = kubectl_list[2]
+        # A record ends before the next item, or before the brace or byte order mark of JSON that follows this list.
+        item_indentation = kubectl_list["item_indent"]
         return rb"\n(?=\{|\xef\xbb\xbf|" + item_indentation + rb"\{)", kubectl_list.end()
 
     text = head.lstrip(BOM_UTF8 + b" \t\r\n")
     is_yaml = not text.startswith(b"{") or b"\n---" in data_without_logs(text)
     if is_yaml:
-        return _DOCUMENTS, 0
+        return _YAML_SEPARATOR, 0
 
     *lines, _ = text.split(b"\n", 2)  # the last one may be cut off
     if lines and (lines[0].strip() == b"{" or not any(map(_is_json_object, lines))):
-        return _NOTHING, 0  # one object that spans several lines
-    return _LINES, 0
+        return _NO_SEPARATOR, 0  # one object that spans several lines
+    return _JSON_LINES_SEPARATOR, 0
 
 
 def _is_json_object(line: bytes) -> bool:

@@ -33,7 +33,7 @@ def find_edited_charts(draft: Draft, units: Units) -> list[RenderJob]:
 
 
 def _key_in_draft(chart: RenderJob) -> JobKey:
-    return JobKey(unit_name=chart.unit.name, file=chart.folder / CHART)
+    return JobKey(unit_name=chart.settings.name, file=chart.folder / CHART)
 
 
 def render_chart_variants(
@@ -43,7 +43,7 @@ def render_chart_variants(
     used_values = {real(name) for plan in units.plans for name in plan.settings.all_values}
     variants = []
     for chart in charts:
-        original = next(unit for unit in units.all if unit.name == chart.unit.name)
+        original = next(unit for unit in units.all if unit.name == chart.settings.name)
         possible_values = set(further_values(chart.folder, planner.layout.files, planner.discovery))
         for values_file in sorted(possible_values - used_values):
             plan = _plan_variant(chart, values_file, planner.files)
@@ -57,7 +57,7 @@ def render_chart_variants(
 
 def _plan_variant(chart: RenderJob, values_file: Path, files: Files) -> UnitPlan:
     label = files.label(values_file)
-    settings = replace(chart.unit, name=f"{files.label(chart.folder)} with {label}", values=(label,))
+    settings = replace(chart.settings, name=f"{files.label(chart.folder)} with {label}", values=(label,))
     return UnitPlan(settings, [RenderJob(chart.folder, settings, kustomizations=())], plain=[])
 
 
@@ -75,5 +75,5 @@ def register_installers(
     for chart in charts:
         draft_job = draft.jobs[_key_in_draft(chart)]
         for installer_file in installers(chart.folder, candidates):
-            installer_job = replace(draft_job, unit=installer_file, is_rendered=False)
+            installer_job = replace(draft_job, unit_name=installer_file, is_rendered=False)
             draft.jobs[installer_job.key] = installer_job

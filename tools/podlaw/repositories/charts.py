@@ -95,7 +95,7 @@ def _paths_below(folder: Path) -> Iterator[Path]:
             yield Path(parent, name)
 
 
-def render_chart(chart: Path, unit: UnitSettings, cluster: Capabilities, files: Files, runner: Runner) -> bytes:
+def render_chart(chart: Path, settings: UnitSettings, cluster: Capabilities, files: Files, runner: Runner) -> bytes:
     """Return what ``helm template`` prints; raise :class:`RenderError`."""
     helm = installed("helm")
     if helm is None:
@@ -103,11 +103,11 @@ def render_chart(chart: Path, unit: UnitSettings, cluster: Capabilities, files: 
     if _missing_dependencies(chart, files):
         chart = _copy_with_dependencies(chart, helm, files, runner)
 
-    command = [helm, "template", f"--namespace={unit.namespace or 'default'}"]
+    command = [helm, "template", f"--namespace={settings.namespace or 'default'}"]
     if cluster.version:
         command += [f"--kube-version={cluster.version}", f"--api-versions={','.join(cluster.apis)}"]
     # Helm splits the name of a values file at commas, and fetches what looks like a URL, so it gets copies.
-    for number, name in enumerate(unit.values):
+    for number, name in enumerate(settings.values):
         copy = runner.folder / f"podlaw-values-{number}.yaml"
         copy.write_bytes(files.data(real(name)))
         command.append(f"--values={copy.name}")
@@ -115,9 +115,9 @@ def render_chart(chart: Path, unit: UnitSettings, cluster: Capabilities, files: 
         command.append(_SKIP_SCHEMA)
 
     try:
-        output = runner.run([*command, "--", unit.release or "release-name", str(chart)], _FAILS)
+        output = runner.run([*command, "--", settings.release or "release-name", str(chart)], _FAILS)
     except RenderError as error:
-        raise _explain_failure(error, unit.values) from None
+        raise _explain_failure(error, settings.values) from None
     require_served(output, [chart], cluster)
     return output
 

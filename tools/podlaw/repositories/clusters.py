@@ -37,14 +37,14 @@ def _are_different(first: str, second: str) -> bool:
 
 def split_by_cluster(
     groups: dict[str, list[Source]],
-    outer_units: dict[str, dict[str, None]],
+    outer_names: dict[str, dict[str, None]],
     destinations: Mapping[Path, set[str]],
-    plain_unit: str,
+    plain_name: str,
 ) -> dict[str, frozenset[str]]:
     """Move plain files into a new unit for each cluster that they are deployed to; return the clusters by unit.
 
-    ``destinations`` has the clusters of each file, and ``plain_unit`` names the unit of the files that belong to no
-    other. Two arguments are changed in place: ``groups``, the files of each unit, and ``outer_units``, the ordered set
+    ``destinations`` has the clusters of each file, and ``plain_name`` names the unit of the files that belong to no
+    other. Two arguments are changed in place: ``groups``, the files of each unit, and ``outer_names``, the ordered set
     of units whose constraints it inherits. A new unit inherits from the one that its files came from.
     """
     if not destinations:
@@ -56,17 +56,17 @@ def split_by_cluster(
 
         # A separate folder stays whole if all its files go to the same clusters.
         distinct = {clusters for _, clusters in routes if clusters}
-        if name != plain_unit and len(distinct) == 1:
+        if name != plain_name and len(distinct) == 1:
             clusters_by_unit[name] = distinct.pop()
             continue
 
         groups[name] = [source for source, clusters in routes if not clusters]
         for source, clusters in routes:
             for cluster in sorted(clusters):
-                unit = f"cluster {cluster}" if name == plain_unit else f"{name} in cluster {cluster}"
-                groups.setdefault(unit, []).append(source)
-                outer_units[unit] = dict.fromkeys([name, *outer_units.get(name, ())])
-                clusters_by_unit[unit] = frozenset([cluster])
+                new_name = f"cluster {cluster}" if name == plain_name else f"{name} in cluster {cluster}"
+                groups.setdefault(new_name, []).append(source)
+                outer_names[new_name] = dict.fromkeys([name, *outer_names.get(name, ())])
+                clusters_by_unit[new_name] = frozenset([cluster])
     return clusters_by_unit
 
 

@@ -182,9 +182,9 @@ class DeployerCheck:
         left_out = [content for path in undeployed for content in self._deployed.contents.get(path, ())]
 
         reason = ""
-        units = {id(content.unit) for content in contents}
+        unit_ids = {id(content.unit) for content in contents}
         for content in left_out:
-            if id(content.unit) in units:
+            if id(content.unit) in unit_ids:
                 for constraint in _constraints_among(content.subjects):
                     reason = _SUBFOLDER.format(constraint.kind, constraint.place)
                     content.unit.state.mark_missing(LIMIT_RANGE, reason, constraint.namespace)
@@ -215,5 +215,5 @@ def _constraints_among(subjects: Iterable[Subject]) -> list[Subject]:
 
 def _is_split(contents: Sequence[Content]) -> bool:
     """Whether what is deployed together has constraints, and was checked in several units."""
-    units = {content.unit.name for content in contents if content.subjects}
-    return len(units) > 1 and any(_constraints_among(content.subjects) for content in contents)
+    unit_names = {content.unit.name for content in contents if content.subjects}
+    return len(unit_names) > 1 and any(_constraints_among(content.subjects) for content in contents)

@@ -55,10 +55,10 @@ class DraftRenderer(Renderer):
 
     def _register(self, job: RenderJob, result: Result) -> None:
         """Tell the draft what a job reads, so that the users of an edited file can be found."""
-        self._draft.jobs[JobKey(job.unit.name, job.file)] = DraftJob(
-            unit=job.unit.name,
+        self._draft.jobs[JobKey(job.settings.name, job.file)] = DraftJob(
+            unit_name=job.settings.name,
             file=job.file,
-            values=job.unit.values,
+            values=job.settings.values,
             inputs=frozenset(with_link_targets(self.inputs(job))),
             is_rendered=not isinstance(result, RenderError),
             render=partial(self._render_alone, job),
@@ -73,7 +73,7 @@ class DraftRenderer(Renderer):
         if self._draft.files:
             inputs = with_link_targets(self.inputs(job))
             edits = [(file, data) for file, data in self._draft.files.items() if is_within(file, inputs)]
-        return RenderingKey(job.file, job.unit, frozenset(edits))
+        return RenderingKey(job.file, job.settings, frozenset(edits))
 
     def _render_copies(self, jobs: Sequence[RenderJob]) -> Iterator[Result]:
         copies = _Copies(self._files.is_relative, root=real(tempfile.mkdtemp(dir=self._draft.folder)))
@@ -139,9 +139,9 @@ class _Copies(Files):
 def _redirect_job(job: RenderJob, copies: _Copies, discovery: Discovery) -> RenderJob:
     """Return a job that reads the copies instead of the originals."""
     folder = copies.of(job.folder)
-    values = tuple(str(copies.of(real(name))) for name in job.unit.values)
+    values = tuple(str(copies.of(real(name))) for name in job.settings.values)
     kustomizations = discovery.kustomizations.closure([folder]) if job.kustomizations else ()
-    return RenderJob(folder, replace(job.unit, values=values), kustomizations)
+    return RenderJob(folder, replace(job.settings, values=values), kustomizations)
 
 
 def _copy_links(jobs: Sequence[RenderJob], copies: _Copies) -> None:

@@ -28,7 +28,7 @@ class RenderingKey(NamedTuple):
 class DraftJob:
     """A chart or kustomization of a unit: the file that defines it, the values files, and all paths that it reads."""
 
-    unit: str
+    unit_name: str
     file: Path
     values: tuple[str, ...]
     inputs: frozenset[Path]
@@ -39,7 +39,7 @@ class DraftJob:
     @property
     def key(self) -> JobKey:
         """Its key in :attr:`Draft.jobs`."""
-        return JobKey(self.unit, self.file)
+        return JobKey(self.unit_name, self.file)
 
     def reads(self, file: Path) -> bool:
         """Whether it reads a file, given by its real path."""

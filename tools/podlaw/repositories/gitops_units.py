@@ -1,8 +1,11 @@
 """Applies what the Argo CD and Flux objects of the input say: how charts are installed, and in which clusters.
 
-A discovered chart, such as ``charts/web``, is first rendered with its default values. If the Applications ``dev`` and
-``prod`` turn out to install it, the units ``charts/web:dev`` and ``charts/web:prod`` replace it. A unit that
-``podlaw.yaml`` declares stays as it is.
+A *unit* is the manifests that are deployed together. Its *plan* has a *job* for each folder to render, and a job's
+output is a ``Content``. A *release* is one installation of a chart, with its own name, namespace and values.
+
+A chart that ``podlaw.yaml`` does not list, such as ``charts/web``, is *discovered*: it gets a plan with one job, which
+renders its default values. If the Applications ``dev`` and ``prod`` turn out to install it, the plans and units
+``charts/web:dev`` and ``charts/web:prod`` replace it. A unit that ``podlaw.yaml`` lists stays as it is.
 """
 
 from collections import defaultdict
@@ -36,7 +39,10 @@ _MAX_NESTING: Final = 4
 
 
 class GitOpsUnits:
-    """The phases of the assembly that follow *deployers*, such as Applications and HelmReleases, in their order."""
+    """The steps of reading a repository that follow *deployers*, such as Applications and HelmReleases, in order.
+
+    The ``with_`` methods return new ``Units``; the others change the units or the reader in place.
+    """
 
     def __init__(self, planner: Planner, reader: UnitReader) -> None:
         self._planner = planner
@@ -84,25 +90,25 @@ class GitOpsUnits:
         return plan._replace(deployer_files=(real(application.source.label),))
 
     def with_flux_releases(self, units: Units, select_needed: PlanFilter) -> Units:
-        """Give each discovered chart with exactly one HelmRelease the name and the namespace of that release."""
+        """Give each discovered chart with exactly one HelmRelease the name and the namespace of that release.
+
+        Also tell the reader which folders Flux installs.
+        """
         releases = find_releases(units.all)
         self._reader.installed_by_flux.update(releases)
 
         discovered = [plan for plan in units.plans if plan.name not in self._planner.declared_names]
         for plan in discovered:
             (job,) = plan.jobs
-            is_default_chart = not job.kustomizations and not job.unit.release
-            if not is_default_chart or len(releases.get(job.folder, ())) != 1:
+            chart_releases = releases.get(job.folder, [])
+            if len(chart_releases) != 1:
                 continue
-            (release,) = releases[job.folder]
-            target = release.target
-            if target is None or would_lose_constraints(job.unit, target.namespace, units.all):
-                continue
-            if depends_on_environment(release.path, target.namespace, units.without(plan).all):
+            (release,) = chart_releases
+            settings = _settings_for_flux(plan, release, units)
+            if settings is None:
                 continue
 
-            settings = replace(job.unit, release=target.release, namespace=target.namespace)
-            jobs = [job._replace(unit=settings)]
+            jobs = [job._replace(settings=settings)]
             new_plan = UnitPlan(settings, jobs, plain=[], deployer_files=_files_of_release(release, units))
             units = units.without(plan).with_plan(new_plan)
             if select_needed([new_plan]):
@@ -158,6 +164,20 @@ class GitOpsUnits:
                 yield Content(real(label), subjects, unit, settings_by_unit.get(unit.name, default_settings))
         for label in without_subjects:
             yield Content(real(label), [], units.plain_unit, default_settings)
+
+
+def _settings_for_flux(plan: UnitPlan, release: Release, units: Units) -> UnitSettings | None:
+    """Return the settings that render a discovered chart as its HelmRelease does; None if it must stay as it is."""
+    (job,) = plan.jobs
+    target = release.target
+    is_default_chart = not job.kustomizations and not job.settings.release
+    if not is_default_chart or target is None:
+        return None
+    if would_lose_constraints(job.settings, target.namespace, units.all):
+        return None
+    if depends_on_environment(release.path, target.namespace, units.without(plan).all):
+        return None
+    return replace(job.settings, release=target.release, namespace=target.namespace)
 
 
 def _files_of_release(release: Release, units: Units) -> tuple[Path, ...]:

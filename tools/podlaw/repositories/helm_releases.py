@@ -1,4 +1,14 @@
-"""Finds the charts of this checkout that Flux installs with Helm, and the HelmReleases that count as checked."""
+"""Matches Flux's HelmReleases with the charts of this checkout, so that they can count as checked.
+
+A HelmRelease does not show its Pods, so at first it is reported as not checked. Suppose that the HelmRelease
+``shop/web`` installs ``./charts/web`` from a GitRepository with the URL of this checkout:
+
+1. :func:`find_releases` finds it, so that the caller can render the chart as the release ``web`` in ``shop``.
+2. :func:`substitute_renderings` lets that rendering count against quotas in place of the HelmRelease.
+3. :func:`mark_as_checked` drops the notice, if the rendering got the right LimitRanges and quotas (*constraints*).
+
+The HelmRelease and the rendering are usually in different *units*, the sets of manifests that are deployed together.
+"""
 
 import re
 from collections.abc import Iterable, Sequence
@@ -49,14 +59,14 @@ def find_releases(units: Sequence[Documents]) -> dict[Path, list[Release]]:
     releases: dict[Path, list[Release]] = {}
     for unit in units:
         for subject in filter(_installs_from_git, unit.state.objects):
-            top = working_tree(real(subject.file)) or real(".")
+            checkout_root = working_tree(real(subject.file)) or real(".")
             charts = charts_of(subject, repositories)
-            own_addresses = set(remotes(top).values())
+            own_addresses = set(remotes(checkout_root).values())
             if charts and own_addresses and own_addresses.isdisjoint(address(chart.url) for chart in charts):
                 continue
-            is_known = charts and all(_can_reproduce(chart, top) for chart in charts)
+            is_known = charts and all(_can_reproduce(chart, checkout_root) for chart in charts)
             target = charts[0] if is_known and not _may_be_changed(subject, deployers) else None
-            folder = real(top / text_at(_chart_of(subject), "chart").lstrip("/"))
+            folder = real(checkout_root / text_at(_chart_of(subject), "chart").lstrip("/"))
             releases.setdefault(folder, []).append(Release(subject, unit, target))
     return releases
 
@@ -69,9 +79,10 @@ def would_lose_constraints(chart: UnitSettings, namespace: str, units: Sequence[
     present = chart.namespace or "default"
     if present == namespace:
         return False
-    limiting = {unit.name for unit in units if _constraint_places(unit, present)}
-    users = {unit.name for unit in units if present in unit.used_namespaces}
-    return bool(limiting and (limiting | users) - {chart.name})
+    with_constraints = {unit.name for unit in units if _constraint_places(unit, present)}
+    with_workloads = {unit.name for unit in units if present in unit.used_namespaces}
+    left_behind = (with_constraints | with_workloads) - {chart.name}
+    return bool(with_constraints and left_behind)
 
 
 def substitute_renderings(units: Sequence[Documents], renderings: Iterable[Content]) -> list[tuple[Release, Content]]:
@@ -95,16 +106,7 @@ def substitute_renderings(units: Sequence[Documents], renderings: Iterable[Conte
 def mark_as_checked(release: Release, rendering: Content, shared: Iterable[SharedNamespace]) -> None:
     """Drop the notice about a HelmRelease, if its chart was checked under the constraints of the HelmRelease's unit."""
     unit = release.unit
-    namespace = rendering.settings.namespace or "default"
-    for used in rendering.unit.used_namespaces:
-        if _constraint_places(unit, used) - _constraint_places(rendering.unit, used):
-            return
-        applied = (constraint for kind in LIMITING for constraint in rendering.unit.state.constraints_in(used, kind))
-        if any(mix_environments([release.path, constraint.file], used) for constraint in applied):
-            return
-    has_rivals = unit is not rendering.unit and namespace in unit.used_namespaces and unit.quotas.get(namespace)
-    groups = ({member.name for member in group.units} for group in shared)
-    if has_rivals and not any({unit.name, rendering.unit.name} <= group for group in groups):
+    if _has_wrong_constraints(rendering, release) or _misses_quota_users(rendering, unit, shared):
         return
 
     namesakes = [notice for notice in unit.unchecked if notice.title == release.subject.title]
@@ -113,20 +115,49 @@ def mark_as_checked(release: Release, rendering: Content, shared: Iterable[Share
         unit.skipped[release.subject.kind] += 1
 
 
+def _has_wrong_constraints(rendering: Content, release: Release) -> bool:
+    """Whether a rendering lacks a constraint that its HelmRelease has, or got one for another environment."""
+    state = rendering.unit.state
+    for namespace in rendering.unit.used_namespaces:
+        expected = _constraint_places(release.unit, namespace)
+        if not expected.issubset(_constraint_places(rendering.unit, namespace)):
+            return True
+        applied = (constraint for kind in LIMITING for constraint in state.constraints_in(namespace, kind))
+        if any(mix_environments([release.path, constraint.file], namespace) for constraint in applied):
+            return True
+    return False
+
+
+def _misses_quota_users(rendering: Content, unit: Documents, shared: Iterable[SharedNamespace]) -> bool:
+    """Whether a unit has workloads under a quota in the namespace of a rendering, and the two are not added up."""
+    namespace = rendering.settings.namespace or "default"
+    if unit is rendering.unit or namespace not in unit.used_namespaces or not unit.quotas.get(namespace):
+        return False
+    for group in shared:
+        names = {member.name for member in group.units}
+        if unit.name in names and rendering.unit.name in names:
+            return False
+    return True
+
+
 def _constraint_places(unit: Documents, namespace: str) -> set[str]:
     return {constraint.place for kind in LIMITING for constraint in unit.state.constraints_in(namespace, kind)}
 
 
-def _can_reproduce(chart: DeployedFolder, top: Path) -> bool:
+def _can_reproduce(chart: DeployedFolder, checkout_root: Path) -> bool:
+    """Whether podlaw can render a chart as Flux does. ``unapplied`` lists the settings that it cannot follow."""
     has_plain_names = all(re.fullmatch(NAME, name) for name in (chart.release, chart.namespace))
     if chart.unapplied or not has_plain_names or len(chart.release) > _MAX_RELEASE_NAME:
         return False
-    return is_checkout_of(top, chart.url, chart.revision)
+    return is_checkout_of(checkout_root, chart.url, chart.revision)
 
 
 def _may_be_changed(release: Subject, deployers: Iterable[Subject]) -> bool:
     """Whether a deployer may patch a HelmRelease, or put it and thereby its Pods into another namespace."""
-    folders = [folder for deployer in deployers for folder in targets(deployer, {}, lambda *_: [])]
+    # Only the settings of the deployers matter here, so their GitRepositories and folder patterns are not looked up.
+    folders: list[DeployedFolder] = []
+    for deployer in deployers:
+        folders += targets(deployer, repositories={}, folders=lambda _url, _revision, _pattern: [])
     if any(folder.is_flux and folder.unapplied for folder in folders):
         return True
     if text_at(release.value, "spec", "targetNamespace"):

@@ -53,13 +53,13 @@ class PlainFiles:
         if not separate and not destinations:
             return Units([pooled], outer_names={}, plans=[], rendered=[])
 
-        groups, outer_units = _group_by_folder([*sources, *self._follow_links(separate)], separate)
-        clusters = split_by_cluster(groups, outer_units, destinations, PLAIN)
+        groups, outer_names = _group_by_folder([*sources, *self._follow_links(separate)], separate)
+        clusters = split_by_cluster(groups, outer_names, destinations, PLAIN)
 
         units = {name: self._reader.read(group, name) for name, group in logged(groups.items(), len(groups), "read")}
         for name, unit_clusters in clusters.items():
             units[name].clusters = unit_clusters
-        return Units(list(units.values()), outer_units, plans=[], rendered=[])
+        return Units(list(units.values()), outer_names, plans=[], rendered=[])
 
     def find_picked_files(self, plain_unit: Documents) -> set[str]:
         """Return the files that apply to all environments, because the user has picked them.
@@ -78,7 +78,7 @@ class PlainFiles:
         return picked
 
     def _find_named_files(self, plain_unit: Documents) -> CommonFiles:
-        declared = [real(path) for unit in self._settings.units for path in unit.paths]
+        declared = [real(path) for entry in self._settings.units for path in entry.paths]
         return find_common_files(self._names, self._layout, plain_unit, self._layout.rendered + declared)
 
     def find_common_constraints(self, plain_unit: Documents) -> SharedConstraints:
@@ -154,11 +154,11 @@ def _group_by_folder(
 ) -> tuple[dict[str, list[Source]], dict[str, dict[str, None]]]:
     """Return the files of each unit, and the units around it as an ordered set, the innermost first."""
     groups: dict[str, list[Source]] = defaultdict(list, {PLAIN: []})
-    outer_units: dict[str, dict[str, None]] = defaultdict(dict)
+    outer_names: dict[str, dict[str, None]] = defaultdict(dict)
     for source in sources:
         folders = Path(source.label).parents if source.is_discovered else ()  # a named file is meant for all
         enclosing = [separate[folder] for folder in folders if folder in separate]
-        unit, *outer = [*enclosing, PLAIN]
-        groups[unit].append(source)
-        outer_units[unit] |= dict.fromkeys(outer)
-    return groups, outer_units
+        unit_name, *outer = [*enclosing, PLAIN]
+        groups[unit_name].append(source)
+        outer_names[unit_name] |= dict.fromkeys(outer)
+    return groups, outer_names

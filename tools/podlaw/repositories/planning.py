@@ -26,10 +26,10 @@ class Planner:
         self.files = discovery.files
 
         declared = _find_declared_units(names, discovery.settings)
-        self.declared_names = {unit.name for unit in declared}
-        self.declared_layouts = {unit: discovery.layout(unit.paths) for unit in declared}
+        self.declared_names = {entry.name for entry in declared}
+        self.declared_layouts = {entry: discovery.layout(entry.paths) for entry in declared}
 
-        declared_paths = [path for unit in declared for path in _paths_of(unit)]
+        declared_paths = [path for entry in declared for path in _paths_of(entry)]
         self.layout = discovery.layout(names, declared_paths)
         """The files that belong to no declared unit."""
         self.layout.plain += find_kustomized_constraints(names, self.layout, self.files, declared_paths)
@@ -72,11 +72,11 @@ class Planner:
 def _find_declared_units(names: Sequence[str], settings: Settings) -> list[UnitSettings]:
     """Return the units of ``podlaw.yaml`` that have a path in the input. A named ``Chart.yaml`` means its folder."""
     named = {path.parent if path.name in MARKERS else path for path in map(real, names)}
-    return [unit for unit in settings.units if any(is_within(path, named) for path in _paths_of(unit))]
+    return [entry for entry in settings.units if any(is_within(path, named) for path in _paths_of(entry))]
 
 
-def _paths_of(unit: UnitSettings) -> list[Path]:
-    return [real(name) for name in (*unit.paths, *unit.all_values)]
+def _paths_of(entry: UnitSettings) -> list[Path]:
+    return [real(name) for name in (*entry.paths, *entry.all_values)]
 
 
 def _has_separate_chart(job: RenderJob) -> bool:

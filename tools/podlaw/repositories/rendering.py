@@ -26,7 +26,7 @@ class RenderJob(NamedTuple):
     """A folder to render for a unit; a chart has no ``kustomizations``."""
 
     folder: Path
-    unit: UnitSettings
+    settings: UnitSettings
     kustomizations: Sequence[Kustomization]
 
     @property
@@ -74,7 +74,7 @@ class Renderer:
         """Return the files and folders that a job reads."""
         if job.kustomizations:
             return [path for kustomization in job.kustomizations for path in kustomization.paths]
-        return [*with_local_dependencies(job.folder, self._files), *map(real, job.unit.values)]
+        return [*with_local_dependencies(job.folder, self._files), *map(real, job.settings.values)]
 
     def render(self, jobs: Sequence[RenderJob]) -> Generator[list[Source] | RenderError, None, None]:
         """Yield the objects of each job, or why there are none."""
@@ -119,8 +119,8 @@ class Renderer:
         from podlaw.repositories.chart_maps import ChartMap
 
         require_inside(self.inputs(job), roots)
-        output = render_chart(job.folder, job.unit, self._capabilities(), self._files, runner)
-        return list(ChartMap(self._files, job.unit.values).sources(output, job.folder))
+        output = render_chart(job.folder, job.settings, self._capabilities(), self._files, runner)
+        return list(ChartMap(self._files, job.settings.values).sources(output, job.folder))
 
     def _has_repository(self, folder: Path) -> bool:
         """Whether the repository of a folder is known. It is not for a named one outside Git and the current folder."""

@@ -44,8 +44,8 @@ class UnitIndex:
         self.units = {unit.name: unit for unit in units}
         self.normalized_names = set(map(without_synonyms, self.units))
         self.common_places = common_places
-        self.declared_names = {unit.name for unit in declared}
-        self.complete_names = {unit.name for unit in declared if unit.is_complete}
+        self.declared_names = {entry.name for entry in declared}
+        self.complete_names = {entry.name for entry in declared if entry.is_complete}
         """The units for which ``podlaw.yaml`` lists all that goes with them."""
 
         self.users: dict[str, dict[str, Documents]] = defaultdict(dict)

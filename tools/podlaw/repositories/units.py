@@ -1,4 +1,14 @@
-"""Renders and reads the files of a unit, and notes what cannot be checked."""
+"""Renders and reads *units*, the manifests that are deployed together, and notes what cannot be checked.
+
+If ``podlaw.yaml`` lists a unit with the paths ``charts/web`` and ``quota.yaml``, it goes through these forms:
+
+    UnitSettings   the entry in podlaw.yaml: its name, paths, namespace and values files
+    UnitPlan       one RenderJob, which runs Helm on charts/web, and the plain file quota.yaml
+    Documents      the unit itself: the objects that Helm has printed, and the quota
+
+A folder that does not render stops nothing. Its unit gets a notice, and counts as one that may lack *constraints*,
+which are LimitRanges and ResourceQuotas.
+"""
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import closing
@@ -23,7 +33,7 @@ from podlaw.repositories.settings import UnitSettings
 from podlaw.repositories.sources import SUFFIXES, file_source, inside
 
 PLAIN: Final = "plain files"
-"""The unit of the files that belong to no other."""
+"""The name of the unit with the files that belong to no other."""
 _CRD: Final = "CustomResourceDefinition"
 """Objects of this kind are most of the text in many renderings, and no answer depends on them."""
 
@@ -53,7 +63,7 @@ class Units(NamedTuple):
     plain: list[Documents]
     """The units of plain files. The first is always :data:`PLAIN`."""
     outer_names: Mapping[str, Iterable[str]]
-    """For each of these, the units in the folders around it, the innermost first."""
+    """For each of these, the names of the units in the folders around it, the innermost first."""
     plans: list[UnitPlan]
     """The plans of all other units."""
     rendered: list[Documents]
@@ -91,7 +101,7 @@ class Units(NamedTuple):
 
 
 class UnitReader:
-    """Turns plans into documents. ``new_reader`` makes a reader for a namespace; ``namespace`` is the default one."""
+    """Turns plans into units. ``new_reader`` makes a reader for a namespace; ``namespace`` is the default one."""
 
     def __init__(
         self, discovery: Discovery, renderer: Renderer, new_reader: Callable[[str], Reader], namespace: str
@@ -113,26 +123,26 @@ class UnitReader:
         self.unrendered_constraints = Documents()
         """The constraints in the folders that do not render. Other units may be missing them."""
 
-    def read(self, sources: Sequence[Source], unit: str = "", namespace: str = "") -> Documents:
+    def read(self, sources: Sequence[Source], unit_name: str = "", namespace: str = "") -> Documents:
         """Read files and rendered objects as one unit, with the changes of the draft if there is one."""
         reader = self._new_reader(namespace or self.namespace)
-        documents = reader.documents
+        unit = reader.documents
         draft = self.settings.draft
         patches = set(patch_files(source for source in sources if not source.origin))
 
-        pending = logged(sources, len(sources), "read") if unit == PLAIN else sources
+        pending = logged(sources, len(sources), "read") if unit_name == PLAIN else sources
         for source in pending:
             is_rendered = source.origin is not None
             if patches and not is_rendered and full_path(Path(source.label)) in patches:
-                documents.skipped["Kustomize patch"] += 1
+                unit.skipped["Kustomize patch"] += 1
             elif is_rendered and _is_crd(source):
-                documents.skipped[_CRD] += 1
+                unit.skipped[_CRD] += 1
             else:
                 reader.source(draft.source(source) if draft else source)
 
-        documents.name = unit
-        documents.ignored = self.settings.ignored
-        return documents
+        unit.name = unit_name
+        unit.ignored = self.settings.ignored
+        return unit
 
     def read_alone(self, source: Source) -> Documents:
         """Read a file that belongs to no unit, as it is on the disk."""
@@ -141,7 +151,7 @@ class UnitReader:
         return reader.documents
 
     def render(self, plans: Sequence[UnitPlan]) -> Iterator[Documents]:
-        """Yield the documents of each unit. Later units are rendered while the first are read."""
+        """Yield the unit of each plan. Later units are rendered while the first are read."""
         jobs = [job for plan in plans for job in plan.jobs]
         with closing(self._renderer.render(jobs)) as results:
             for plan in plans:
@@ -153,22 +163,26 @@ class UnitReader:
         return [content for content in self._renderings if id(content.unit) in current]
 
     def _read_results(self, plan: UnitPlan, results: Sequence[list[Source] | RenderError]) -> Documents:
-        results = [self._note_installer(job, result) for job, result in zip(plan.jobs, results, strict=True)]
+        results = [self._with_installer_lookups(job, result) for job, result in zip(plan.jobs, results, strict=True)]
         sources = list(plan.plain)
         for result in results:
             if not isinstance(result, RenderError):
                 sources += result
-        documents = self.read(sources, plan.name, plan.settings.namespace)
+        unit = self.read(sources, plan.name, plan.settings.namespace)
 
         for job, result in zip(plan.jobs, results, strict=True):
             if isinstance(result, RenderError):
-                self._note_failure(job, result, documents)
+                self._note_failure(job, result, unit)
             else:
-                self._note_success(job, set(result), documents)
-        return documents
+                self._note_success(job, set(result), unit)
+        return unit
 
-    def _note_installer(self, job: RenderJob, result: list[Source] | RenderError) -> list[Source] | RenderError:
-        """Let the objects of a chart tell whether Helm installs them."""
+    def _with_installer_lookups(self, job: RenderJob, result: list[Source] | RenderError) -> list[Source] | RenderError:
+        """Return the output of a chart with functions that tell who installs it.
+
+        The answer is not known yet: the Application or HelmRelease may be in a unit that is read later. ``GitOpsUnits``
+        then fills ``deployed_by_argo`` and ``installed_by_flux``, and the functions look there when they are called.
+        """
         if job.kustomizations or isinstance(result, RenderError):
             return result
 
@@ -176,33 +190,36 @@ class UnitReader:
             return job.folder not in self.deployed_by_argo
 
         def has_release() -> bool:
-            return bool(job.unit.release) or job.folder in self.installed_by_flux
+            return bool(job.settings.release) or job.folder in self.installed_by_flux
 
         return [
             source._replace(is_installed_by_helm=is_installed_by_helm, has_release=has_release) for source in result
         ]
 
-    def _note_success(self, job: RenderJob, rendered: set[Source], documents: Documents) -> None:
-        subjects = [subject for subject in documents.subjects if subject.source in rendered]
-        self._renderings.append(Content(job.folder, subjects, documents, job.unit))
+    def _note_success(self, job: RenderJob, rendered: set[Source], unit: Documents) -> None:
+        subjects = [subject for subject in unit.subjects if subject.source in rendered]
+        self._renderings.append(Content(job.folder, subjects, unit, job.settings))
 
         folder = self._files.label(job.folder)
         if not rendered:
-            documents.why_empty = f"the rendering of {folder} is empty"
-        if not documents.used_namespaces and not documents.unchecked and _may_need_values(job):
+            unit.why_empty = f"the rendering of {folder} is empty"
+        if not unit.used_namespaces and not unit.unchecked and _may_need_values(job):
             reason = "it creates no Pods with its default values: name others in podlaw.yaml"
-            documents.unchecked.append(Notice(f"Chart {folder}", reason, self._files.label(job.file)))
+            unit.unchecked.append(Notice(f"Chart {folder}", reason, self._files.label(job.file)))
 
-    def _note_failure(self, job: RenderJob, error: RenderError, documents: Documents) -> None:
+    # Folders that do not render
+
+    def _note_failure(self, job: RenderJob, error: RenderError, unit: Documents) -> None:
         """Note that a folder is not checked. If a broken manifest is the cause, that is an error."""
         self.failed.add(job.folder)
         kind = "Kustomization" if job.kustomizations else "Chart"
         title = f"{kind} {self._files.label(job.folder)}"
 
         notice = Notice(title, str(error), self._files.label(job.file), name=NOT_RENDERED, reason=error.reason)
-        documents.unchecked.append(notice)
-        documents.state.mark_missing(LIMIT_RANGE, f"{title} is not rendered, and may contain LimitRanges or quotas")
-        documents.errors += self.read(list(self._find_broken_files(job, error))).errors
+        unit.unchecked.append(notice)
+        unit.state.mark_missing(LIMIT_RANGE, f"{title} is not rendered, and may contain LimitRanges or quotas")
+        broken_files = list(self._find_broken_files(job, error))
+        unit.errors += self.read(broken_files).errors
 
         reason = f"{title} is not rendered: correct that first"
         self.unrendered_constraints.subjects += [
@@ -240,7 +257,7 @@ class UnitReader:
 
 def _may_need_values(job: RenderJob) -> bool:
     """Whether a job renders a chart with only its default values, and the templates have Pods."""
-    if job.kustomizations or job.unit.values:
+    if job.kustomizations or job.settings.values:
         return False
     return any(b"containers:" in Files.data(file) for file in inside(job.folder / "templates", SUFFIXES))
 

@@ -1,7 +1,13 @@
-"""Finds the Kubernetes version of each cluster in an audit, and says which versions were used."""
+"""Finds the Kubernetes version of each cluster in an audit, and says which versions were used.
+
+A ``Side`` is the rules and the version to evaluate with. A plain audit has one side. A comparison, such as that of an
+upgrade, has two: before and after. ``inputs`` has the files to audit and the versions that API servers have reported,
+and ``survey`` has what a first pass over these files has found, such as Nodes.
+"""
 
 import argparse
 from collections.abc import Mapping, Sequence
+from typing import Any
 
 from podlaw.answers.ignoring import is_ignored
 from podlaw.answers.unit_versions import format_versions, version_sentence
@@ -17,16 +23,18 @@ from podlaw.repositories.settings import Settings
 
 
 def find_versions(
-    options: argparse.Namespace, sides: Sequence[Side], collected: Inputs, surveyed: Survey, settings: Settings
+    options: argparse.Namespace, sides: Sequence[Side], inputs: Inputs, survey: Survey, settings: Settings
 ) -> dict[str, UpgradeStart]:
     """Return the version that the control plane of each cluster has now, before any upgrade."""
     minors = common_minors(side.rules for side in sides)
-    named, configured = sides[0].kubernetes, settings.kubernetes
+    before = sides[0]
+    named = before.kubernetes  # on the command line
+    configured = settings.kubernetes  # in podlaw.yaml
     starts = {}
-    for cluster in dict.fromkeys(cluster for _, cluster in collected.files):
-        server = collected.versions.get(cluster, "")
-        nodes = surveyed.nodes.get(cluster) or collected.unit_nodes.get(cluster, [])
-        if options.after:
+    for cluster in dict.fromkeys(cluster for _, cluster in inputs.files):
+        server = inputs.versions.get(cluster, "")
+        nodes = _nodes_of(cluster, inputs, survey)
+        if options.after:  # the version to upgrade to
             starts[cluster] = start_of_upgrade(
                 minors, options.after, named=named, server=server, configured=configured, nodes=nodes, is_audit=True
             )
@@ -37,25 +45,33 @@ def find_versions(
 
 
 def write_kubelet_notices(
-    versions: Mapping[str, Version], sides: Sequence[Side], collected: Inputs, surveyed: Survey, settings: Settings
+    versions: Mapping[str, Version], sides: Sequence[Side], inputs: Inputs, survey: Survey, settings: Settings
 ) -> None:
     """Print the notices that `evaluate` has for the Nodes, except those that the control planes have got already."""
     minors = common_minors(side.rules for side in sides)
     notices: set[str] = set()
     for cluster, version in versions.items():
-        if version.origin is Origin.NAMED:  # it stands for the kubelets too
+        if version.origin is Origin.NAMED:  # a version that the user names stands for the kubelets too
             continue
-        for node in surveyed.nodes.get(cluster) or collected.unit_nodes.get(cluster, []):
+        for node in _nodes_of(cluster, inputs, survey):
             notices.update(choose_versions(minors, server=version.minor, nodes=[node]).notices)
 
-    if not is_ignored(NEAREST_VERSION, settings.ignored) and len(sides) == 1:
-        for notice in sorted(notices - {version.notice for version in versions.values()}):
+    is_comparison = len(sides) > 1
+    if not is_ignored(NEAREST_VERSION, settings.ignored) and not is_comparison:
+        already_written = {version.notice for version in versions.values()}
+        for notice in sorted(notices - already_written):
             write_notice(notice, "kubelet")
 
 
+def _nodes_of(cluster: str, inputs: Inputs, survey: Survey) -> list[Any]:
+    """Return the Nodes in the files of a cluster, or else those that a repository has for it."""
+    return survey.nodes.get(cluster) or inputs.unit_nodes.get(cluster, [])
+
+
 def describe_versions(sides: Sequence[Side], versions: Sequence[Version]) -> str:
-    """Return the sentence about versions that ends the report."""
-    default = Policy.load(sides[0].rules).default_minor
-    used = [(without_patch(version.minor) or default, version.origin_text) for version in versions]
-    used.append((without_patch(sides[-1].kubernetes), ""))
-    return version_sentence(format_versions(used)) if versions else ""
+    """Return the last sentence of the report, such as "For Kubernetes 1.34 (from the API server) and 1.35"."""
+    before, after = sides[0], sides[-1]  # the same side in a plain audit
+    default = Policy.load(before.rules).default_minor
+    minors_and_origins = [(without_patch(version.minor) or default, version.origin_text) for version in versions]
+    minors_and_origins.append((without_patch(after.kubernetes), Origin.NAMED.value))
+    return version_sentence(format_versions(minors_and_origins)) if versions else ""
