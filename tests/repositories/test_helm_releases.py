@@ -147,3 +147,14 @@ def test_a_change_is_checked_in_the_namespace_of_the_release(repository, file, s
     files = kustomizations({"api": [deployment("1Gi", "api", "shop")]}) | {"limits.yaml": TIGHT}
     ran = repository(released_from("apps/prod") | files, "--changed", file)
     assert ran.status == status, ran.out
+
+
+@pytest.mark.parametrize(("namespace", "status"), [("shop", 1), ("elsewhere", 0)])
+def test_a_changed_patch_of_a_release_checks_its_chart(repository, namespace, status):
+    files = kustomizations({"apps/prod": [release(targetNamespace="other"), deployment("1Gi", "api", "shop")]}) | {
+        "apps/prod/kustomization.yaml": "resources: [all.yaml]\npatches: [{path: p.yaml, target: {kind: HelmRelease}}]",
+        "apps/prod/p.yaml": f"- {{op: replace, path: /spec/targetNamespace, value: {namespace}}}",
+        "limits.yaml": TIGHT,
+    }
+    ran = repository(CHECKOUT | files, "--strict", "--changed", "apps/prod/p.yaml")
+    assert ran.status == status, ran.out

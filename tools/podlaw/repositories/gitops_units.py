@@ -181,10 +181,13 @@ def _settings_for_flux(plan: UnitPlan, release: Release, units: Units) -> UnitSe
 
 
 def _files_of_release(release: Release, units: Units) -> tuple[Path, ...]:
-    """Return the file of a HelmRelease, and the kustomizations that can give it another name or namespace."""
+    """Return the file of a HelmRelease, and the kustomizations and patches that can change its name or namespace."""
     jobs = (job for plan in units.plans if plan.name == release.unit.name for job in plan.jobs)
-    kustomizations = (kustomization.file for job in jobs for kustomization in job.kustomizations)
-    return (real(release.subject.file), *kustomizations)
+    files = [real(release.subject.file)]
+    for job in jobs:
+        for kustomization in job.kustomizations:
+            files += [kustomization.file, *kustomization.other_files]
+    return tuple(files)
 
 
 def _release_names(chart: str, settings: UnitSettings) -> Iterator[str]:
