@@ -158,3 +158,11 @@ def test_a_changed_patch_of_a_release_checks_its_chart(repository, namespace, st
     }
     ran = repository(CHECKOUT | files, "--strict", "--changed", "apps/prod/p.yaml")
     assert ran.status == status, ran.out
+
+
+@pytest.mark.parametrize(("overlay", "status"), [("limits/dev", 1), ("limits/prod", 0)])
+def test_a_base_has_the_environment_of_its_overlay(repository, overlay, status):
+    unit = {"paths": ["chart"], "release": "shop-web", "namespace": "shop"}
+    files = {f"{overlay}/kustomization.yaml": "resources: [../base]", "podlaw.yaml": json.dumps({"units": [unit]})}
+    ran = repository(released_from("apps/prod") | kustomizations({"limits/base": [ROOMY]}) | files, "--strict")
+    assert ran.status == status, ran.out

@@ -141,7 +141,7 @@ class GitOpsUnits:
 
             DeployerCheck(deployed, self._reader.failed).mark_units()
         for release, rendering in releases:
-            mark_as_checked(release, rendering, shared)
+            mark_as_checked(release, rendering, shared, units.all)
 
     def _find_deployments(self, units: Units) -> "Deployed | None":
         """Return what Argo CD and Flux deploy of the units; None if the input uses neither."""

@@ -22,7 +22,7 @@ from podlaw.manifests.subjects import LIMITING, Subject
 from podlaw.repositories.checkout import address, is_checkout_of, remotes, working_tree
 from podlaw.repositories.files import real
 from podlaw.repositories.gitops import Content, DeployedFolder, charts_of, find_git_repositories, is_deployer, targets
-from podlaw.repositories.release_environments import mix_environments, path_of
+from podlaw.repositories.release_environments import has_foreign_constraint, path_of
 from podlaw.repositories.settings import NAME, UnitSettings
 
 HELM_RELEASE_GROUP: Final = "helm.toolkit.fluxcd.io"
@@ -103,10 +103,12 @@ def substitute_renderings(units: Sequence[Documents], renderings: Iterable[Conte
     return pairs
 
 
-def mark_as_checked(release: Release, rendering: Content, shared: Iterable[SharedNamespace]) -> None:
+def mark_as_checked(
+    release: Release, rendering: Content, shared: Iterable[SharedNamespace], units: Sequence[Documents]
+) -> None:
     """Drop the notice about a HelmRelease, if its chart was checked under the constraints of the HelmRelease's unit."""
     unit = release.unit
-    if _has_wrong_constraints(rendering, release) or _misses_quota_users(rendering, unit, shared):
+    if _has_wrong_constraints(rendering, release, units) or _misses_quota_users(rendering, unit, shared):
         return
 
     namesakes = [notice for notice in unit.unchecked if notice.title == release.subject.title]
@@ -115,15 +117,13 @@ def mark_as_checked(release: Release, rendering: Content, shared: Iterable[Share
         unit.skipped[release.subject.kind] += 1
 
 
-def _has_wrong_constraints(rendering: Content, release: Release) -> bool:
+def _has_wrong_constraints(rendering: Content, release: Release, units: Sequence[Documents]) -> bool:
     """Whether a rendering lacks a constraint that its HelmRelease has, or got one for another environment."""
-    state = rendering.unit.state
     for namespace in rendering.unit.used_namespaces:
         expected = _constraint_places(release.unit, namespace)
         if not expected.issubset(_constraint_places(rendering.unit, namespace)):
             return True
-        applied = (constraint for kind in LIMITING for constraint in state.constraints_in(namespace, kind))
-        if any(mix_environments([release.path, constraint.file], namespace) for constraint in applied):
+        if has_foreign_constraint(rendering.unit, release.path, namespace, units):
             return True
     return False
 

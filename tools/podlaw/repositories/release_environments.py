@@ -14,6 +14,9 @@ from podlaw.repositories.folder_names import closeness, differ_in_environment, e
 
 def depends_on_environment(release_path: str, namespace: str, units: Sequence[Documents]) -> bool:
     """Whether some constraints of a namespace, or workloads under its quotas, may be apart from a release."""
+    if any(has_foreign_constraint(unit, release_path, namespace, units) for unit in units):
+        return True
+
     paths = {release_path}
     for kind in LIMITING:
         owned = [(constraint, unit) for unit in units for constraint in unit.state.constraints_in(namespace, kind)]
@@ -29,6 +32,23 @@ def depends_on_environment(release_path: str, namespace: str, units: Sequence[Do
         for unit in units:
             paths.update(path_of(subject, unit) for subject in unit.subjects if subject.namespace == namespace)
     return mix_environments(paths, namespace)
+
+
+def has_foreign_constraint(unit: Documents, release_path: str, namespace: str, units: Sequence[Documents]) -> bool:
+    """Whether a unit has a constraint whose file or owner is for another environment than a release.
+
+    A LimitRange in ``limits/base`` is for development if the unit ``limits/dev`` has rendered it.
+    """
+    paths = set()
+    for kind in LIMITING:
+        for constraint in unit.state.constraints_in(namespace, kind):
+            paths.add(constraint.file)
+            paths.update(path_of(constraint, owner) for owner in units if _owns(owner, constraint))
+    return any(mix_environments([release_path, path], namespace) for path in paths)
+
+
+def _owns(unit: Documents, constraint: Subject) -> bool:
+    return any(subject.source is constraint.source for subject in unit.subjects)
 
 
 def mix_environments(paths: Iterable[str], namespace: str) -> bool:
