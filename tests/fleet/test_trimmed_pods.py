@@ -1,0 +1,47 @@
+"""Running Pods without a UID count as new only if some quota has yet to count them."""
+
+import json
+
+import pytest
+
+from podlaw.manifests.json_path import changed
+from tests.builders import container, pod, quota
+
+OWNER = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web", "uid": "u", "controller": True}
+FULL = quota({"pods": "2"}, {"pods": "2"}, "full")
+ROOMY = quota({"pods": "9"}, {"pods": "2"}, "roomy")
+
+
+def without_status(hard):
+    return changed(quota(hard), ("status",), None)
+
+
+def scoped(manifest, scope):
+    return changed(manifest, ("spec", "scopes"), [scope])
+
+
+CASES = {
+    "only ConfigMaps in use": (
+        [quota({"configmaps": "9"}, {"configmaps": "1"}, "cm"), without_status({"pods": "1"})],
+        1,
+    ),
+    "new quota": ([ROOMY, without_status({"pods": "1"})], 1),
+    "new scoped quota": ([ROOMY, scoped(without_status({"pods": "1"}), "NotTerminating")], 1),
+    "new key": ([changed(ROOMY, ("spec", "hard", "cpu"), "1")], 1),
+    "outdated usage": ([ROOMY, quota({"requests.cpu": "1"})], 1),
+    "new quota with room": ([ROOMY, without_status({"pods": "2"})], 0),
+    "unrelated quota": ([FULL, without_status({"configmaps": "1", "requests.storage": "1Gi"})], 0),
+    "idle resource": ([FULL, quota({"requests.nvidia.com/gpu": "1"})], 0),
+    "idle scope": ([FULL, scoped(quota({"pods": "1"}), "Terminating")], 0),
+}
+
+
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
+@pytest.mark.parametrize(("quotas", "status"), CASES.values(), ids=list(CASES))
+def test_each_quota_counts_trimmed_pods(podlaw, tmp_path, command, quotas, status):
+    bound = [pod(container(requests={"cpu": "1"}), name=name, nodeName="n1") for name in "ab"]
+    pods = [changed(value, ("metadata", "ownerReferences"), [OWNER]) for value in bound]
+    file = tmp_path / "export.yaml"
+    file.write_text("\n---\n".join(map(json.dumps, [*quotas, *pods])))
+    ran = podlaw(command, "--strict", "-f", str(file))
+    assert ran.status == status, ran.out
