@@ -22,7 +22,7 @@ def node_inputs(documents: Documents, policy: Policy, kubernetes: str) -> dict[i
     recorder = _Recorder(policy)
     template = pb.EvaluateRequest(kubernetes=kubernetes)
     answers = single_answers(documents, template, recorder.ask)
-    for _ in with_nodes(answers, documents, recorder.ask, options=template, on_placed=recorder.keep_chosen_request):
+    for _ in with_nodes(answers, documents, recorder.ask, wanted=template, on_placed=recorder.keep_chosen_request):
         pass  # only the requests are needed, not the answers
     return recorder.inputs_by_subject
 
