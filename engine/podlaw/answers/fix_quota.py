@@ -41,8 +41,8 @@ class _Fix(NamedTuple):
         return self.answer.subject.namespace
 
     @property
-    def has_alternative(self) -> bool:
-        return self.answer.without_cuts is not None
+    def alternative(self) -> "_Fix | None":
+        return None if self.answer.without_cuts is None else self._replace(is_alternative=True)
 
 
 class _Need(NamedTuple):
@@ -53,23 +53,21 @@ class _Need(NamedTuple):
 
 
 def note_quota_after_fixes(
-    answers: Sequence[Answer], before: Sequence[Member], group: Callable[[Sequence[Answer]], Namespaces]
+    answers: Sequence[Answer], before: Sequence[Member], group_by_namespace: Callable[[Sequence[Answer]], Namespaces]
 ) -> None:
-    """Add the notes to the findings of the answers.
-
-    ``before`` are the objects with findings before any fix, and ``group`` sorts answers into their namespaces.
-    """
+    """Add the notes to the findings of the answers. ``before`` are the objects with findings before any fix."""
     fixes = _find_fixes_under_quotas(answers)
+    if not fixes:
+        return
 
-    def check_and_note(applied: list[_Fix], noted: list[_Fix]) -> None:
-        if noted:
-            after = group(_apply(applied, answers)).check_all({fix.namespace for fix in noted})
-            _write_notes(noted, before, after)
+    # Users can take the alternative wherever there is one, so that no amount is reduced needlessly.
+    gentlest_fixes = [fix.alternative or fix for fix in fixes]
+    _note_needs(gentlest_fixes, before, group_by_namespace(_apply(gentlest_fixes, answers)))
 
-    # First take the alternative wherever there is one. Those objects then still lack the note about the fix itself.
-    preferred = [fix._replace(is_alternative=fix.has_alternative) for fix in fixes]
-    check_and_note(applied=preferred, noted=preferred)
-    check_and_note(applied=fixes, noted=[fix for fix in fixes if fix.has_alternative])
+    # Or they take all fixes as proposed. Those without an alternative have their notes already.
+    reducing_fixes = [fix for fix in fixes if fix.alternative]
+    if reducing_fixes:
+        _note_needs(reducing_fixes, before, group_by_namespace(_apply(fixes, answers)))
 
 
 def _find_fixes_under_quotas(answers: Sequence[Answer]) -> list[_Fix]:
@@ -91,11 +89,12 @@ def _apply(fixes: Iterable[_Fix], answers: Sequence[Answer]) -> list[Answer]:
     return fixed
 
 
-def _write_notes(fixes: Sequence[_Fix], before: Iterable[Member], after: Iterable[Member]) -> None:
-    """Write the notes, given the objects with findings before and after the fixes.
+def _note_needs(fixes: Sequence[_Fix], before: Iterable[Member], fixed_namespaces: Namespaces) -> None:
+    """Check the namespaces again, and note with each fix what its object now needs.
 
     What the fixes do to other objects is noted with the first fix of the namespace, unless that has needs of its own.
     """
+    after = fixed_namespaces.check_all({fix.namespace for fix in fixes})
     own_needs: dict[int, list[_Need]] = {fix.position: [] for fix in fixes}
     other_members = []
     for member in after:

@@ -8,17 +8,16 @@ of the namespace. A *unit* is a set of manifests that are deployed together, suc
 namespace, so the check runs once for each *scope*: the objects that are applied together (see :mod:`scopes`).
 """
 
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
-from itertools import islice
 
 from podlaw.answers.answer import Answer, Ask
 from podlaw.answers.fix_quota import drop_repeated_need, note_quota_after_fixes
 from podlaw.answers.ignoring import drop_ignored
 from podlaw.answers.namespace_members import Member
 from podlaw.answers.namespaces import Namespaces
-from podlaw.answers.scopes import AppliedTogether, scopes
+from podlaw.answers.scopes import Scope, scopes
 from podlaw.answers.single_objects import empty_answer
 from podlaw.answers.unknown_default_class import find_doubtful_claims
 from podlaw.manifests.contents import Documents
@@ -29,7 +28,8 @@ from podlaw.v1 import policy_pb2 as pb
 class _Draft:
     """An answer that is collecting findings."""
 
-    def __init__(self, original: Answer, unit: Documents) -> None:
+    def __init__(self, subject: Subject, unit: Documents, original: Answer) -> None:
+        self.subject = subject
         self.unit = unit
         self.original = original
         """The answer without those findings. An object can be in several scopes, and each starts from this."""
@@ -46,54 +46,59 @@ class _Draft:
             self.answer = replace(self.answer, why_not_checked=reason)
 
 
-class _UnitDrafts:
-    """The answers of one unit: one for each subject, and one for each other object that has something to report."""
+class _Drafts:
+    """The drafts of all units: one for each subject, and one for each other object that has something to report."""
 
-    def __init__(self, unit: Documents, answers: Iterable[Answer]) -> None:
-        self.unit = unit
-        self.of_subjects = [_Draft(answer, unit) for answer in answers]
-        self.of_others: list[_Draft] = []
+    def __init__(self, units: list[Documents], answers: list[Answer]) -> None:
+        self._units = units
+        self._of_subjects: dict[int, list[_Draft]] = {}  # both by `id(unit)`, because two units can be equal
+        self._of_others: dict[int, list[_Draft]] = defaultdict(list)
+        remaining = iter(answers)
+        for unit in units:
+            self._of_subjects[id(unit)] = [_Draft(subject, unit, next(remaining)) for subject in unit.subjects]
 
-    def find_or_add_other(self, subject: Subject) -> _Draft:
+    def select(self, scope: Scope) -> list[_Draft]:
+        """Return the drafts for the subjects of a scope."""
+        namespaces = {subject.namespace for subject in scope.documents.subjects}
+        drafts = [draft for unit in scope.units for draft in self._of_subjects[id(unit)]]
+        return [draft for draft in drafts if draft.subject.namespace in namespaces]
+
+    def find_or_add_other(self, subject: Subject, unit: Documents) -> _Draft:
         """Return the draft for an object such as a Service."""
-        for draft in self.of_others:
-            if draft.original.subject is subject:
+        drafts = self._of_others[id(unit)]
+        for draft in drafts:
+            if draft.subject is subject:
                 return draft
-        draft = _Draft(empty_answer(subject, self.unit), self.unit)
-        self.of_others.append(draft)
-        return draft
+        drafts.append(_Draft(subject, unit, empty_answer(subject, unit)))
+        return drafts[-1]
+
+    def list_others(self) -> list[Subject]:
+        return [draft.subject for drafts in self._of_others.values() for draft in drafts]
+
+    def finish(self) -> Iterator[Answer]:
+        for unit in self._units:
+            for draft in self._of_subjects[id(unit)] + self._of_others[id(unit)]:
+                yield draft.answer
 
 
 def with_namespaces(answers: Iterable[Answer], documents: Documents, ask: Ask, node_count: int = 0) -> Iterator[Answer]:
     """Take one answer for each subject, and yield them in order with the findings about their namespaces."""
-    units = _split_by_unit(list(answers), documents)
+    all_drafts = _Drafts(documents.units, list(answers))
     autoscalers: list[Subject] = []
     for scope in scopes(documents):
-        autoscalers += _check_scope(scope, units, documents, ask, node_count)
-
-    others = [draft.original.subject for unit in units for draft in unit.of_others]
-    _count_as_used([*autoscalers, *others], documents)
-    for unit in units:
-        for draft in (*unit.of_subjects, *unit.of_others):
-            yield draft.answer
+        autoscalers += _check_scope(scope, all_drafts, documents, ask, node_count)
+    _count_as_used(autoscalers + all_drafts.list_others(), documents)
+    yield from all_drafts.finish()
 
 
-def _split_by_unit(answers: list[Answer], documents: Documents) -> list[_UnitDrafts]:
-    """Give each unit its answers: if the first unit has two subjects, it gets the first two answers, and so on."""
-    remaining = iter(answers)
-    return [_UnitDrafts(unit, islice(remaining, len(unit.subjects))) for unit in documents.units]
-
-
-def _check_scope(
-    scope: AppliedTogether, units: list[_UnitDrafts], documents: Documents, ask: Ask, node_count: int
-) -> list[Subject]:
-    """Add the findings about one scope to the drafts in ``units``, and return the autoscalers that were used."""
+def _check_scope(scope: Scope, all_drafts: _Drafts, all_units: Documents, ask: Ask, node_count: int) -> list[Subject]:
+    """Add the findings about one scope to the drafts, and return the autoscalers that were used."""
 
     def group_by_namespace(answers: Sequence[Answer]) -> Namespaces:
         return Namespaces(answers, unit=scope.documents, ask=ask, node_count=node_count)
 
     # The checks refer to an answer by its index in `answers`, which is also that of its draft.
-    drafts = [units[unit_index].of_subjects[subject_index] for unit_index, subject_index in scope.positions]
+    drafts = all_drafts.select(scope)
     answers = [draft.original for draft in drafts]
 
     namespaces = group_by_namespace(answers)
@@ -102,22 +107,21 @@ def _check_scope(
     note_quota_after_fixes(answers, members, group_by_namespace)
     for member in members:
         member_drafts = [drafts[index] for index in member.positions]
-        _add_results(member, member_drafts, scope, units)
+        _add_results(member, member_drafts, scope, all_drafts)
 
-    for index, reason in find_doubtful_claims(answers, scope.documents.state, documents, ask, group_by_namespace):
+    for index, reason in find_doubtful_claims(answers, scope.documents.state, all_units, ask, group_by_namespace):
         drafts[index].leave_unchecked(reason)
     return autoscalers
 
 
-def _add_results(member: Member, drafts: list[_Draft], scope: AppliedTogether, units: list[_UnitDrafts]) -> None:
+def _add_results(member: Member, drafts: list[_Draft], scope: Scope, all_drafts: _Drafts) -> None:
     """Add what the rules say about an object to the ``drafts`` for its subjects, or else to a draft of its own."""
     unit = drafts[0].unit if drafts else scope.unit_of(member.subject)
     findings = drop_ignored(pb.Verdict(findings=member.findings), unit.ignored).findings
     if not findings and not member.why_not_checked:
         return
     if not drafts:
-        unit_drafts = next(candidate for candidate in units if candidate.unit is unit)
-        drafts = [unit_drafts.find_or_add_other(member.subject)]
+        drafts = [all_drafts.find_or_add_other(member.subject, unit)]
 
     # The findings are shown once, preferably beside a rejection.
     target = next((draft for draft in drafts if draft.answer.refused), drafts[0])

@@ -19,7 +19,7 @@ def add_answers(response: pb.EvaluateResponse, survey: NodeSurvey, request: pb.E
     def serialize(answer: QuestionResult) -> bytes:
         return answer_message(answer, request).SerializeToString()
 
-    node_pods = survey.placed.inputs.get("nodePods") or ()
+    node_pods = survey.after_admission.inputs.get("nodePods") or ()
     pods = {f"nodePods[{index}]": pod for index, pod in enumerate(node_pods)}
     facets = intern(" ".join(sorted(set(request.facets))))
     for answer in survey.answers:

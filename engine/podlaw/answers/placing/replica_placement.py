@@ -4,21 +4,14 @@ Suppose that a Deployment asks for three replicas, and that the files have two o
 is unchanged, both Pods are *kept*, and one new Pod needs room. If the template has been edited, both are *leaving*,
 and three new Pods need room, but can reuse that of the two.
 
-For a workload from a cluster, the files may lack some Pods. With ``replicas: 6``, the counts could be:
-
-    owner.wanted   6   should run
-    running        2   are in the files, on a Node
-    pending        1   exists, but may still wait for a Node
-    owner.missing  1   does not exist yet
-
-The other two are taken to run on Nodes that the files lack. So an edited template needs room for 2 + 1 + 1 Pods.
-
 This module makes that plan. :mod:`rollout` simulates it, and :mod:`shown_result` chooses what the answer shows.
 """
 
+from typing import NamedTuple
+
 from podlaw.answers.placing.admitted_template import AdmittedTemplate
 from podlaw.answers.placing.node_filling import NodeFiller
-from podlaw.answers.placing.node_room import SharedRoom, make_room_warning, new_pod_count
+from podlaw.answers.placing.node_room import SharedRoom, new_pod_count
 from podlaw.answers.placing.node_trials import NodeTrials, as_further_replica
 from podlaw.answers.placing.pod_identity import is_daemon
 from podlaw.answers.placing.rollout import Rollout, RolloutSimulator
@@ -39,10 +32,24 @@ from podlaw.manifests.subjects import Owner, Subject
 from podlaw.v1 import policy_pb2 as pb
 
 
+class _ReplicaCounts(NamedTuple):
+    """Of 6 desired replicas, 2 may be running, 1 pending and 1 not created. The rest run on Nodes outside the files."""
+
+    desired: int
+    running: int
+    pending: int
+    not_created: int
+
+    @property
+    def on_known_nodes(self) -> int:
+        """How many replicas have or need room on the Nodes in the files: 4 in the example."""
+        return min(self.desired, self.running + self.pending + self.not_created)
+
+
 class ReplicaPlacer:
     """Places the replicas of the workloads of one unit.
 
-    All workloads take from the same ``room``, the free capacity of the Nodes. The calls of ``place`` and ``simulate``
+    All workloads take from the same ``room``, the free capacity of the Nodes. The calls of ``place`` and ``take_room``
     reduce it, except within ``room.trying()``.
     """
 
@@ -81,7 +88,9 @@ class ReplicaPlacer:
         if not rollout.new_count and rollout.kept:
             return self._results.for_running(admitted, rollout.kept[0])
 
-        result = self._roll_out(admitted, rollout)
+        risk = self._find_risk(admitted, rollout)  # first, because its trials need the room that the rollout takes
+        outcome = self._simulator.take_room(admitted.likely, rollout)
+        result = self._results.for_rollout(admitted, rollout, outcome, risk)
         if outdated and at(owner.value, ("spec", "paused")):
             add_sentence(result, ON_RESUMING)
         if owner.kind in REVISION_KINDS and self._running.needs_stored_template(owner, outdated):
@@ -98,25 +107,19 @@ class ReplicaPlacer:
             else:
                 kept.append(replica)
 
-        # A stored workload may have more Pods than the files show. An update needs room for those that may be pending.
-        pending = self._running.count_pending(template) if outdated else 0
-        not_created = new_pod_count(template)  # `owner.missing`, or all replicas if the workload is not from a cluster
-        total = min(owner.wanted, len(running) + pending + not_created)
-        new_count = max(total - len(kept), 0)
-        return Rollout(owner, kept, leaving, new_count, is_complete=total == owner.wanted)
+        counts = self._count_replicas(template, owner, running)
+        if not outdated:
+            counts = counts._replace(pending=0)  # only an update takes room for pending Pods
+        new_count = max(counts.on_known_nodes - len(kept), 0)
+        return Rollout(owner, kept, leaving, new_count, is_complete=counts.on_known_nodes == counts.desired)
 
-    def _roll_out(self, admitted: AdmittedTemplate, rollout: Rollout) -> pb.PodOnNode:
-        """Let the new Pods take their room. If all have some, the result still warns of what could go wrong."""
-        risk = self._find_risk(admitted, rollout)  # first, because its trials need the room that the rollout takes
-        outcome = self._simulator.simulate(admitted.likely, rollout)
-        simulated = self._results.for_simulation(outcome)
-        if not has_room_for_all(simulated):
-            return simulated
-
-        result = self._results.for_success(admitted, rollout, simulated)
-        if risk:
-            result.findings.append(make_room_warning(result, risk))
-        return result
+    def _count_replicas(self, template: Subject, owner: Owner, running: list[Replica]) -> _ReplicaCounts:
+        return _ReplicaCounts(
+            desired=owner.wanted,
+            running=len(running),
+            pending=self._running.count_pending(template),
+            not_created=new_pod_count(template),  # all replicas, if the workload is not from a cluster
+        )
 
     def _find_risk(self, admitted: AdmittedTemplate, rollout: Rollout) -> str:
         """Return why a rollout may lack room even if its simulation succeeds, or "". This takes no room.
@@ -128,8 +131,8 @@ class ReplicaPlacer:
         fits_at_largest = True
         if admitted.may_be_larger:
             with self._room.trying():
-                outcome = self._simulator.simulate(admitted.largest, rollout)
-                fits_at_largest = has_room_for_all(self._results.for_simulation(outcome))
+                outcome = self._simulator.take_room(admitted.largest, rollout)
+                fits_at_largest = self._results.is_success(outcome)
         if displaced := self._simulator.find_displaced(admitted.likely, rollout):
             return describe_displaced(displaced)
         return "" if fits_at_largest else IF_NOT_LOWERED
@@ -139,16 +142,15 @@ class ReplicaPlacer:
 
         They take none, because the files may have them twice more: as Pods, and in a ReplicaSet.
         """
-        pending = self._running.count_pending(template)
-        not_running = owner.wanted - len(running)
-        count = min(pending + owner.missing, not_running)
-        if not pending or count <= 0 or is_daemon(template):
+        counts = self._count_replicas(template, owner, running)
+        without_node = counts.on_known_nodes - counts.running
+        if not counts.pending or without_node <= 0 or is_daemon(template):
             return None
         if self._running.find_outdated(template, running):
             return None  # the update has counted them
 
-        admitted = self._running.predict_admission(template, running).likely
-        result = self._filler.try_alone(as_further_replica(admitted), count)
+        admitted = self._running.predict_admission(template, running)
+        result = self._filler.try_alone(as_further_replica(admitted.likely), without_node)
         return result if find_room_warnings(result) else None
 
 

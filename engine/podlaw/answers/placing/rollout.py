@@ -21,7 +21,7 @@ from podlaw.answers.placing.node_trials import NodeTrials, as_further_replica
 from podlaw.answers.placing.rolling_update import Ending, RollingUpdate
 from podlaw.answers.placing.running_replicas import Replica
 from podlaw.answers.placing.update_hosts import UpdatePlanner
-from podlaw.answers.placing.update_strategy import Strategy, find_pinned_ordinals, find_strategy
+from podlaw.answers.placing.update_strategy import find_pinned_ordinals, find_strategy
 from podlaw.answers.placing.update_warnings import describe_ending, has_room_for_all
 from podlaw.manifests.subjects import Owner, Subject
 from podlaw.v1 import policy_pb2 as pb
@@ -63,14 +63,14 @@ class RolloutOutcome(NamedTuple):
 
 
 class RolloutSimulator:
-    """Simulates the rollouts of one unit, which all take from the same ``room``."""
+    """Simulates rollouts. ``trials`` asks whether a Pod fits, ``filler`` picks nodes, ``room`` adds up new Pods."""
 
     def __init__(self, filler: NodeFiller, trials: NodeTrials, room: SharedRoom) -> None:
         self._filler = filler
         self._trials = trials
         self._room = room
 
-    def simulate(self, admitted: Subject, rollout: Rollout) -> RolloutOutcome:
+    def take_room(self, admitted: Subject, rollout: Rollout) -> RolloutOutcome:
         """Let the new Pods take their room. ``admitted`` is the template as admission leaves it."""
         owner = rollout.owner
         new_pod = replace(as_further_replica(admitted), owner=owner)
@@ -82,18 +82,12 @@ class RolloutSimulator:
         search.remove_pods(rollout.leaving)
 
         # The steps start from the present room, so they are planned before the new Pods take any.
-        strategy = find_strategy(owner)
-        has_steps = bool(rollout.to_stop) and strategy.max_unavailable < owner.wanted
-        update = None
-        if has_steps and rollout.is_complete:
-            planner = UpdatePlanner.for_new_pod(search, nodes, self._trials, self._room)
-            update = planner.plan(owner, rollout.to_stop, rollout.kept) if planner else None
-
+        update = self._plan_steps(rollout, search, nodes)
         with self.replacing(rollout.leaving):
             at_end = self._fill_nodes(new_pod, search, nodes, rollout)
 
         # The steps matter only if all replicas have room at the end.
-        stall = _find_stall(update, owner, strategy) if update and has_room_for_all(at_end) else None
+        stall = _find_stall(update, owner) if update and has_room_for_all(at_end) else None
         return RolloutOutcome(new_pod, at_end, replaces_pods=True, stall=stall)
 
     def find_displaced(self, admitted: Subject, rollout: Rollout) -> Replica | None:
@@ -111,7 +105,11 @@ class RolloutSimulator:
 
         with self._room.trying():
             for replica in sorted(replaced, key=lambda replica: replica.ordinal, reverse=True):
-                if replica.node.name not in selected or not self._room.take(search.try_on(replica.node), 1):
+                if replica.node.name not in selected:
+                    return replica
+                successor = search.try_on(replica.node)
+                placed_count = self._room.take(successor, count=1)
+                if placed_count == 0:
                     return replica
         return None
 
@@ -119,19 +117,30 @@ class RolloutSimulator:
         """Return a context in which new Pods reuse the room of these replicas."""
         return self._room.replacing((node.name, self._trials.find_requests(node, pod)) for pod, node in replicas)
 
+    def _plan_steps(self, rollout: Rollout, search: NodeSearch, nodes: list[Node]) -> RollingUpdate | None:
+        """Return the rolling update; None if all old Pods may stop at once, or too little is known."""
+        stops_all_at_once = find_strategy(rollout.owner).max_unavailable >= rollout.owner.wanted
+        if not rollout.to_stop or stops_all_at_once or not rollout.is_complete:
+            return None
+        planner = UpdatePlanner.for_new_pod(search, nodes, self._trials, self._room)
+        return planner.plan(rollout.owner, rollout.to_stop, rollout.kept) if planner else None
+
     def _fill_nodes(
         self, new_pod: Subject, search: NodeSearch, nodes: Sequence[Node], rollout: Rollout
     ) -> pb.PodOnNode:
         """Give each node as many new Pods as it loses old ones, and fill the nodes in order with the rest."""
         freed_slots = Counter(replica.node.name for replica in rollout.leaving)
-        missing = rollout.new_count
+        remaining = rollout.new_count
         for node in nodes:
             if node.name in freed_slots:
-                missing -= self._room.take(search.try_on(node), min(freed_slots[node.name], missing))
-        return self._filler.fill(new_pod, search, nodes, missing)
+                successor = search.try_on(node)
+                placed_count = self._room.take(successor, count=min(freed_slots[node.name], remaining))
+                remaining -= placed_count
+        return self._filler.fill(new_pod, search, nodes, remaining)
 
 
-def _find_stall(update: RollingUpdate, owner: Owner, strategy: Strategy) -> Stall | None:
+def _find_stall(update: RollingUpdate, owner: Owner) -> Stall | None:
+    strategy = find_strategy(owner)
     ending = update.find_ending(strategy)
     if ending is Ending.FINISHES:
         return None

@@ -2,21 +2,19 @@
 
 Suppose that a node of 2 CPUs runs both replicas of a Deployment, each with 1 CPU. There are up to three candidates:
 
-    the preview    one more Pod, beside all that run now                   does not fit
-    a replica      the template, instead of one of the running Pods        fits
-    the end        a new Pod, once a rollout has stopped the old ones      fits
+    an extra Pod, beside all that run now                     does not fit
+    a replica, instead of one of the running Pods             fits
+    a new Pod at the end of a rollout, without the old ones   fits
 
-The preview is preferred. Here it would mislead, because the Deployment needs no third Pod, so a replica is shown.
+The extra Pod is preferred. Here it would mislead, because the Deployment needs no third Pod, so a replica is shown.
 
 A result says whether one Pod fits: yes, no or unknown. If any replica lacks room, it also has a *room warning*. With
 room for two of three replicas, ``has_room`` is true, but there is such a warning, so ``has_room_for_all`` is false.
-
-Call ``for_running`` if the workload needs no new Pods. Otherwise, simulate its rollout and call ``for_simulation``. If
-that result has room for all, pass it on to ``for_success``.
 """
 
 from podlaw.answers.placing.admitted_template import AdmittedTemplate
 from podlaw.answers.placing.node_filling import NodeFiller
+from podlaw.answers.placing.node_room import make_room_warning
 from podlaw.answers.placing.node_trials import NodeTrials, as_further_replica
 from podlaw.answers.placing.rollout import Rollout, RolloutOutcome, Stall
 from podlaw.answers.placing.running_replicas import Replica
@@ -38,25 +36,39 @@ class ResultChooser:
         self._trials = trials
 
     def for_running(self, template: AdmittedTemplate, replica: Replica) -> pb.PodOnNode:
-        """Return the result for a workload that needs no more room: the preview if that fits, or else a replica."""
-        preview = self._filler.preview(template.written)
-        if has_room(preview):
-            return preview
+        """Return the result for a workload that needs no more room: the extra Pod if that fits, or else a replica."""
+        extra_pod = self._filler.preview(template.written)
+        if has_room(extra_pod):
+            return extra_pod
         result = self._try_as_replica(template, replica)
-        result.object.CopyFrom(preview.object)  # the trial had to borrow the name of the replica
+        result.object.CopyFrom(extra_pod.object)  # the trial had to borrow the name of the replica
         return result
 
-    def for_simulation(self, outcome: RolloutOutcome) -> pb.PodOnNode:
+    def for_rollout(
+        self, template: AdmittedTemplate, rollout: Rollout, outcome: RolloutOutcome, risk: str
+    ) -> pb.PodOnNode:
+        """Return the result for a workload that needs new Pods. If all have room, it warns of the ``risk``, if any."""
+        simulated = self._show_outcome(outcome)
+        if not has_room_for_all(simulated):
+            return simulated
+        result = self._prefer_as_written(template, rollout, simulated)
+        if risk:
+            result.findings.append(make_room_warning(result, risk))
+        return result
+
+    def is_success(self, outcome: RolloutOutcome) -> bool:
+        """Whether all new Pods would be shown to have room."""
+        return has_room_for_all(self._show_outcome(outcome))
+
+    def _show_outcome(self, outcome: RolloutOutcome) -> pb.PodOnNode:
         """Return a result that has a room warning if the new Pods lack room, on the way or at the end."""
         if outcome.stall is not None:
-            shown = self._choose_for_stall(outcome, outcome.stall)
-            warn_of_stall(shown, outcome.stall.description)
-            return shown
+            return self._show_stall(outcome, outcome.stall)
         if not outcome.replaces_pods or has_room_for_all(outcome.at_end):
             return outcome.at_end
-        return self._choose_for_shortage(outcome)
+        return self._show_shortage(outcome)
 
-    def for_success(self, template: AdmittedTemplate, rollout: Rollout, at_end: pb.PodOnNode) -> pb.PodOnNode:
+    def _prefer_as_written(self, template: AdmittedTemplate, rollout: Rollout, at_end: pb.PodOnNode) -> pb.PodOnNode:
         """Return the result for a rollout that succeeds.
 
         ``at_end`` includes what admission is likely to change, such as a lower request. Users know the template as they
@@ -78,26 +90,27 @@ class ResultChooser:
         result.fit.is_node_empty = False  # the replica shows that the node's Pods were given
         return result
 
-    def _choose_for_stall(self, outcome: RolloutOutcome, stall: Stall) -> pb.PodOnNode:
-        """Choose for a rolling update that gets stuck, or may, although all replicas would have room at the end."""
-        preview = self._filler.preview(outcome.new_pod)
-        if stall.is_certain or has_room(preview):
-            return preview
-        return outcome.at_end  # the update may still finish, so the result must not say that the Pod does not fit
+    def _show_stall(self, outcome: RolloutOutcome, stall: Stall) -> pb.PodOnNode:
+        """Return the result for an update that gets stuck, or may, although all replicas have room at the end."""
+        extra_pod = self._filler.preview(outcome.new_pod)
+        # If the update may still finish, the result must not say that the Pod does not fit.
+        shown = extra_pod if stall.is_certain or has_room(extra_pod) else outcome.at_end
+        warn_of_stall(shown, stall.description)
+        return shown
 
-    def _choose_for_shortage(self, outcome: RolloutOutcome) -> pb.PodOnNode:
+    def _show_shortage(self, outcome: RolloutOutcome) -> pb.PodOnNode:
         """Return the result for replicas that may lack room even at the end."""
         at_end = outcome.at_end
         if at_end.fit.fits == pb.DECISION_NO:
             return at_end  # it shows that stopping the old Pods does not help
 
-        preview = self._filler.preview(outcome.new_pod)
+        extra_pod = self._filler.preview(outcome.new_pod)
         if not has_room(at_end):
-            return preview  # the fit at the end is unknown, so it has nothing to add
+            return extra_pod  # the fit at the end is unknown, so it has nothing to add
 
         # Only some replicas fit, and the warning at the end says how many.
-        # The preview can show that beside a yes, or instead of a warning of its own.
-        if has_room(preview) or find_room_warnings(preview):
-            copy_room_warning(at_end, preview)
-            return preview
+        # The extra Pod can show that beside a yes, or instead of a warning of its own.
+        if has_room(extra_pod) or find_room_warnings(extra_pod):
+            copy_room_warning(at_end, extra_pod)
+            return extra_pod
         return at_end
