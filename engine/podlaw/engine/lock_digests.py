@@ -8,15 +8,13 @@ policy, for each of the folder's rule sets, and for each folder that it extends:
 The digests cover the folder's own files as they are written, so no change of the shipped rules affects them. Users
 have stored these locks, so nothing here may change, not even the order of hashing. ``legacy_locks.py`` computes the
 locks from before 0.7.0.
-
-A *copy* is a rule set that replaces rules of the extended policy, instead of being added to it.
 """
 
 import hashlib
 import json
 from collections.abc import Callable
 from dataclasses import replace
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from podlaw.engine.codegen.digest import summary
 from podlaw.engine.loading.parsed_files import SCHEMAS, parse_file
@@ -35,42 +33,76 @@ _MAIN: Final = ""
 """Stands for the main policy among the names of subpolicies."""
 _UNHASHED_KEYS: Final = ("version", "also serves", "extends", "examples")
 
-Versions = dict[str, dict[str, str]]
-"""The entries of a lock by name, each with a ``version`` and a ``digest``."""
+LockEntry = dict[str, str]
+"""Has the keys ``version`` and ``digest``."""
+Lock = dict[str, LockEntry]
 
 
-def digest_as_written(policy: Policy, files: RuleFiles) -> Versions:
+class LockedRuleSet(NamedTuple):
+    """One of a folder's rule sets, in the form in which it is hashed."""
+
+    name: str
+    content: RuleSet
+    is_copy: bool = False
+    """Whether it replaces rules of an extended rule set. It has the version of that one, and so gets no entry."""
+
+
+class RuleGroup(NamedTuple):
+    """Rule sets that are hashed together, such as those of one subpolicy."""
+
+    rule_sets: list[LockedRuleSet]
+    run_order: list[Source]
+    """Their rules in the order in which they run, which affects answers."""
+
+
+def digest_as_written(policy: Policy, files: RuleFiles) -> Lock:
     """Return the lock of a folder."""
     main = policy.rules.tree
     trees = {_MAIN: main, **main.parts}
     if main.extends:
-        added, copies = _group_rule_sets(parse_rule_sets(files), trees)
+        added, copies = _split_added_from_copies(parse_rule_sets(files), trees)
     else:
         added = {subpolicy: _list_loaded_rule_sets(tree) for subpolicy, tree in trees.items()}
         copies = []
 
-    versions = digest_extended_folders(files, digest_as_written)
-    to_hash: list[Any] = [entry["digest"] for entry in versions.values()]
+    groups = []
     for subpolicy, tree in trees.items():
-        for rule_set in added[subpolicy]:
-            entry = make_entry(rule_set)
-            versions[f"rule set {rule_set.name}"] = entry
-            to_hash.append(entry["digest"])
+        rule_sets = [LockedRuleSet(rule_set.name, rule_set) for rule_set in added[subpolicy]]
+        run_order = [source for source in tree.sources() if tree.is_own(source.rule_set.place.file)]
+        groups.append(RuleGroup(rule_sets, run_order))
+    locked_copies = [LockedRuleSet(copy.name, copy, is_copy=True) for copy in copies]
+    groups.append(RuleGroup(locked_copies, run_order=[]))  # a copy runs where its original did
 
-        # The order in which rules run affects answers, so it is hashed too.
-        own_sources = [source for source in tree.sources() if tree.is_own(source.rule_set.place.file)]
-        to_hash += map(stage_and_rule_set, own_sources)
-
-    # A copy has the version and the stage of its original, so only its content counts.
-    to_hash += [make_entry(rule_set)["digest"] for rule_set in copies]
-    policy_entry = make_policy_entry(policy, files, to_hash)
+    lock = make_lock(policy, files, groups, digest_extended=digest_as_written)
     if copies:
-        policy_entry[COPIES] = "as written"
-    return {POLICY: policy_entry, **versions}
+        lock[POLICY][COPIES] = "as written"
+    return lock
 
 
-def digest_extended_folders(files: RuleFiles, digest_folder: Callable[[Policy, RuleFiles], Versions]) -> Versions:
-    """Return the version of each extended folder, by the name of its policy: a path can differ between machines."""
+def make_lock(
+    policy: Policy, files: RuleFiles, groups: list[RuleGroup], digest_extended: Callable[[Policy, RuleFiles], Lock]
+) -> Lock:
+    """Hash a folder with these rules. ``digest_extended`` returns the lock of a folder that it extends."""
+    extended_entries = _make_extended_entries(files, digest_extended)
+    extended_digests = [entry["digest"] for entry in extended_entries.values()]
+
+    rule_set_entries = {}
+    rules: list[object] = []
+    for group in groups:
+        for rule_set in group.rule_sets:
+            entry = make_entry(rule_set.content)
+            rules.append(entry["digest"])
+            if not rule_set.is_copy:
+                rule_set_entries[f"rule set {rule_set.name}"] = entry
+        rules += [(unqualified(source.stage), unqualified(source.rule_set.name)) for source in group.run_order]
+
+    content = [_read_declarations(files), *extended_digests, *rules, *_read_own_kinds(policy.rules.tree)]
+    digest = hashlib.sha256(json.dumps(content, sort_keys=True).encode()).hexdigest()
+    return {POLICY: {"version": policy.version, "digest": digest}, **extended_entries, **rule_set_entries}
+
+
+def _make_extended_entries(files: RuleFiles, digest_folder: Callable[[Policy, RuleFiles], Lock]) -> Lock:
+    """Return the entry of each extended folder, by the name of its policy: a path can differ between machines."""
     if not files.extended_folders():
         return {}
     nearest = files.extended[-1]
@@ -78,11 +110,11 @@ def digest_extended_folders(files: RuleFiles, digest_folder: Callable[[Policy, R
     nearest_lock = digest_folder(policy, nearest)
 
     # The lock of the nearest folder already has the entries of the folders that it extends in turn.
-    versions = {name: entry for name, entry in nearest_lock.items() if name.startswith(_EXTENDED)}
+    entries = {name: entry for name, entry in nearest_lock.items() if name.startswith(_EXTENDED)}
     name = f"{_EXTENDED} {policy.outline.policy.name}"
-    if name in versions:  # two policies of the chain have the same name
-        name += f" ({len(versions) + 1})"
-    return {**versions, name: nearest_lock[POLICY]}
+    if name in entries:  # two policies of the chain have the same name
+        name += f" ({len(entries) + 1})"
+    return {**entries, name: nearest_lock[POLICY]}
 
 
 def parse_rule_sets(files: RuleFiles) -> list[RuleSet]:
@@ -97,7 +129,7 @@ def _list_loaded_rule_sets(tree: PolicyTree) -> list[RuleSet]:
     return sorted(rule_sets, key=lambda rule_set: rule_set.name)
 
 
-def _group_rule_sets(
+def _split_added_from_copies(
     written: list[RuleSet], trees: dict[str, PolicyTree]
 ) -> tuple[dict[str, list[RuleSet]], list[RuleSet]]:
     """Return the rule sets that a folder adds, by subpolicy; and the copies, which replace extended rules."""
@@ -115,29 +147,20 @@ def _group_rule_sets(
         else:
             # It has no rules, and merging moved its definitions into an extended rule set of the same name.
             # That one may be newer than the lock, so this one still counts as added.
-            subfolder = file.split("/")[1]
+            _folder, subfolder, *_ = file.split("/")
             added[subfolder if subfolder in trees else _MAIN].append(rule_set)
     return added, copies
 
 
-def stage_and_rule_set(source: Source) -> tuple[str, str]:
-    """Return where a rule runs."""
-    return unqualified(source.stage), unqualified(source.rule_set.name)
-
-
-def make_entry(rule_set: RuleSet) -> dict[str, str]:
+def make_entry(rule_set: RuleSet) -> LockEntry:
     """Return the entry of a rule set."""
     return {"version": rule_set.version, "digest": summary(rule_set, ()).digest}
 
 
-def make_policy_entry(policy: Policy, files: RuleFiles, rule_digests_and_order: list[Any]) -> dict[str, str]:
-    """Return the entry of the whole policy, which covers its declarations, its rules and its tables of kinds."""
-    tree = policy.rules.tree
-    own_kinds = tree.kinds[1:] if tree.extends else tree.kinds  # the first table is that of the extended policy
-    to_hash = [_read_declarations(files), *rule_digests_and_order]
-    to_hash += [_without_about(json.loads(table)) for table in own_kinds]
-    digest = hashlib.sha256(json.dumps(to_hash, sort_keys=True).encode()).hexdigest()
-    return {"version": policy.version, "digest": digest}
+def _read_own_kinds(tree: PolicyTree) -> list[Any]:
+    """Return the content to hash of each file like ``kinds.yaml``."""
+    tables = tree.kinds[1:] if tree.extends else tree.kinds  # the first table is that of the extended policy
+    return [_without_about(json.loads(table)) for table in tables]
 
 
 def _read_declarations(files: RuleFiles) -> dict[str, Any]:

@@ -27,34 +27,34 @@ class ShippedFile(TypedDict):
 
 
 @cache
-def recorded() -> dict[str, ShippedFile]:
+def read_release_record() -> dict[str, ShippedFile]:
     """Return the entries by their paths."""
     entries: dict[str, ShippedFile] = json.loads(RECORD.read_bytes())
     return entries
 
 
-def is_recorded(files: Iterable[RuleFile]) -> bool:
+def files_match_release(files: Iterable[RuleFile]) -> bool:
     """Whether these are the shipped files, byte for byte. Tests and files of examples do not count."""
-    checksums = {file.path: checksum(file) for file in files if is_covered(file.path)}
-    return checksums == {path: entry["checksum"] for path, entry in recorded().items()}
+    checksums = {file.path: checksum(file) for file in files if affects_answers(file.path)}
+    return checksums == {path: entry["checksum"] for path, entry in read_release_record().items()}
 
 
-def is_untouched(folder: Path) -> bool:
-    """Like :func:`is_recorded`, in a fraction of the time that it takes to read a folder as rules."""
+def folder_matches_release(folder: Path) -> bool:
+    """Like :func:`files_match_release`, in a fraction of the time that it takes to read a folder as rules."""
     files = []
     for parent, _, names in os.walk(folder):
         for name in names:
             path = f"{parent}/{name}"[len(str(folder)) + 1 :].replace(os.sep, "/")
-            if is_covered(path):
+            if affects_answers(path):
                 try:
                     with open(f"{parent}/{name}", "rb", buffering=0) as file:  # noqa: PTH123 - pathlib is slower
                         files.append(RuleFile(path, name, file.read()))
                 except OSError:  # loading the folder reports it
                     return False
-    return is_recorded(files)
+    return files_match_release(files)
 
 
-def is_covered(path: str) -> bool:
+def affects_answers(path: str) -> bool:
     """Whether a file of the rules folder can affect an answer."""
     return path.endswith((".yaml", ".yml")) and not path.endswith(".examples.yaml") and not path.startswith("tests/")
 

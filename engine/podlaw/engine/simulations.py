@@ -17,7 +17,7 @@ from podlaw.engine.errors import Place
 from podlaw.engine.loading.parsed_files import parse_file
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.replacing import rules_of_kubernetes
-from podlaw.engine.shipped_record import ShippedFile, checksum, is_covered, recorded
+from podlaw.engine.shipped_record import ShippedFile, affects_answers, checksum, read_release_record
 from podlaw.engine.syntax.rule_files import RuleFile, RuleFiles
 from podlaw.engine.syntax.rule_tree import Rule, RuleSet
 from podlaw.engine.values.minors import covers, number
@@ -72,7 +72,7 @@ def record_of(files: Iterable[RuleFile], known: Mapping[str, ShippedFile]) -> di
     """Return the record of a rules folder; a file whose checksum is ``known`` is not parsed."""
     record = {}
     for file in files:
-        if not is_covered(file.path):
+        if not affects_answers(file.path):
             continue
         if file.path in known and known[file.path]["checksum"] == checksum(file):
             record[file.path] = known[file.path]
@@ -94,8 +94,8 @@ def _make_entry(file: RuleFile) -> ShippedFile | None:
 
 def edits_in(files: Iterable[RuleFile]) -> dict[str, bool]:
     """Return the rule sets and other files that differ from the record, each with whether it does more than warn."""
-    before = _without_checksums(recorded())
-    now = _without_checksums(record_of(files, recorded()))
+    before = _without_checksums(read_release_record())
+    now = _without_checksums(record_of(files, read_release_record()))
     # An edited file is in both sets. True sorts last, so it wins if either version does more than warn.
     return {name: decides for name, decides, _ in sorted(before ^ now)}
 
@@ -113,7 +113,8 @@ def edits_in_place(files: RuleFiles) -> dict[str, bool]:
 
 
 def _recorded_digests() -> Digests:
-    rule_sets = [entry for path, entry in recorded().items() if entry["name"] != path]  # other files go by their paths
+    # Files without a rule set go by their paths.
+    rule_sets = [entry for path, entry in read_release_record().items() if entry["name"] != path]
     return {entry["name"]: entry["digest"] for entry in rule_sets if entry["decides"]}
 
 

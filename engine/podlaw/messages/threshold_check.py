@@ -11,7 +11,7 @@ from typing import Final
 from podlaw.analysis.handover import IsCancelled, PlacedPod, inputs_for, receiver
 from podlaw.engine import Policy, Request
 from podlaw.engine.questions import minor_of, question_of
-from podlaw.engine.shipped_record import recorded
+from podlaw.engine.shipped_record import read_release_record
 from podlaw.v1 import policy_pb2 as pb
 
 _HUGE_USAGE: Final = 2**60
@@ -75,6 +75,6 @@ def _find_changed_node_rules(policy: Policy) -> Policy | None:
         return node_rules if node_rules.outline.has_house_rules else None
 
     # Some of Kubernetes' rules are changed, but perhaps none about nodes.
-    shipped_digests = tuple(entry["digest"] for entry in recorded().values())
+    shipped_digests = tuple(entry["digest"] for entry in read_release_record().values())
     is_shipped = all(rule_set.digest.startswith(shipped_digests) for rule_set in node_rules.describe())
     return None if is_shipped else node_rules

@@ -10,7 +10,7 @@ from podlaw.cli.output.text import write_errors
 from podlaw.cli.rules_folder import NoRulesError, named_folders, rules_folder
 from podlaw.engine import PolicyError, Problem
 from podlaw.engine.inventory import unparsed_files
-from podlaw.engine.shipped_record import is_untouched
+from podlaw.engine.shipped_record import folder_matches_release
 from podlaw.engine.syntax.rule_files import shipped_folder
 
 if TYPE_CHECKING:
@@ -33,7 +33,7 @@ def warn_of_folders(options: argparse.Namespace) -> bool:
     for option in named_folders(options):
         with suppress(NoRulesError, PolicyError):  # the command reports these
             folder = rules_folder(option)
-            if folder == shipped_folder() and is_untouched(folder):
+            if folder == shipped_folder() and folder_matches_release(folder):
                 continue
             loaded = _load(folder)
             unparsed.update(unparsed_files(folder, loaded.files))

@@ -12,7 +12,7 @@ from functools import cached_property
 from types import CodeType
 from typing import TYPE_CHECKING, Final, NamedTuple, Protocol, TypeVar
 
-from podlaw.engine.caching.keys import SharedModuleKeys
+from podlaw.engine.caching.shared_keys import SharedModuleKeys
 from podlaw.engine.caching.source import RuleSource
 from podlaw.engine.runtime.passes import CompiledPolicy, run_module
 from podlaw.engine.syntax.outline import Question

@@ -28,7 +28,7 @@ _Path = tuple[str, ...]
 
 def qualify(path: str, file: ParsedFile, shadows: Shadows) -> ParsedFile:
     """Return a file of the folder with qualified names."""
-    has_clashes = any((shadows.stages, shadows.rule_sets, shadows.kinds, *shadows.words.values()))
+    has_clashes = any((shadows.stages, shadows.rule_sets, shadows.words))
     if not has_clashes:
         return file
     if file.node is not None and path in (MANIFEST, FACTS):
@@ -134,10 +134,8 @@ def _qualify_in_rules(node: object, shadows: Shadows) -> dict[str, Any]:
     conclusions = shadows.facts["conclusions"]
     changes: dict[str, Any] = {}
     match node:
-        case Tree(form="fact"):
-            changes["word"] = _qualify_type(node.word, shadows)
         case Tree():
-            changes["word"] = _qualify_name(node.word, shadows.words.get(node.form, ()))
+            changes["word"] = _qualify_word(node, shadows)
         case RuleSet():
             changes["name"] = _qualify_name(node.name, shadows.rule_sets)
         case Table():
@@ -156,3 +154,16 @@ def _qualify_in_rules(node: object, shadows: Shadows) -> dict[str, Any]:
         case Choose():
             changes["into"] = _qualify_name(node.into, conclusions)
     return changes
+
+
+def _qualify_word(node: Tree, shadows: Shadows) -> str:
+    match node.form:
+        case "fact":
+            return _qualify_type(node.word, shadows)
+        case "name":
+            return _qualify_name(node.word, shadows.bare_words)
+        case "field":
+            return _qualify_name(node.word, shadows.field_words)
+        case "call":
+            return _qualify_name(node.word, shadows.called_words)
+    return node.word

@@ -21,10 +21,11 @@ from functools import cache
 from pathlib import Path
 from typing import Final, NamedTuple, TypeVar
 
-from podlaw.engine.loading.declarations import find_dependents, list_definitions
+from podlaw.engine.loading.declarations import list_definitions
 from podlaw.engine.loading.digest_format import published_digest
 from podlaw.engine.loading.parsed_files import Files
 from podlaw.engine.loading.shadowing import Shadows
+from podlaw.engine.loading.word_usage import find_dependents
 from podlaw.engine.syntax.rule_tree import Definition, RuleSet
 from podlaw.engine.syntax.tables import Table
 from podlaw.engine.values.own_names import unqualified
@@ -36,9 +37,6 @@ _DROPPED_ALTHOUGH_INTERNAL: Final = frozenset(("countedLimits", "limitOfMemory",
 """A word in the old text of these definitions has changed its meaning, so only their new text does what that did."""
 
 Declared = TypeVar("Declared", Definition, Table)
-
-_Declarations = list[tuple[RuleSet, Definition | Table]]
-"""Definitions and tables, each with its rule set."""
 
 
 class Dropping(Enum):
@@ -84,7 +82,7 @@ def _load_released() -> dict[str, dict[str, list[str]]]:
 
 
 def classify_copies(
-    written: Iterable[RuleSet],
+    written: list[RuleSet],
     shipped: Iterable[tuple[RuleSet, Definition | Table]],
     policy: str,
     shadows: Shadows,
@@ -97,41 +95,26 @@ def classify_copies(
     :param shadows: the names that the folder and today's rules both declare, with different meanings.
     :param edited_before: the names that the extended folders have edited.
     """
-    declarations = list(list_definitions(written))
-    same_text = _find_same_text(declarations, shipped, policy, shadows)  # in the example: total, helper, fits
-    other_text = _find_repeated_names(declarations, policy, shadows) - same_text  # limit
-
-    edited = other_text | edited_before
-    copies = [declared for _, declared in declarations if declared.name in same_text]
-    users_of_edited = {user.name for user in find_dependents(copies, edited)}  # fits
-    edited |= users_of_edited
-    return Copies(unedited=same_text - edited, edited=edited)
-
-
-def _find_same_text(
-    declarations: _Declarations, shipped: Iterable[tuple[RuleSet, Definition | Table]], policy: str, shadows: Shadows
-) -> set[str]:
-    """Return the names whose text is that of today's rules, or of some release."""
-    names = {declared.name for _, declared in declarations}
+    declarations = [declared for _, declared in list_definitions(written)]
+    names = {declared.name for declared in declarations}
+    past_fingerprints = _load_released().get(policy, {})
     todays_fingerprints = {fingerprint(rule_set, declared) for rule_set, declared in shipped if declared.name in names}
-    released_fingerprints = _load_released().get(policy, {})
-
-    def has_original(rule_set: RuleSet, declared: Definition | Table) -> bool:
-        known = todays_fingerprints.union(released_fingerprints.get(declared.name, ()))
-        return rule_set.name not in shadows.rule_sets and fingerprint(rule_set, declared) in known
 
     # A definition is declared once for each range of Kubernetes versions, and all of those must be unchanged.
-    differing = {declared.name for rule_set, declared in declarations if not has_original(rule_set, declared)}
-    return names - differing
+    same_text = set(names)  # in the example, these remain: total, helper, fits
+    for rule_set, declared in list_definitions(written):
+        known = todays_fingerprints.union(past_fingerprints.get(declared.name, ()))
+        if rule_set.name in shadows.rule_sets or fingerprint(rule_set, declared) not in known:
+            same_text.discard(declared.name)
 
-
-def _find_repeated_names(declarations: _Declarations, policy: str, shadows: Shadows) -> set[str]:
-    """Return the folder's names that clash with today's rules, or that a release had, as the author wrote them."""
-    # An expression can name a kind, as in `Team(...)`, or any other word, as in `team`, `pod.team` and `team(pod)`.
-    clashing = {unqualified(name) for name in shadows.kinds.union(*shadows.words.values())}
     # An edited helper counts even if no shipped definition has its name any more.
-    released = _load_released().get(policy, {})
-    return clashing | {declared.name for _, declared in declarations if declared.name in released}
+    same_name = {unqualified(word) for word in shadows.words}
+    same_name.update(name for name in names if name in past_fingerprints)
+
+    edited = (same_name - same_text) | edited_before  # limit
+    copies = [declared for declared in declarations if declared.name in same_text]
+    edited |= {user.name for user in find_dependents(copies, edited)}  # fits
+    return Copies(unedited=same_text - edited, edited=edited)
 
 
 def drop_copies(folder: Files, shipped: Iterable[Definition | Table], unedited: Set[str], dropping: Dropping) -> Files:

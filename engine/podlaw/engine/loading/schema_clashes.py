@@ -1,24 +1,18 @@
 """Finds the names in a folder's ``facts.yaml`` that mean something else in its *base*, the rules that it extends.
 
-Such a name *shadows* the base's, and gets renamed; see ``shadowing.py``. If the base already has each of these names:
+Such a name *shadows* the base's, and gets renamed; see ``shadowing.py``. For example:
 
-            shadows                                        means the same as in the base
-    kind    Team: {about: ...}, if the folder uses it      Team: {fields: ...}, which only adds fields
-    input   team: {type: text}, if the base's is a Team    team: {type: Team}
-    field   like an input, or if the base's is internal    like an input
-    note    even if both are declared alike                only if it is declared alike, and is original
-
-Memories and conclusions are like notes. *Original* names are older than any folder, so an author repeats them only on
-purpose. An original kind, such as `Pod`, is never shadowed.
+    the base                        the folder
+    inputs: {team: {type: Team}}    inputs: {team: {type: text}}    shadows, because the types differ
+    inputs: {zone: {type: text}}    inputs: {zone: {type: text}}    is the same input
 """
 
-from podlaw.engine.loading.declarations import (
-    Declarations,
-    declared_meaning,
-    kind_of,
-    used_words,
-)
+from collections.abc import Collection
+
+from podlaw.engine.loading.declarations import Declarations
+from podlaw.engine.loading.declared_schema import declared_meaning, kind_of
 from podlaw.engine.loading.original_names import OriginalNames
+from podlaw.engine.loading.word_usage import used_words
 from podlaw.engine.syntax.internal_words import misuse, owner_of
 from podlaw.engine.syntax.reader import Reader
 from podlaw.engine.syntax.yaml_nodes import Node
@@ -35,46 +29,58 @@ class SchemaClashes:
 
     def _find_kinds(self) -> set[str]:
         """Return the repeated kinds that the folder gives an ``about``, and uses. To others, it only adds fields."""
-        described = [name for name, kind in self._folder.kinds.items() if "about" in kind]
-        repeated = {name for name in described if name in self._base.kinds and name not in self._original.kinds}
+        newer_kinds = self._base.schema.kinds.difference(self._original.kinds)
+        repeated = self._folder.schema.kinds_with_about & newer_kinds
         if not repeated:
             return set()
 
         used = set(used_words(tuple(self._folder.rule_sets)))
-        for declarations in (*self._folder.facts.values(), *self._folder.fields.values()):
+        for declarations in (*self._folder.schema.facts.values(), *self._folder.schema.fields.values()):
             used.update(map(kind_of, declarations.values()))
         return repeated & used
 
     def find_fields(self) -> dict[str, set[str]]:
         """Return the shadowing fields of each kind that the folder shares with the base."""
         shadowing = {}
-        for kind, fields in self._folder.fields.items():
-            if kind in self._base.fields and kind not in self.kinds:
+        for kind, fields in self._folder.schema.fields.items():
+            if kind in self._base.schema.fields and kind not in self.kinds:
                 shadowing[kind] = {name for name in fields if self._field_shadows(kind, name)}
         return shadowing
 
     def _field_shadows(self, kind: str, name: str) -> bool:
-        declaration = self._folder.fields[kind][name]
-        namesake = self._base.fields[kind].get(name)
-        if not namesake:
+        declaration = self._folder.schema.fields[kind][name]
+        in_base = self._base.schema.fields[kind].get(name)
+        if not in_base:
             return name in self._base.definition_names  # `pod.team` can also call a definition
 
-        internal_to = owner_of(Reader().mapping(namesake))
+        internal_to = owner_of(Reader().mapping(in_base))
         is_hidden_from_folder = misuse(f"{kind}.{name}", internal_to, declaration.place) is not None
-        return is_hidden_from_folder or self._differs(declaration, namesake)
+        return is_hidden_from_folder or self._differs(declaration, in_base)
 
-    def find_facts(self, section: str) -> set[str]:
-        """Return the shadowing inputs, notes, memories or conclusions."""
-        repeated = [name for name in self._folder.facts[section] if name in self._base.global_names]
-        return {name for name in repeated if self._fact_shadows(section, name)}
+    def find_facts(self) -> dict[str, set[str]]:
+        """Return the shadowing facts by their section.
 
-    def _fact_shadows(self, section: str, name: str) -> bool:
-        namesake = self._base.facts[section].get(name)
-        if namesake is None:  # the base uses the name for something else
-            return section != "conclusions"  # see `find_ambiguous_conclusions`
-        if section == "inputs" or name in getattr(self._original, section):
-            return self._differs(self._folder.facts[section][name], namesake)
-        return True  # rules write to all facts except inputs, so two that are equal by chance must stay apart
+        Two inputs that are declared alike are the same input. Rules write to the other facts, so two that are equal by
+        chance must stay apart. Only an original name, which is older than any folder, is repeated on purpose.
+        """
+        base_facts = self._base.schema.facts
+        conclusions = self._find_in_section("conclusions", shareable=self._original.conclusions)
+        return {
+            "inputs": self._find_in_section("inputs", shareable=base_facts["inputs"]),
+            "notes": self._find_in_section("notes", shareable=self._original.notes),
+            "memories": self._find_in_section("memories", shareable=self._original.memories),
+            "conclusions": conclusions.intersection(base_facts["conclusions"]),  # see `find_ambiguous_conclusions`
+        }
+
+    def _find_in_section(self, section: str, shareable: Collection[str]) -> set[str]:
+        """Return the facts whose name the base uses too, except for the ``shareable`` ones that it declares alike."""
+        shadowing = set()
+        for name, declaration in self._folder.schema.facts[section].items():
+            in_base = self._base.schema.facts[section].get(name)
+            is_shared = in_base is not None and name in shareable and not self._differs(declaration, in_base)
+            if name in self._base.global_names and not is_shared:
+                shadowing.add(name)
+        return shadowing
 
     def find_ambiguous_conclusions(self) -> set[str]:
         """Return the folder's conclusions that have the name of something else in the base.
@@ -83,9 +89,11 @@ class SchemaClashes:
         still read its conclusion, so they get ``own__cost``. Answers show no definitions, so there it stays ``cost``.
         """
         original_names = {*self._original.inputs, *self._original.notes, *self._original.definitions}
-        new_conclusions = self._folder.facts["conclusions"].keys() - self._base.facts["conclusions"].keys()
+        new_conclusions = (
+            self._folder.schema.facts["conclusions"].keys() - self._base.schema.facts["conclusions"].keys()
+        )
         return {name for name in new_conclusions if name in self._base.global_names and name not in original_names}
 
-    def _differs(self, declaration: Node, namesake: Node) -> bool:
+    def _differs(self, declaration: Node, in_base: Node) -> bool:
         """Whether two declarations differ. Even equal ones do if their type is a kind that the folder shadows."""
-        return kind_of(declaration) in self.kinds or declared_meaning(declaration) != declared_meaning(namesake)
+        return kind_of(declaration) in self.kinds or declared_meaning(declaration) != declared_meaning(in_base)

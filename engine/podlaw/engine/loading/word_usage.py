@@ -1,0 +1,26 @@
+"""Finds out which words the expressions of rules and definitions use, by their spelling alone."""
+
+from collections.abc import Iterable, Set
+
+from podlaw.engine.syntax.expression_tree import Tree, expressions
+from podlaw.engine.syntax.rule_tree import Definition
+from podlaw.engine.syntax.tables import Table
+
+
+def find_dependents(candidates: Iterable[Definition | Table], names: Set[str]) -> list[Definition | Table]:
+    """Return the candidates that use one of the names, directly or through other candidates."""
+    words_of_candidates = [(candidate, set(used_words(candidate))) for candidate in candidates]
+    while True:
+        dependents = [candidate for candidate, words in words_of_candidates if not words.isdisjoint(names)]
+        new_names = {dependent.name for dependent in dependents} - names
+        if not new_names:
+            return dependents
+        names = names | new_names
+
+
+def used_words(node: object) -> Iterable[str]:
+    """Yield the words in the expressions within a node, such as `isLarge` and `pod` in `isLarge(pod)`."""
+    for tree in expressions(node, Tree, without=("examples",)):
+        for subtree in tree.walk():
+            if subtree.form != "text":
+                yield subtree.word.partition(" ")[0]  # the word of a new fact has its fields after the kind
