@@ -106,7 +106,7 @@ def _may_have_hidden_effect(hazard: Hazard, old: Violation, new: Violation) -> b
     if hazard.case < new.finding.rule.case:
         return False
 
-    if hazard.is_switch:  # the change can only turn its case on, which is harmless if it was on before
+    if hazard.only_tests_presence:  # the change can only turn its case on, which is harmless if it was on before
         stays_in_case = hazard.case == old.finding.rule.case == new.finding.rule.case
         return not stays_in_case
     return hazard.comparison not in old.comparisons or hazard.comparison not in new.comparisons
@@ -114,7 +114,7 @@ def _may_have_hidden_effect(hazard: Hazard, old: Violation, new: Violation) -> b
 
 def _find_worse_comparison(old: Violation, new: Violation, hazards: Iterable[Hazard]) -> Comparison | None:
     """Return a comparison whose numbers have moved apart, except those that only decide whether a case applies."""
-    ignored = {hazard.comparison for hazard in hazards if hazard.is_switch}
+    ignored = {hazard.comparison for hazard in hazards if hazard.only_tests_presence}
     for comparison, operands in new.comparisons.items():
         old_operands = old.comparisons.get(comparison)
         if old_operands and comparison not in ignored and _have_moved_apart(comparison, old_operands, operands):

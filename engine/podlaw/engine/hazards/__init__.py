@@ -6,9 +6,9 @@ a hazard. This example follows one change, a memory limit that goes up, from the
     when: ((max of (container.limits["memory"] otherwise 0) for container in pod.containers) otherwise 0) > 8Gi
 
 1. `container.limits["memory"]` is the amount itself, so the change raises it directly.
-2. `max of` *masks* the change: if a limit goes from 9Gi to 10Gi beside one of 12Gi, the maximum stays as it is.
+2. `max of` can hide the change: if a limit goes from 9Gi to 10Gi beside one of 12Gi, the maximum stays as it is.
 3. `> 8Gi` gives the change that bound, so a rise from 1Gi to 2Gi is harmless. But this comparison cannot measure a
-   masked change: the numbers in the finding would not show that the step to 10Gi is worse.
+   hidden change: the numbers in the finding would not show that the step to 10Gi is worse.
 4. The value is now a condition, and no longer the amount, so no outer term can set another bound.
 
 The hazard is "a memory limit goes up, and ends above 8Gi".
@@ -27,8 +27,9 @@ from podlaw.engine.syntax.rule_tree import Rule
 
 def find_hazards(tree: PolicyTree, minor: str) -> dict[str, tuple[Hazard, ...]]:
     """Return the hazards of each house rule that judges new objects, by the name of its findings."""
-    operation = tree.policy.operations[0]
-    lowered = lower_needed(tree.with_rules(_select_rules(tree, minor, operation)), minor, None, operation)
+    default_operation = tree.policy.operations[0]  # creating an object
+    selected = _select_rules(tree, minor, default_operation)
+    lowered = lower_needed(tree.with_rules(selected), minor, question=None, operation=default_operation)
     analysis = RuleAnalysis(tree, lowered.checker)
 
     hazards: dict[str, tuple[Hazard, ...]] = {}
@@ -44,16 +45,16 @@ def find_hazards(tree: PolicyTree, minor: str) -> dict[str, tuple[Hazard, ...]]:
 def _select_rules(tree: PolicyTree, minor: str, operation: str) -> list[Rule]:
     """Return the house rules, and the rules whose notes and conclusions they read."""
     definitions = tree.definitions(minor)
-    rules = [source.rule for source in tree.sources(minor, None, operation)]
-    selected: list[Rule] = []
-    words: set[str] = set()
-    while True:
-        needed = [rule for rule in rules if tree.is_house(rule) or _writes_any(rule, words)]
+    rules = [source.rule for source in tree.sources(minor, operation=operation)]
+    selected = [rule for rule in rules if tree.is_house(rule)]
+    while True:  # each round adds the rules that those so far read from
+        names_in_rules = words_in(*selected)
+        used_definitions = [definitions[name].trees for name in in_order(definitions, names_in_rules)]
+        names_read = names_in_rules | words_in(*used_definitions)
+        needed = [rule for rule in rules if tree.is_house(rule) or _writes_any(rule, names_read)]
         if len(needed) == len(selected):
             return selected
         selected = needed
-        words = words_in(*selected)
-        words |= words_in(*(definitions[name].trees for name in in_order(definitions, words)))
 
 
 def _writes_any(rule: Rule, names: set[str]) -> bool:

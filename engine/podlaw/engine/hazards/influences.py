@@ -2,18 +2,18 @@
 
 This is the influence of "the memory limit goes up" on some terms, where `limit` is that limit, or else 0:
 
-    term                              raises   link       is_masked   bound of the change
-    limit                             yes      DIRECT     no
-    16Gi - limit                      no       COMPUTED   no
-    max of limit for each container   yes      DIRECT     yes
-    limit > 8Gi                       yes      TESTED     no          > 8Gi
+    term                              raises   dependence    via_max_or_min   bound of the change
+    limit                             yes      DIRECT        no
+    16Gi - limit                      no       COMPUTED      no
+    max of limit for each container   yes      DIRECT        yes
+    limit > 8Gi                       yes      CONDITIONAL   no               > 8Gi
 
 A condition rises if it becomes true, or holds by a wider margin.
 
 The webhook compares the findings before and after an update. Two attributes of the change tell it when that is enough:
 
 - ``comparison``: a finding shows both sides of `limit > 8Gi`, so they measure what the change does.
-- ``is_switch``: `request is absent` holds or does not. If it held before the update too, nothing has become worse.
+- ``only_tests_presence``: `request is absent` holds or does not. If it held before too, nothing has become worse.
 """
 
 from collections.abc import Iterable
@@ -23,29 +23,32 @@ from typing import Any, Final, NamedTuple
 
 from podlaw.engine.syntax.outline import Hazard, Move
 
+Change = Hazard
+"""What an update does to an amount. It is reported as a hazard only if it raises the condition of a denial."""
+
 SAME_RESOURCE: Final = "="
 """Stands for the resource in an influence on a resource list: each entry depends on the amount of its own resource."""
 
 
-class Link(Enum):
+class Dependence(Enum):
     """How a value depends on an amount."""
 
     DIRECT = auto()
     """The value is the amount itself, so a bound on the value is a bound on the amount."""
     COMPUTED = auto()
     """The value is computed from the amount, as a sum is."""
-    TESTED = auto()
+    CONDITIONAL = auto()
     """The amount reaches the value through a condition."""
 
 
 class Influence(NamedTuple):
     """A change, and whether it raises or lowers the value of a term."""
 
-    change: Hazard
+    change: Change
     raises: bool
-    link: Link
-    is_masked: bool = False
-    """Whether the value can stay as it is, like the maximum of several amounts."""
+    dependence: Dependence
+    via_max_or_min: bool = False
+    """If so, the value can stay as it is: 9Gi can become 10Gi unseen beside a limit of 12Gi."""
 
     @property
     def adds_or_removes(self) -> bool:
@@ -78,24 +81,11 @@ def for_resource(influences: Influences, resource: str) -> Influences:
     )
 
 
-def as_switches(influences: Iterable[Influence]) -> Influences:
-    """Return the influences on a condition that has no margin."""
-    return frozenset(influence.with_change(is_switch=True) for influence in influences)
-
-
-def without_switches(influences: Iterable[Influence]) -> Influences:
-    """Return the influences on a condition that a change can make worse even if it held before."""
-    return frozenset(influence.with_change(is_switch=False) for influence in influences)
-
-
-def as_masked(influences: Iterable[Influence]) -> Influences:
-    """Return the influences on a value that can stay as it is despite a change, such as a maximum."""
-    return frozenset(influence._replace(is_masked=True) for influence in influences)
-
-
-def as_not_shown(influences: Iterable[Influence]) -> Influences:
+def hidden_from_finding(influences: Iterable[Influence]) -> Influences:
     """Return the influences on a condition about which a finding tells nothing, such as the `where` of an `any`."""
     return frozenset(
-        influence.with_change(comparison=(), is_switch=False) if influence.link is Link.TESTED else influence
+        influence.with_change(comparison=(), only_tests_presence=False)
+        if influence.dependence is Dependence.CONDITIONAL
+        else influence
         for influence in influences
     )

@@ -12,52 +12,22 @@ from the inside of a condition outwards:
     ... > 8Gi             of_comparison     raises it, if it ends above 8Gi
     any c in ... where    _of_quantifier    raises it, if it ends above 8Gi      raises it
 
-At `> 8Gi`, the first of them is held like this, where TESTED says that the limit acts through a condition:
-
-    Value(influences={Influence(<memory limit goes up, ends above 8Gi>, raises=True, link=Link.TESTED), ...})
-
-``Interpreter.of`` tries conditions (``conditions.py``), then names and loops (this file), and then the other operators
-(``operations.py``). Anything else is ``opaque``: each change counts ``both_ways``, as raising and as lowering. So a new
-operation or function is safe without a case. A variable named ``on_X`` holds the influences on X.
+For an operation without a case, each change counts as raising and as lowering, so a new operation is safe.
+A variable named ``on_X`` holds the influences on X.
 """
 
-from collections.abc import Iterable, Iterator, Mapping
-from dataclasses import replace
-from typing import Final
+from collections.abc import Iterable, Mapping
 
 from podlaw.engine.checker.expressions import Checker
-from podlaw.engine.checker.functions import reads_whole_facts
 from podlaw.engine.checker.terms import Term, conjuncts
-from podlaw.engine.hazards.conditions import (
-    as_presence_test,
-    has_upper_bounds,
-    is_plain_amount,
-    of_alternatives,
-    of_comparison,
-    of_test,
-)
-from podlaw.engine.hazards.influences import Influence, Influences, Link, as_masked, as_not_shown, both_ways, negate
+from podlaw.engine.hazards.calls import of_call
+from podlaw.engine.hazards.conditions import of_alternatives, of_comparison
+from podlaw.engine.hazards.influences import Dependence, Influence, Influences, both_ways, hidden_from_finding, negate
 from podlaw.engine.hazards.operations import combine_elements, of_operation
-from podlaw.engine.hazards.values import (
-    FactPath,
-    Value,
-    element_of,
-    merge,
-    opaque,
-    presence_of,
-    read_field,
-    rising_with,
-    with_any_fallback,
-)
+from podlaw.engine.hazards.presence import has_upper_bounds, is_plain_amount, of_nonzero_test, of_test, presence_of
+from podlaw.engine.hazards.values import FactPath, Value, element_of, merge, opaque, read_field, rising_with
 from podlaw.engine.loading.policy_tree import PolicyTree
-from podlaw.engine.syntax.field_paths import list_field_paths
 from podlaw.engine.syntax.types import innermost
-
-_CONVERSIONS: Final = frozenset(("amount", "plain", "stored", "rounded", "exact", "float64"))
-"""The functions that leave a number as it is."""
-_ROUNDINGS: Final = frozenset(("int64", "floor", "ceiling", "roundUp", "roundDown"))
-_RISING: Final = _ROUNDINGS | {"value", "milliValue", "binaryQuantity", "decimalQuantity", "milliQuantity"}
-"""Other functions whose result rises with their argument."""
 
 Variables = Mapping[str, Value]
 """The values of the variables in scope, by slot."""
@@ -81,52 +51,49 @@ class Interpreter:
         """Forget the results of definitions, because they can read the outputs that a rule has added."""
         self._definition_results.clear()
 
-    def of(self, term: Term, variables: Variables) -> Value:
+    def of(self, term: Term, variables: Variables) -> Value:  # noqa: C901, PLR0912 - a table of cases
         """Return the value of a term."""
-        match term.operation:
-            case "and":
-                return self._of_conjunction(conjuncts(term), variables)
-            case "or":
-                return Value(influences=of_alternatives(self._operands(term, variables)))
-            case "compare":
-                return self._as_condition(term, of_comparison(term, *self._operands(term, variables)))
-            case "test":
-                return self._as_condition(term, of_test(term, *self._operands(term, variables)))
+        if term.operation == "and":
+            return self._of_conjunction(conjuncts(term), variables)
 
         operands = [] if term.loops else self._operands(term, variables)  # a loop must bind its variables first
-        value = self._of_name_or_loop(term, operands, variables) or of_operation(term, operands)
+        value: Value | None
+        match term.operation, term.data:
+            case "or", _:
+                return Value(influences=of_alternatives(operands))
+            case "compare", _:
+                return self._as_condition(term, of_comparison(term, *operands))
+            case "test", _:
+                return self._as_condition(term, of_test(term, *operands))
+            case "variable", slot:
+                value = variables.get(slot, Value())
+            case "input", _:
+                element = innermost(term.type)
+                value = Value(facts=frozenset([FactPath(element.name)] if element.kind else []))
+            case "notes" | "conclusions", name:
+                value = self._outputs.get(name, Value())
+            case "fact", (_, *field_names):
+                value = Value(fields=frozenset(zip(field_names, operands, strict=True)))
+            case "field", (kind, name):
+                value = self._of_field(kind, name, owner=operands[0])
+            case "apply", name:
+                value = self._of_definition(name, tuple(operands))
+            case "call", function:
+                value = self._of_call(function, term, operands)
+            case "quantifier", quantifier:
+                value = self._of_quantifier(quantifier, term, variables)
+            case "aggregate", function:
+                value = self._of_aggregate(function, term, variables)
+            case _:
+                value = of_operation(term, operands)
         if value is None:
             return opaque(*operands)
-        # A finding shows comparisons only within the four cases above; see `FunctionWriter.format_comparisons`.
-        return value._replace(influences=as_not_shown(value.influences))
+        # A finding shows comparisons only within the first four operations; see `FunctionWriter.format_comparisons`.
+        return value._replace(influences=hidden_from_finding(value.influences))
 
     def of_condition(self, term: Term | None, variables: Variables) -> Influences:
         """Return the influences on a `when` or `where`, which may be missing."""
         return self.of(term, variables).influences if term else frozenset()
-
-    def _of_name_or_loop(self, term: Term, operands: list[Value], variables: Variables) -> Value | None:  # noqa: PLR0911
-        """Return the value of a term that refers to something by name, or has loops; None for any other."""
-        match term.operation, term.data:
-            case "variable", slot:
-                return variables.get(slot, Value())
-            case "input", _:
-                element = innermost(term.type)
-                return Value(facts=frozenset([FactPath(element.name)] if element.kind else []))
-            case "notes" | "conclusions", name:
-                return self._outputs.get(name, Value())
-            case "fact", (_, *field_names):
-                return Value(fields=frozenset(zip(field_names, operands, strict=True)))
-            case "field", (kind, name):
-                return self._of_field(kind, name, owner=operands[0])
-            case "apply", name:
-                return self._of_definition(name, tuple(operands))
-            case "call", function:
-                return self._of_call(function, term, operands)
-            case "quantifier", quantifier:
-                return self._of_quantifier(quantifier, term, variables)
-            case "aggregate", function:
-                return self._of_aggregate(function, term, variables)
-        return None
 
     def _operands(self, term: Term, variables: Variables) -> list[Value]:
         values = []
@@ -136,22 +103,23 @@ class Interpreter:
 
     # Built-in definitions count differently from the author's own terms.
 
-    def _is_by_author(self, term: Term) -> bool:
-        """Whether a term can be the work of the folder's author. In a copy of the rules, any definition can."""
-        return not self._tree.extends or self._tree.is_added(term.tree.place.file)
+    def _is_built_in(self, term: Term) -> bool:
+        """Whether a term is certainly built in. In a copy of the rules, the author may have edited any definition."""
+        return bool(self._tree.extends) and not self._tree.is_added(term.tree.place.file)
 
     def _as_condition(self, term: Term, influences: Iterable[Influence]) -> Value:
         """Return the value of a condition with these influences."""
-        if self._is_by_author(term):
-            return Value(influences=frozenset(influence._replace(link=Link.TESTED) for influence in influences))
-        # A built-in definition only classifies amounts, as for the QoS class. It sets no bounds to stay within.
-        return Value(influences=frozenset(influence for influence in influences if influence.link is Link.TESTED))
+        if self._is_built_in(term):  # it only classifies amounts, as for the QoS class, and sets no bounds
+            conditional = (influence for influence in influences if influence.dependence is Dependence.CONDITIONAL)
+        else:
+            conditional = (influence._replace(dependence=Dependence.CONDITIONAL) for influence in influences)
+        return Value(influences=frozenset(conditional))
 
     def _as_max_or_min(self, term: Term, value: Value) -> Value:
-        """Return a maximum or a minimum. It *masks* changes: 9Gi can become 10Gi unseen beside a limit of 12Gi."""
-        if self._is_by_author(term):
-            return value._replace(influences=as_masked(value.influences))
-        return value  # a built-in one, such as a Pod's total, is an amount in its own right
+        if self._is_built_in(term):  # such as a Pod's total, which is an amount in its own right
+            return value
+        influences = frozenset(influence._replace(via_max_or_min=True) for influence in value.influences)
+        return value._replace(influences=influences)
 
     # Fields, definitions and functions
 
@@ -176,39 +144,8 @@ class Interpreter:
         return self._definition_results[name, arguments]
 
     def _of_call(self, function: str, term: Term, arguments: list[Value]) -> Value:
-        match function, arguments:
-            case name, [number] if name in _CONVERSIONS:
-                return number
-            case name, [number] if name in _RISING:
-                return rising_with(number)
-            case "size", [elements]:  # what lengthens a list raises its size
-                return Value(influences=elements.length_influences)
-            case "larger", _:  # rises with either argument
-                return self._as_max_or_min(term, merge(*arguments))
-            case "smaller", _:
-                # Likewise, but adding an entry can lower it: with {cpu: 2}, {} gives 2, and {cpu: 1} gives 1.
-                either = with_any_fallback(merge(*arguments))
-                return self._as_max_or_min(term, either)
-            case "replaced", [amounts, overrides]:
-                # Adding an override can go either way: {cpu: 2} falls with {cpu: 1}, and rises with {cpu: 3}.
-                return merge(amounts, with_any_fallback(overrides))
-            case "only" | "without", [amounts, names]:
-                # Whatever changes the names can add an entry to the result, or remove one.
-                on_selection = both_ways(names.all_influences())
-                return amounts.influenced_by(on_selection)
-        if reads_whole_facts(term):
-            facts = merge(*arguments).facts
-            arguments = [*arguments, *self._read_all_fields(facts)]
-        return opaque(*arguments)
-
-    def _read_all_fields(self, facts: Iterable[FactPath]) -> Iterator[Value]:
-        """Yield the value of each field in the objects that the facts belong to."""
-        schema = self._checker.fact_schema
-        kinds = {fact.kind for fact in facts}
-        for declared in list_field_paths(schema):
-            kind = innermost(schema.inputs[declared.input].type).name
-            if kind in kinds:
-                yield read_field(FactPath(kind), replace(declared.field, path=declared.path))
+        result = of_call(function, term, arguments, self._checker.fact_schema)
+        return self._as_max_or_min(term, result) if function in ("larger", "smaller") else result
 
     # Conjunctions
 
@@ -224,7 +161,7 @@ class Interpreter:
         influences: Influences = frozenset()
         for operand, value in zip(operands, values, strict=True):
             if has_upper_bounds(value.influences, on_any_operand) and self._is_nonzero_test(operand, variables):
-                influences |= as_presence_test(value.influences)
+                influences |= of_nonzero_test(value.influences)
             else:
                 influences |= value.influences
         return Value(influences=influences)
@@ -249,7 +186,7 @@ class Interpreter:
                 return self._as_condition(term, negate(on_count | on_where))
             case "every":
                 return self._as_condition(term, negate(on_count) | on_where)
-        # `first` and `last` pick one element, and so mask the others as a maximum does.
+        # `first` and `last` pick one element, as a maximum does.
         element = inner[term.loops[0].name]
         choice = self._as_condition(term, both_ways(on_count | on_where))
         return self._as_max_or_min(term, merge(element, choice))
@@ -258,7 +195,7 @@ class Interpreter:
         """`sum of limit for c in containers` depends on each limit, and on how many there are."""
         inner, on_count = self._enter_loops(term, variables)
         on_where = self.of_condition(term.where, inner)
-        on_count |= as_not_shown(on_where)  # a finding does not show the `where`
+        on_count |= hidden_from_finding(on_where)  # a finding does not show the `where`
         if function == "count":
             return Value(influences=on_count)
 

@@ -14,16 +14,8 @@ from fractions import Fraction
 
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.hazards.influences import Influences, both_ways, for_resource, negate
-from podlaw.engine.hazards.values import (
-    Value,
-    element_of,
-    is_lowest_when_absent,
-    merge,
-    opaque,
-    presence_of,
-    rising_with,
-    with_any_fallback,
-)
+from podlaw.engine.hazards.presence import is_lowest_when_absent, presence_of, with_any_fallback
+from podlaw.engine.hazards.values import Value, element_of, merge, opaque, rising_with
 from podlaw.engine.syntax.outline import ANY_RESOURCE
 from podlaw.engine.syntax.types import TEXT
 from podlaw.engine.values.quantity import Quantity
@@ -53,9 +45,11 @@ def of_operation(term: Term, operands: list[Value]) -> Value | None:  # noqa: PL
 
 def _of_constant(term: Term) -> Value:
     constant = term.data
+    if constant is None:
+        return Value()
     if term.type == TEXT:
         return Value(constants=frozenset((constant,)))
-    if constant is None or not term.type.numeric:
+    if not term.type.numeric:
         return Value()
     number = constant.exact if isinstance(constant, Quantity) else Fraction(constant)
     return Value(constants=frozenset((number,)), may_be_negative=number < 0)

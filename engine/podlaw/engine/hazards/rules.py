@@ -9,15 +9,9 @@ A *hazard* is a change of an object that can bring a denial about, or make it wo
     each: {name: list of c.name for ... where limit > 8Gi}    it adds a message
 
 The interpreter finds the *influences* on an expression X, here named ``on_X``: the changes that raise or lower it.
-The hazards are the changes that raise a denial. In each of these rules, one comes from:
+The hazards are the changes that raise a denial.
 
-    Influence(change=<a memory limit goes up, and ends above 8Gi>, raises=True, link=Link.TESTED)
-
-TESTED says that the limit acts through a condition. Only in the first rule does a finding show the numbers of that
-condition. In the others, ``as_not_shown`` records that it does not.
-
-A rule's *outputs* are the notes and conclusions that it leaves behind: ``names_left`` returns their names, and
-``fact_left`` the note. An amount can reach a denial through them:
+A rule's *outputs* are the notes and conclusions that it writes. An amount can reach a denial through them:
 
     first rule     when: limit > 8Gi         note: {large: {name: c.name}}
     second rule    when: size(large) > 2     deny: ...
@@ -32,7 +26,15 @@ from typing import NamedTuple
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.expressions import Checker
 from podlaw.engine.checker.terms import Term, conjuncts
-from podlaw.engine.hazards.influences import Influence, Influences, Link, as_not_shown, both_ways, for_resource, negate
+from podlaw.engine.hazards.influences import (
+    Dependence,
+    Influence,
+    Influences,
+    both_ways,
+    for_resource,
+    hidden_from_finding,
+    negate,
+)
 from podlaw.engine.hazards.interpreter import Interpreter, Variables
 from podlaw.engine.hazards.values import Value, element_of, opaque
 from podlaw.engine.loading.policy_tree import PolicyTree
@@ -62,7 +64,7 @@ class RuleAnalysis:
         rows = self._bind_variables(rule, track_rows=True)
         for denial in filter(_is_denial, rule.cases):
             on_condition = self._interpreter.of_condition(denial.when, rows.variables)
-            on_context = as_not_shown(self._find_context_influences(rule, denial, rows))
+            on_context = hidden_from_finding(self._find_context_influences(rule, denial, rows))
             for influence in for_resource(on_condition | on_context, ANY_RESOURCE):
                 if influence.raises:
                     yield replace(influence.change, case=denial.number)
@@ -84,10 +86,10 @@ class RuleAnalysis:
             return
         rows = self._bind_variables(rule, track_rows=False)
         on_reaching_case = rows.on_count
-        for case, output_names in zip(rule.cases, outputs_by_case, strict=True):
+        for case, names in zip(rule.cases, outputs_by_case, strict=True):
             on_condition = self._interpreter.of_condition(case.when, rows.variables)
-            on_taking_effect = as_not_shown(on_reaching_case | on_condition)
-            for name in output_names:
+            on_taking_effect = hidden_from_finding(on_reaching_case | on_condition)
+            for name in names:
                 output = self._evaluate_output(case, name, on_taking_effect, rows.variables)
                 self._interpreter.add_output(name, output)
             on_reaching_case |= negate(on_condition)  # a later case applies only if this one does not
@@ -144,8 +146,7 @@ def _selects_row_by_amount(influence: Influence) -> bool:
     A finding shows none of the conditions for its row. Other changes, such as an added container or a removed limit
     under `where limit is absent`, only make a new row, which is seen as such.
     """
-    only_tests_presence = influence.change.is_switch
-    return influence.link is Link.TESTED and not only_tests_presence
+    return influence.dependence is Dependence.CONDITIONAL and not influence.change.only_tests_presence
 
 
 def _is_denial(case: Case[Term]) -> bool:

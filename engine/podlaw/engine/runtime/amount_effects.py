@@ -14,7 +14,7 @@ Each new amount gets an :class:`Origin`, with which the verdict explains where i
 
 from podlaw.engine.runtime.actions import Action, CaseRun, Facts
 from podlaw.engine.runtime.aliases import AmountField, find_target
-from podlaw.engine.runtime.context import Origins
+from podlaw.engine.runtime.context import Origins, Removal
 from podlaw.engine.runtime.effects import Effects
 from podlaw.engine.runtime.facts import FactRecord
 from podlaw.engine.runtime.merge import Taking
@@ -97,7 +97,7 @@ def remove_amount(effects: Effects, run: CaseRun, facts: Facts) -> None:
         value=amount.text,
         origin=Origin(REMOVED, rule=rule),  # whichever rule had set it before
     )
-    effects.environment.removed += ((main.owner, main.field, main.key, value),)
+    effects.environment.removed += (Removal(main.owner, main.field, main.key, reported=value),)
     effects.record_change(main.owner)
     if rule.house:
         effects.house_changes += (rule,)

@@ -27,6 +27,10 @@ class FieldLocator:
     def __init__(self, fact_schema: FactSchema) -> None:
         self._kinds = fact_schema.kinds
         self.locate_field = lru_cache(1024)(self._locate_field)
+        self.stored_conclusions = {
+            name: conclusion.stands_at for name, conclusion in fact_schema.conclusions.items() if conclusion.stands_at
+        }
+        """The input and field into which a conclusion is written, such as ("pod", "annotation"), by its name."""
 
     def _locate_field(self, kind: str, fact_steps: Steps, name: str) -> FieldLocation | None:
         """Find the field ``name`` of the fact at ``fact_steps``, within an object of a kind.

@@ -27,7 +27,7 @@ def read_own_field(record: FactRecord, declared: Field, errors: ReadErrors, read
         record.mark_unreadable(declared.name, own_errors.violations[0])
 
 
-def has_written_amounts(record: FactRecord, declared: Field, written: Any) -> bool:
+def has_unchanged_amounts(record: FactRecord, declared: Field, written: Any) -> bool:
     """Whether a field still has the quantities that were read from its JSON.
 
     Kubernetes does not respell such a value: the environment variable ``PORT=8000`` must not become ``8k``.

@@ -23,11 +23,12 @@ from typing import Any, NamedTuple
 
 from podlaw.engine.runtime.facts import Emptied, FactRecord
 from podlaw.engine.runtime.json_compare import put
-from podlaw.engine.runtime.own_fields import has_written_amounts
+from podlaw.engine.runtime.own_fields import has_unchanged_amounts
 from podlaw.engine.runtime.record_classes import has_amounts, has_facts
 from podlaw.engine.syntax.facts import FactSchema, Field, Kind
-from podlaw.engine.syntax.types import QUANTITIES, QUANTITY, Type
 from podlaw.engine.values.functions import Memo
+
+Json = dict[str, Any]
 
 
 class _ChangeableField(NamedTuple):
@@ -35,11 +36,8 @@ class _ChangeableField(NamedTuple):
 
     attribute: str
     declared: Field
-    to_json: Callable[[Any], Any]
-    is_nested: bool
-    """Whether it holds facts, such as containers, rather than amounts."""
-    keeps_spelling: bool
-    """Whether 8000 must stay 8000, and not become 8k."""
+    write: Callable[[FactRecord, Field, Any, Json], Json]
+    """Returns the JSON of a fact with the value of this field; a copy if that changes it."""
 
 
 class Restorer:
@@ -52,23 +50,10 @@ class Restorer:
     def restore(self, record: FactRecord) -> Any:
         """Return a fact's object as JSON, with its current quantities."""
         result = record.source
-        for attribute, field, to_json, is_nested, keeps_spelling in self._changeable_fields[record.kind]:
-            value = getattr(record, attribute)
-            was_always_empty = not value and type(value) is not Emptied  # `Emptied`: a rule removed the last entry
-            if was_always_empty:
-                continue
-
-            # A nested fact is compared with the request. If it is unchanged, it must not undo an overlapping field.
-            old = record.source if is_nested else result
-            for step in field.path:
-                old = old.get(step) if type(old) is dict else None
-            if keeps_spelling and has_written_amounts(record, field, old):
-                continue  # no rule has changed it
-
-            new = to_json(value)
-            if new is not old and _differs(new, old):
-                result = dict(result)
-                put(result, field.path, new)
+        for field in self._changeable_fields[record.kind]:
+            value = getattr(record, field.attribute)
+            if value or type(value) is Emptied:  # a rule has removed its last entry
+                result = field.write(record, field.declared, value, result)
         return result
 
     def _list_changeable_fields(self, kind: str) -> list[_ChangeableField]:
@@ -83,21 +68,36 @@ class Restorer:
             _ChangeableField(
                 attribute=intern(f"f_{field.name}"),
                 declared=field,
-                to_json=self._choose_converter(field.type),
-                is_nested=has_facts(field),
-                keeps_spelling=field.is_own and not has_facts(field),
+                write=self._write_facts if has_facts(field) else _write_amounts,
             )
             for field in aliases + others
         ]
 
-    def _choose_converter(self, type_: Type) -> Callable[[Any], Any]:
-        if type_ == QUANTITIES:
-            return lambda amounts: {name: amount.text for name, amount in amounts.items()}
-        if type_ == QUANTITY:
-            return lambda amount: amount.text
-        if type_.kind:
-            return self.restore
-        return lambda facts: [self.restore(fact) for fact in facts]
+    def _write_facts(self, owner: FactRecord, field: Field, value: Any, result: Json) -> Json:
+        """Write a nested fact or a list of them. An unchanged fact is restored as the very object that was read."""
+        in_request = _look_up(owner.source, field.path)  # an unchanged fact must not undo an overlapping field
+        if field.type.kind:
+            new = self.restore(value)
+            is_unchanged = new is in_request or _is_same_flat_object(new, in_request)
+        else:
+            new = [self.restore(fact) for fact in value]
+            has_same_length = type(in_request) is list and len(in_request) == len(new)
+            is_unchanged = has_same_length and all(map(is_, new, in_request))
+        return result if is_unchanged else _with_field(result, field.path, new)
+
+
+def _write_amounts(owner: FactRecord, field: Field, value: Any, result: Json) -> Json:
+    """Write a resource list or a single quantity."""
+    old = _look_up(result, field.path)
+    if field.is_own and has_unchanged_amounts(owner, field, old):
+        return result  # 8000 stays 8000
+    if isinstance(value, dict):
+        new = {name: amount.text for name, amount in value.items()}
+        is_unchanged = _is_same_flat_object(new, old)
+    else:
+        new = value.text
+        is_unchanged = type(old) is str and value.text == old
+    return result if is_unchanged else _with_field(result, field.path, new)
 
 
 def select_changeable(kind: Kind) -> list[Field]:
@@ -110,20 +110,21 @@ def overlaps_any(field: Field, others: Iterable[Field]) -> bool:
     return any(field.path[: len(other.path)] == other.path[: len(field.path)] for other in others)
 
 
-def _differs(new: Any, old: Any) -> bool:
-    """Whether a restored value differs from the JSON that was read, if only in its order."""
+def _look_up(value: Any, path: tuple[str, ...]) -> Any:
+    for step in path:
+        value = value.get(step) if type(value) is dict else None
+    return value
+
+
+def _with_field(original: Json, path: tuple[str, ...], value: Any) -> Json:
+    copy = dict(original)
+    put(copy, path, value)
+    return copy
+
+
+def _is_same_flat_object(new: Json, old: Any) -> bool:
+    """Whether two objects have the same entries in the same order, and no nested object, whose order might differ."""
     if not new and not old:  # such as {} and None
-        return False
-    if type(new) is not type(old):  # such as "1" and 1
         return True
-    if type(new) is list:
-        # An unchanged fact is restored as the very object that it was read from.
-        return len(new) != len(old) or not all(map(is_, new, old))
-    if new != old:
-        return True
-    if type(new) is str:
-        return False
-    # Equal dictionaries can differ in the order of their keys. Nested ones are not searched, but assumed to differ.
-    is_reordered = [*new] != [*old]
-    has_nested_dictionary = dict in map(type, new.values())
-    return is_reordered or has_nested_dictionary
+    is_equal = type(new) is type(old) and new == old
+    return is_equal and [*new] == [*old] and dict not in map(type, new.values())

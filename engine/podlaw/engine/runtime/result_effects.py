@@ -5,9 +5,6 @@ fact for the next evaluation. `rank` and `choose` collect entries from many rows
 the end of the pass.
 """
 
-from collections import Counter
-from itertools import groupby
-from operator import itemgetter
 from typing import Any
 
 from podlaw.engine.runtime.actions import Action, CaseRun, Facts
@@ -15,11 +12,7 @@ from podlaw.engine.runtime.conclusions import written
 from podlaw.engine.runtime.effects import Effects, titled
 from podlaw.engine.runtime.facts import FactRecord
 from podlaw.engine.values.functions import shown
-from podlaw.engine.values.rankings import RankEntry, Ranking
-
-_SORT_KEYS = itemgetter(0)
-"""Returns the sort keys of a ``RankEntry``."""
-_RANKED_FACT = itemgetter(1)
+from podlaw.engine.values.rankings import Ranking
 
 
 def conclude(effects: Effects, run: CaseRun, facts: Facts) -> None:
@@ -110,10 +103,10 @@ def choose(effects: Effects, run: CaseRun, facts: Facts) -> None:
 def store_rankings(effects: Effects) -> None:
     """Sort and store the rankings of a pass. Facts with equal keys keep their order."""
     for (name, name_of_ties), entries in effects.rankings.items():
-        entries.sort(key=_SORT_KEYS)
-        _store_list(effects, name, Ranking(entries))
+        ranking = Ranking(entries)
+        _store_list(effects, name, ranking)
         if name_of_ties:
-            effects.environment.conclusions[name_of_ties] = _find_ties(entries)
+            effects.environment.conclusions[name_of_ties] = _name_ties(ranking)
     effects.rankings.clear()
 
 
@@ -133,15 +126,10 @@ def _store_list(effects: Effects, name: str, values: list[Any]) -> None:
     target[name] = values
 
 
-def _find_ties(entries: list[RankEntry]) -> dict[str, list[str]]:
-    """Return the ties of a ranking: the sorted names of facts with equal keys, by the name of the first."""
-    counts = Counter(map(_SORT_KEYS, entries))
-    if len(counts) == len(entries):
-        return {}
-
+def _name_ties(ranking: Ranking) -> dict[str, list[str]]:
+    """Return the sorted names of facts with equal keys, by the name of the first."""
     ties = {}
-    tied_entries = [entry for entry in entries if counts[_SORT_KEYS(entry)] > 1]
-    for _, group in groupby(tied_entries, key=_SORT_KEYS):
-        names = [titled(_RANKED_FACT(entry)) for entry in group]
+    for facts in ranking.find_ties():
+        names = [titled(fact) for fact in facts]
         ties[names[0]] = sorted(names)
     return ties

@@ -10,7 +10,10 @@ For two Pods of equal priority but different usage, :func:`key_between` returns 
 passes the ``environment`` of the current evaluation.
 """
 
+from collections import Counter
 from collections.abc import Sequence
+from itertools import groupby
+from operator import itemgetter
 from typing import Any, Final
 
 Keys = tuple[tuple[str, Any, str | None], ...]
@@ -25,6 +28,7 @@ _SORT_KEYS: Final = 0
 _ELEMENT: Final = 1
 _DESCRIBE: Final = 2
 """Positions in a ``RankEntry``."""
+_get_sort_keys: Final = itemgetter(_SORT_KEYS)
 
 
 class Ranking(list[Any]):
@@ -33,10 +37,20 @@ class Ranking(list[Any]):
     __slots__ = ("_entries", "_index", "_key_names")
 
     def __init__(self, entries: list[RankEntry]) -> None:
+        """Sort the entries in place, and keep them."""
+        entries.sort(key=_get_sort_keys)
         super().__init__([entry[_ELEMENT] for entry in entries])
         self._entries = entries
         self._index: dict[Any, RankEntry] = {}
         self._key_names: dict[Any, list[str]] = {}
+
+    def find_ties(self) -> list[list[Any]]:
+        """Return each group of two or more elements with equal keys."""
+        counts = Counter(map(_get_sort_keys, self._entries))
+        if len(counts) == len(self._entries):
+            return []
+        tied = [entry for entry in self._entries if counts[entry[_SORT_KEYS]] > 1]
+        return [[entry[_ELEMENT] for entry in group] for _, group in groupby(tied, key=_get_sort_keys)]
 
     def entry(self, element: Any) -> RankEntry | None:
         """Return the first entry of an element, None if it was not ranked."""
