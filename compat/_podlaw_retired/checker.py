@@ -13,7 +13,7 @@ from podlaw.engine.syntax.expression_tree import Tree
 
 def let(self: RuleChecker, name: str, tree: Tree, scope: Scope, lets: list[CheckedLet]) -> Scope:
     """Check a named value, append it to ``lets``, and return the scope that knows it."""
-    checked, scope = self.checker.lets([(name, tree)], scope, self.problems)
+    checked, scope = self.checker.check_lets([(name, tree)], scope, self.problems)
     lets.extend(checked)
     return scope
 

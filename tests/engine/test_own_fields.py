@@ -135,7 +135,9 @@ kinds:
 
 def test_the_built_in_rules_pay_for_no_guard():
     policy = shipped_policy()
-    assert [name for one in (policy, *policy.parts.values()) for name in one.outline.fact_schema.guarded_fields()] == []
+    assert [
+        name for one in (policy, *policy.parts.values()) for name in one.outline.fact_schema.fallible_fields()
+    ] == []
 
 
 HOUSE = {

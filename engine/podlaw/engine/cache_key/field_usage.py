@@ -11,17 +11,14 @@ which says what matters of the JSON. If they read the names of containers but no
         "image": is_text,    # a validator: all that matters is whether the value is valid
     }))})})
 
-``find_sources`` goes the other way, from a path to the sources:
-
-    ("pod", "spec", "containers", "name")    gives ("Container", "name")
-    ("pod", "metadata", "labels", "team")    gives WITHIN_LARGER_VALUE, because the field is the whole map of labels
+``find_reads`` goes the other way, from a path to the sources.
 """
 
 from collections.abc import Collection, Iterator
-from typing import Final
+from typing import Final, NamedTuple
 
 from podlaw.engine.cache_key.projection import WHOLE, Elements, Members, Selection, Validator, merge_selections, nest
-from podlaw.engine.runtime.cache_key_fields import CacheKeyFields, Source
+from podlaw.engine.runtime.cache_key_fields import CacheKeyFields, Source, TextUse
 from podlaw.engine.runtime.field_readers import is_text, is_text_map
 from podlaw.engine.syntax.facts import FactSchema, Field, reachable
 from podlaw.engine.syntax.types import TEXT, Type, map_of
@@ -29,10 +26,15 @@ from podlaw.engine.syntax.types import TEXT, Type, map_of
 Path = tuple[str, ...]
 """The name of an input, and the keys that lead to a value in it; lists have no step."""
 
-WITHIN_LARGER_VALUE: Final = None
-"""Stands for the source of a text that has no field of its own, such as one label in a map of labels."""
-
 _VALIDATORS: Final[dict[Type, Validator]] = {TEXT: is_text, map_of(TEXT): is_text_map}
+
+
+class TextRead(NamedTuple):
+    """A field through which rules can read a text of the request."""
+
+    source: Source
+    is_nested: bool
+    """Whether the text is only a piece of the field's value, such as one label in the map of labels."""
 
 
 class FieldUsage:
@@ -41,7 +43,7 @@ class FieldUsage:
     def __init__(self, schema: FactSchema, cache_key: CacheKeyFields, given: Collection[str]) -> None:
         self.schema = schema
         self.cache_key = cache_key
-        self._used_fields = _select_fields(schema, cache_key, given)
+        self._used_with_given_inputs = _find_used_sources(schema, cache_key, given)
 
     def select_input(self, name: str) -> Selection:
         """Return what matters of an input."""
@@ -51,7 +53,7 @@ class FieldUsage:
         """Return what matters of the value of an input or field, which lies within facts of the ``outer_kinds``."""
         kind = _get_kind(type_)
         if kind is None:
-            if source in self._used_fields:
+            if source in self._used_with_given_inputs:
                 return WHOLE
             # An invalid value is an error even if no rule reads it. So a value stays, unless a quick check clears it.
             return _VALIDATORS.get(type_, WHOLE)
@@ -69,33 +71,36 @@ class FieldUsage:
             selection = merge_selections(selection, self._select_field(kind, field, outer_kinds))
             if field.present_if_only:
                 # With `present if only: [name]`, the object {"name": "a"} counts as having the field.
-                # So it matters whether the object has any other key.
-                selection = merge_selections(selection, Members({}, only=field.present_if_only))
+                selection = merge_selections(selection, Members({}, detects_keys_besides=field.present_if_only))
         return selection
 
     def _select_field(self, kind: str, field: Field, outer_kinds: tuple[str, ...]) -> Selection:
         """Return what matters of an object because of one field."""
         source = kind, field.name
         if _reads_only_keys(field):
-            keys_matter = source in self._used_fields  # {"a": 1} then equals {"a": 2}, but not {"b": 1}
-            of_value: Selection = Members({}, names=keys_matter)
+            of_value: Selection = Members({}, keeps_all_keys=source in self._used_with_given_inputs)
         else:
             of_value = self._select(field.type, source, (*outer_kinds, kind))
         return nest(of_value, _get_steps(field))
 
     def reads_text(self, path: Path) -> bool:
         """Whether the text at a path can affect the answer."""
-        return any(source is WITHIN_LARGER_VALUE or source in self._used_fields for source in self.find_sources(path))
+        return any(read.is_nested or read.source in self._used_with_given_inputs for read in self.find_reads(path))
 
-    def find_sources(self, path: Path) -> Iterator[Source | None]:
-        """Yield the fields through which rules read the text at a path, or ``WITHIN_LARGER_VALUE``.
+    def classify_uses(self, path: Path) -> Iterator[TextUse]:
+        """Yield what rules do with the text at a path, once for each field through which they read it."""
+        for read in self.find_reads(path):
+            if read.is_nested:
+                yield "tested"  # nothing is known about a single label in a map, so assume the worst
+            else:
+                yield self.cache_key.untested_texts.get(read.source, "tested")
 
-        This covers all rules, even those that need an input that is not given. ``reads_text`` leaves those out.
-        """
-        name = path[0]
-        return self._follow(_input_source(name), self.schema.inputs[name].type, path[1:])
+    def find_reads(self, path: Path) -> Iterator[TextRead]:
+        """Yield the reads of the text at a path by any rule, even by one that needs an input that is not given."""
+        input_name, *steps = path
+        return self._follow(_input_source(input_name), self.schema.inputs[input_name].type, tuple(steps))
 
-    def _follow(self, source: Source, type_: Type, remaining: Path) -> Iterator[Source | None]:
+    def _follow(self, source: Source, type_: Type, remaining: tuple[str, ...]) -> Iterator[TextRead]:
         """Descend from a source into each field whose path begins the ``remaining`` one."""
         if kind := _get_kind(type_):
             for field in self.schema.kinds[kind].fields.values():
@@ -103,16 +108,16 @@ class FieldUsage:
                 if field.path and steps == remaining[: len(steps)] and not _reads_only_keys(field):
                     yield from self._follow((kind, field.name), field.type, remaining[len(steps) :])
         elif type_ != TEXT:
-            yield WITHIN_LARGER_VALUE
+            yield TextRead(source, is_nested=True)
         elif source in self.cache_key.fields:
-            yield source
+            yield TextRead(source, is_nested=False)
 
 
-def _select_fields(schema: FactSchema, cache_key: CacheKeyFields, given: Collection[str]) -> set[Source]:
+def _find_used_sources(schema: FactSchema, cache_key: CacheKeyFields, given: Collection[str]) -> set[Source]:
     """Return the inputs and fields that can affect the answer to a request with the ``given`` inputs."""
     fields = set(cache_key.fields)
     # If an input such as the node is missing, the rules that need it do not run. Drop the fields that only they use.
-    for name, dependent_fields in cache_key.only_with.items():
+    for name, dependent_fields in cache_key.unused_without.items():
         if name not in given:
             fields -= dependent_fields
     # An answer refers to containers and other facts by their names, even if no rule reads those.

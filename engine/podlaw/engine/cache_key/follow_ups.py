@@ -14,14 +14,11 @@ same text. ``messages/lone_pod.py`` lists the questions, and builds a value such
 """
 
 from collections.abc import Iterator, Sequence
-from typing import Final, Literal, NamedTuple
+from typing import Final, NamedTuple
 
-from podlaw.engine.cache_key.field_usage import WITHIN_LARGER_VALUE, FieldUsage, Path
+from podlaw.engine.cache_key.field_usage import FieldUsage, Path
 from podlaw.engine.cache_key.projection import WHOLE, Elements, Selection, merge_selections, nest
-from podlaw.engine.syntax.types import TEXT
-
-_TextUse = Literal["passed on", "shown", "tested"]
-"""What rules do with a text. Only in the last case can its spelling decide something; see ``carried_texts.py``."""
+from podlaw.engine.runtime.cache_key_fields import TextUse
 
 
 class ForwardedInput(NamedTuple):
@@ -40,19 +37,6 @@ class ForwardedInput(NamedTuple):
             return selection.element
         return selection
 
-    def classify_uses(self, steps: Path) -> Iterator[_TextUse]:
-        """Yield what the question does with a text of the input, once for each field through which it reads it."""
-        # The compiler lists the fields that no rule tests, each with whether an answer can show it.
-        untested_fields = self.usage.cache_key.carried
-        for source in self.usage.find_sources((self.forwarded_as, *steps)):
-            if source is WITHIN_LARGER_VALUE:
-                yield "tested"  # nothing is known about a single label in a map, so assume the worst
-            elif source in untested_fields:
-                is_shown = untested_fields[source]
-                yield "shown" if is_shown else "passed on"
-            else:
-                yield "tested"
-
 
 class FollowUps(NamedTuple):
     """What the follow-up questions of a call need."""
@@ -63,14 +47,14 @@ class FollowUps(NamedTuple):
     masked_input: str = ""
     """The input in which texts may be masked."""
 
-    def widen(self, name: str, selection: Selection) -> Selection:
+    def widen(self, input_name: str, selection: Selection) -> Selection:
         """Return what matters of an input to admission, which is ``selection``, or to any question."""
         for forwarded in self.inputs:
-            if forwarded.name == name:
+            if forwarded.name == input_name:
                 selection = merge_selections(selection, forwarded.select())
-        for path in self.kept_paths:
-            if path[0] == name:
-                selection = merge_selections(selection, nest(WHOLE, path[1:]))
+        for kept_input, *steps in self.kept_paths:
+            if kept_input == input_name:
+                selection = merge_selections(selection, nest(WHOLE, steps))
         return selection
 
     def is_forwarded(self, name: str) -> bool:
@@ -87,19 +71,20 @@ class FollowUps(NamedTuple):
             return
         kind = admission.schema.inputs[self.masked_input].type.name
         for field in admission.schema.kinds[kind].fields.values():
+            if not field.accepts_any_text:
+                continue  # a mask could hide an error
             path = self.masked_input, *field.path
-            # A mask could hide an error if the field has allowed values (`words`) or options for decoding (`reading`).
-            accepts_any_text = field.type == TEXT and not field.words and not field.reading
-            if not field.path or not accepts_any_text or path in self.kept_paths:
+            if not field.path or path in self.kept_paths:
                 continue
             if not admission.reads_text(path) and self._classify_uses(path) == {"passed on"}:
                 yield path
 
-    def _classify_uses(self, path: Path) -> set[_TextUse]:
-        uses: set[_TextUse] = set()
+    def _classify_uses(self, path: Path) -> set[TextUse]:
+        input_name, *steps = path
+        uses: set[TextUse] = set()
         for forwarded in self.inputs:
-            if forwarded.name == path[0]:
-                uses.update(forwarded.classify_uses(path[1:]))
+            if forwarded.name == input_name:
+                uses.update(forwarded.usage.classify_uses((forwarded.forwarded_as, *steps)))
         return uses
 
 

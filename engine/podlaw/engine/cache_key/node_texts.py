@@ -13,7 +13,7 @@ from podlaw.engine.cache_key.carried_texts import find_carried_texts
 from podlaw.engine.checker.base import CheckedDefinition
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.loading.policy_tree import PolicyTree
-from podlaw.engine.runtime.cache_key_fields import Source
+from podlaw.engine.runtime.cache_key_fields import Source, TextUse
 from podlaw.engine.syntax.outline import Question
 from podlaw.engine.syntax.types import TEXT
 
@@ -24,7 +24,7 @@ def find_renamable_texts(
     definitions: Mapping[str, CheckedDefinition],
     tree: PolicyTree,
     question: Question | None,
-) -> dict[Source, bool]:
+) -> dict[Source, TextUse]:
     """Return those of the ``fields`` whose spelling decides nothing, each with whether an answer can show it.
 
     The candidates are the texts of the Pod, and the names of other objects.
@@ -41,7 +41,8 @@ def find_renamable_texts(
         if (kind, name) in fields and field.type == TEXT and (kind == pod_kind or name == "name")
     ]
     rules_without_node = [rule for rule in rules if "node" not in rule.shape.inputs]
-    return find_carried_texts(candidates, rules_without_node, definitions, schema)
+    carried = find_carried_texts(candidates, rules_without_node, definitions, schema)
+    return {source: "shown" if is_shown else "passed on" for source, is_shown in carried.items()}
 
 
 def _find_pod_input(tree: PolicyTree, question: Question | None) -> str | None:

@@ -21,7 +21,7 @@ For ``Members({"name": WHOLE})``, the code is:
         return v0
 """
 
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache
 from typing import Any, Final, NamedTuple
 
@@ -29,11 +29,12 @@ from podlaw.engine.runtime.field_readers import has_only, is_text, is_text_map
 
 
 class Members(NamedTuple):
-    """What matters of an object. If all its ``names`` do, the other members become null; else they are left out."""
+    """What matters of an object."""
 
     by_name: Mapping[str, "Selection"]
-    names: bool = False
-    only: tuple[str, ...] = ()
+    keeps_all_keys: bool = False
+    """If so, the other members become null; else they are left out."""
+    detects_keys_besides: tuple[str, ...] = ()
     """If there are any, it also matters whether the object has a value under any other key."""
 
 
@@ -62,7 +63,7 @@ _NOT_EMPTY: Final = {"\0": None}
 """Stands for an object of which all members were left out: rules can tell it from an empty one."""
 
 _OTHER_KEY: Final = "\0"
-"""Stands for the keys besides ``Members.only``, which may have been left out."""
+"""Stands for the keys besides ``Members.detects_keys_besides``, which may have been left out."""
 
 
 def merge_selections(selection: Selection, other: Selection) -> Selection:
@@ -71,17 +72,17 @@ def merge_selections(selection: Selection, other: Selection) -> Selection:
         members = {**selection.by_name, **other.by_name}
         for name in selection.by_name.keys() & other.by_name.keys():
             members[name] = merge_selections(selection.by_name[name], other.by_name[name])
-        names = selection.names or other.names
-        only = selection.only or other.only
-        if only and (names or other.only not in ((), only)):
+        keeps_all_keys = selection.keeps_all_keys or other.keeps_all_keys
+        known_keys = selection.detects_keys_besides or other.detects_keys_besides
+        if known_keys and (keeps_all_keys or other.detects_keys_besides not in ((), known_keys)):
             return WHOLE  # one stand-in for the other keys cannot serve both
-        return Members(members, names, only)
+        return Members(members, keeps_all_keys, known_keys)
     if isinstance(selection, Elements) and isinstance(other, Elements):
         return Elements(merge_selections(selection.element, other.element))
     return selection if selection is other else WHOLE
 
 
-def nest(selection: Selection, steps: tuple[str, ...]) -> Selection:
+def nest(selection: Selection, steps: Sequence[str]) -> Selection:
     """Return what matters of an object in which some keys lead to a selection."""
     for step in reversed(steps):
         selection = Members({step: selection})
@@ -134,19 +135,19 @@ def _write_value(selection: Selection, depth: int) -> Iterator[str]:
         yield f" {value} = {kept}"
     elif isinstance(selection, Members):
         yield f"if type({value}) is dict and {value}:"
-        if selection.names:
+        if selection.keeps_all_keys:
             yield f" {kept} = dict.fromkeys({value})"
         else:
             yield f" {kept} = {{}}"
         yield from _indent(_write_members(selection, depth))
-        if selection.only:
-            yield f" if not has_only({value}, {selection.only!r}): {kept}[{_OTHER_KEY!r}] = True"
+        if selection.detects_keys_besides:
+            yield f" if not has_only({value}, {selection.detects_keys_besides!r}): {kept}[{_OTHER_KEY!r}] = True"
         yield f" {value} = {kept} or {_NOT_EMPTY!r}"
 
 
 def _write_members(members: Members, depth: int) -> Iterator[str]:
     value = f"v{depth}"
-    if members.names or len(members.by_name) <= 1:  # the order cannot change, so members can be looked up directly
+    if members.keeps_all_keys or len(members.by_name) <= 1:  # direct lookups cannot change the order
         for name, selection in members.by_name.items():
             yield f"if {name!r} in {value}:"
             yield from _indent(_write_member(name, selection, depth))

@@ -42,10 +42,10 @@ class RepeatedTexts:
             input_name = path[0]
             if input_name not in self._usage.schema.inputs or self._follow_ups.is_tested(path):
                 return None
-            for field in self._usage.find_sources(path):
-                if field is None or field not in uses_by_field:
+            for read in self._usage.find_reads(path):
+                if read.is_nested or read.source not in uses_by_field:
                     return None  # the compiler has not examined its uses
-                renamed_fields.append(field)
+                renamed_fields.append(read.source)
 
         # Two fields that are renamed together are equal afterwards only if they were before.
         uses = [use for field in renamed_fields for use in uses_by_field[field]]

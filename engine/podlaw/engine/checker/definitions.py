@@ -17,7 +17,7 @@ from functools import cached_property
 from podlaw.engine.checker.base import CheckedDefinition, CheckerBase, with_default_type
 from podlaw.engine.checker.checked_rules import CheckedLet
 from podlaw.engine.checker.errors import fail
-from podlaw.engine.checker.replacements import find_original, find_replaced, written_name
+from podlaw.engine.checker.replacements import find_original, find_replaced, resolve_name
 from podlaw.engine.checker.scope import Scope, Variable
 from podlaw.engine.checker.size_limits import SizeLimits, check_depth
 from podlaw.engine.checker.terms import Term
@@ -33,8 +33,8 @@ from podlaw.engine.values.wording import plural
 class DefinitionChecker(CheckerBase):
     """The part of the checker for definitions and named values.
 
-    A definition starts in ``sources``, as it is written. It is on the ``definition_stack`` during its check, and ends
-    in ``definitions`` or ``definition_errors``. All four are inherited, and know a definition by its name.
+    A definition is on the inherited ``definition_stack`` during its check, and ends in ``definitions`` or
+    ``definition_errors``.
 
     Checking turns a ``Tree``, which is syntax, into a ``Term``, which has a type. The ``data`` of a variable's term is
     its *slot*: its name in generated code, such as ``v3``.
@@ -47,7 +47,7 @@ class DefinitionChecker(CheckerBase):
 
     # Named values
 
-    def lets(
+    def check_lets(
         self, pairs: Iterable[tuple[str, Tree]], scope: Scope, problems: list[Problem]
     ) -> tuple[tuple[CheckedLet, ...], Scope]:
         """Check the values of `let`, and return them with the scope that knows them. Errors go to ``problems``."""
@@ -105,38 +105,45 @@ class DefinitionChecker(CheckerBase):
             self.depth -= 1
             self.recovery_depth = outer_recovery_depth
 
-    def _check_definition(self, source: Definition) -> CheckedDefinition:
+    def _check_definition(self, written: Definition) -> CheckedDefinition:
         scope = Scope()
-        parameters = []
-        for name, type_name in source.given:
-            type_, is_optional = self._resolve_type(type_name, source.given_at.get(name, source.place))
-            parameter = Term("variable", type_, optional=is_optional, tree=source.body, data=self.slot())
-            parameters.append(parameter)
+        types_by_slot = {}
+        for name, type_name in written.given:
+            type_, is_optional = self._resolve_type(type_name, written.given_at.get(name, written.place))
+            slot = self.slot()
+            types_by_slot[slot] = type_
+            parameter = Term("variable", type_, optional=is_optional, tree=written.body, data=slot)
             scope = scope.with_variable(name, Variable(parameter))
 
-        lets, body = self._check_body(source, scope)
-        if replaced := find_replaced(source.name, self.sources):
-            # This is a replacement, and the rules that use it were written for the type of the original.
-            original = self.definition(replaced, source.body).body
-            body = self.convert_to(body, original.type)
-            if not original.optional:
-                body = self.require_present(body)
-        body = with_default_type(body)
-        self.limits.add_definition(source.name, body)
+        lets, body = self._check_body(written, scope)
+        body = with_default_type(self._convert_to_replaced_type(written, body))
+        self.limits.add_definition(written.name, body)
 
         self.definition_count += 1
-        slots = tuple(parameter.data for parameter in parameters)
-        parameter_types = tuple(parameter.type for parameter in parameters)
         return CheckedDefinition(
-            source.name, number=self.definition_count, slots=slots, kinds=parameter_types, body=body, lets=lets
+            written.name,
+            number=self.definition_count,
+            slots=tuple(types_by_slot),
+            kinds=tuple(types_by_slot.values()),
+            body=body,
+            lets=lets,
         )
 
-    def _check_body(self, source: Definition, scope: Scope) -> tuple[tuple[CheckedLet, ...], Term]:
+    def _convert_to_replaced_type(self, written: Definition, body: Term) -> Term:
+        """Give a replacement the type of what it replaces, because rules were written for that."""
+        replaced_name = find_replaced(written.name, self.sources)
+        if replaced_name is None:
+            return body
+        replaced = self.definition(replaced_name, written.body).body
+        body = self.convert_to(body, replaced.type)
+        return body if replaced.optional else self.require_present(body)
+
+    def _check_body(self, written: Definition, scope: Scope) -> tuple[tuple[CheckedLet, ...], Term]:
         """Check the `let` and the `is` of a definition, and report the errors of both."""
         problems: list[Problem] = []
-        lets, scope = self.lets(source.lets, scope, problems)
+        lets, scope = self.check_lets(written.lets, scope, problems)
         try:
-            body = self.term(source.body, scope)
+            body = self.term(written.body, scope)
         except ExpressionError as error:
             raise ExpressionError(*problems, *error.problems) from error
         if problems:
@@ -160,9 +167,10 @@ class DefinitionChecker(CheckerBase):
 
     def apply(self, name: str, arguments: tuple[Term, ...], tree: Tree) -> Term:
         """Return the term of a definition applied to arguments; a constant is inlined."""
-        self.check_offered(name, self.sources[name], tree.place)
-        if self.sources[name].replaces:
-            name = self._resolve_own_name(name)
+        written = self.sources[name]
+        self.check_offered(name, written, tree.place)
+        if written.replaces and self.definition_stack:
+            name = resolve_name(name, self.sources, used_in=self.definition_stack[-1])
         definition = self.definition(name, tree)
 
         # Rules test whether the original is absent, and must stay valid if a replacement always has a value.
@@ -171,7 +179,7 @@ class DefinitionChecker(CheckerBase):
         if is_constant and may_be_absent == definition.body.optional:
             return replace(definition.body, tree=tree)
 
-        checked = self._check_arguments(name, arguments, parameter_types=definition.kinds, tree=tree)
+        checked = self._check_arguments(name, arguments, definition.kinds, tree)
         return Term("apply", definition.body.type, optional=may_be_absent, tree=tree, parts=checked, data=name)
 
     def _check_arguments(
@@ -191,12 +199,3 @@ class DefinitionChecker(CheckerBase):
                 converted = self.require_present(converted)
             checked.append(converted)
         return tuple(checked)
-
-    def _resolve_own_name(self, name: str) -> str:
-        """Return the definition that a name means here: within a replacement, its own name means what it replaces."""
-        if not self.definition_stack:
-            return name
-        current = self.definition_stack[-1]
-        if written_name(current) != name:
-            return name
-        return find_replaced(current, self.sources) or name

@@ -25,6 +25,13 @@ def find_original(name: str, definitions: Container[str]) -> str:
     return name
 
 
+def resolve_name(name: str, definitions: Container[str], *, used_in: str) -> str:
+    """Return the definition that a name means: within the replacement `rank`, `rank` means `rank_`."""
+    if written_name(used_in) != name:
+        return name
+    return find_replaced(used_in, definitions) or name
+
+
 def written_name(name: str) -> str:
     """Return a name as the author wrote it, even if it is now hidden."""
     return name.rstrip(REPLACED)

@@ -10,10 +10,7 @@ from podlaw.engine.syntax.types import INT64, NUMBER, QUANTITIES, QUANTITY
 
 
 class Fold(NamedTuple):
-    """The code of a loop: ``start`` comes before it, ``step`` is its body, and ``result`` is returned after it.
-
-    In ``step``, ``{0}`` stands for the element (for `every`, the condition), and ``{1}`` for its key in a map.
-    """
+    """The code of a loop: ``start`` comes before it, ``step`` is its body, and ``result`` is returned after it."""
 
     start: str
     step: str
@@ -24,11 +21,11 @@ class Fold(NamedTuple):
 
 _FOLDS = {
     "any": Fold("", "return True", "False", "False"),
-    "every": Fold("", "if not {0}: return False", "True", "True"),
-    "first": Fold("", "return {0}", "None"),
-    "last": Fold("last = None", "last = {0}", "last"),
+    "every": Fold("", "if not {condition}: return False", "True", "True"),
+    "first": Fold("", "return {element}", "None"),
+    "last": Fold("last = None", "last = {element}", "last"),
     "count": Fold("count = 0", "count += 1", "count"),
-    "map": Fold("entries = {}", "entries[{1}] = {0}", "entries"),
+    "map": Fold("entries = {}", "entries[{key}] = {element}", "entries"),
 }
 _FOLD_OF_NO = Fold("", "return False", "True", "True")
 """For `no x in xs where ...`."""
@@ -41,9 +38,9 @@ def fold_of(term: Term) -> Fold:
     if term.data in _FOLDS or term.operation == "quantifier":
         return _FOLDS.get(term.data, _FOLD_OF_NO)
     if term.data == "sum" and term.type in _SUMS_OF_ITEMS:
-        return Fold("items = []", "items.append({0})", *_SUMS_OF_ITEMS[term.type])
+        return Fold("items = []", "items.append({element})", *_SUMS_OF_ITEMS[term.type])
     if term.data == "sum":
-        return Fold("total = 0", "total += {0}", "wrapped(total)" if term.type in (INT64, NUMBER) else "total")
+        return Fold("total = 0", "total += {element}", "wrapped(total)" if term.type in (INT64, NUMBER) else "total")
     if term.type == QUANTITIES:  # `max of` resource lists
-        return Fold("total = {}", "total = combined(total, {0}, larger)", "total", "{}")
-    return Fold("items = []", "items.append({0})", _RESULTS[term.data], "()" if term.data == "list" else "")
+        return Fold("total = {}", "total = combined(total, {element}, larger)", "total", "{}")
+    return Fold("items = []", "items.append({element})", _RESULTS[term.data], "()" if term.data == "list" else "")

@@ -27,20 +27,28 @@ from typing import NamedTuple
 
 from podlaw.engine.checker.base import CheckedDefinition
 from podlaw.engine.checker.terms import Term
-from podlaw.engine.codegen.generator import CodeGenerator
+from podlaw.engine.codegen.generator import CodeGenerator, is_plain
 from podlaw.engine.codegen.loops import format_fold
 from podlaw.engine.codegen.module import Strategy
 from podlaw.engine.codegen.writer import format_call
 
 
-class _Binding(NamedTuple):
-    """How the body of a definition gets at a parameter or a `let`."""
+class _LazyStorage(NamedTuple):
+    """The templates for a `let`: ``{name}`` is its variable, and ``{value}`` the code that computes it."""
 
-    variable: str
-    assignment: str = ""
-    """An expression that sets the variable and is always true; "" if it is set already."""
-    lazy_form: str = ""
-    """For a `let`, the template of each use: ``{name}`` is the variable, and ``{value}`` the code that computes it."""
+    setup: str
+    """Marks the value as not yet computed, and is always true."""
+    use: str
+
+
+_IN_VARIABLE = _LazyStorage(
+    setup="({name} := ...)",
+    use="({name} if {name} is not ... else ({name} := {value}))",  # if name is ...: name = value
+)
+_IN_LIST = _LazyStorage(
+    setup="not ({name} := [])",
+    use="({name}[0] if {name} else {name}.append({value}) or {name}[0])",  # if not name: name.append(value)
+)
 
 
 def format_application(code: CodeGenerator, term: Term) -> str:
@@ -61,9 +69,9 @@ def format_application(code: CodeGenerator, term: Term) -> str:
 
 def _format_cached_call(code: CodeGenerator, number: int, arguments: list[str]) -> str:
     """Return the code that calls a definition, unless the environment has its result already."""
-    uses = [code.reused(argument) for argument in arguments]
-    first_uses = [first_use for first_use, _ in uses]
-    later_uses = [later_use for _, later_use in uses]
+    values = [code.reused(argument) for argument in arguments]
+    first_uses = [value.first_use for value in values]
+    later_uses = [value.later_use for value in values]
     if arguments:
         cache = f"e.cache[{number}]"
         key = _format_key(first_uses)
@@ -96,61 +104,24 @@ def format_statements(code: CodeGenerator, definition: CheckedDefinition) -> str
 
 def format_body(code: CodeGenerator, definition: CheckedDefinition, arguments: Iterable[str]) -> str:
     """Return the body of a definition as an expression, with the arguments in place of its parameters."""
-    bindings = {
-        slot: _bind_argument(code, argument) for slot, argument in zip(definition.slots, arguments, strict=True)
-    }
+    variables = {}
+    assignments = []
+    for slot, argument in zip(definition.slots, arguments, strict=True):
+        value = code.reused(argument)
+        variables[slot] = value.later_use
+        if not is_plain(argument):
+            assignments.append(f"{value.first_use} is {value.later_use}")
 
     # Loops are in helper functions, which can fill a list of their caller, but not assign its variable.
     has_loops = any(term.loops for term in definition.body.all())
+    storage = _IN_LIST if has_loops else _IN_VARIABLE
     for let in definition.lets:
-        bindings[let.slot] = _bind_lazy_list(let.slot) if has_loops else _bind_lazy_variable(code.temporary())
+        variables[let.slot] = let.slot if has_loops else code.temporary()
+        assignments.append(storage.setup.format(name=variables[let.slot]))
 
-    within_definition = replace(
-        code,
-        variables={slot: binding.variable for slot, binding in bindings.items()},
-        computed={},
-        lazy_forms={let.slot: bindings[let.slot].lazy_form for let in definition.lets},
-    )
+    let_forms = {let.slot: storage.use for let in definition.lets}
+    within_definition = replace(code, variables=variables, computed={}, lazy_let_forms=let_forms)
     body = within_definition.of(definition.body)
-    assignments = " and ".join(binding.assignment for binding in bindings.values() if binding.assignment)
-    return f"({body} if {assignments} else None)" if assignments else body
-
-
-def _bind_argument(code: CodeGenerator, argument: str) -> _Binding:
-    """Compute an argument once, as in ``(w1 := len(v1)) is w1``, unless it is cheap enough to repeat."""
-    first_use, later_use = code.reused(argument)
-    if first_use == later_use:
-        return _Binding(argument)
-    return _Binding(later_use, assignment=f"{first_use} is {later_use}")
-
-
-def _bind_lazy_variable(variable: str) -> _Binding:
-    """Keep a `let` in a variable, which holds ``...`` until the first use.
-
-    Each use means:
-
-        if name is ...:
-            name = value
-        return name
-    """
-    return _Binding(
-        variable,
-        assignment=f"({variable} := ...)",
-        lazy_form="({name} if {name} is not ... else ({name} := {value}))",
-    )
-
-
-def _bind_lazy_list(variable: str) -> _Binding:
-    """Keep a `let` in a list, which is empty until the first use.
-
-    Each use means:
-
-        if not name:
-            name.append(value)
-        return name[0]
-    """
-    return _Binding(
-        variable,
-        assignment=f"not ({variable} := [])",
-        lazy_form="({name}[0] if {name} else {name}.append({value}) or {name}[0])",
-    )
+    if not assignments:
+        return body
+    return f"({body} if {' and '.join(assignments)} else None)"

@@ -12,7 +12,7 @@ import re
 from abc import ABC, abstractmethod
 from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, NamedTuple
 
 from podlaw.engine.checker.reachability import named
 from podlaw.engine.checker.terms import Term
@@ -27,6 +27,13 @@ def is_plain(code: str) -> bool:
     return _PLAIN.fullmatch(code) is not None
 
 
+class ReusedValue(NamedTuple):
+    """The code of a value that is computed once, such as ``(w1 := f(x))`` and then ``w1``."""
+
+    first_use: str
+    later_use: str
+
+
 @dataclass(frozen=True, eq=False, repr=False)
 class CodeGenerator(ABC):
     """Generates expressions for one scope of a module. For another scope, make a copy with ``dataclasses.replace``."""
@@ -38,9 +45,9 @@ class CodeGenerator(ABC):
     """The variables that hold inputs, by the name of the input."""
     computed: Mapping[str, str] = field(default_factory=dict)
     """The variables that hold the values of terms, by the identity of the term."""
-    present: frozenset[str] = frozenset()
+    present_variables: frozenset[str] = frozenset()
     """The variables that are known not to be None."""
-    lazy_forms: Mapping[str, str] = field(default_factory=dict)
+    lazy_let_forms: Mapping[str, str] = field(default_factory=dict)
     """Within a definition, the form that computes a `let` at its first use, by slot; see ``calls.py``."""
 
     @abstractmethod
@@ -89,7 +96,7 @@ class CodeGenerator(ABC):
         operands = [self.of(part) for part in parts]
         absence_tests = []
         for index, part in enumerate(parts):
-            if part.optional and operands[index] not in self.present:
+            if part.optional and operands[index] not in self.present_variables:
                 first_use, later_use = self.reused(operands[index])
                 absence_tests.append(f"{first_use} is None")
                 operands[index] = later_use
@@ -99,12 +106,12 @@ class CodeGenerator(ABC):
             return code
         return f"(None if {' or '.join(absence_tests)} else {code})"
 
-    def reused(self, code: str) -> tuple[str, str]:
-        """Return the code for the first use of a value, and for later ones: ``(w1 := f(x))`` and ``w1``."""
+    def reused(self, code: str) -> ReusedValue:
+        """Return the code for the first use of a value, and for later ones."""
         if is_plain(code):
-            return code, code
+            return ReusedValue(code, code)
         name = self.temporary()
-        return f"({name} := {code})", name
+        return ReusedValue(f"({name} := {code})", name)
 
     def temporary(self) -> str:
         """Return a new variable for use within an expression."""

@@ -48,7 +48,7 @@ def format_join(code: CodeGenerator, slot: str, source: Term, where: Term, inner
     keys = _find_join_keys(slot, where, inner_slots)
     # An index would skip the facts whose key is unreadable.
     kind = innermost(facts.type).name
-    keys = [key for key in keys if (kind, key.field) not in code.module.guarded_fields]
+    keys = [key for key in keys if (kind, key.field) not in code.module.fallible_fields]
     if not keys:
         return None
 

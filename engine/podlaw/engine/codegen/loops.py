@@ -14,7 +14,7 @@ The two ``return`` statements are the *fold* of `any`. ``aggregates.py`` has the
 """
 
 from podlaw.engine.checker.terms import Term
-from podlaw.engine.codegen.aggregates import fold_of
+from podlaw.engine.codegen.aggregates import Fold, fold_of
 from podlaw.engine.codegen.generator import CodeGenerator, is_plain
 from podlaw.engine.codegen.operators import ARITHMETIC
 from podlaw.engine.codegen.writer import Writer, format_call
@@ -47,24 +47,27 @@ def format_fold(code: CodeGenerator, term: Term) -> str:
     # The `where` of `every` is its claim. All others use it to select elements.
     selection = None if term.data == "every" else term.where
     _write_loops(code, term.loops, selection, writer)
-
-    depth = len(term.loops) + 1
-    if term.data == "every":
-        claim = code.of(term.where) if term.where is not None else "True"
-        step = fold.step.format(claim)
-    elif term.operation == "quantifier" or term.data == "count":
-        step = fold.step.format(term.loops[0].name)
-    else:
-        *key, element = term.parts  # only `map of` has a key
-        value = code.of(element)
-        if element.optional:
-            writer.line(depth, f"if (element := {value}) is None: continue")
-            value = "element"
-        step = fold.step.format(value, *map(code.of, key))
-    writer.line(depth, step)
-
+    for statement in _format_step(code, term, fold):
+        writer.line(len(term.loops) + 1, statement)
     writer.line(1, f"return {fold.result}")
     return "\n".join(writer.lines)
+
+
+def _format_step(code: CodeGenerator, term: Term, fold: Fold) -> list[str]:
+    """Return the statements of the innermost loop."""
+    keyword = term.data
+    if keyword == "every":
+        condition = code.of(term.where) if term.where is not None else "True"
+        return [fold.step.format(condition=condition)]
+    if term.operation == "quantifier" or keyword == "count":
+        return [fold.step.format(element=term.loops[0].name)]
+
+    *keys, element = term.parts  # only `map of` has a key
+    value = code.of(element)
+    key = code.of(keys[0]) if keys else None
+    if element.optional:
+        return [f"if (element := {value}) is None: continue", fold.step.format(element="element", key=key)]
+    return [fold.step.format(element=value, key=key)]
 
 
 def _write_loops(code: CodeGenerator, loops: tuple[Loop[Term], ...], where: Term | None, writer: Writer) -> None:

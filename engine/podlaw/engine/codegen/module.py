@@ -57,7 +57,7 @@ class GeneratedModule:
         self.tables = tables
         self.as_given = as_given
         """Whether objects are used without rounding, so that reading an amount back from its text changes nothing."""
-        self.guarded_fields = schema.guarded_fields()
+        self.fallible_fields = schema.fallible_fields()
         """The fields that can leave a rule undecided."""
         self.required_inputs = {name for name, declared in schema.inputs.items() if not declared.optional}
 

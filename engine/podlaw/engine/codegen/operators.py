@@ -71,7 +71,7 @@ def format_otherwise(code: CodeGenerator, term: Term) -> str:
     """`labels["a"] otherwise "b"` becomes ``(w1 if (w1 := v1.get(k0)) is not None else k1)``."""
     value_term, default_term = term.parts
     value, default = code.format_or_absent(value_term), code.of(default_term)
-    if value in code.present:
+    if value in code.present_variables:
         return value
     if term.type == QUANTITY:  # a shortcut, since even a quantity of 0 is true
         return f"({value} or {default})"

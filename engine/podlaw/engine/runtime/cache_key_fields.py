@@ -2,12 +2,15 @@
 
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from typing import Any
+from typing import Any, Literal
 
 from podlaw.engine.runtime.context import Environment
 
 Source = tuple[str, str]
 """Where a value comes from: a field such as ``("Pod", "name")``, or an input such as ``("input", "time")``."""
+
+TextUse = Literal["passed on", "shown", "tested"]
+"""What rules do with a text. Only in the last case can its spelling decide something."""
 
 TextTests = Callable[[Environment, str], Any]
 """A generated function that returns the results of all tests that rules make of a text."""
@@ -35,7 +38,7 @@ class CacheKeyFields:
     """For each input that is an object with a name, the path of the name and the function that tests it."""
     decisive: Mapping[Source, tuple[DecisiveUse, ...]] = field(default_factory=dict)
     """For each field that is a name, the uses that do more than show it."""
-    only_with: Mapping[str, frozenset[Source]] = field(default_factory=dict)
+    unused_without: Mapping[str, frozenset[Source]] = field(default_factory=dict)
     """For each input, the fields that no rule uses without it."""
-    carried: Mapping[Source, bool] = field(default_factory=dict)
-    """The texts whose spelling decides nothing without a node, each with whether an answer can show it."""
+    untested_texts: Mapping[Source, TextUse] = field(default_factory=dict)
+    """The texts whose spelling decides nothing without a node."""

@@ -29,8 +29,8 @@ _Source = Callable[[Environment, Facts], Iterable[Any]]
 
 
 @dataclass(frozen=True, slots=True)
-class GuardedRule:
-    """A rule with its ``number`` in the pass; ``codegen/guarded_rules.py`` writes its functions."""
+class IsolatedRule:
+    """A rule with its ``number`` in the pass; ``codegen/isolated_rules.py`` writes its functions."""
 
     number: int
     make_rows: Callable[..., None]

@@ -13,8 +13,8 @@ from podlaw.engine.codegen.writer import format_call, format_tuple
 from podlaw.engine.syntax.effects import Fill
 
 
-def format_guarded_rule(rule: CheckedRule, number: int, row_maker: str, code: ExpressionCode) -> str:
-    """Return the code of the ``GuardedRule`` for a rule, given its number in the pass and its ordinary function."""
+def format_isolated_rule(rule: CheckedRule, number: int, row_maker: str, code: ExpressionCode) -> str:
+    """Return the code of the ``IsolatedRule`` for a rule, given its number in the pass and its ordinary function."""
     variables = {binding.slot: f"t0[{index}]" for index, binding in enumerate(rule.shape.bindings)}
     code = replace(code, variables=variables)
     for let in rule.lets:  # a named value is computed only where it is used
@@ -38,7 +38,7 @@ def format_guarded_rule(rule: CheckedRule, number: int, row_maker: str, code: Ex
 
     is_detail = bool(rule.shape.section)
     functions = f"{row_maker}, {format_tuple(loops)}, {format_tuple(cases)}, {{{', '.join(targets)}}}"
-    return f"GuardedRule({number}, {functions}, {is_detail})"
+    return f"IsolatedRule({number}, {functions}, {is_detail})"
 
 
 def _format_case(rule: CheckedRule, index: int, code: ExpressionCode) -> str:
