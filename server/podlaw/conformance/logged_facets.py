@@ -9,8 +9,8 @@ are called *sections* here, to tell them from the facets of a case. For example,
 no report on the other Pods, so its case lacks the facet ``evictionOrder``.
 
     facets                          read from                     a replay needs
-    main, such as qosClass          the verdict and the outcome   ``logged.inputs``, such as the Pod
-    node, such as evictionOrder     the rest of the response      also ``logged.node_inputs``, the state of the node
+    such as qosClass                the verdict and the outcome   ``logged.inputs``, such as the Pod
+    such as evictionOrder           the rest of the response      also ``logged.node_inputs``, the state of the node
     defaults                        the patch of the verdict      ``logged.inputs``
 """
 
@@ -20,10 +20,18 @@ from dataclasses import replace
 from typing import Any, Final
 
 from podlaw.analysis.binding import BIND
-from podlaw.conformance.facets import OF_INPUT, OF_QUESTION, Answered, Ask, CaseError, CaseEvaluator, subject_of
+from podlaw.conformance.facets import (
+    FACETS_BY_INPUT,
+    FACETS_BY_QUESTION,
+    Answered,
+    Ask,
+    CaseError,
+    CaseEvaluator,
+    subject_of,
+)
 from podlaw.conformance.logged_request import LoggedRequest
 from podlaw.conformance.messages import read_verdict
-from podlaw.conformance.node_facets import TOTALS
+from podlaw.conformance.node_facets import POD_TOTAL_FACETS
 from podlaw.conformance.own_facets import DEFAULTS, OUTCOME, REJECTED, defaults, outcome
 from podlaw.conformance.whole_call import CALL_FACETS
 from podlaw.engine import Request, RequestError, UnsupportedRequest
@@ -34,7 +42,7 @@ _SECTIONS_WITH_DEFAULTS: Final = ("values", "object", "jsonPatch")
 """Each of these tells the caller the defaults, in its own form."""
 
 
-def read_main_facets(logged: LoggedRequest) -> dict[str, Any]:
+def read_facets_without_node(logged: LoggedRequest) -> dict[str, Any]:
     """Return the facets that a replay can answer without the node: those of the verdict, and the outcome."""
     if logged.engine_request.operation == BIND:  # a binding cannot be replayed without its node
         return {}
@@ -47,7 +55,7 @@ def read_main_facets(logged: LoggedRequest) -> dict[str, Any]:
 def read_node_facets(logged: LoggedRequest) -> dict[str, Any]:
     """Return the facets that a replay can answer only if the case also has the ``node_inputs``."""
     expect = {}
-    if logged.is_whole_call:  # it has a node and no single question, so it asks about both admission and the node
+    if logged.covers_admission_and_node:
         for facet, read in CALL_FACETS.items():  # these are read from the whole response, not from its verdict
             if answer := read(logged.response):
                 expect[facet] = answer
@@ -96,14 +104,14 @@ def _read_verdict_facets(logged: LoggedRequest) -> dict[str, Any]:
 def _list_facets(logged: LoggedRequest) -> tuple[str, ...]:
     """Return the facets of the request's question, such as ``fit``. Without one, they depend on the kind of object."""
     if logged.engine_request.question:
-        return OF_QUESTION.get(logged.engine_request.question, ())
-    subject = next((name for name in OF_INPUT if name in logged.inputs), "")
-    return (*OF_INPUT.get(subject, ()), "warnings")
+        return FACETS_BY_QUESTION.get(logged.engine_request.question, ())
+    subject = next((name for name in FACETS_BY_INPUT if name in logged.inputs), "")
+    return (*FACETS_BY_INPUT.get(subject, ()), "warnings")
 
 
 def _is_repeatable(facet: str, logged: LoggedRequest) -> bool:
     """Whether a replay with the same rules would give the same answer."""
-    if facet in TOTALS:  # for the QoS class, requests and limits of a stored Pod, a replay asks another question
+    if facet in POD_TOTAL_FACETS:  # for those of a stored Pod, a replay asks another question
         return not logged.node_inputs.get("stored")
     if facet == "warnings":  # `onNode` adds warnings about the node, and `decision` leaves out most warnings
         sections = logged.api_request.facets

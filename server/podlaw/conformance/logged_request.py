@@ -43,7 +43,7 @@ class LoggedRequest:
     """What the server made of it for the rules."""
     inputs: dict[str, Any]
     """What a replay needs for the question, or else for admission."""
-    is_whole_call: bool
+    covers_admission_and_node: bool
     node_inputs: dict[str, Any]
     """What a replay needs in addition for the node of a whole call."""
 
@@ -62,7 +62,7 @@ def read_request(
     if request.question and not message.node.stored:
         request, _ = for_question(policy, request)
 
-    is_whole_call = completed.HasField("node") and not request.question
+    covers_admission_and_node = completed.HasField("node") and not request.question
     return LoggedRequest(
         api_request=message,
         response=response,
@@ -72,8 +72,8 @@ def read_request(
         masking=masking,
         engine_request=request,
         inputs=_case_inputs(request, message.node),
-        is_whole_call=is_whole_call,
-        node_inputs=_node_inputs(request, message, policy, kubernetes) if is_whole_call else {},
+        covers_admission_and_node=covers_admission_and_node,
+        node_inputs=_node_inputs(request, message, policy, kubernetes) if covers_admission_and_node else {},
     )
 
 

@@ -38,7 +38,7 @@ _NEW_POD_INPUTS: Final = ("pod", "limitRanges", "node", "nodePods", *SURROUNDING
 _EVICTION_INPUTS: Final = ("nodePods", "summary", "kubeletConfig", "diskInfo")
 
 
-TOTALS: Final = ("qosClass", "podRequests", "podLimits")
+POD_TOTAL_FACETS: Final = ("qosClass", "podRequests", "podLimits")
 """The facets that :func:`totals` answers for a stored Pod."""
 
 

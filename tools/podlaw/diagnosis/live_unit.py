@@ -19,7 +19,7 @@ from podlaw.manifests.json_path import at, changed
 from podlaw.manifests.pod_groups import has_ended
 from podlaw.manifests.rollouts import update_progress
 from podlaw.manifests.state import Previous
-from podlaw.manifests.subjects import CLAIM, QUOTA, ObjectKey, Subject
+from podlaw.manifests.subjects import CLAIM, QUOTA, ObjectKey, Owner, Subject
 from podlaw.manifests.workloads import subjects_of
 
 _POD_COUNT: Final = ("spec", "hard", "count/pods")
@@ -121,12 +121,21 @@ def _mark_existing(subject: Subject, live: LiveObject) -> Subject:
         is_rejected = f'"{name_without_ordinal}-' in observation.rejection
         return replace(subject, may_exist=subject.may_exist and not is_rejected)
 
-    has_pods = bool(observation.pods or at(observation.value, ("status", "replicas")))
-    is_changed_or_complete = live.is_changed or not owner.missing
-    is_idle = not owner.wanted and owner.replicas is None  # such as a suspended Job
-    may_exist = subject.may_exist or is_idle or (has_pods and is_changed_or_complete)
+    may_exist = subject.may_exist or _is_idle(owner) or _has_counted_pods(owner, observation, live.is_changed)
     failure = "" if live.may_be_fixed else observation.rejection
     return replace(subject, may_exist=may_exist, owner=replace(owner, failure=failure, is_observed=True))
+
+
+def _is_idle(workload: Owner) -> bool:
+    """Whether a workload without a number of replicas should run no Pod now, as a suspended Job."""
+    return workload.replicas is None and not workload.wanted
+
+
+def _has_counted_pods(workload: Owner, observation: Observation, is_changed: bool) -> bool:
+    """Whether a workload has all its Pods, or has some that a change of its spec may replace."""
+    has_pods = bool(observation.pods or at(observation.value, ("status", "replicas")))
+    has_all_replicas = not workload.missing
+    return has_pods and (has_all_replicas or is_changed)
 
 
 def _count_finished_pods(unit: Documents, inventory: Inventory) -> dict[str, int]:

@@ -28,7 +28,7 @@ from podlaw.fixing.proposals import Proposal, changes_of, fields_of, files_of
 from podlaw.fixing.runs import AnswerKey, Run
 from podlaw.fixing.side_effects import RunDifference, changed_dependent, written_change
 from podlaw.fixing.trials import Trial
-from podlaw.manifests.subjects import Written
+from podlaw.manifests.subjects import FieldInFile
 from podlaw.repositories.drafts import Draft
 
 Failures = dict[Proposal, Objection]
@@ -94,14 +94,15 @@ class Reviewer:
         blamed = {}
         for proposal in trial.group:
             own_objects = self.objects[proposal]
+            own_fields = fields_of(proposal)
             harmed_directly = [key for key in own_objects if key in harmed]
-            harmed_by_fields = [key for key, fields in harmful_fields.items() if fields <= fields_of(proposal)]
-            harmed_by_quota = _find_quota_rivals(own_objects, short_of_quota, trial.after)
-            if victims := harmed_directly or harmed_by_fields or harmed_by_quota:
-                blamed[proposal] = harmed[victims[0]]
+            harmed_by_fields = [key for key, fields in harmful_fields.items() if fields.issubset(own_fields)]
+            harmed_by_quota = _find_short_of_same_quota(own_objects, short_of_quota, trial.after)
+            if harmed_objects := harmed_directly or harmed_by_fields or harmed_by_quota:
+                blamed[proposal] = harmed[harmed_objects[0]]
         return blamed
 
-    def _find_harmful_fields(self, trial: Trial, harms: Harms) -> dict[AnswerKey, set[Written]]:
+    def _find_harmful_fields(self, trial: Trial, harms: Harms) -> dict[AnswerKey, set[FieldInFile]]:
         """For each object whose new amounts the rules refuse, return its fields that the trial has changed."""
         changed_fields = fields_of(*trial.group)
         harmful_fields = {}
@@ -122,14 +123,16 @@ class Reviewer:
         return blamed
 
 
-def _find_quota_rivals(objects: Iterable[AnswerKey], short_of_quota: set[AnswerKey], run: Run) -> list[AnswerKey]:
+def _find_short_of_same_quota(
+    objects: Iterable[AnswerKey], short_of_quota: set[AnswerKey], run: Run
+) -> list[AnswerKey]:
     """Return the objects that are short of a quota which one of ``objects`` uses too.
 
-    Every proposal with such a rival is blamed, because a person must decide who gets the remaining quota.
+    Every proposal that uses such a quota is blamed, because a person must decide who gets the remaining quota.
     """
     if not short_of_quota:
         return []
-    return [rival for key in objects for rival in run.sharing_quota(key) if rival in short_of_quota]
+    return [other for key in objects for other in run.sharing_quota(key) if other in short_of_quota]
 
 
 def find_suspects(draft: Draft, group: Sequence[Proposal], units: Iterable[str]) -> dict[str, list[Proposal]]:

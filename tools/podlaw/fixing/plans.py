@@ -23,7 +23,7 @@ from podlaw.fixing.proposals import Computed, NoProposal, Proposal, changes_of, 
 from podlaw.fixing.runs import AnswerKey, Run
 from podlaw.fixing.trials import Evaluate, Trial, TrialRunner, watch_charts
 from podlaw.manifests.rewriting import RewriteError
-from podlaw.manifests.subjects import Written
+from podlaw.manifests.subjects import FieldInFile
 from podlaw.repositories.drafts import Draft
 
 _LEFT_TO_USER: Final = Objection(reason="")
@@ -228,7 +228,7 @@ class FixPlanner:
 
 def _choose_compatible(proposals: Iterable[Proposal]) -> list[Proposal]:
     """Return proposals that agree on each field; larger amounts come first, because they may suffice for the others."""
-    new_texts: dict[Written, str] = {}
+    new_texts: dict[FieldInFile, str] = {}
     chosen = []
     for proposal in sorted(proposals, key=_total_amount, reverse=True):
         has_conflict = any(field in new_texts and new_texts[field] != text for field, text in proposal)

@@ -10,7 +10,7 @@ from podlaw.fixing.files import WritableFiles
 from podlaw.manifests.json_path import at, steps_of
 from podlaw.manifests.positions import FieldPath
 from podlaw.manifests.rewriting import rewritten, value_at
-from podlaw.manifests.subjects import Written
+from podlaw.manifests.subjects import FieldInFile
 from podlaw.repositories.drafts import Draft
 from podlaw.repositories.files import real
 from podlaw.repositories.template_literals import with_literal
@@ -20,7 +20,7 @@ from podlaw.v1 import policy_pb2 as pb
 class FieldChange(NamedTuple):
     """A field in a file, and its new text; "" removes it."""
 
-    written: Written
+    written: FieldInFile
     after: str
 
 
@@ -46,7 +46,7 @@ def files_of(*proposals: Proposal) -> frozenset[Path]:
     return frozenset(change.written.file for proposal in proposals for change in proposal)
 
 
-def fields_of(*proposals: Proposal) -> set[Written]:
+def fields_of(*proposals: Proposal) -> set[FieldInFile]:
     """Return the fields that proposals change."""
     return {change.written for proposal in proposals for change in proposal}
 
@@ -74,7 +74,7 @@ def _locate_change(answer: Answer, change: pb.Change, draft: Draft, files: Writa
     amount = at(subject.value, steps)
 
     # A rendered object has a source map. Trust the place only if it holds the same amount.
-    traced = source.written(path) if source.written else Written(Path(source.label), path)
+    traced = source.written(path) if source.written else FieldInFile(Path(source.label), path)
     if traced is not None:
         file = real(traced.file)
         content = draft.files.get(file) or files.original(file)

@@ -25,7 +25,7 @@ from podlaw.answers.single_objects import single_answers
 from podlaw.answers.unknown_default_class import find_doubtful_claims
 from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
 from podlaw.fleet.replacements import add_quota_usage, preview_replacements
-from podlaw.fleet.rows import PLANNED, FindingRow, LimitTitle, ObjectTitle, RemarkRow, RowKind, in_cluster
+from podlaw.fleet.rows import PLANNED, ConstraintTitle, FindingRow, ObjectTitle, RemarkRow, RowKind, in_cluster
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import CLAIM, LIMITING, Subject
@@ -80,8 +80,7 @@ def _constraint_rows(answers: Iterable[Answer], cluster: str) -> Iterator[Namesp
             continue
         title = in_cluster(answer.title, cluster)
         if answer.refused:
-            namespace = in_cluster(answer.subject.namespace, cluster)
-            yield from _rejection_rows(answer.refusals, LimitTitle(title), namespace)
+            yield from _rejection_rows(answer.refusals, answer.subject, ConstraintTitle(title), cluster)
         else:
             for finding in answer.warnings:
                 yield RemarkRow(RowKind.WARNING, title, labelled(finding))
@@ -118,7 +117,7 @@ def _member_rows(
     namespace = in_cluster(member.subject.namespace, cluster)
     title = in_cluster(member.subject.title, cluster)
     if member.subject.kind in LIMITING:
-        title = LimitTitle(title)
+        title = ConstraintTitle(title)
 
     rejections = rejections_among(member.findings)
     fails_alone = any(answers[position].refused or answers[position].errors for position in member.positions)
@@ -126,17 +125,22 @@ def _member_rows(
         rejections = [finding for finding in rejections if finding.rule.house]
     elif member.why_not_checked:
         yield RemarkRow(RowKind.NOT_CHECKED, title, member.why_not_checked)
-    yield from _rejection_rows(rejections, title, namespace)
+    yield from _rejection_rows(rejections, member.subject, title, cluster)
 
     for finding in member.findings:
         if finding.severity == pb.SEVERITY_WARNING and not is_ignored(finding.name, ignored):
-            yield FindingRow(RowKind.NAMESPACE_WARNING, PLANNED, title, finding.name, labelled(finding), namespace)
+            yield _finding_row(RowKind.NAMESPACE_WARNING, finding, title, namespace)
 
 
-def _rejection_rows(findings: Iterable[pb.Finding], title: str, namespace: str) -> Iterator[FindingRow]:
+def _rejection_rows(findings: Iterable[pb.Finding], subject: Subject, title: str, cluster: str) -> Iterator[FindingRow]:
     """Yield a row for each rejection of one object. Only the first counts the object as rejected."""
     for number, finding in enumerate(findings):
         kind = RowKind.ALSO_REJECTED if number else RowKind.REJECTED
-        rejects_workload_itself = finding.stage == APPLY and not isinstance(title, LimitTitle)
+        rejects_workload_itself = finding.stage == APPLY and subject.kind not in LIMITING
         workload = ObjectTitle(title) if rejects_workload_itself else title
-        yield FindingRow(kind, PLANNED, workload, finding.name, labelled(finding), namespace)
+        yield _finding_row(kind, finding, workload, in_cluster(subject.namespace, cluster))
+
+
+def _finding_row(kind: RowKind, finding: pb.Finding, workload: str, namespace: str) -> FindingRow:
+    reason = labelled(finding)
+    return FindingRow(kind, source=PLANNED, workload=workload, rule=finding.name, reason=reason, namespace=namespace)

@@ -139,7 +139,7 @@ class CheckedNamespace(NamedTuple):
 # These classes tell the summary how to word a row. A further field would change the JSON and the digest of an audit.
 
 
-class LimitTitle(str):
+class ConstraintTitle(str):
     """The ``workload`` of a row about a LimitRange or ResourceQuota."""
 
 

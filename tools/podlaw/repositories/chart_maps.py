@@ -16,7 +16,7 @@ from typing import Final, NamedTuple
 
 from podlaw.manifests.json_path import at, items_at
 from podlaw.manifests.positions import FieldPath
-from podlaw.manifests.subjects import Source, Written
+from podlaw.manifests.subjects import FieldInFile, Source
 from podlaw.repositories.chart_values import ChartValues, ValuesFile
 from podlaw.repositories.charts import CHART, dependencies, local_folder
 from podlaw.repositories.files import Files, real
@@ -127,15 +127,15 @@ class ChartMap(SourceMap):
         position = _follow_field(section, text, field)
         return label, position.line, position.column
 
-    def _trace(self, template: _Template, text: bytes, path: FieldPath) -> Written | None:
+    def _trace(self, template: _Template, text: bytes, path: FieldPath) -> FieldInFile | None:
         """Return the value that a fix has to change or add."""
         return find_place(partial(self._find_value, template, text), decode_object(text), path[1:])
 
-    def _guess(self, template: _Template, text: bytes, path: FieldPath) -> list[Written]:
+    def _guess(self, template: _Template, text: bytes, path: FieldPath) -> list[FieldInFile]:
         """Return the values and lines that look like an amount. Only rendering can tell which one sets it."""
         rendered = decode_object(text)
 
-        def find_lookalikes(field: FieldPath) -> Iterator[Written]:
+        def find_lookalikes(field: FieldPath) -> Iterator[FieldInFile]:
             amount = str(at(rendered, field))
             yield from islice(ChartValues(self._files, template.layers).guesses(amount, field), _MAX_GUESSES)
             if template.file.name != CHART:
@@ -144,7 +144,7 @@ class ChartMap(SourceMap):
 
         return list(dict.fromkeys(find_places(find_lookalikes, rendered, path[1:])))
 
-    def _find_value(self, template: _Template, text: bytes, field: FieldPath) -> Written | None:
+    def _find_value(self, template: _Template, text: bytes, field: FieldPath) -> FieldInFile | None:
         """Return the value that sets a field, or else the nearest one above it."""
         expression = None
         depth = 0
@@ -154,7 +154,7 @@ class ChartMap(SourceMap):
                 expression = _expression_at(section, line)
 
         setting = ChartValues(self._files, template.layers).setting(expression, decode_object(text), field, depth)
-        return Written(setting.file, (0, *setting.path)) if setting else None
+        return FieldInFile(setting.file, (0, *setting.path)) if setting else None
 
     def _section_of(self, template: _Template, text: bytes) -> Section | None:
         if template.file.name == CHART:

@@ -7,7 +7,7 @@ from string import ascii_letters
 from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.json_path import Steps, at, items_at
-from podlaw.manifests.subjects import Written
+from podlaw.manifests.subjects import FieldInFile
 from podlaw.repositories.files import Files, documents_in
 
 _REFERENCE: Final = re.compile(r"\.Values((?:\.\w+)+)")
@@ -57,7 +57,7 @@ class ChartValues:
             settings = self._find_equal(similar, rendered_value)
         return settings[0] if len(settings) == 1 else None
 
-    def guesses(self, amount: str, path: Steps) -> list[Written]:
+    def guesses(self, amount: str, path: Steps) -> list[FieldInFile]:
         """Return the values that may set an amount: for ``512Mi``, those that are ``512Mi`` or ``512``.
 
         Those whose keys resemble the end of ``path`` come first.
@@ -67,12 +67,12 @@ class ChartValues:
         for file in dict.fromkeys(layer.file for layer in self._layers):
             for steps, inner, text in _scalars(self._files.mapping(file)):
                 if text in (amount, number):
-                    places.append(Written(file, (0, *steps), inner, suffix=amount.removeprefix(text)))
+                    places.append(FieldInFile(file, (0, *steps), inner, suffix=amount.removeprefix(text)))
 
         # Without its plural, `limits.cpu` also resembles `cpuLimit`.
         words = [str(step).lower().removesuffix("s") for step in path[-2:]]
 
-        def resemblance(place: Written) -> int:
+        def resemblance(place: FieldInFile) -> int:
             keys = str((place.path, place.inner)).lower()
             return sum(word in keys for word in words)
 

@@ -12,11 +12,11 @@ What Argo CD or Flux says comes first. Otherwise a constraint is LIKELY to apply
     These only cast doubt on it (UNKNOWN):
     other environment   web/dev   limits/prod     there is no limits/dev
     only for owner      web       api             both are in `default`, and only api has a LimitRange
-    better receiver     web/eu    api/us          there is a web/us
+    better unit         web/eu    api/us          there is a web/us
     optional            web       api/large       api/small has no LimitRange
 
 *Variants*, such as ``web/eu`` and ``web/us``, define the same workload or constraint, so that a cluster can only have
-one of them. A *loose* constraint is in the unit ``plain files`` or in an unused file: its owner has no name to go by.
+one of them.
 """
 
 from enum import Enum, auto
@@ -34,7 +34,7 @@ from podlaw.repositories.folder_names import (
     without_synonyms,
 )
 from podlaw.repositories.tenants import Tenant, example_of, is_from_chart
-from podlaw.repositories.unit_index import OwnedConstraint, UnitIndex
+from podlaw.repositories.unit_index import ConstraintDefinition, UnitIndex, Variant
 
 _DEFAULT_NAMESPACE: Final = "default"
 """Units that name no namespace are all in this one, and may have nothing to do with each other."""
@@ -53,16 +53,16 @@ class Relation(Enum):
     """The constraint does not concern the unit."""
 
 
-def judge_relation(unit: Documents, owned: OwnedConstraint, index: UnitIndex) -> Relation:
+def judge_relation(unit: Documents, definition: ConstraintDefinition, index: UnitIndex) -> Relation:
     """Return whether a constraint of another unit, or of an unused file, is in the cluster of a unit."""
-    owner = owned.owner
-    is_foreign = owned.constraint.file in unit.foreign_paths or owner.name in unit.foreign_paths
-    if is_foreign or are_apart(unit, owner):
+    owner = definition.owner
+    is_for_other_environment = definition.constraint.file in unit.foreign_paths or owner.name in unit.foreign_paths
+    if is_for_other_environment or are_apart(unit, owner):
         return Relation.APART
 
-    clues = _Clues(unit, owned, index)
+    clues = _Clues(unit, definition, index)
     is_deployed_together = index.share_cluster(unit, owner)
-    if not is_deployed_together and (unit.name in index.complete_names or clues.rule_out()):
+    if not is_deployed_together and (unit.name in index.fully_declared_names or clues.rule_out()):
         return Relation.APART
     if _is_sharing_barred(unit, owner, index):
         return Relation.UNKNOWN
@@ -72,20 +72,21 @@ def judge_relation(unit: Documents, owned: OwnedConstraint, index: UnitIndex) ->
 
 
 def _is_sharing_barred(unit: Documents, owner: Documents, index: UnitIndex) -> bool:
-    """Whether the owner is not deployed, or either is *complete*: podlaw.yaml lists all that goes with it."""
+    """Whether the owner is not deployed, or podlaw.yaml lists all that goes with either of the two."""
     is_unused_file = owner.name not in index.units
-    return is_unused_file or unit.name in index.complete_names or owner.name in index.complete_names
+    return is_unused_file or unit.name in index.fully_declared_names or owner.name in index.fully_declared_names
 
 
 class _Clues:
     """What names and contents say about one unit and one constraint. The table above has an example of each clue."""
 
-    def __init__(self, unit: Documents, owned: OwnedConstraint, index: UnitIndex) -> None:
+    def __init__(self, unit: Documents, definition: ConstraintDefinition, index: UnitIndex) -> None:
         self._unit = unit
-        self._owned = owned
-        self._owner = owned.owner
-        self._constraint = owned.constraint
-        self._namespace = owned.constraint.namespace
+        self._owner = definition.owner
+        self._has_named_owner = definition.has_named_owner
+        self._constraint = definition.constraint
+        self._constraint_path = definition.path
+        self._namespace = definition.constraint.namespace
         self._index = index
 
     def rule_out(self) -> bool:
@@ -102,13 +103,13 @@ class _Clues:
         return (
             self._names_other_environment
             or self._may_be_only_for_owner
-            or self._has_better_receiver()
+            or self._has_better_unit()
             or self._is_optional()
         )
 
     def _is_in_other_example(self) -> bool:
         """Whether the constraint belongs to an example that nothing deploys, and that the unit takes no files from."""
-        folder = str(PurePosixPath(self._constraint.file).parent) if self._owned.is_loose else self._owner.name
+        folder = self._owner.name if self._has_named_owner else str(PurePosixPath(self._constraint.file).parent)
         example = example_of(folder)
         if self._owner.clusters or not example:
             return False
@@ -123,7 +124,7 @@ class _Clues:
             return False
         # The name `plain files` says nothing, but those of its files may.
         paths = self._tenant(unit).files if unit is self._index.plain_unit else [unit.name]
-        return all(differ_in_environment(path, self._owned.path) for path in paths)
+        return all(differ_in_environment(path, self._constraint_path) for path in paths)
 
     def _has_own_environment(self) -> bool:
         """Whether the environment of the unit is more than a word in its path."""
@@ -133,24 +134,24 @@ class _Clues:
     def _owner_has_folder_for_unit(self) -> bool:
         """Whether there is a ``platform/dev``, for the unit ``web/dev`` and the owner ``platform/prod``."""
         environment = PurePosixPath(self._unit.name).name
-        if self._owned.is_loose or not is_environment(environment):
+        if not self._has_named_owner or not is_environment(environment):
             return False
         sibling = PurePosixPath(self._owner.name).parent / environment
         return without_synonyms(str(sibling)) in self._index.normalized_names
 
     def _environment_has_constraints(self) -> bool:
         """Whether the path of another constraint of this kind names the environment of the unit."""
-        environments = environments_in(self._unit.name) - environments_in(self._owned.path)
+        environments = environments_in(self._unit.name) - environments_in(self._constraint_path)
         return any(
             other.constraint.kind == self._constraint.kind and environments & environments_in(other.path)
-            for other in self._index.constraints[self._namespace]
+            for other in self._index.definitions[self._namespace]
         )
 
     @cached_property
     def _may_be_only_for_owner(self) -> bool:
         """Whether the owner has workloads of its own, and may be in the namespace of the unit only by chance."""
-        owner_has_workloads = self._owner.name in self._index.users[self._namespace]
-        if self._owned.is_loose or not owner_has_workloads:
+        owner_has_workloads = self._owner.name in self._index.units_by_namespace[self._namespace]
+        if not self._has_named_owner or not owner_has_workloads:
             return False
 
         unit, owner = self._tenant(self._unit), self._tenant(self._owner)
@@ -165,33 +166,32 @@ class _Clues:
 
     def _has_better_owner(self) -> bool:
         """Whether the unit is itself a variant of the owner, or its name fits another variant better."""
-        if self._owned.is_loose:
+        if not self._has_named_owner:
             return False
         name = self._unit.name
         variants = self._variants(self._owner)
         to_owner = closeness(name, self._owner.name)
-        return name in variants or any(closeness(name, variant) > to_owner for variant in variants)
+        return any(variant.name == name or closeness(name, variant.name) > to_owner for variant in variants)
 
-    def _has_better_receiver(self) -> bool:
+    def _has_better_unit(self) -> bool:
         """Whether the path of the constraint fits a variant of the unit better."""
-        path = self._owned.path
+        path = self._constraint_path
         to_unit = closeness(self._unit.name, path)
-        return any(closeness(variant, path) > to_unit for variant in self._variants(self._unit))
+        return any(closeness(variant.name, path) > to_unit for variant in self._variants(self._unit))
 
     def _is_optional(self) -> bool:
         """Whether the owner has a variant without such a constraint, whose name fits the unit just as well."""
-        if self._owned.is_loose:
+        if not self._has_named_owner:
             return False
         to_owner = closeness(self._unit.name, self._owner.name)
-        unconstrained = (name for name, has_constraints in self._variants(self._owner).items() if not has_constraints)
+        unconstrained = (variant.name for variant in self._variants(self._owner) if not variant.has_constraints)
         return any(closeness(self._unit.name, name) == to_owner for name in unconstrained)
 
     def _tenant(self, unit: Documents) -> Tenant:
         """Return what a unit has in this namespace: its workloads, their files, and its quotas."""
         return self._index.tenant(unit.name, self._namespace)
 
-    def _variants(self, unit: Documents) -> dict[str, bool]:
-        """Return the names of the variants of a unit, each with whether it has a constraint of this kind."""
+    def _variants(self, unit: Documents) -> list[Variant]:
         return self._index.variants(unit.name, self._namespace, self._constraint.kind)
 
 

@@ -33,12 +33,13 @@ def share_constraints(
     # Constraints in files that no kustomization uses, or that do not render, may still be in the cluster.
     unused_files = note_unused_files(units, planner, reader)
     undeployed = [*unused_files, reader.unrendered_constraints]
-    neighbours = Neighbours(UnitIndex(units.all, undeployed, reader.settings.units, common.places))
+    index = UnitIndex(units.all, units.plain_unit, undeployed, reader.settings.units, common.places)
+    neighbours = Neighbours(index)
     neighbours.give_constraints()
     shared_namespaces = share_quotas(units.all, planner.declared_names)
 
     pass_on_missing_constraints(_find_incomplete_units(units, planner), unused_files)
-    neighbours.mark_missed_constraints()
+    neighbours.mark_missing_constraints()
     return neighbours, shared_namespaces
 
 

@@ -10,7 +10,7 @@ from functools import partial
 from pathlib import Path
 
 from podlaw.manifests.positions import FieldPath
-from podlaw.manifests.subjects import Source, Written
+from podlaw.manifests.subjects import FieldInFile, Source
 from podlaw.repositories.discovery import Discovery
 from podlaw.repositories.drafts import Draft, DraftJob, JobKey, RenderingKey
 from podlaw.repositories.files import Files, is_within, real
@@ -128,10 +128,10 @@ class _Copies(Files):
             guesses=source.guesses and partial(self._guess_places, source.guesses),
         )
 
-    def _guess_places(self, guess: Callable[[FieldPath], list[Written]], path: FieldPath) -> list[Written]:
+    def _guess_places(self, guess: Callable[[FieldPath], list[FieldInFile]], path: FieldPath) -> list[FieldInFile]:
         return [written._replace(file=self.original(written.file)) for written in guess(path)]
 
-    def _trace_field(self, trace: Callable[[FieldPath], Written | None], path: FieldPath) -> Written | None:
+    def _trace_field(self, trace: Callable[[FieldPath], FieldInFile | None], path: FieldPath) -> FieldInFile | None:
         written = trace(path)
         return written._replace(file=self.original(written.file)) if written else None
 

@@ -16,7 +16,7 @@ from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.positions import FieldPath
-from podlaw.manifests.subjects import Source, Written
+from podlaw.manifests.subjects import FieldInFile, Source
 from podlaw.repositories.files import Files, documents_in, real
 from podlaw.repositories.kustomizations import PATCH_LISTS, Kustomization
 from podlaw.repositories.overlays import Overlays
@@ -70,14 +70,14 @@ class _Patch(NamedTuple):
         # On its way, the object may have had only some of its prefixes and suffixes.
         return written_name in self.name and self.name in names[-1]
 
-    def trace(self, rendered: Any, field: FieldPath) -> Written | None:
+    def trace(self, rendered: Any, field: FieldPath) -> FieldInFile | None:
         """Return where it sets a field to its rendered value, if it does."""
         steps = _find_in_patch(self.value, rendered, field)
         if not steps:
             return None
         if len(self.path) > 1:  # an inline patch
-            return Written(self.file, self.path, inner=(0, *steps))
-        return Written(self.file, (*self.path, *steps))
+            return FieldInFile(self.file, self.path, inner=(0, *steps))
+        return FieldInFile(self.file, (*self.path, *steps))
 
 
 class KustomizationMap(SourceMap):
@@ -135,22 +135,22 @@ class KustomizationMap(SourceMap):
         line, column = locate_key(section.text, (0, *steps))
         return label, section.line + line - 1, column
 
-    def _trace(self, file: Path, text: bytes, path: FieldPath) -> Written | None:
+    def _trace(self, file: Path, text: bytes, path: FieldPath) -> FieldInFile | None:
         """Return the field that a fix has to change or add."""
         field = path[1:]
         return self._trace_to_patch(file, text, field) or self._trace_to_resource(file, text, field)
 
-    def _trace_to_patch(self, file: Path, text: bytes, field: FieldPath) -> Written | None:
+    def _trace_to_patch(self, file: Path, text: bytes, field: FieldPath) -> FieldInFile | None:
         rendered = decode_object(text)
         patches = self._find_patches(file, text)
 
-        def find_last_setter(amount: FieldPath) -> Written | None:
+        def find_last_setter(amount: FieldPath) -> FieldInFile | None:
             places = (patch.trace(rendered, amount) for patch in patches)
             return next(filter(None, places), None)
 
         return find_place(find_last_setter, rendered, field)
 
-    def _trace_to_resource(self, file: Path, text: bytes, field: FieldPath) -> Written | None:
+    def _trace_to_resource(self, file: Path, text: bytes, field: FieldPath) -> FieldInFile | None:
         section = self._find_original(file, text)
         if section is None:
             return None
@@ -164,7 +164,7 @@ class KustomizationMap(SourceMap):
             return None
 
         steps = _translate_field(field, decode_object(text), original)
-        return Written(file, (number, *steps)) if len(steps) == len(field) else None
+        return FieldInFile(file, (number, *steps)) if len(steps) == len(field) else None
 
     def _find_patches(self, file: Path, text: bytes) -> list[_Patch]:
         """Return the patches that may have been applied to an object, the last first."""

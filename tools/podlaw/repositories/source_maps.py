@@ -16,7 +16,7 @@ from podlaw.manifests.decoder import ManifestError, manifest_errors, text_of
 from podlaw.manifests.documents import FILE
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.positions import FieldPath, literal_block, locate
-from podlaw.manifests.subjects import Written
+from podlaw.manifests.subjects import FieldInFile
 from podlaw.repositories.files import Files, documents_in
 
 Location = tuple[str, int, int]
@@ -111,7 +111,7 @@ def _read_sections(file: Path) -> dict[str, dict[str, list[Section]]]:
     return sections
 
 
-def location_of(files: Files, written: Written) -> Location:
+def location_of(files: Files, written: FieldInFile) -> Location:
     """Return where a field is written."""
     label = files.label(written.file)
     if written.line:
@@ -134,17 +134,19 @@ def locate_key(data: bytes, path: FieldPath) -> tuple[int, int]:
     return locate(data, [path], FILE)[path].key
 
 
-def find_place(trace: Callable[[FieldPath], Written | None], rendered: Any, field: FieldPath) -> Written | None:
+def find_place(trace: Callable[[FieldPath], FieldInFile | None], rendered: Any, field: FieldPath) -> FieldInFile | None:
     """Return the first of :func:`find_places`, for a ``trace`` that finds one place at most."""
 
-    def trace_as_list(other: FieldPath) -> list[Written]:
+    def trace_as_list(other: FieldPath) -> list[FieldInFile]:
         written = trace(other)
         return [written] if written else []
 
     return next(find_places(trace_as_list, rendered, field), None)
 
 
-def find_places(trace: Callable[[FieldPath], Iterable[Written]], rendered: Any, field: FieldPath) -> Iterator[Written]:
+def find_places(
+    trace: Callable[[FieldPath], Iterable[FieldInFile]], rendered: Any, field: FieldPath
+) -> Iterator[FieldInFile]:
     """Yield the places in files that set a field of a rendered object, as the function ``trace`` finds them.
 
     For a request or limit that the object lacks, yield where to add it: beside the other amounts of its container.
@@ -178,7 +180,7 @@ def _sibling_amounts(resources: Any, resource: str | int) -> Sequence[FieldPath]
     return sorted(siblings, key=lambda keys: keys[1] != resource)
 
 
-def _place_beside(written: Written, sibling: FieldPath, missing: FieldPath) -> Written | None:
+def _place_beside(written: FieldInFile, sibling: FieldPath, missing: FieldPath) -> FieldInFile | None:
     """Return the place for a missing amount, provided that its sibling is written just as it is rendered."""
     steps = written.inner or written.path
     depth = len(steps) - len(sibling)

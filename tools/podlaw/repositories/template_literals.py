@@ -6,7 +6,7 @@ from pathlib import Path
 
 from podlaw.manifests.positions import FieldPath
 from podlaw.manifests.rewriting import RewriteError
-from podlaw.manifests.subjects import Written
+from podlaw.manifests.subjects import FieldInFile
 from podlaw.repositories.files import Files
 
 
@@ -17,16 +17,16 @@ def _entry_pattern(key: str | int) -> re.Pattern[bytes]:
     )
 
 
-def literal_lines(templates: Iterable[Path], path: FieldPath, amount: str) -> Iterator[Written]:
+def literal_lines(templates: Iterable[Path], path: FieldPath, amount: str) -> Iterator[FieldInFile]:
     """Yield the lines that give the last key of a path this amount."""
     entry = _entry_pattern(path[-1])
     for file in templates:
         for number, line in enumerate(Files.data(file).splitlines(), 1):
             if [match[2] for match in entry.finditer(line)] == [amount.encode()]:
-                yield Written(file, path[-1:], line=number)
+                yield FieldInFile(file, path[-1:], line=number)
 
 
-def with_literal(data: bytes, written: Written, amount: str) -> bytes:
+def with_literal(data: bytes, written: FieldInFile, amount: str) -> bytes:
     """Return a template with another amount in a line; raise :class:`RewriteError` if that is not safe."""
     lines = data.splitlines(keepends=True)
     line, count = _entry_pattern(written.path[-1]).subn(

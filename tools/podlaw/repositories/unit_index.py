@@ -12,54 +12,65 @@ from podlaw.repositories.settings import UnitSettings
 from podlaw.repositories.tenants import Tenant, tenant_of
 
 
-class OwnedConstraint(NamedTuple):
+class ConstraintDefinition(NamedTuple):
     """A LimitRange or quota, and its *owner*: the unit or unused file that defines it."""
 
     constraint: Subject
     owner: Documents
-    is_loose: bool
-    """Whether the owner is only plain or unused files, and so has no name to go by."""
+    has_named_owner: bool
+    """False in the unit ``plain files``, and in an unused file."""
 
     @property
     def path(self) -> str:
         """The path that may say what the constraint is for."""
-        return self.constraint.file if self.is_loose else self.owner.name
+        return self.owner.name if self.has_named_owner else self.constraint.file
+
+
+class Variant(NamedTuple):
+    """A unit with the same workload or constraint as another, such as ``web/eu`` for ``web/us``.
+
+    A cluster can only have one of them.
+    """
+
+    name: str
+    has_constraints: bool
 
 
 class UnitIndex:
     """The units and their constraints, by namespace.
 
-    The first of the ``units`` is that of the plain files. ``unused`` holds constraints, but is not deployed as it is.
     The constraints at the ``common_places`` apply to all, and have no owner.
     """
 
     def __init__(
         self,
         units: Sequence[Documents],
-        unused: Sequence[Documents],
+        plain_unit: Documents,
+        undeployed: Sequence[Documents],
         declared: Sequence[UnitSettings],
         common_places: Container[str],
     ) -> None:
-        self.plain_unit = units[0]
+        self.plain_unit = plain_unit
         self.units = {unit.name: unit for unit in units}
         self.normalized_names = set(map(without_synonyms, self.units))
         self.common_places = common_places
         self.declared_names = {entry.name for entry in declared}
-        self.complete_names = {entry.name for entry in declared if entry.is_complete}
+        self.fully_declared_names = {entry.name for entry in declared if entry.is_complete}
         """The units for which ``podlaw.yaml`` lists all that goes with them."""
 
-        self.users: dict[str, dict[str, Documents]] = defaultdict(dict)
+        self.units_by_namespace: dict[str, dict[str, Documents]] = defaultdict(dict)
         """For each namespace, the units with workloads in it, by name."""
         for unit in units:
             for namespace in unit.used_namespaces:
-                self.users[namespace][unit.name] = unit
+                self.units_by_namespace[namespace][unit.name] = unit
 
-        self.constraints: dict[str, list[OwnedConstraint]] = defaultdict(list)
-        for owner in (*units, *unused):
-            is_loose = owner is self.plain_unit or owner.name not in self.units
+        self.definitions: dict[str, list[ConstraintDefinition]] = defaultdict(list)
+        for owner in (*units, *undeployed):
+            has_named_owner = owner is not plain_unit and owner.name in self.units
             for subject in owner.subjects:
                 if subject.kind in LIMITING and subject.place not in common_places:
-                    self.constraints[subject.namespace].append(OwnedConstraint(subject, owner, is_loose))
+                    definition = ConstraintDefinition(subject, owner, has_named_owner)
+                    self.definitions[subject.namespace].append(definition)
 
         self._unambiguous_clusters = _find_unambiguous_clusters(units)
         self.tenant = cache(self._make_tenant)
@@ -72,30 +83,27 @@ class UnitIndex:
     def defines_constraints(self, unit: Documents, namespace: str) -> bool:
         """Whether a unit, or the one that it was split from, owns constraints in a namespace."""
         whole_unit = self.units[unit.split_from] if unit.split_from else unit
-        return any(owned.owner is whole_unit for owned in self.constraints[namespace])
+        return any(definition.owner is whole_unit for definition in self.definitions[namespace])
 
     def _make_tenant(self, name: str, namespace: str) -> Tenant:
         return tenant_of(self.units[name], namespace, name in self.declared_names)
 
-    def _find_variants(self, name: str, namespace: str, kind: str) -> dict[str, bool]:
-        """Return the names of the variants of a unit, each with whether it has constraints of a kind.
-
-        Variants define the same workload or constraint, so that a cluster can only have one of them.
-        """
+    def _find_variants(self, name: str, namespace: str, kind: str) -> list[Variant]:
+        """Return the variants of a unit in a namespace. Only the constraints of one kind count."""
         tenant = self.tenant(name, namespace)
         with_same_workload = {
-            other for other in self.users[namespace] if tenant.is_variant_of(self.tenant(other, namespace))
+            other for other in self.units_by_namespace[namespace] if tenant.is_variant_of(self.tenant(other, namespace))
         }
 
         names_by_owner = defaultdict(set)
-        for owned in self.constraints[namespace]:
-            if owned.constraint.kind == kind:
-                names_by_owner[owned.owner.name].add(owned.constraint.name)
+        for definition in self.definitions[namespace]:
+            if definition.constraint.kind == kind:
+                names_by_owner[definition.owner.name].add(definition.constraint.name)
         own_names = names_by_owner.get(name, set())
         with_same_constraint = {other for other, names in names_by_owner.items() if names & own_names}
 
         variants = (with_same_workload | with_same_constraint) - {name}
-        return {variant: variant in names_by_owner for variant in variants}
+        return [Variant(variant, has_constraints=variant in names_by_owner) for variant in variants]
 
 
 def _find_unambiguous_clusters(units: Sequence[Documents]) -> dict[int, frozenset[str]]:

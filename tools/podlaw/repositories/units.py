@@ -180,8 +180,8 @@ class UnitReader:
     def _with_installer_lookups(self, job: RenderJob, result: list[Source] | RenderError) -> list[Source] | RenderError:
         """Return the output of a chart with functions that tell who installs it.
 
-        The answer is not known yet: the Application or HelmRelease may be in a unit that is read later. ``GitOpsUnits``
-        then fills ``deployed_by_argo`` and ``installed_by_flux``, and the functions look there when they are called.
+        The answer is not known yet: the Application or HelmRelease may be in a unit that is read later. Later steps
+        fill ``deployed_by_argo`` and ``installed_by_flux``, and the functions look there when they are called.
         """
         if job.kustomizations or isinstance(result, RenderError):
             return result

@@ -11,7 +11,7 @@ cuts the limit to 2. The alternative keeps the 4, and has two kinds of steps:
 from collections.abc import Mapping
 from typing import Any
 
-from podlaw.analysis.fixes.amounts import Amounts
+from podlaw.analysis.fixes.amounts import AmountValues
 from podlaw.analysis.fixes.house_values import is_overruled
 from podlaw.analysis.fixes.preferences import FixAdvice
 from podlaw.analysis.fixes.results import NO_ALTERNATIVE, Alternative, Step
@@ -22,7 +22,7 @@ from podlaw.engine.verdict import Finding, Request
 from podlaw.manifests.json_path import at, changed, steps_of
 
 
-def find_alternative(trials: Trials, changes: Amounts, advice: FixAdvice) -> Alternative:
+def find_alternative(trials: Trials, changes: AmountValues, advice: FixAdvice) -> Alternative:
     """Return the way around the cuts among these changes; it has no steps if the rules know none that works."""
     widenings = _read_widenings(trials, advice)
     if not widenings or advice.is_unavoidable:
@@ -37,7 +37,7 @@ def find_alternative(trials: Trials, changes: Amounts, advice: FixAdvice) -> Alt
 
 
 def build_alternative(
-    trials: Trials, harmless: Amounts, quota_needs: tuple[str, ...], widenings: tuple[Step, ...] = ()
+    trials: Trials, harmless: AmountValues, quota_needs: tuple[str, ...], widenings: tuple[Step, ...] = ()
 ) -> Alternative:
     """Return the alternative that consists of widenings, and harmless changes of the object."""
     steps = (*widenings, *_describe_as_steps(trials, harmless))
@@ -58,7 +58,7 @@ def _read_widenings(trials: Trials, advice: FixAdvice) -> tuple[Step, ...]:
     return tuple(steps_by_text.get(text) or Step(text) for text in advice.alternatives)
 
 
-def _would_fail(trials: Trials, harmless: Amounts, widenings: tuple[Step, ...]) -> bool:
+def _would_fail(trials: Trials, harmless: AmountValues, widenings: tuple[Step, ...]) -> bool:
     """Whether an alternative is known not to work."""
     limit_range_edits = [step for step in widenings if step.root]
     has_text_only_steps = len(limit_range_edits) < len(widenings)
@@ -99,10 +99,10 @@ def _is_beyond_limit_range(rejection: Finding) -> bool:
     return "limitRange" in rejection.explanation and "observed" in rejection.explanation
 
 
-def _describe_as_steps(trials: Trials, changes: Amounts) -> list[Step]:
+def _describe_as_steps(trials: Trials, changes: AmountValues) -> list[Step]:
     """Return an instruction for each edit, such as ``set limits.cpu of app to 2``."""
     container_names = {}  # by holder, which is a path such as spec.containers[0].resources
-    for holder, _ in trials.lists:
+    for holder, _ in trials.resource_lists:
         container_path = holder[:-1]
         if name := at(trials.object, (*container_path, "name")):
             container_names[holder] = name

@@ -17,7 +17,7 @@ Holder = Steps
 """The path of a ``resources`` field: that of a container, or that of the Pod or claim itself."""
 
 
-class Amount(NamedTuple):
+class AmountPath(NamedTuple):
     """The address of one request or limit."""
 
     holder: Holder
@@ -45,7 +45,7 @@ class Amount(NamedTuple):
         return "" if entry is None else str(entry).strip()
 
 
-Amounts = dict[Amount, str]
+AmountValues = dict[AmountPath, str]
 """Texts of amounts. As a change, "" removes the amount."""
 
 
@@ -60,11 +60,11 @@ class ResourceList(NamedTuple):
         """The keys and indices that lead to the list."""
         return *self.holder, self.requirement
 
-    def amount(self, resource: str) -> Amount:
+    def amount(self, resource: str) -> AmountPath:
         """Return the address of a resource in this list."""
-        return Amount(self.holder, self.requirement, resource)
+        return AmountPath(self.holder, self.requirement, resource)
 
-    def texts_in(self, manifest: Any) -> Amounts:
+    def texts_in(self, manifest: Any) -> AmountValues:
         """Return the amounts that an object has in this list."""
         resources = at(manifest, self.steps)
         if not isinstance(resources, Mapping):

@@ -15,7 +15,7 @@ from collections.abc import Hashable, Iterator
 from operator import attrgetter
 from typing import Final, NamedTuple
 
-from podlaw.analysis.fixes.amounts import Amounts
+from podlaw.analysis.fixes.amounts import AmountValues
 from podlaw.analysis.fixes.bounds import has_fixed_bound
 from podlaw.analysis.fixes.candidates import forced_changes, propose_changes
 from podlaw.analysis.fixes.costs import Cost, CostModel
@@ -31,7 +31,7 @@ _PATIENCE: Final = 30
 class _Candidate(NamedTuple):
     """Changes that wait to be tried."""
 
-    changes: Amounts
+    changes: AmountValues
     cost: Cost = Cost()
     must_solve: frozenset[Hashable] = frozenset()
     """The keys of the rejections that the changes were proposed for. If one remains, the candidate is a dead end."""
@@ -44,7 +44,7 @@ class _Candidate(NamedTuple):
 class _Queue:
     """The candidates that wait to be tried. The same changes enter it only once."""
 
-    def __init__(self, start: Amounts, costs: CostModel) -> None:
+    def __init__(self, start: AmountValues, costs: CostModel) -> None:
         self._costs = costs
         self._waiting = [_Candidate(start)]
         self._seen = {frozenset(start.items())}
@@ -81,7 +81,7 @@ class BestFirstSearch:
         self._minimums: dict[FindingGroup, Finding] = {}
         self._maximums: dict[FindingGroup, Finding] = {}
 
-    def run(self) -> Amounts | None:
+    def run(self) -> AmountValues | None:
         """Return changes that solve all rejections, None if none are found."""
         self._record_bounds(self._log.try_changes({}))
         changes = forced_changes(self._trials)
@@ -94,7 +94,7 @@ class BestFirstSearch:
             changes = self._copy_to_identical_containers(target, solution)
         return changes
 
-    def _solve_group(self, target: Rejection, start: Amounts, ignored: set[Hashable]) -> Amounts | None:
+    def _solve_group(self, target: Rejection, start: AmountValues, ignored: set[Hashable]) -> AmountValues | None:
         """Return the cheapest changes that solve the target's group. Rejections with ``ignored`` keys may remain."""
         queue = _Queue(start, self._costs)
         tries = 0
@@ -143,11 +143,13 @@ class BestFirstSearch:
             if minimum and maximum and parse(minimum.explanation["atLeast"]) > parse(maximum.explanation["atMost"]):
                 self.conflict = minimum, maximum
 
-    def _copy_to_identical_containers(self, solved: Rejection, changes: Amounts) -> Amounts:
+    def _copy_to_identical_containers(self, solved: Rejection, changes: AmountValues) -> AmountValues:
         """Return the changes, repeated for other containers with the same rejection and amounts if that helps them."""
         trials = self._trials
         holder, resource = solved.group
-        amounts = [resource_list.amount(resource) for resource_list in trials.lists if resource_list.holder == holder]
+        amounts = [
+            resource_list.amount(resource) for resource_list in trials.resource_lists if resource_list.holder == holder
+        ]
         rejections = self._log.try_changes(changes)
 
         repeated = dict(changes)
@@ -155,7 +157,7 @@ class BestFirstSearch:
             if not rejection.group.holder or rejection.check != solved.check:
                 continue
             copies = {amount: amount._replace(holder=rejection.group.holder) for amount in amounts}
-            if all(trials.written(amount) == trials.written(copy) for amount, copy in copies.items()):
+            if all(trials.manifest_value(amount) == trials.manifest_value(copy) for amount, copy in copies.items()):
                 repeated.update({copy: changes[amount] for amount, copy in copies.items() if amount in changes})
 
         keys_before = {rejection.key for rejection in rejections}

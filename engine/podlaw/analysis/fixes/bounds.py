@@ -9,7 +9,7 @@ from collections.abc import Mapping
 from math import ceil, floor
 from typing import NamedTuple
 
-from podlaw.analysis.fixes.amounts import Amounts, direction
+from podlaw.analysis.fixes.amounts import AmountValues, direction
 from podlaw.analysis.fixes.notation import Rounding
 from podlaw.analysis.fixes.rejections import Rejection
 from podlaw.analysis.fixes.trials import Trials
@@ -53,7 +53,7 @@ class BoundFilter:
     ``current`` has the values of the amounts that may change.
     """
 
-    def __init__(self, trials: Trials, rejection: Rejection, current: Amounts) -> None:
+    def __init__(self, trials: Trials, rejection: Rejection, current: AmountValues) -> None:
         explanation = rejection.finding.explanation
         self._current = current
         self._bound = main_bound(explanation)
@@ -63,7 +63,7 @@ class BoundFilter:
         # The bound is on the requests or on the limits, whichever the rejected path names.
         self._bounded = {amount for amount in current if amount.requirement in explanation.get("at", "")}
 
-    def may_help(self, changes: Amounts) -> bool:
+    def may_help(self, changes: AmountValues) -> bool:
         """Whether changes are worth an evaluation, as far as the bound tells."""
         bound = self._bound
         if bound is None:
@@ -83,7 +83,7 @@ class BoundFilter:
             useful_moves.discard("add")
         return bool(useful_moves)
 
-    def _has_summand_above(self, bound: Bound, changes: Amounts) -> bool:
+    def _has_summand_above(self, bound: Bound, changes: AmountValues) -> bool:
         """Whether a total stays too high, because one of its amounts exceeds the bound alone."""
         after = self._current | changes
         return any(direction(bound.text, after[amount]) == "raise" for amount in self._bounded)

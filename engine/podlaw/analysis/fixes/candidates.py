@@ -5,14 +5,9 @@ Two containers have cpu limits of 3 and 4, and a LimitRange allows the Pod 5. Th
 - One amount makes up the difference: 1 and 4, or 3 and 2.
 - The amounts share the total: 2500m each.
 - All amounts take a value that a LimitRange names, or are removed so that the defaults apply.
-- In an update, all amounts go back to their stored values.
+- In an update, all amounts go back to their old values.
 
-An ``Amount`` is the address of a request or limit, and ``Amounts`` maps addresses to values such as "500m":
-
-    Amount(holder=("spec", "containers", 0, "resources"), requirement="limits", resource="cpu")
-
-``Trials`` has the rejected object, the ``lists`` of requests and limits in it, and the ``baseline`` verdict before any
-of these changes. The ``explanation`` of a rejection gives the bounds to aim at:
+The ``explanation`` of a rejection gives the bounds to aim at:
 
     {"at": "spec.containers[0].resources.limits[cpu]", "observed": "4", "atMost": "2"}
 """
@@ -20,10 +15,9 @@ of these changes. The ``explanation`` of a rejection gives the bounds to aim at:
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final
 
-from podlaw.analysis.exact_sizes import exact_size
-from podlaw.analysis.fixes.amounts import Amount, Amounts, Holder, are_different_containers, is_in_container
+from podlaw.analysis.fixes.amounts import AmountPath, AmountValues, Holder, are_different_containers, is_in_container
 from podlaw.analysis.fixes.bounds import Bound, BoundFilter, all_bounds, has_fixed_bound, main_bound
-from podlaw.analysis.fixes.notation import Rounding, in_units_of, shows_unit
+from podlaw.analysis.fixes.notation import Rounding, in_authors_units, in_units_of
 from podlaw.analysis.fixes.rejections import Rejection
 from podlaw.analysis.fixes.shares import divide_total
 from podlaw.analysis.fixes.trials import Trials
@@ -37,38 +31,40 @@ _REMOVE: Final = ""
 """As the new value of an amount, this removes it."""
 
 
-def forced_changes(trials: Trials) -> Amounts:
+def forced_changes(trials: Trials) -> AmountValues:
     """Return the changes that leave no choice: a limit of 4 under a maximum of 2 becomes 2."""
-    changes: Amounts = {}
-    requirements = dict.fromkeys(resource_list.requirement for resource_list in trials.lists)
+    changes: AmountValues = {}
+    requirements = dict.fromkeys(resource_list.requirement for resource_list in trials.resource_lists)
     for finding in trials.rejections(trials.baseline):
-        holder, resource = trials.group(finding)
+        holder, resource = trials.group_of(finding)
         if holder is None or not has_fixed_bound(trials, finding):
             continue
 
         explanation = finding.explanation
-        request_and_limit = [Amount(holder, requirement, resource) for requirement in requirements]
+        request_and_limit = [AmountPath(holder, requirement, resource) for requirement in requirements]
         bound = explanation.get("atMost") or explanation.get("atLeast", "")
-        bound = in_units_of(bound, map(trials.written, request_and_limit))
+        bound = in_units_of(bound, map(trials.manifest_value, request_and_limit))
         for amount in request_and_limit:
             if bound and amount.path == explanation.get("at"):
                 changes[amount] = bound
     return changes
 
 
-def propose_changes(trials: Trials, rejection: Rejection, changes: Amounts) -> Iterator[Amounts]:
+def propose_changes(trials: Trials, rejection: Rejection, changes: AmountValues) -> Iterator[AmountValues]:
     """Yield further changes that may solve a rejection which remains after ``changes``."""
-    group = rejection.group
-    lists = [resource_list for resource_list in trials.lists if _may_matter(trials, group.holder, resource_list.holder)]
+    holder, rejected_resource = rejection.group
+    lists = [
+        resource_list for resource_list in trials.resource_lists if _may_matter(trials, holder, resource_list.holder)
+    ]
     if not lists:
         return
 
-    resources = [group.resource] if group.resource else list(trials.outside_values)
+    resources = [rejected_resource] if rejected_resource else list(trials.values_of_other_objects)
     for resource in resources:
-        current = trials.effective_after(changes, [resource_list.amount(resource) for resource_list in lists])
-        explanations = trials.rules.targets(rejection.finding, trials.verdict(changes))
-        proposer = _Proposer(trials, rejection, resource, current, explanations)
-        bound_filter = BoundFilter(trials, rejection, current)
+        effective = trials.effective_after(changes, [resource_list.amount(resource) for resource_list in lists])
+        explanations = trials.rules.explain_bounds(rejection.finding, trials.verdict(changes))
+        proposer = _Proposer(trials, rejection, resource, effective, explanations)
+        bound_filter = BoundFilter(trials, rejection, effective)
         yield from filter(bound_filter.may_help, proposer.propose())
 
 
@@ -89,35 +85,34 @@ class _Proposer:
         trials: Trials,
         rejection: Rejection,
         resource: str,
-        current: Amounts,
+        effective: AmountValues,
         explanations: Sequence[Mapping[str, str]],
     ) -> None:
         self._trials = trials
         self._rejection = rejection
-        self._current = current
+        self._effective = effective
         """The values after defaults and earlier changes."""
         self._explanations = explanations
         """That of the rejection, and those that the rules derive from it, such as the request that meets a ratio."""
-        self._outside_values = trials.outside_values.get(resource, [])
-        """The values that other inputs name, such as a LimitRange or the stored object."""
-        self._by_holder: dict[Holder, list[Amount]] = {}
-        for amount in current:
+        self._values_of_other_objects = trials.values_of_other_objects.get(resource, [])
+        self._by_holder: dict[Holder, list[AmountPath]] = {}
+        for amount in effective:
             self._by_holder.setdefault(amount.holder, []).append(amount)
 
-    def propose(self) -> Iterator[Amounts]:
+    def propose(self) -> Iterator[AmountValues]:
         """Yield changes of a single amount, of a request and its limit, or of all."""
         finding = self._rejection.finding
-        rejected = [amount for amount in self._current if amount.path == finding.explanation.get("at")]
+        rejected = [amount for amount in self._effective if amount.path == finding.explanation.get("at")]
         if rejected and has_fixed_bound(self._trials, finding):
             yield from self._move_to_bounds(rejected[0])
             return
 
         if len(self._by_holder) <= MAX_HOLDERS:
-            values = self._values_to_try([*self._current.values(), *self._outside_values])
+            values = self._values_to_try([*self._effective.values(), *self._values_of_other_objects])
             for amounts in self._by_holder.values():
                 yield from self._change_holder(amounts, values)
         else:
-            yield from self._change_holder(rejected, self._values_to_try(self._outside_values))
+            yield from self._change_holder(rejected, self._values_to_try(self._values_of_other_objects))
         yield from self._change_all()
 
     def _values_to_try(self, existing: list[str]) -> list[str]:
@@ -128,7 +123,7 @@ class _Proposer:
             return []  # only a computed value is likely to bring a total to its bound
         return list(dict.fromkeys([*existing, _REMOVE]))
 
-    def _change_holder(self, amounts: list[Amount], values: list[str]) -> Iterator[Amounts]:
+    def _change_holder(self, amounts: list[AmountPath], values: list[str]) -> Iterator[AmountValues]:
         """Yield changes of a request and its limit: of each alone, and then of both."""
         for amount in amounts:
             yield from self._move_to_bounds(amount)
@@ -137,18 +132,18 @@ class _Proposer:
         for value in values:
             yield self._set(amounts, value)
 
-    def _change_all(self) -> Iterator[Amounts]:
-        """Yield changes across all holders: to one outside value, to the stored values, or to shares of a total."""
-        for value in (*self._outside_values, _REMOVE):
-            yield self._set(list(self._current), value)
-        if self._trials.stored is not None:  # undo the update
-            yield {amount: amount.text_in(self._trials.stored) for amount in self._current}
+    def _change_all(self) -> Iterator[AmountValues]:
+        """Yield changes across all holders: to another object's value, to the old values, or to shares of a total."""
+        for value in (*self._values_of_other_objects, _REMOVE):
+            yield self._set(list(self._effective), value)
+        if self._trials.old_object is not None:  # undo the update
+            yield {amount: amount.text_in(self._trials.old_object) for amount in self._effective}
         for explanation in self._explanations:
             if bound := main_bound(explanation):
-                for amounts, share in divide_total(self._current, bound):
+                for amounts, share in divide_total(self._effective, bound):
                     yield self._set(amounts, share, bound.rounding)
 
-    def _move_to_bounds(self, amount: Amount) -> Iterator[Amounts]:
+    def _move_to_bounds(self, amount: AmountPath) -> Iterator[AmountValues]:
         """Yield the changes that bring an amount, or the total that it is a part of, to a bound."""
         for explanation in self._explanations:
             bounds = all_bounds(explanation)
@@ -159,9 +154,9 @@ class _Proposer:
                 if value := self._make_up_difference(amount, explanation.get("observed", ""), bound):
                     yield self._set([amount], value, rounding)
 
-    def _make_up_difference(self, amount: Amount, observed_total: str, bound: Bound) -> str:
+    def _make_up_difference(self, amount: AmountPath, observed_total: str, bound: Bound) -> str:
         """Return the value with which one of several amounts brings their total to a bound; "" if it cannot."""
-        summand = quantity_of(self._current[amount])
+        summand = quantity_of(self._effective[amount])
         total = quantity_of(observed_total)
         allowed = quantity_of(bound.text)
         if len(self._by_holder) == 1 or summand is None or total is None or allowed is None:
@@ -169,29 +164,16 @@ class _Proposer:
         new_summand = summand.add(allowed).subtract(total)
         return new_summand.text if new_summand.sign > 0 else ""
 
-    def _set(self, amounts: list[Amount], value: str, rounding: Rounding | None = None) -> Amounts:
+    def _set(self, amounts: list[AmountPath], value: str, rounding: Rounding | None = None) -> AmountValues:
         """Return the change that gives all these amounts one value."""
-        return {amount: self._in_authors_units(amount, value, rounding) for amount in amounts}
-
-    def _in_authors_units(self, amount: Amount, value: str, rounding: Rounding | None) -> str:
-        """Write the new value of an amount in its author's units.
-
-        If the manifest has the request 0.5, a new limit of 500m becomes 0.5 too. Beside 512Mi, 1Gi becomes 1024Mi.
-        Only a computed value is rounded, never one that somebody wrote.
-        """
-        request_and_limit = self._by_holder[amount.holder]
-        in_manifest = [written for written in map(self._trials.written, request_and_limit) if written]
-        if equal := _find_equal(value, in_manifest):
-            return exact_size(equal)
-
-        current = [self._current[other] for other in request_and_limit]
-        unit_samples = list(filter(shows_unit, in_manifest)) or [*current, *self._outside_values]
-        if equal := _find_equal(value, [*self._outside_values, *current]):
-            return in_units_of(equal, unit_samples)
-        return in_units_of(value, unit_samples, rounding)
-
-
-def _find_equal(value: str, others: list[str]) -> str:
-    """Return the first text with the same quantity, such as "0.5" for "500m", or "" if there is none."""
-    quantity = quantity_of(value)
-    return next((other for other in others if quantity_of(other) == quantity), "")
+        changes = {}
+        for amount in amounts:
+            request_and_limit = self._by_holder[amount.holder]
+            changes[amount] = in_authors_units(
+                value,
+                rounding,
+                in_manifest=[text for text in map(self._trials.manifest_value, request_and_limit) if text],
+                effective=[self._effective[other] for other in request_and_limit],
+                in_other_objects=self._values_of_other_objects,
+            )
+        return changes

@@ -8,7 +8,7 @@ import math
 from collections.abc import Container
 from typing import Final, NamedTuple
 
-from podlaw.analysis.fixes.amounts import Amount, Amounts, direction
+from podlaw.analysis.fixes.amounts import AmountPath, AmountValues, direction
 from podlaw.analysis.fixes.trials import Trials
 from podlaw.engine.values.functions import quantity_of
 
@@ -34,10 +34,10 @@ class CostModel:
     def __init__(self, trials: Trials, scarce: Container[str]) -> None:
         self._trials = trials
         self._scarce = scarce
-        self._rejected_holders = {trials.group(finding).holder for finding in trials.rejections(trials.baseline)}
-        self._harms_and_sizes: dict[tuple[Amount, str], tuple[float, float]] = {}
+        self._rejected_holders = {trials.group_of(finding).holder for finding in trials.rejections(trials.baseline)}
+        self._harms_and_sizes: dict[tuple[AmountPath, str], tuple[float, float]] = {}
 
-    def cost(self, changes: Amounts) -> Cost:
+    def cost(self, changes: AmountValues) -> Cost:
         """Return the cost of all these changes together; the lower, the better."""
         for amount, text in changes.items() - self._harms_and_sizes.keys():
             self._harms_and_sizes[amount, text] = self._measure(amount, text)
@@ -49,7 +49,7 @@ class CostModel:
             size=sum(size for _, size in measures),
         )
 
-    def _measure(self, amount: Amount, text: str) -> tuple[float, float]:
+    def _measure(self, amount: AmountPath, text: str) -> tuple[float, float]:
         """Return the harm and the size of setting one amount."""
         before = self._trials.effective(amount)
         move = direction(before, text)

@@ -5,7 +5,7 @@ The manifest does not show such an amount, and editing the manifest does not hel
 
 from collections.abc import Iterator
 
-from podlaw.analysis.fixes.amounts import Amount, Amounts, direction, values_by_path
+from podlaw.analysis.fixes.amounts import AmountPath, AmountValues, direction, values_by_path
 from podlaw.analysis.fixes.trials import Trials
 from podlaw.engine.verdict import Finding, Value, Verdict
 
@@ -20,16 +20,16 @@ def house_causes(trials: Trials) -> tuple[str, ...]:
     return tuple(dict.fromkeys(causes))
 
 
-def _describe_effect(trials: Trials, amount: Amount, value: Value) -> str:
+def _describe_effect(trials: Trials, amount: AmountPath, value: Value) -> str:
     label = f"{value.list}.{value.resource} of {value.subject}"
     if value in trials.baseline.removed:
         return f"removes {label}"
-    if written := trials.written(amount):
+    if written := trials.manifest_value(amount):
         return f"changes {label} from {written} to {value.value}"
     return f"sets {label} to {value.value}"
 
 
-def is_overruled(trials: Trials, changes: Amounts) -> bool:
+def is_overruled(trials: Trials, changes: AmountValues) -> bool:
     """Whether a rejection remains that is about an amount which a house rule sets whatever the manifest says."""
     verdict = trials.verdict(changes)
     for finding in trials.rejections(verdict):
@@ -44,17 +44,17 @@ def is_overruled(trials: Trials, changes: Amounts) -> bool:
     return False
 
 
-def _house_values(trials: Trials, verdict: Verdict, finding: Finding) -> Iterator[tuple[Amount, Value]]:
+def _house_values(trials: Trials, verdict: Verdict, finding: Finding) -> Iterator[tuple[AmountPath, Value]]:
     """Yield the amounts that a finding can be about, if a house rule has set or removed them."""
     values = (*verdict.values, *verdict.removed)
     by_path = {value.path: value for value in values if value.origin.rule and value.origin.rule.house}
     if not by_path:
         return
-    holder, resource = trials.group(finding)
+    holder, resource = trials.group_of(finding)
     if not resource:
         return
 
-    for resource_list in trials.lists:
+    for resource_list in trials.resource_lists:
         amount = resource_list.amount(resource)
         if holder in (None, amount.holder) and amount.path in by_path:
             yield amount, by_path[amount.path]

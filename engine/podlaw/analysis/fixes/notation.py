@@ -54,3 +54,26 @@ def in_units_of(text: str, samples: Iterable[str], rounding: Rounding | None = N
         if number >= THREE_DIGITS:
             return f"{rounding(number)}{suffix}" if rounding else text
     return text
+
+
+def in_authors_units(
+    value: str, rounding: Rounding | None, *, in_manifest: list[str], effective: list[str], in_other_objects: list[str]
+) -> str:
+    """Write the new value of a request or limit like the existing ones, preferably like those in the manifest.
+
+    If the manifest has the request 0.5, a new limit of 500m becomes 0.5 too. Beside 512Mi, 1Gi becomes 1024Mi.
+    Only a computed value is rounded, never one that somebody wrote.
+    """
+    if equal := _find_equal(value, in_manifest):
+        return exact_size(equal)
+
+    samples = list(filter(shows_unit, in_manifest)) or [*effective, *in_other_objects]
+    if equal := _find_equal(value, [*in_other_objects, *effective]):
+        return in_units_of(equal, samples)
+    return in_units_of(value, samples, rounding)
+
+
+def _find_equal(value: str, others: list[str]) -> str:
+    """Return the first text with the same quantity, such as "0.5" for "500m", or "" if there is none."""
+    quantity = quantity_of(value)
+    return next((other for other in others if quantity_of(other) == quantity), "")

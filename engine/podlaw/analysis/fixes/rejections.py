@@ -3,7 +3,7 @@
 from collections.abc import Hashable
 from typing import NamedTuple, Self
 
-from podlaw.analysis.fixes.amounts import Amounts, are_different_containers
+from podlaw.analysis.fixes.amounts import AmountValues, are_different_containers
 from podlaw.analysis.fixes.trials import FindingGroup, Trials
 from podlaw.engine.verdict import Finding
 
@@ -47,8 +47,8 @@ class RejectionLog:
         self.findings: list[Finding] = []
         self._trials = trials
 
-    def try_changes(self, changes: Amounts) -> list[Rejection]:
+    def try_changes(self, changes: AmountValues) -> list[Rejection]:
         """Log and return the rejections that remain after changes."""
         findings = self._trials.rejections(self._trials.verdict(changes))
         self.findings += findings
-        return [Rejection(finding, self._trials.group(finding)) for finding in findings]
+        return [Rejection(finding, self._trials.group_of(finding)) for finding in findings]

@@ -7,7 +7,7 @@ module adds the risks of likely typos, such as a memory limit of 512m for 512Mi.
 from collections.abc import Hashable
 from typing import Any, Final
 
-from podlaw.analysis.fixes.amounts import Amount, Amounts, direction
+from podlaw.analysis.fixes.amounts import AmountPath, AmountValues, direction
 from podlaw.analysis.fixes.preferences import FixAdvice
 from podlaw.analysis.fixes.trials import Trials
 from podlaw.analysis.fixes.whole_amounts import round_up
@@ -16,7 +16,7 @@ from podlaw.engine.values.functions import quantity_of
 _TYPO_TOPIC: Final = "slip"
 
 
-def ask_for_advice(trials: Trials, changes: Amounts) -> FixAdvice:
+def ask_for_advice(trials: Trials, changes: AmountValues) -> FixAdvice:
     """Return what the rules say about the effect of changes, which includes that on defaults."""
     verdict = trials.verdict(changes)
     effects = _list_effects(trials, changes)
@@ -25,10 +25,10 @@ def ask_for_advice(trials: Trials, changes: Amounts) -> FixAdvice:
     return trials.rules.advice(trials.request, reasons_for_cuts, effects, verdict)
 
 
-def _list_effects(trials: Trials, changes: Amounts) -> list[dict[str, Any]]:
+def _list_effects(trials: Trials, changes: AmountValues) -> list[dict[str, Any]]:
     """Return how the amounts move, as facts for the rules. The same move in several containers counts once."""
     resources = dict.fromkeys(amount.resource for amount in changes)
-    amounts = [resource_list.amount(resource) for resource in resources for resource_list in trials.lists]
+    amounts = [resource_list.amount(resource) for resource in resources for resource_list in trials.resource_lists]
 
     effects = {}
     for amount, new in trials.effective_after(changes, amounts).items():
@@ -44,7 +44,7 @@ def _list_effects(trials: Trials, changes: Amounts) -> list[dict[str, Any]]:
     return list(effects.values())
 
 
-def without_cuts(trials: Trials, changes: Amounts) -> Amounts:
+def without_cuts(trials: Trials, changes: AmountValues) -> AmountValues:
     """Return the changes without the cuts.
 
     Suppose that a request of 4 and a limit of 1 both change to 2. Without the cut the request stays 4, so the limit has
@@ -65,12 +65,12 @@ def without_cuts(trials: Trials, changes: Amounts) -> Amounts:
     return harmless
 
 
-def _new_value(amount: Amount, text: str) -> Hashable:
+def _new_value(amount: AmountPath, text: str) -> Hashable:
     """Return what a request and its limit have in common if both change to the same quantity."""
     return amount.holder, amount.resource, quantity_of(text)
 
 
-def risks_of_corrected_typos(trials: Trials, edits: Amounts) -> list[str]:
+def risks_of_corrected_typos(trials: Trials, edits: AmountValues) -> list[str]:
     """Return a risk for each edit of an amount that is valid, but was taken for a typo."""
     risks = []
     for amount, after in edits.items():
@@ -80,7 +80,7 @@ def risks_of_corrected_typos(trials: Trials, edits: Amounts) -> list[str]:
     return list(dict.fromkeys(risks))
 
 
-def risks_of_uncorrected_typos(trials: Trials, edits: Amounts) -> list[str]:
+def risks_of_uncorrected_typos(trials: Trials, edits: AmountValues) -> list[str]:
     """Return a risk for each resource whose edits build on a typo, or hide it, instead of writing what was meant."""
     edited_resources = {amount.resource for amount in edits}
     corrected_paths = {amount.path for amount, text in edits.items() if text == trials.corrections.get(amount)}

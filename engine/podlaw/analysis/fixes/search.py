@@ -13,7 +13,7 @@ from collections.abc import Container, Iterator
 from itertools import product
 from typing import Final, NamedTuple
 
-from podlaw.analysis.fixes.amounts import Amount, Amounts
+from podlaw.analysis.fixes.amounts import AmountPath, AmountValues
 from podlaw.analysis.fixes.best_first import BestFirstSearch
 from podlaw.analysis.fixes.candidates import MAX_HOLDERS
 from podlaw.analysis.fixes.costs import CostModel
@@ -37,7 +37,7 @@ MAX_COMBINATIONS: Final = 2500
 class SearchResult(NamedTuple):
     """The changes that solve all rejections, or None; and two findings that contradict each other, if any are known."""
 
-    changes: Amounts | None
+    changes: AmountValues | None
     conflict: tuple[Finding, ...]
 
 
@@ -45,7 +45,7 @@ def find_changes(trials: Trials, scarce: Container[str] = ()) -> SearchResult:
     """Search for the best changes. Amounts of ``scarce`` resources are raised only if no cut helps."""
     log = RejectionLog(trials)
     costs = CostModel(trials, scarce)
-    max_tries = min(MAX_EVALUATIONS, MAX_READ // max(len(trials.lists), 1))
+    max_tries = min(MAX_EVALUATIONS, MAX_READ // max(len(trials.resource_lists), 1))
     search = BestFirstSearch(trials, log, costs, max_tries)
 
     changes = search.run()
@@ -58,14 +58,14 @@ def find_changes(trials: Trials, scarce: Container[str] = ()) -> SearchResult:
     return SearchResult(changes, search.conflict)
 
 
-def _search_by_brute_force(trials: Trials, log: RejectionLog, costs: CostModel) -> Amounts | None:
+def _search_by_brute_force(trials: Trials, log: RejectionLog, costs: CostModel) -> AmountValues | None:
     """Solve one resource after another with values that occur in the request; return None if that fails."""
     resources = dict.fromkeys(rejection.group.resource for rejection in log.try_changes({}))
     if "" in resources:  # a rejection names no resource
         return None
-    lists = [resource_list for resource_list in trials.lists if at(trials.object, resource_list.holder)]
+    lists = [resource_list for resource_list in trials.resource_lists if at(trials.object, resource_list.holder)]
 
-    changes: Amounts = {}
+    changes: AmountValues = {}
     for resource in resources:
         amounts = [resource_list.amount(resource) for resource_list in lists]
         cheapest_first = sorted(_list_combinations(trials, resource, amounts), key=costs.cost)
@@ -78,16 +78,16 @@ def _search_by_brute_force(trials: Trials, log: RejectionLog, costs: CostModel) 
     return None if log.try_changes(changes) else changes
 
 
-def _list_combinations(trials: Trials, resource: str, amounts: list[Amount]) -> Iterator[Amounts]:
+def _list_combinations(trials: Trials, resource: str, amounts: list[AmountPath]) -> Iterator[AmountValues]:
     """Yield each way to give the amounts a known value, or to remove them; nothing if there are too many ways."""
-    known = trials.outside_values.get(resource, ())
-    texts = dict.fromkeys((*known, *map(trials.written, amounts), ""))
+    known = trials.values_of_other_objects.get(resource, ())
+    texts = dict.fromkeys((*known, *map(trials.manifest_value, amounts), ""))
     if len(texts) ** len(amounts) <= MAX_COMBINATIONS:
         for choice in product(texts, repeat=len(amounts)):
             yield trials.without_unchanged(dict(zip(amounts, choice, strict=True)))
 
 
-def _minimize(trials: Trials, log: RejectionLog, changes: Amounts) -> Amounts | None:
+def _minimize(trials: Trials, log: RejectionLog, changes: AmountValues) -> AmountValues | None:
     """Return a solution that changes no more than it must; None if it has too many cuts to find that out."""
     needed = _drop_redundant(log, changes)
     if any(map(_hides_bound, log.findings)):  # the search had to guess, so it may have cut too deep
@@ -95,7 +95,7 @@ def _minimize(trials: Trials, log: RejectionLog, changes: Amounts) -> Amounts | 
     return needed
 
 
-def _drop_redundant(log: RejectionLog, changes: Amounts) -> Amounts:
+def _drop_redundant(log: RejectionLog, changes: AmountValues) -> AmountValues:
     """Return the changes without those that others have made redundant."""
     if len(changes) > 2 * MAX_HOLDERS:  # each test takes an evaluation
         return changes

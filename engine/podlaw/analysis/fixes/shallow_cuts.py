@@ -6,7 +6,7 @@ from fractions import Fraction
 from math import ceil, floor
 from typing import Final
 
-from podlaw.analysis.fixes.amounts import Amount, Amounts, direction, values_by_path
+from podlaw.analysis.fixes.amounts import AmountPath, AmountValues, direction, values_by_path
 from podlaw.analysis.fixes.notation import in_units_of
 from podlaw.analysis.fixes.trials import Trials
 from podlaw.engine.values.functions import quantity_of
@@ -20,13 +20,13 @@ _MAX_HALVINGS: Final = 20
 _MAX_BISECTIONS: Final = 40
 
 
-def shallowest(trials: Trials, changes: Amounts) -> Amounts | None:
+def shallowest(trials: Trials, changes: AmountValues) -> AmountValues | None:
     """Return the changes with each cut as small as it can be; None if there are too many to find that out.
 
     Equal cuts move together, as a request and its limit must; then each moves alone. The search is a bisection, so it
     assumes that the amounts that pass have no gaps.
     """
-    groups: dict[object, list[Amount]] = defaultdict(list)
+    groups: dict[object, list[AmountPath]] = defaultdict(list)
     for amount, text in changes.items():
         if direction(trials.effective(amount), text) in ("lower", "remove"):
             groups[amount.resource, quantity_of(text)].append(amount)
@@ -42,13 +42,13 @@ def shallowest(trials: Trials, changes: Amounts) -> Amounts | None:
     return changes
 
 
-def _take_back_cut(trials: Trials, changes: Amounts, group: list[Amount]) -> Amounts:
+def _take_back_cut(trials: Trials, changes: AmountValues, group: list[AmountPath]) -> AmountValues:
     """Return the changes with some amounts at the highest common value that passes; none exceeds its old value."""
     if not group:
         return changes
     before = {amount: parse(trials.effective(amount)) for amount in group}
 
-    def cut_to(level: Quantity) -> Amounts:
+    def cut_to(level: Quantity) -> AmountValues:
         kept = {amount: text for amount, text in changes.items() if amount not in before}
         cut = (amount for amount in group if level < before[amount])
         return kept | {amount: in_units_of(level.text, [trials.effective(amount)]) for amount in cut}

@@ -9,14 +9,14 @@ finds out which is right.
 
 from collections.abc import Iterator, Mapping
 
-from podlaw.analysis.fixes.amounts import Amount, Amounts
+from podlaw.analysis.fixes.amounts import AmountPath, AmountValues
 from podlaw.analysis.fixes.bounds import Bound
 from podlaw.analysis.fixes.levelling import level
 from podlaw.engine.values.functions import quantity_of
 from podlaw.engine.values.quantity.quantity import Quantity
 
 
-def divide_total(current: Amounts, bound: Bound) -> Iterator[tuple[list[Amount], str]]:
+def divide_total(current: AmountValues, bound: Bound) -> Iterator[tuple[list[AmountPath], str]]:
     """Yield ways to meet a bound on a total, each as the amounts to change, and the share that all of them get."""
     total = quantity_of(bound.text)
     if total is None:
@@ -38,7 +38,9 @@ def divide_total(current: Amounts, bound: Bound) -> Iterator[tuple[list[Amount],
             yield [amount for amount in beyond + absent if amount.requirement == requirement], share_text
 
 
-def _likely_summands(quantities: Mapping[Amount, Quantity | None], requirement: str) -> Iterator[list[Quantity | None]]:
+def _likely_summands(
+    quantities: Mapping[AmountPath, Quantity | None], requirement: str
+) -> Iterator[list[Quantity | None]]:
     """Yield the requests, or the limits, that a total may add up. None stands for an absent one."""
     amounts = [amount for amount in quantities if amount.requirement == requirement]
     yield [quantities[amount] for amount in amounts]
@@ -51,7 +53,7 @@ def _likely_summands(quantities: Mapping[Amount, Quantity | None], requirement: 
     yield [None]
 
 
-def _beyond_share(summands: Mapping[Amount, Quantity], share: Quantity, *, is_upper: bool) -> list[Amount]:
+def _beyond_share(summands: Mapping[AmountPath, Quantity], share: Quantity, *, is_upper: bool) -> list[AmountPath]:
     """Return the amounts that are above their share of an upper bound, or below their share of a lower one."""
     if is_upper:
         return [amount for amount, summand in summands.items() if summand > share]

@@ -24,5 +24,5 @@ def advise_subresource(trials: Trials, verdict: Verdict, is_cancelled: Callable[
 
     # A subresource ignores changes of other fields, so the rest of the update must be admitted after it.
     stored = result.objects[judged_input(policy, update)]
-    rest = replace(update, inputs={**update.inputs, trials.stored_input: stored})
+    rest = replace(update, inputs={**update.inputs, trials.old_input_name: stored})
     return subresource.advice if policy.evaluate(rest, is_cancelled).allowed else ""

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
-from podlaw.analysis.fixes.amounts import Amount, Amounts, Holder, ResourceList, direction, values_by_path
+from podlaw.analysis.fixes.amounts import AmountPath, AmountValues, Holder, ResourceList, direction, values_by_path
 from podlaw.analysis.fixes.preferences import FixRules, Harm
 from podlaw.analysis.fixes.typos import find_corrections
 from podlaw.analysis.orders import decisive_orders
@@ -34,9 +34,8 @@ class FindingGroup(NamedTuple):
 class Trials:
     """Evaluates changes of an object, each only once.
 
-    - ``lists`` are the lists of requests and limits that may be changed.
-    - ``stored`` is the object before an update, or None.
-    - ``outside_values`` are amounts of other objects to try, such as a LimitRange's maximum, by resource.
+    - ``old_object`` is the object before an update, or None.
+    - ``values_of_other_objects`` are amounts to try, such as a LimitRange's maximum, by resource.
     - ``corrections`` say what the author meant by each amount, such as ``512Mi`` by ``512mi``. All changes apply on
       top of them, and ``baseline`` is the verdict with no further change.
     - ``guessed`` are the corrected amounts that were valid as written, and only looked like a typo.
@@ -60,38 +59,40 @@ class Trials:
         self._is_cancelled = is_cancelled
 
         schema = policy.outline.fact_schema
-        self.lists = _find_editable_lists(schema, input_name, self.object)
-        self.lists += [added for added in _find_house_lists(schema, input_name, verdict) if added not in self.lists]
-        self._holders = {path_text(holder): holder for holder, _ in self.lists}
+        self.resource_lists = _find_editable_lists(schema, input_name, self.object)
+        self.resource_lists += [
+            added for added in _find_house_lists(schema, input_name, verdict) if added not in self.resource_lists
+        ]
+        self._holders = {path_text(holder): holder for holder, _ in self.resource_lists}
 
         # The stored object is the input that an update needs beside the new one.
         stored_names = (declared.name for declared in schema.inputs.values() if declared.needed_beside == input_name)
-        self.stored_input = next(stored_names, "")
-        self.stored = request.inputs.get(self.stored_input)
-        self.outside_values = self._collect_outside_values(schema)
+        self.old_input_name = next(stored_names, "")
+        self.old_object = request.inputs.get(self.old_input_name)
+        self.values_of_other_objects = self._collect_other_values(schema)
 
-        self._verdicts: dict[frozenset[tuple[Amount, str]], Verdict] = {frozenset(): verdict}
-        visible = find_corrections(self.rules, self.object, self.lists, verdict)
+        self._verdicts: dict[frozenset[tuple[AmountPath, str]], Verdict] = {frozenset(): verdict}
+        visible = find_corrections(self.rules, self.object, self.resource_lists, verdict)
         # An invalid quantity hides all other rejections, so look again once it is corrected.
-        revealed = find_corrections(self.rules, self.object, self.lists, self._verdict_with(visible.texts))
+        revealed = find_corrections(self.rules, self.object, self.resource_lists, self._verdict_with(visible.texts))
         self.corrections = visible.texts | revealed.texts
         self.guessed = visible.guessed | revealed.guessed
 
         self.baseline = self.verdict({})
         self._baseline_values = values_by_path(self.baseline)
 
-    def verdict(self, changes: Amounts) -> Verdict:
+    def verdict(self, changes: AmountValues) -> Verdict:
         """Return the verdict on the changed object; it is a rejection if Kubernetes rejects the object in any order."""
         return self._verdict_with(self.corrections | changes)
 
-    def _verdict_with(self, texts: Amounts) -> Verdict:
+    def _verdict_with(self, texts: AmountValues) -> Verdict:
         edits = self._differing_from_manifest(texts)
         key = frozenset(edits.items())
         if key not in self._verdicts:
             self._verdicts[key] = self.evaluate(edits, self.request.inputs)
         return self._verdicts[key]
 
-    def evaluate(self, edits: Amounts, inputs: Mapping[str, Any]) -> Verdict:
+    def evaluate(self, edits: AmountValues, inputs: Mapping[str, Any]) -> Verdict:
         """Return the verdict on the edited object beside these inputs, in an order that rejects it if there is one."""
         edited = self.object
         for amount, text in edits.items():
@@ -102,39 +103,39 @@ class Trials:
         verdicts = decisive_orders(self.policy, request, verdict, self._is_cancelled)
         return next(filter(self.rejections, verdicts), verdict)
 
-    def edits(self, changes: Amounts) -> Amounts:
+    def edits(self, changes: AmountValues) -> AmountValues:
         """Return what the author has to edit: the changes and corrected typos that differ from the manifest."""
         return self._differing_from_manifest(self.corrections | changes)
 
-    def _differing_from_manifest(self, texts: Amounts) -> Amounts:
+    def _differing_from_manifest(self, texts: AmountValues) -> AmountValues:
         return {amount: text for amount, text in texts.items() if text != amount.text_in(self.object)}
 
-    def without_unchanged(self, changes: Amounts) -> Amounts:
+    def without_unchanged(self, changes: AmountValues) -> AmountValues:
         """Return the changes that differ from the corrected object."""
-        return {amount: text for amount, text in changes.items() if text != self.written(amount)}
+        return {amount: text for amount, text in changes.items() if text != self.manifest_value(amount)}
 
     def rejections(self, verdict: Verdict) -> list[Finding]:
         """Return the rejections that a change of the object is to solve."""
         return [finding for finding in verdict.refusals + verdict.unreported if self.rules.remedy(finding) != "none"]
 
-    def written(self, amount: Amount) -> str:
+    def manifest_value(self, amount: AmountPath) -> str:
         """Return the text of an amount in the corrected object, "" if it is absent."""
         return self.corrections.get(amount) or amount.text_in(self.object)
 
-    def effective(self, amount: Amount) -> str:
+    def effective(self, amount: AmountPath) -> str:
         """Return the text of an amount in the corrected object, or its default."""
-        return self.written(amount) or self._baseline_values.get(amount.path, "")
+        return self.manifest_value(amount) or self._baseline_values.get(amount.path, "")
 
-    def effective_after(self, changes: Amounts, amounts: list[Amount]) -> Amounts:
+    def effective_after(self, changes: AmountValues, amounts: list[AmountPath]) -> AmountValues:
         """Return the texts that some amounts have after changes, including their defaults."""
         defaults = values_by_path(self.verdict(changes))
         texts = {}
         for amount in amounts:
-            written = changes.get(amount, self.written(amount))
+            written = changes.get(amount, self.manifest_value(amount))
             texts[amount] = written or defaults.get(amount.path, "")
         return texts
 
-    def harm(self, amount: Amount, text: str) -> Harm:
+    def harm(self, amount: AmountPath, text: str) -> Harm:
         """Return what the rules say about setting an amount to a text."""
         before = self.effective(amount)
         move = direction(before, text)
@@ -143,7 +144,7 @@ class Trials:
         was_zero = not direction(before, "0")
         return self.rules.weigh(amount.requirement, amount.resource, move, was_zero=was_zero)
 
-    def group(self, finding: Finding) -> FindingGroup:
+    def group_of(self, finding: Finding) -> FindingGroup:
         """Return the holder and the resource that a finding is about."""
         resource = finding.explanation.get("resource", "")
         for path in (finding.explanation.get("at", ""), finding.field):
@@ -153,7 +154,7 @@ class Trials:
                     return FindingGroup(self._holders[prefix], resource)
         return FindingGroup(None, resource)
 
-    def _collect_outside_values(self, schema: FactSchema) -> dict[str, list[str]]:
+    def _collect_other_values(self, schema: FactSchema) -> dict[str, list[str]]:
         """Return the valid amounts of the other inputs by resource; equal ones count once, in their first spelling."""
         spellings: dict[str, dict[Quantity, str]] = {}
         for amount, text in self._entries_of_other_inputs(schema):
@@ -162,7 +163,7 @@ class Trials:
                 spellings.setdefault(amount.resource, {}).setdefault(quantity, text)
         return {resource: list(texts.values()) for resource, texts in spellings.items()}
 
-    def _entries_of_other_inputs(self, schema: FactSchema) -> Iterator[tuple[Amount, str]]:
+    def _entries_of_other_inputs(self, schema: FactSchema) -> Iterator[tuple[AmountPath, str]]:
         """Yield the entries of the lists that the rules recommend, and all those of the stored object."""
         recommended_fields = self.rules.sources()
         for name, declared in schema.inputs.items():
@@ -170,7 +171,7 @@ class Trials:
                 continue
             value = self._list_applied_ranges() if name == "limitRanges" else self.request.inputs.get(name)
             for resource_list, _ in _find_lists(schema, declared.type, value, ()):
-                if resource_list.requirement in recommended_fields or value is self.stored:
+                if resource_list.requirement in recommended_fields or value is self.old_object:
                     yield from resource_list.texts_in(value).items()
 
     def _list_applied_ranges(self) -> list[Any]:

@@ -2,7 +2,7 @@
 
 from typing import Any, NamedTuple
 
-from podlaw.analysis.fixes.amounts import Amount, Amounts, ResourceList
+from podlaw.analysis.fixes.amounts import AmountPath, AmountValues, ResourceList
 from podlaw.analysis.fixes.preferences import FixRules
 from podlaw.engine.values.functions import quantity_of
 from podlaw.engine.verdict import Verdict
@@ -11,8 +11,8 @@ from podlaw.engine.verdict import Verdict
 class Corrections(NamedTuple):
     """The texts that were meant. The ``guessed`` amounts are valid as written, and only look like a typo."""
 
-    texts: Amounts
-    guessed: set[Amount]
+    texts: AmountValues
+    guessed: set[AmountPath]
 
 
 def find_corrections(rules: FixRules, manifest: Any, lists: list[ResourceList], verdict: Verdict) -> Corrections:

@@ -10,7 +10,7 @@ from typing import Final, NamedTuple
 
 from podlaw.cli.nodes.text import size
 from podlaw.cli.output.style import Style
-from podlaw.fleet.rows import FindingRow, LimitTitle, ObjectTitle, ReportedText, Row, RowKind, Tally
+from podlaw.fleet.rows import ConstraintTitle, FindingRow, ObjectTitle, ReportedText, Row, RowKind, Tally
 from podlaw.fleet.summary import Finding, fields_of, findings, is_complete, number, pod_count, reserved
 from podlaw.manifests.names import counted
 from podlaw.manifests.skipped import describe_skipped
@@ -152,7 +152,7 @@ def groups(tally: Tally, sides: int) -> Iterator[tuple[RowKind, str, list[Findin
 def _group_title(group: list[Finding], predicate: str) -> str:
     """Return a title such as "3 Pods and PVCs would be different"."""
     count = pod_count(group)
-    if any(isinstance(finding.workload, ObjectTitle | LimitTitle) for finding in group):
+    if any(isinstance(finding.workload, ObjectTitle | ConstraintTitle) for finding in group):
         subject = counted(count, "object")
     elif count == 0:
         subject = "No Pods or PVCs"

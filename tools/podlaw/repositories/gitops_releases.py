@@ -1,0 +1,139 @@
+"""Renders charts as Argo CD and Flux install them: once for each Helm release.
+
+A chart that ``podlaw.yaml`` does not list, such as ``charts/web``, is *discovered*: it is first rendered with its
+default values. If the Applications ``dev`` and ``prod`` turn out to install it, the units
+``charts/web:dev`` and ``charts/web:prod`` replace it. A unit that ``podlaw.yaml`` lists stays as it is.
+"""
+
+from collections.abc import Iterator
+from dataclasses import replace
+from itertools import count
+from pathlib import Path
+from typing import Final
+
+from podlaw.manifests.subjects import Subject
+from podlaw.repositories.discovery import InputLayout
+from podlaw.repositories.files import real
+from podlaw.repositories.gitops_units import find_deployments
+from podlaw.repositories.helm_releases import Release, find_releases, would_lose_constraints
+from podlaw.repositories.planning import Planner
+from podlaw.repositories.release_environments import depends_on_environment
+from podlaw.repositories.settings import UnitSettings
+from podlaw.repositories.units import PlanFilter, UnitPlan, UnitReader, Units
+
+_MAX_NESTING: Final = 4
+"""How deep Applications are followed through the charts of other Applications."""
+
+
+class ReleaseRenderer:
+    """Renders discovered charts again, with the settings of their releases."""
+
+    def __init__(self, planner: Planner, reader: UnitReader, select_needed: PlanFilter) -> None:
+        self._planner = planner
+        self._reader = reader
+        self._select_needed = select_needed
+
+    def render(self, units: Units) -> Units:
+        """Return the units with releases in place of the charts that they install."""
+        units = self._with_argo_releases(units)
+        return self._with_flux_releases(units)
+
+    def _with_argo_releases(self, units: Units) -> Units:
+        """Replace each discovered chart that Argo CD installs by one unit for each of its releases."""
+        charts = self._find_discovered_charts(units)
+        if not charts:
+            return units
+
+        seen: set[tuple[Path, UnitSettings]] = set()
+        for _ in range(_MAX_NESTING):  # a release may contain further Applications
+            deployed = find_deployments(units, self._planner, self._reader)
+            if deployed is None:
+                break
+
+            new_plans = []
+            for chart, settings, application in deployed.releases(charts):
+                if (chart, settings) in seen:
+                    continue
+                seen.add((chart, settings))
+                plan = self._plan_release(chart, settings, application, units)
+                units = units.without(charts[chart]).with_plan(plan)
+                new_plans.append(plan)
+
+            needed = self._select_needed(new_plans)
+            if not needed:
+                break
+            units = units.with_rendered(self._reader.render(needed))
+        return units
+
+    def _find_discovered_charts(self, units: Units) -> dict[Path, UnitPlan]:
+        charts = {job.folder: plan for plan in units.plans for job in plan.jobs if not job.kustomizations}
+        return {folder: plan for folder, plan in charts.items() if plan.name not in self._planner.declared_names}
+
+    def _plan_release(self, chart: Path, settings: UnitSettings, application: Subject, units: Units) -> UnitPlan:
+        files = self._planner.files
+        taken = {plan.name for plan in units.plans}
+        name = next(name for name in _release_names(files.label(chart), settings) if name not in taken)
+        values = tuple(files.label(Path(file)) for file in settings.values)
+        plan = self._planner.plan_unit(replace(settings, name=name, values=values), InputLayout(rendered=[chart]))
+        if application.source is None:
+            return plan
+        return plan._replace(deployer_files=(real(application.source.label),))
+
+    def _with_flux_releases(self, units: Units) -> Units:
+        """Give each discovered chart with exactly one HelmRelease the name and the namespace of that release.
+
+        Also tell the reader which folders Flux installs.
+        """
+        releases = find_releases(units.all)
+        self._reader.installed_by_flux.update(releases)
+
+        discovered = [plan for plan in units.plans if plan.name not in self._planner.declared_names]
+        for plan in discovered:
+            (job,) = plan.jobs
+            chart_releases = releases.get(job.folder, [])
+            if len(chart_releases) != 1:
+                continue
+            (release,) = chart_releases
+            settings = _settings_for_flux(plan, release, units)
+            if settings is None:
+                continue
+
+            jobs = [job._replace(settings=settings)]
+            new_plan = UnitPlan(settings, jobs, plain=[], deployer_files=_files_of_release(release, units))
+            units = units.without(plan).with_plan(new_plan)
+            if self._select_needed([new_plan]):
+                units = units.with_rendered(self._reader.render([new_plan]))
+        return units
+
+
+def _settings_for_flux(plan: UnitPlan, release: Release, units: Units) -> UnitSettings | None:
+    """Return the settings that render a discovered chart as its HelmRelease does; None if it must stay as it is."""
+    (job,) = plan.jobs
+    target = release.target
+    is_default_chart = not job.kustomizations and not job.settings.release
+    if not is_default_chart or target is None:
+        return None
+    if would_lose_constraints(job.settings, target.namespace, units.all):
+        return None
+    if depends_on_environment(release.path, target.namespace, units.without(plan).all):
+        return None
+    return replace(job.settings, release=target.release, namespace=target.namespace)
+
+
+def _files_of_release(release: Release, units: Units) -> tuple[Path, ...]:
+    """Return the file of a HelmRelease, and the kustomizations and patches that can change its name or namespace."""
+    jobs = (job for plan in units.plans if plan.name == release.unit.name for job in plan.jobs)
+    files = [real(release.subject.file)]
+    for job in jobs:
+        for kustomization in job.kustomizations:
+            files += [kustomization.file, *kustomization.other_files]
+    return tuple(files)
+
+
+def _release_names(chart: str, settings: UnitSettings) -> Iterator[str]:
+    """Yield names for the unit of a release, the best first: ``charts/web:prod``, then with a namespace or number."""
+    name = f"{chart}:{settings.release}"
+    yield name
+    yield f"{name}:{settings.namespace}"
+    for number in count(2):
+        yield f"{name}:{number}"
