@@ -14,9 +14,6 @@ from podlaw.repositories.folder_names import closeness, differ_in_environment, e
 
 def depends_on_environment(release_path: str, namespace: str, units: Sequence[Documents]) -> bool:
     """Whether some constraints of a namespace, or workloads under its quotas, may be apart from a release."""
-    if any(has_foreign_constraint(unit, release_path, namespace, units) for unit in units):
-        return True
-
     paths = {release_path}
     for kind in LIMITING:
         owned = [(constraint, unit) for unit in units for constraint in unit.state.constraints_in(namespace, kind)]
@@ -27,6 +24,9 @@ def depends_on_environment(release_path: str, namespace: str, units: Sequence[Do
         if len(owners) > 1 or len(similarities) > 1:
             return True
         paths |= constraint_paths
+
+    if any(has_foreign_constraint(unit, release_path, namespace, units) for unit in units):
+        return True
 
     if any(unit.state.constraints_in(namespace, QUOTA) for unit in units):
         for unit in units:
