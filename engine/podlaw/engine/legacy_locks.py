@@ -6,8 +6,17 @@ merges the folder with today's rules, and undoes the differences. Suppose that t
     limits.yaml    adds the rule set `limits`, which defines `isLarge`
     copy.yaml      replaces a shipped rule, and repeats the definitions `total` (public) and `helper` (internal)
 
-Its lock has entries for "the policy" and for "rule set limits". ``copy.yaml`` counts only towards the first, in one of
-three formats. A lock does not name its format, so ``version_lock.py`` tries each of the three functions below.
+Its lock has two entries:
+
+    {"the policy": {"version": "1.2.0", "digest": "..."}, "rule set limits": {"version": "1.0.0", "digest": "..."}}
+
+``copy.yaml`` counts only towards the first, in one of three formats. A lock does not name its format, so
+``version_lock.py`` tries each:
+
+    function                       what it hashes of copy.yaml
+    digest_with_internal_copies    the rule after the merge, and `helper`
+    digest_with_all_copies         the rule after the merge, `helper` and `total`
+    digest_without_copies          only the rule, as it is in the file
 
 ``tests/released/`` has folders with the locks that those releases wrote. No digest of these may change.
 """
