@@ -70,5 +70,7 @@ def findings(tab):
     """What the accessibility checker finds."""
     from axe_playwright_python.sync_playwright import Axe
 
+    # Text that is still fading in has too little contrast.
+    tab.evaluate("Promise.allSettled(document.getAnimations().map((animation) => animation.finished))")
     found = Axe().run(tab).response["violations"]
     return [(one["id"], [node["html"][:200] for node in one["nodes"]]) for one in found]
