@@ -76,8 +76,9 @@ def main(runner: str, *command: str) -> int | str:
         signal.signal(number, lambda number, _: received.append(number))
 
     # Linux shares the cores among sessions, so a stage does not starve the low-priority workers of another one.
+    # The program `setsid` starts the session, because conda-forge's Python lacks that option of posix_spawnp.
     ignored_here = signal.SIGPIPE, signal.SIGQUIT, signal.SIGXFSZ
-    stage = os.posix_spawnp(command[0], command, os.environ, setsid=True, setsigdef=ignored_here)
+    stage = os.posix_spawnp("setsid", ("setsid", *command), os.environ, setsigdef=ignored_here)
     status = wait_for_stage(stage, lambda: bool(received) or not Path("/proc", runner).exists())
 
     if have_all_ended(CLEANUP_SECONDS if status == INTERRUPTED else GRACE_SECONDS):

@@ -278,3 +278,9 @@ def test_a_short_stage_gets_the_touched_files(target, folder):
     recipe = subprocess.check_output(command, env={"PATH": os.environ["PATH"]}, text=True)
     assert str(edited) in recipe
     assert str(untouched) not in recipe
+
+
+def test_a_stage_gets_its_own_session_with_the_python_of_an_activated_environment():
+    stage = [sys.executable, "-c", "import os; print(os.getsid(0) == os.getpid())"]
+    command = [sys.executable, ROOT / ".ci" / "supervise.py", str(os.getpid()), *stage]
+    assert subprocess.check_output(command, text=True, timeout=60) == "True\n"
