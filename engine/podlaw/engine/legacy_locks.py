@@ -10,13 +10,13 @@ Its lock has two entries:
 
     {"the policy": {"version": "1.2.0", "digest": "..."}, "rule set limits": {"version": "1.0.0", "digest": "..."}}
 
-``copy.yaml`` counts only towards the first, in one of three formats. A lock does not name its format, so
-``version_lock.py`` tries each:
+``copy.yaml`` counts only towards the first. The old release dropped a copied definition if its own rules had the same
+text, and hashed the others. A lock does not say which were dropped, so ``version_lock.py`` tries three possibilities:
 
-    function                       what it hashes of copy.yaml
-    digest_with_internal_copies    the rule after the merge, and `helper`
-    digest_with_all_copies         the rule after the merge, `helper` and `total`
-    digest_without_copies          only the rule, as it is in the file
+    function                       dropped              what it hashes of copy.yaml
+    digest_without_copies          `total`, `helper`    only the rule, as it is in the file
+    digest_with_internal_copies    `total`              the rule after the merge, and `helper`
+    digest_with_all_copies         nothing              the rule after the merge, `helper` and `total`
 
 ``tests/released/`` has folders with the locks that those releases wrote. No digest of these may change.
 """
@@ -35,20 +35,26 @@ from podlaw.engine.values.own_names import unqualified
 
 
 def digest_with_internal_copies(policy: Policy, files: RuleFiles, stored: Lock | None = None) -> Lock:
-    """Return the lock of a release that merged as today's does: ``copy.yaml`` keeps only `helper`."""
+    """Return the lock that hashes the copied internal definitions, which are those that today's merge keeps."""
     groups = _group_own_rules(policy.rules.tree, parse_rule_sets(files), stored)
     return make_lock(policy, files, groups, digest_extended=digest_with_internal_copies)
 
 
 def digest_with_all_copies(policy: Policy, files: RuleFiles, stored: Lock | None = None) -> Lock:
-    """Return the lock of a later release than ``copy.yaml`` was copied from: the file keeps both definitions."""
+    """Return the lock that hashes all copied definitions.
+
+    It matches if the author copied a file, upgraded to a release that had rewritten its definitions, and then locked.
+    """
     merged = policy.rules.merge_again(Dropping.NONE)
     groups = _group_own_rules(merged, parse_rule_sets(files), stored)
     return make_lock(policy, files, groups, digest_extended=digest_with_all_copies)
 
 
 def digest_without_copies(policy: Policy, files: RuleFiles, stored: Lock | None = None) -> Lock:
-    """Return the lock of the release that ``copy.yaml`` was copied from: the file keeps only its rule, as written."""
+    """Return the lock that hashes no unedited copy of a definition.
+
+    It matches if the author copied a file and locked the folder with the same release.
+    """
     merged = policy.rules.merge_again(Dropping.ALL)
     written = parse_rule_sets(files)
     groups = []
@@ -74,12 +80,13 @@ def _find_locked_before_renaming(trees: list[PolicyTree], written: list[RuleSet]
 
     If `isLarge` has since become a shipped name too, today's merge renames it to `own__isLarge`. The old one did not,
     so the stored lock has the digest of ``limits.yaml`` as it is written.
+
+    The result is empty if a file without rules was merged into an extended rule set. Suppose that someone adds such a
+    file after locking, with an edited `total`. The file has no entry, so the only sign of the edit is that the merged
+    ``limits.yaml`` now says `own__total`. Hashing ``limits.yaml`` as it is written would hide that sign.
     """
-    files_without_rules = {rule_set.place.file for rule_set in written if not rule_set.rules}
-    files_after_merging = {rule_set.place.file for tree in trees for rule_set in tree.rule_sets.values()}
-    if files_without_rules - files_after_merging:
-        # Merging moved their definitions into an extended rule set, which has no entry. Only the renamed words in
-        # other rule sets reveal these definitions, so the renaming must stay.
+    unmerged_files = {rule_set.place.file for tree in trees for rule_set in tree.rule_sets.values()}
+    if any(not rule_set.rules and rule_set.place.file not in unmerged_files for rule_set in written):
         return {}
     return {rule_set.place.file: rule_set for rule_set in written if make_entry(rule_set) in stored.values()}
 
@@ -107,7 +114,15 @@ def _keep_own_declarations(rule_set: RuleSet, tree: PolicyTree) -> RuleSet:
 
 
 def _restore_copied_rules(merged: LockedRuleSet, written: list[RuleSet]) -> LockedRuleSet:
-    """Undo what later releases do to copied rules: they reorder them, and add fields and the labels of sort keys."""
+    """Undo what today's merge does to copied rules: it reorders them, and adds fields and the labels of sort keys.
+
+    The rules return to the order of their files. Each is taken as it is written, unless it uses an edited definition,
+    because the old release renamed such a definition too:
+
+        written              merged today                  returned
+        Team(name: "a")      Team(name: "a", owner: "")    as written
+        an edited `total`    `own__total`                  as merged
+    """
     if not merged.is_copy:
         return merged
     merged_by_place = {rule.place: rule for rule in merged.content.rules}
@@ -115,7 +130,6 @@ def _restore_copied_rules(merged: LockedRuleSet, written: list[RuleSet]) -> Lock
     for rule_set in written:
         for rule in explained_rules(rule_set):
             if merged_rule := merged_by_place.get(rule.place):
-                # The name of an edited definition had the prefix `own__` in that release too.
-                has_prefix = any(word != unqualified(word) for word in used_words(merged_rule))
-                rules.append(merged_rule if has_prefix else rule)
+                uses_renamed_word = any(word != unqualified(word) for word in used_words(merged_rule))
+                rules.append(merged_rule if uses_renamed_word else rule)
     return merged._replace(content=replace(merged.content, rules=tuple(rules)))

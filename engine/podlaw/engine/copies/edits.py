@@ -1,4 +1,12 @@
-"""Says how far each edit in a copied file reaches. All reports about such edits are based on this."""
+"""Says how far each edit in a copied file reaches. All reports about such edits are based on this.
+
+Suppose that a folder copies a file, and edits the definition `total` for Kubernetes 1.38. A copied rule uses the edited
+`total`, but the rule `quota/usage` in another file still uses the original. That gives:
+
+    Edit(declaration=<total>, minors={"1.38"}, missed=[Use(rule="quota/usage", ...)])
+
+The *caveats* of this edit are "only for the copied rules and only in Kubernetes 1.38".
+"""
 
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass

@@ -4,6 +4,11 @@
 - An author edits a rule that only reports a total, but other rules compute that total from its definition.
 - An author changes a rule that sets a default, but another rule sets the same default at another step.
 
+For example, if the edited definition `total` is public, the first warning and its hint are:
+
+    your edit of `total` reaches only the rules in your folder: the original is still used by quota/usage and 2 more
+    move it under `replace:` in a file without rules, beside policy.yaml
+
 The loader cannot simply apply them everywhere, because folders of earlier releases must keep their answers.
 The warnings do not change the exit status, even with ``--strict``. A server logs them as the event ``partial edit``.
 """
@@ -55,7 +60,17 @@ def _summarize(rules: Iterable[str]) -> str:
 
 
 def _advise(tree: PolicyTree, edit: Edit) -> str:
-    """Return the simplest way to give an edited definition or table its full effect."""
+    """Return the simplest way to give an edited definition or table its full effect.
+
+    The first row that applies decides:
+
+        the original is                                the advice is to
+        a public definition                            replace it
+        a table of an extended folder                  change its rows in policy.yaml
+        used by a public definition in its file        replace that definition
+        used through a few files of one subpolicy      copy those files too
+        anything else                                  read the documentation, or copy all rules
+    """
     original = edit.declaration.originals[0]
     subpolicy = _find_subpolicy(tree, original)
     if isinstance(original, Definition) and not original.internal_to:
@@ -100,6 +115,7 @@ def _list_public_neighbours(tree: PolicyTree, original: Declaration) -> list[Def
 
 
 def _find_public_users(tree: PolicyTree, original: Declaration) -> Iterable[str]:
+    """Return the names of the public definitions in the file of a declaration that use it, directly or not."""
     rule_sets = [rule_set for rule_set in tree.written if rule_set.place.file == original.place.file]
     public = _list_public_neighbours(tree, original)
     return dict.fromkeys(user.name for user in public if original.name in find_used_words(rule_sets, user))

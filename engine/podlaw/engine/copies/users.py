@@ -1,6 +1,16 @@
 """Finds the rules that use one particular definition or table, as opposed to its copy or its original.
 
-It works on unchecked rules, because an edit in a copied file can be the cause of errors.
+Suppose that a rule reads a table through a definition:
+
+    limits.yaml    the rule `limits/maximum`    when: isLarge(pod)
+    sizes.yaml     the definition `isLarge`     is: pod.size > sizeOf[pod.team]
+    teams.yaml     the table `sizeOf`
+
+The search starts at the table, finds its user `isLarge`, and then the user of that. In Kubernetes 1.38, it gives:
+
+    Use(rule="limits/maximum", minor="1.38", subpolicy="", files={".../sizes.yaml", ".../limits.yaml"})
+
+The search works on unchecked rules, because an edit in a copied file can be the cause of errors.
 """
 
 from collections import defaultdict
@@ -26,13 +36,20 @@ class Use(NamedTuple):
     """The files of the rule, and of the definitions through which it gets there."""
 
 
+class _User(NamedTuple):
+    """A rule with the name of its findings, or a definition with its own name."""
+
+    name: str
+    declaration: Declaration
+
+
 class UserIndex:
     """The rules and definitions of a policy and its subpolicies, by the words that they contain."""
 
     def __init__(self, tree: PolicyTree) -> None:
         """Each subpolicy is indexed when it is first needed."""
         self._trees = {"": tree, **tree.parts}
-        self._indexes: dict[str, dict[str, list[tuple[str, Declaration]]]] = {}
+        self._indexes: dict[str, dict[str, list[_User]]] = {}
 
     def find_uses(self, written: Declaration, minors: Collection[str], *, only_values: bool = False) -> list[Use]:
         """Return the uses of a definition or table. With ``only_values``, ``keys of TABLE`` is not a use."""
@@ -44,6 +61,11 @@ class UserIndex:
         return uses
 
     def _trace_users(self, subpolicy: str, target: Declaration, minor: str, *, only_values: bool) -> Iterator[Use]:
+        """Search breadth-first from a definition or table, through the definitions that use it, to the rules.
+
+        A user is visited once for each set of files that leads to it. An author may have to copy the files of every
+        route to a rule, so the first route is not enough.
+        """
         if subpolicy not in self._indexes:
             self._indexes[subpolicy] = _index_words(self._trees[subpolicy])
 
@@ -51,17 +73,18 @@ class UserIndex:
         visited: set[tuple[str, frozenset[str]]] = set()
         while waiting:
             used, files = waiting.pop(0)
-            for name, user in self._indexes[subpolicy][used.name]:
-                all_files = files | {user.place.file}
-                if (name, all_files) in visited:
+            for user in self._indexes[subpolicy][used.name]:
+                route = files | {user.declaration.place.file}
+                if (user.name, route) in visited:
                     continue
-                if not any(_refers_to(form, used, only_values=only_values) for form in select_active([user], minor)):
+                variants = select_active([user.declaration], minor)
+                if not any(_refers_to(variant, used, only_values=only_values) for variant in variants):
                     continue
-                visited.add((name, all_files))
-                if isinstance(user, Rule):
-                    yield Use(name, minor, subpolicy, all_files)
+                visited.add((user.name, route))
+                if isinstance(user.declaration, Rule):
+                    yield Use(user.name, minor, subpolicy, route)
                 else:
-                    waiting.append((user, all_files))
+                    waiting.append((user.declaration, route))
 
 
 def _find_loaded(tree: PolicyTree, written: Declaration) -> Declaration | None:
@@ -74,16 +97,15 @@ def _find_loaded(tree: PolicyTree, written: Declaration) -> Declaration | None:
     return None
 
 
-def _index_words(tree: PolicyTree) -> dict[str, list[tuple[str, Declaration]]]:
+def _index_words(tree: PolicyTree) -> dict[str, list[_User]]:
+    """Return the rules and definitions that contain each word, whatever the word means there."""
     index = defaultdict(list)
     for rule_set in tree.visible_rule_sets:
-        users: list[tuple[str, Declaration]] = [
-            (rule.finding(rule_set.name), rule) for rule in explained_rules(rule_set)
-        ]
-        users += [(definition.name, definition) for definition in rule_set.definitions]
-        for name, user in users:
-            for word in {node.word for node in _list_nodes(user)}:
-                index[word].append((name, user))
+        users = [_User(rule.finding(rule_set.name), rule) for rule in explained_rules(rule_set)]
+        users += [_User(definition.name, definition) for definition in rule_set.definitions]
+        for user in users:
+            for word in {node.word for node in _list_nodes(user.declaration)}:
+                index[word].append(user)
     return index
 
 
@@ -92,7 +114,15 @@ def _list_nodes(declaration: Declaration) -> list[Tree]:
 
 
 def _refers_to(user: Declaration, used: Declaration, *, only_values: bool) -> bool:
-    """Whether a declaration names a definition or table, rather than a variable or field with the same name."""
+    """Whether a declaration names a definition or table, rather than a variable or field with the same name.
+
+    That depends on the ``form`` of the syntax node that has the name:
+
+        form     written as      can refer to
+        call     isLarge(pod)    a definition with parameters
+        field    pod.isLarge     a definition with exactly one parameter
+        name     sizeOf          a table or a definition without parameters, unless a variable has that name
+    """
     nodes = _list_nodes(user)
     mentions = [node for node in nodes if node.word == used.name]
     if only_values and isinstance(used, Table):

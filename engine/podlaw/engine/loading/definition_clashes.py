@@ -1,7 +1,16 @@
 """Finds the definitions and tables of a folder that have a name from its *base*, the rules that it extends.
 
 Such a name *shadows* the base's, and gets renamed; see ``shadowing.py``. A definition under `replace` does not, and
-neither does an exact copy. ``released_copies.py`` deals with the copies from earlier releases.
+neither does an exact copy. Suppose that a folder has copied a file of the base, and now has these definitions:
+
+    the base has                the folder defines                      result
+    the definition `total`      `total`, with the same text             is shared, as an exact copy
+    the definition `limit`      `limit`, with another text              shadows
+    `fits`, which uses `limit`  `fits`, with the same text              shadows, because `limit` does
+    the field `Pod.team`        `team`, with a Pod as its parameter     shadows, because `pod.team` could mean either
+
+The last row does not apply to an *original* field, one that the shipped rules have had since before any folder could
+extend them (``original_names.py``). ``released_copies.py`` deals with the copies from earlier releases.
 """
 
 from collections.abc import Collection
@@ -30,6 +39,9 @@ class DefinitionClashes:
 
         To replace a rule, an author copies the top of its file, with the definitions. Such a copy is shared, unless it
         uses a shadowing name, directly or through other copies.
+
+        :param shadowing_sets: the folder's rule sets that only happen to have a name of the base. They hold no copies.
+        :param shadowing_names: the kinds, fields and facts that are already known to shadow.
         """
         base_identities = {
             _identify(rule_set, definition)
@@ -50,7 +62,7 @@ class DefinitionClashes:
         return differing + find_dependents(copies, shadowing_names | {definition.name for definition in differing})
 
     def can_be_bare_word(self, definition: Definition | Table) -> bool:
-        """Whether an expression can refer to a definition or table by its name alone, without parentheses."""
+        """Whether an expression can refer to a definition or table by its name alone: `limit`, not `limit(pod)`."""
         if isinstance(definition, Table):
             return True
         # A bare `pod` has always meant the input, even if the folder has a definition of that name.
@@ -91,10 +103,10 @@ def with_subpolicy_names(base: Declarations, files: Collection[ParsedFile], root
     fields_by_kind = dict(base.schema.fields)
     for file in files:
         schema = read_declared_schema(file.node)
-        names.update(*schema.facts.values())
+        names |= {name for section in schema.facts.values() for name in section}
         for kind, fields in schema.fields.items():
             unused = {name: node for name, node in fields.items() if name not in in_use}
-            fields_by_kind[kind] = unused | fields_by_kind.get(kind, {})
+            fields_by_kind[kind] = unused | fields_by_kind.get(kind, {})  # an earlier declaration wins
     joint_schema = base.schema._replace(fields=fields_by_kind)
     return base._replace(schema=joint_schema, global_names=base.global_names | (names - in_use))
 

@@ -1,4 +1,14 @@
-"""Finds the fields that only the author of a folder has declared, and whose types Kubernetes does not enforce."""
+"""Finds the fields that only the author of a folder has declared, and whose types Kubernetes does not enforce.
+
+Kubernetes accepts any text in an annotation, so a Pod can be valid although a field that reads the annotation has no
+usable value. This module marks such fields. For example:
+
+    the author declares                                    is_own   needs_value
+    Pod.team, a text that is read from a label             yes      no, because "" stands in for a missing text
+    Pod.budget, a quantity read from an annotation         yes      yes
+    the same field, but optional                           yes      no
+    Team.budget, a quantity in the author's input `team`   no       yes
+"""
 
 from collections.abc import Iterator
 from dataclasses import replace

@@ -1,10 +1,22 @@
 """Finds the names in a folder's ``facts.yaml`` that mean something else in its *base*, the rules that it extends.
 
-Such a name *shadows* the base's, and gets renamed; see ``shadowing.py``. For example:
+Such a name *shadows* the base's, and gets renamed; see ``shadowing.py``.
 
-    the base                        the folder
-    inputs: {team: {type: Team}}    inputs: {team: {type: text}}    shadows, because the types differ
-    inputs: {zone: {type: text}}    inputs: {zone: {type: text}}    is the same input
+A name is *original* if the shipped rules have had it since before any folder could extend them, as with ``Pod``
+(``original_names.py``). An author repeats such a name on purpose. Any other name can be repeated by accident.
+
+    section      the base has        the folder declares                 result
+    inputs       team, a Team        team, a text                        shadows, because the types differ
+    inputs       zone, a text        zone, a text                        is the same input
+    kinds        Team                Team with `about`, and uses it      shadows: the author describes a new kind
+    kinds        Team                Team without `about`                adds fields to the base's kind
+    kinds        Pod (original)      Pod, with or without `about`        adds fields to the base's kind
+    fields       Pod.team, a text    Pod.team, a quantity                shadows, because the types differ
+    notes        costs               costs, of the same type             shadows, or both would write to one note
+    notes        usages (original)   usages, of the same type            is the same note
+    conclusions  cost                cost, of the same type              shadows, like a note
+
+``find_ambiguous_conclusions`` deals with a conclusion that has the name of something other than a conclusion.
 """
 
 from collections.abc import Collection
@@ -48,6 +60,7 @@ class SchemaClashes:
         return shadowing
 
     def _field_shadows(self, kind: str, name: str) -> bool:
+        """Whether the base declares a field differently, keeps it internal, or has a definition of that name."""
         declaration = self._folder.schema.fields[kind][name]
         in_base = self._base.schema.fields[kind].get(name)
         if not in_base:
@@ -89,9 +102,8 @@ class SchemaClashes:
         still read its conclusion, so they get ``own__cost``. Answers show no definitions, so there it stays ``cost``.
         """
         original_names = {*self._original.inputs, *self._original.notes, *self._original.definitions}
-        new_conclusions = (
-            self._folder.schema.facts["conclusions"].keys() - self._base.schema.facts["conclusions"].keys()
-        )
+        base_conclusions = self._base.schema.facts["conclusions"]
+        new_conclusions = [name for name in self._folder.schema.facts["conclusions"] if name not in base_conclusions]
         return {name for name in new_conclusions if name in self._base.global_names and name not in original_names}
 
     def _differs(self, declaration: Node, in_base: Node) -> bool:
