@@ -91,7 +91,8 @@ def _locate_in_main_policy(finding: str, tree: PolicyTree, source: Source, input
 
     points = {point for operation in operations for point in _POINTS_BY_OPERATION.get(operation, (SERVICE,))}
     is_default = all(isinstance(case.effect, Fill) for case in source.rule.cases)
-    if is_default and not (objects and "CREATE" in operations):  # the webhook changes only new Pods and claims
+    is_about_new_object = bool(objects) and "CREATE" in operations
+    if is_default and not is_about_new_object:  # the webhook changes only new Pods and claims
         points.discard(WEBHOOK)
     return Enforcement(finding, tuple(sorted(points, key=POINTS.index)), _describe_needs(tree, inputs))
 

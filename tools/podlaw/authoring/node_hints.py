@@ -1,4 +1,11 @@
-"""Hints about a folder's rules for nodes: denials that only warn, invalid thresholds, and outdated storage advice."""
+"""Hints about a folder's rules for nodes: denials that only warn, invalid thresholds, and outdated storage advice.
+
+- A rule about a node has ``deny``, although such a rule can only warn.
+- A copy of the table ``defaultHard`` has a signal or a threshold that the kubelet rejects, such as ``memory.availble``.
+- A folder edits the rule ``over its own limits``, so that an emptyDir may exceed its size by 20%. The Pod is then not
+  evicted, but ``storage.checks`` still advises it to use less, because the rule set ``local-storage-report`` (the
+  *report*) makes its own comparisons.
+"""
 
 from collections.abc import Iterator, Sequence
 from typing import Final
@@ -84,6 +91,7 @@ def _check_storage_report(policy: Policy) -> Iterator[Problem]:
 
 
 def _find_storage_edits(tree: PolicyTree) -> Iterator[Place]:
+    """Yield where an extension switches off or edits the storage rule, or edits a definition that the report misses."""
     copies = _find_own_copies(tree, _STORAGE)
     removals = [off for off in tree.switched_off if off.name == _STORAGE_RULE and not off.originals]
     if not copies and not removals:
@@ -95,10 +103,10 @@ def _find_storage_edits(tree: PolicyTree) -> Iterator[Place]:
     yield from (off.replaced_at for off in removals if off.replaced_at)
     # An edited definition reaches the report only if the report is in the same folder.
     reports = _find_own_copies(tree, _REPORT)
-    followed = find_used_words([*copies, *reports], *(report.rules for report in reports))
-    followed.discard("isOver")  # the report reads a field of this name, not the definition
+    seen_by_report = find_used_words([*copies, *reports], *(report.rules for report in reports))
+    seen_by_report.discard("isOver")  # the report reads a field of this name, not the definition
     for edit in edits:
-        if edit.rule_set.name == _STORAGE and edit.name not in followed and _may_change_evictions(edit):
+        if edit.rule_set.name == _STORAGE and edit.name not in seen_by_report and _may_change_evictions(edit):
             yield edit.variants[0].place
 
 

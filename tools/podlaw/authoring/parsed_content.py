@@ -1,4 +1,8 @@
-"""Reduces parsed rules to what they mean, so that they can be compared whatever their layout and descriptions are."""
+"""Reduces parsed rules to what they mean, so that they can be compared whatever their layout and descriptions are.
+
+For example, ``when: a>1`` and ``when: a > 1`` have the same content, and so have two rules that differ only in their
+names, ``about`` or examples. The content of a node is a tuple of its class and the contents of its fields.
+"""
 
 from dataclasses import fields, is_dataclass
 from functools import cache

@@ -1,5 +1,6 @@
 """Finds paths in ``facts.yaml`` that are one typo away from a field of Kubernetes, and so never have a value.
 
+For example, a field of the kind Pod with ``path: spec.hostNetwrok`` gets the hint "did you mean `hostNetwork`?".
 A name that is further away gets no hint, because it may be a field of a later version of Kubernetes.
 """
 

@@ -1,4 +1,8 @@
-"""Finds the files that an audit reads as they are. Standard input and pipes are copied to the temporary ``folder``."""
+"""Finds the files that an audit reads as they are. Standard input and pipes are copied to the temporary ``folder``.
+
+In a folder, a template or a YAML file without Kubernetes objects is *set aside*: the audit does not read it, and
+``PlainFiles.left_out`` records the reason. A file that the user names with ``-f`` is never set aside.
+"""
 
 import shutil
 import sys

@@ -1,4 +1,9 @@
-"""Notes the sidecars that the Namespaces of live clusters ask for."""
+"""Notes the sidecars that the Namespaces of live clusters ask for.
+
+For example, the label ``istio-injection: enabled`` on the Namespace shop adds a container that no Pod template shows.
+If the rules warn about that, the audit gets the note "Namespace shop asks for a sidecar: ...". Unlike a warning, a note
+does not change the exit status.
+"""
 
 from collections import defaultdict
 from collections.abc import Mapping
@@ -16,7 +21,10 @@ from podlaw.messages.injected_sidecars import INJECTED
 def sidecar_notes(
     question: Question, namespaces: Mapping[NamespaceKey, Any], objects: SortedObjects, known: Tally, processes: int
 ) -> list[Row]:
-    """Check some namespaces again with their Namespace objects, and return the new warnings about sidecars as notes."""
+    """Check some namespaces again with their Namespace objects, and return the new warnings about sidecars as notes.
+
+    ``known`` is the tally of the audit so far, which was made without these Namespace objects.
+    """
     around = dict(question.around)
     for key, namespace in namespaces.items():
         around[key] = {**around.get(key, {}), "namespace": namespace}

@@ -156,11 +156,8 @@ def unanswered_rows(documents: Documents) -> Iterator[Row]:
     for notice in documents.unchecked:
         yield RowKind.NOT_CHECKED, notice.label, notice.text
     for name, units in documents.shared_namespaces:
-        yield (
-            RowKind.NOT_CHECKED,
-            f"Namespace {name}",
-            f"{len(units)} units share its quota: `podlaw evaluate` adds them up",
-        )
+        reason = f"{len(units)} units share its quota: `podlaw evaluate` adds them up"
+        yield RowKind.NOT_CHECKED, f"Namespace {name}", reason
 
     # What causes these warnings is not exported, so the audit would not find it again.
     for notice in documents.warnings:

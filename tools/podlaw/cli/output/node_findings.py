@@ -1,7 +1,9 @@
 """Rewords the findings about a node for the terminal, where the inputs are files and options, not request fields.
 
-With `--assumed-usage ephemeral-storage=5Gi`, the user asks whether a Pod stays within its storage limits. The answer
-appears once:
+For example, the path ``node.summary`` in a finding becomes the name of the file that has the kubelet's summary.
+
+With `--assumed-usage ephemeral-storage=5Gi`, the user also asks whether a Pod stays within its storage limits.
+:func:`storage_answer` lists the answers, and the report shows the answer once:
 
 - If the Pod is evicted, a warning of the rules says so.
 - If something else about the node is not checked, :func:`name_inputs` puts the answer into the warning about that.
@@ -29,22 +31,25 @@ _HOW_TO_ADD: Final = {
 
 
 def input_names_by_node(documents: Documents | None) -> dict[str, InputNames]:
-    """Return the files that the inputs about each node came from, by its name. Without a Node, the name is ""."""
+    """Return the files that the inputs about each node came from, by its name. Without a Node, the name is "".
+
+    Any other name can be looked up too, and has no files. It advises adding them only if no node has any.
+    """
     files_by_node: dict[str, dict[str, str]] = defaultdict(dict)
     units = documents.units if documents else ()
-    for unit in map(node_files, units):
-        for node in unit.nodes:
+    for manifests in map(node_files, units):
+        for node in manifests.nodes:
             name = text_at(node.value, "metadata", "name")
-            files_by_node[name]["node"] = node.place if len(unit.nodes) > 1 else node.file
-        for name, summary in unit.summaries.items():
+            files_by_node[name]["node"] = node.place if len(manifests.nodes) > 1 else node.file
+        for name, summary in manifests.summaries.items():
             files_by_node[name]["summary"] = summary.file
-        if unit.configuration:
+        if manifests.configuration:
             for files in files_by_node.values():
-                files["kubeletConfig"] = unit.configuration.file
+                files["kubeletConfig"] = manifests.configuration.file
 
     names = {name: InputNames(files, _HOW_TO_ADD) for name, files in files_by_node.items()}
-    steps_for_other_nodes = {} if files_by_node else _HOW_TO_ADD
-    return defaultdict(lambda: InputNames(steps=steps_for_other_nodes), names)
+    advice_without_files = {} if files_by_node else _HOW_TO_ADD
+    return defaultdict(lambda: InputNames(steps=advice_without_files), names)
 
 
 def name_inputs(answers: Iterable[Answer], documents: Documents) -> None:
@@ -69,16 +74,19 @@ def _reword_findings(verdict: pb.Verdict, names: InputNames) -> None:
 
 
 def _describe_unknown(unknown: pb.Unknown, pod: pb.PodOnNode, names: InputNames) -> str:
-    """Return the warning about an open question, with the answer about local storage if one was asked for."""
-    summary = not_checked_finding(unknown, pod, names.cause).summary
-    storage = storage_answer(pod)
-    if not storage:
-        return summary
-    if unknown.input == _ASSUMED_STORAGE or is_node_missing(unknown, names):
+    """Return the warning about an open question, with the answer about local storage if there is one.
+
+    That answer replaces the usual warning if it is about the same input or about node pressure, or if the user has
+    passed no Node. Otherwise it follows the warning, as in "whether the Pod fits is not checked: CAUSE; ANSWER".
+    """
+    needs_cause = unknown.input != _ASSUMED_STORAGE and not is_node_missing(unknown, names)
+    is_about_pressure = unknown.part == _NODE_PRESSURE
+    storage = storage_answer(pod, f": {names.cause(unknown)}" if needs_cause and is_about_pressure else "")
+    if storage and (is_about_pressure or not needs_cause):
         return storage
-    if unknown.part == _NODE_PRESSURE:
-        return storage_answer(pod, f": {names.cause(unknown)}")
-    return f"{summary}; {storage}"
+
+    warning = not_checked_finding(unknown, pod, names.cause).summary
+    return f"{warning}; {storage}" if storage else warning
 
 
 def is_node_missing(unknown: pb.Unknown, names: InputNames) -> bool:
@@ -94,8 +102,17 @@ def has_assumed_storage(pod: pb.PodOnNode) -> bool:
 def storage_answer(pod: pb.PodOnNode, pressure_cause: str = "") -> str:
     """Return whether a Pod stays within its storage limits with an assumed usage, which needs no Node.
 
-    A Pod that is evicted gets "", because a warning of the rules says so. If node pressure is not checked, that comes
-    first, followed by ``pressure_cause``: it is the reason for the warning sign.
+    The first situation that applies gives the sentence. MESSAGE is what the rules say about the Pod's eviction::
+
+        no storage usage is assumed    ""
+        the Pod is evicted             "", because a warning of the rules says so
+        the usage does not decide it   "with 5Gi of files, it may exceed a limit on local storage. --assumed-usage ..."
+        the Pod is protected           "MESSAGE"
+        there is no MESSAGE            ""
+        node pressure is checked       "with 5Gi of files, MESSAGE"
+        node pressure is not checked   "node pressure is not checked. With 5Gi of files, the Pod is within its ..."
+
+    In the last sentence, ``pressure_cause`` is inserted after "not checked".
     """
     if not has_assumed_storage(pod) or pod.eviction.evicted == pb.DECISION_YES:
         return ""
@@ -106,7 +123,7 @@ def storage_answer(pod: pb.PodOnNode, pressure_cause: str = "") -> str:
             return f"{usage}, it may exceed a limit on local storage. --assumed-usage {unknown.reason}"
     if pod.eviction.is_protected or not pod.eviction.message:  # the usage plays no part
         return pod.eviction.message
-    if not any(unknown.part == _NODE_PRESSURE for unknown in pod.unknown):
+    if all(unknown.part != _NODE_PRESSURE for unknown in pod.unknown):  # node pressure is checked
         return f"{usage}, {pod.eviction.message}"
 
     checks = pod.storage.checks
