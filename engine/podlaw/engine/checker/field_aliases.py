@@ -2,7 +2,12 @@
 
     fill: pod.ownLimits["memory"]       # a folder declares `ownLimits` at spec.resources.limits
 
-This also sets ``pod.resources.limits``, which validation reads, and makes ``pod.resources`` present.
+This also sets ``pod.resources.limits``, and makes ``pod.resources`` present. So the effect gets this list of the fields
+that change, as ``Fill.shared``, which ``runtime/aliases.py`` follows:
+
+    ("Resources", "limits")     the main field
+    ("Pod", "ownLimits")        the other aliases, here only the target
+    ("Pod", "resources")        the optional facts around them
 
 The *main* field of a path is the one that validation reads and the verdict reports. Kubernetes' own rules set only that
 field, so its aliases keep what the author wrote.
@@ -14,7 +19,6 @@ from functools import cache, cached_property
 from typing import NamedTuple
 
 from podlaw.engine.checker.checked_rules import CheckedRule
-from podlaw.engine.checker.terms import Term
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.effects import Fill
 from podlaw.engine.syntax.field_paths import FieldAtPath, FieldName, list_field_paths
@@ -24,21 +28,21 @@ from podlaw.engine.syntax.types import QUANTITIES, QUANTITY
 class _Precedence(NamedTuple):
     """The sort key that puts the main field first. False sorts before true."""
 
-    keeps_written_value: bool
-    is_added: bool
-    is_unreported: bool
-    position: int
+    keeps_written_value: bool  # `container.writtenLimits` comes after `container.limits`
+    is_added: bool  # `pod.ownLimits`, which a folder adds, comes after `pod.resources.limits`
+    is_unreported: bool  # a field without `reported: true` comes after one with it
+    position: int  # otherwise, the order of the declarations decides
 
 
 class FieldAliases:
-    """Completes the effects of checked rules, and what these rules write."""
+    """Adds the aliases of their targets to the effects of checked rules."""
 
     def __init__(self, tree: PolicyTree) -> None:
         self._tree = tree
         self._aliases = cache(self._list_aliases)
 
     def add_to(self, rule: CheckedRule) -> CheckedRule:
-        """Return a rule in which each effect that sets an amount lists all fields that change."""
+        """Return a rule whose effects list all fields that they change, and whose ``writes`` include these."""
         cases = []
         writes = set(rule.writes)
         for case in rule.cases:
@@ -47,16 +51,16 @@ class FieldAliases:
                 cases.append(case)
                 continue
 
-            shared = self._list_changing_fields(effect, rule)
-            cases.append(replace(case, effect=replace(effect, shared=shared)))
-            writes.update(shared)
-            if effect.within:
-                writes.add((effect.target.parts[0].type.name, effect.within))
+            changing_fields = self._list_changing_fields(effect.target.data, rule)
+            cases.append(replace(case, effect=replace(effect, shared=changing_fields)))
+            writes.update(changing_fields)
+            if effect.within:  # `fill: pod.resources.limits["cpu"]` may create `resources`, so it writes that field too
+                owner = effect.target.parts[0]  # `pod`
+                writes.add((owner.type.name, effect.within))
         return replace(rule, cases=tuple(cases), writes=frozenset(writes))
 
-    def _list_changing_fields(self, effect: Fill[Term], rule: CheckedRule) -> tuple[FieldName, ...]:
-        """Return the fields at the path of a target, the main one first; none if only the target changes."""
-        target: FieldName = effect.target.data
+    def _list_changing_fields(self, target: FieldName, rule: CheckedRule) -> tuple[FieldName, ...]:
+        """Return the aliases of a target, or none if a rule of Kubernetes sets the main field."""
         fields = self._aliases(target)
         is_main_field = fields[:1] == (target,)
         if is_main_field and not self._tree.adds_to_kubernetes(rule.rule_set, rule.rule):
@@ -64,60 +68,64 @@ class FieldAliases:
         return fields
 
     def _list_aliases(self, target: FieldName) -> tuple[FieldName, ...]:
-        occurrences = [amount for amount in self._amounts if amount.name == target]
-        others = [other for amount in occurrences for other in self._find_other_amounts(amount)]
-        amounts = sorted((*occurrences, *others), key=self._precedence)
-        enclosing_facts = [fact for amount in occurrences for fact in self._find_enclosing_facts(amount)]
-        if not others and not enclosing_facts:
-            return ()
-        return tuple(dict.fromkeys(alias.name for alias in (*amounts, *enclosing_facts)))
+        """Return the list that the example above shows, or none if setting the target changes nothing else.
 
-    def _find_other_amounts(self, amount: FieldAtPath) -> Iterator[FieldAtPath]:
-        for other in self._amounts:
-            has_same_path = other.input == amount.input and (_covers(other, amount) or _covers(amount, other))
-            if has_same_path and other is not amount and not self._keeps_written_value(other):
-                yield other
-
-    def _find_enclosing_facts(self, amount: FieldAtPath) -> Iterator[FieldAtPath]:
-        """Yield the optional facts that setting an amount makes present, although the rule does not name them.
-
-        For `pod.ownLimits` in the example, that is `pod.resources`.
+        A target can have several paths: ``Container.limits`` is in `spec.containers` and in `spec.initContainers`.
         """
-        for other in self._all_fields:
-            if other.input != amount.input or not other.field.type.kind or other.name in amount.parents:
-                continue
-            if other.field.optional and other.path == amount.path[: len(other.path)]:
+        targets = [declared for declared in self._quantity_fields if declared.name == target]
+        aliases = [alias for declared in targets for alias in self._find_aliases(declared)]
+        enclosing_facts = [fact for declared in targets for fact in self._find_enclosing_facts(declared)]
+        if not aliases and not enclosing_facts:
+            return ()
+        main_first = sorted((*targets, *aliases), key=self._precedence)
+        return tuple(dict.fromkeys(declared.name for declared in (*main_first, *enclosing_facts)))
+
+    def _find_aliases(self, target: FieldAtPath) -> Iterator[FieldAtPath]:
+        """Yield the other fields at the path of a target, except for those that keep what the author wrote."""
+        for other in self._quantity_fields:
+            has_same_path = other.input == target.input and (_covers(other, target) or _covers(target, other))
+            if has_same_path and other is not target and not self._keeps_written_value(other):
                 yield other
 
-    def _precedence(self, amount: FieldAtPath) -> _Precedence:
+    def _find_enclosing_facts(self, target: FieldAtPath) -> Iterator[FieldAtPath]:
+        """Yield the optional facts that setting a target makes present, although the rule does not name them."""
+        for other in self._all_fields:
+            is_optional_fact = other.input == target.input and other.field.type.kind and other.field.optional
+            if is_optional_fact and other.path == target.path[: len(other.path)] and other.name not in target.parents:
+                yield other
+
+    def _precedence(self, declared: FieldAtPath) -> _Precedence:
         return _Precedence(
-            keeps_written_value=self._keeps_written_value(amount),
-            is_added=self._is_added(amount),
-            is_unreported=not amount.field.reported,
-            position=self._amounts.index(amount),
+            keeps_written_value=self._keeps_written_value(declared),
+            is_added=not self._tree.added_fields.isdisjoint((*declared.parents, declared.name)),
+            is_unreported=not declared.field.reported,
+            position=self._quantity_fields.index(declared),
         )
 
-    def _keeps_written_value(self, amount: FieldAtPath) -> bool:
-        """Whether a field has the unrounded amounts of an alias that Kubernetes rounds, as ``writtenLimits`` has."""
-        if amount.field.reading or amount.field.is_added:
-            return False
-        siblings = self._tree.fact_schema.kinds[amount.kind].fields.values()
-        return any(other.path == amount.field.path and "rounded to milli" in other.reading for other in siblings)
+    def _keeps_written_value(self, declared: FieldAtPath) -> bool:
+        """Whether a field is there to keep what the author wrote.
 
-    def _is_added(self, amount: FieldAtPath) -> bool:
-        return not self._tree.added_fields.isdisjoint((*amount.parents, amount.name))
+        No key of ``facts.yaml`` says so. Such a field is recognized by a rounded field of its kind at the same path:
+
+            writtenLimits: {type: quantities, path: resources.limits}
+            limits:        {type: quantities, path: resources.limits, reading: rounded to milli}
+        """
+        if declared.field.reading or declared.field.is_added:
+            return False
+        siblings = self._tree.fact_schema.kinds[declared.kind].fields.values()
+        return any(other.path == declared.field.path and "rounded to milli" in other.reading for other in siblings)
 
     @cached_property
     def _all_fields(self) -> list[FieldAtPath]:
         return list_field_paths(self._tree.fact_schema)
 
     @cached_property
-    def _amounts(self) -> list[FieldAtPath]:
+    def _quantity_fields(self) -> list[FieldAtPath]:
         return [declared for declared in self._all_fields if declared.field.type in (QUANTITY, QUANTITIES)]
 
 
 def _covers(first: FieldAtPath, second: FieldAtPath) -> bool:
-    """Whether two fields have the same path, or the second is one entry of the first."""
+    """Whether two fields have the same path, or the second is an entry of the first, as `limits.memory` is."""
     if first.field.type == second.field.type:
         return first.path == second.path
     return first.field.type == QUANTITIES and first.path == second.path[:-1]

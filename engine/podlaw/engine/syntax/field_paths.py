@@ -11,7 +11,11 @@ FieldName = tuple[str, str]
 
 
 class FieldAtPath(NamedTuple):
-    """A field at one path of an input. The path has no steps for the elements of lists."""
+    """A field at one path of an input. The path has no steps for the elements of lists.
+
+    For `pod.resources.limits`, the input is "pod", the path ``("spec", "resources", "limits")``, and the kind
+    "Resources". Its only parent is ``("Pod", "resources")``.
+    """
 
     input: str
     path: tuple[str, ...]

@@ -34,7 +34,10 @@ def readable_fact(fact: Any, name: str, needs_value: bool) -> Any:
 
 
 def holds_for_any(elements: Iterable[Any], test: Callable[[Any], bool]) -> bool:
-    """Whether a test holds for an element. An unknown result is raised only if no other element decides that."""
+    """Like ``any``, for a test that raises an error if its result is unknown.
+
+    The results "unknown, true" give true. The results "unknown, false" decide nothing, so the first error is raised.
+    """
     unknown = None
     for element in elements:
         try:
