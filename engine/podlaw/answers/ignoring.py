@@ -1,4 +1,8 @@
-"""Decides whether ``ignore`` in the settings hides a finding. Every command asks :func:`is_ignored`."""
+"""Decides whether ``ignore`` in the settings hides a finding. Every command asks :func:`is_ignored`.
+
+Usually, the settings list the name of the warning. But some warnings that podlaw 0.10.0 called ``order/random`` are now
+called ``default-limits/order-of-the-limitranges-decides``, and ``ignore: [order/random]`` still hides those.
+"""
 
 from collections.abc import Container, Iterable
 from typing import Final

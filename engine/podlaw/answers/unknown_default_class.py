@@ -1,15 +1,19 @@
 """Finds the claims whose admission depends on a default StorageClass that the files do not show.
 
 Most clusters have such a class, and few repositories hold it. So each class with a quota is tried as the default.
+
+Suppose that a quota allows 10Gi of the class ``fast``, and that two claims name no class:
+
+- With 20Gi and 1Gi, the first claim would be rejected if ``fast`` were the default. Only that claim is doubtful.
+- With 6Gi each, either claim would fit alone, but together they would exceed the quota. Both are doubtful.
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion
 from podlaw.answers.namespace_findings import shortages_among
-from podlaw.answers.namespace_members import Member
 from podlaw.answers.namespaces import Namespaces
 from podlaw.manifests.classes import CLASSES, STORAGE_CLASS, default_class, limited_storage_classes
 from podlaw.manifests.contents import Documents
@@ -31,25 +35,30 @@ def find_doubtful_claims(
 
     ``answers`` and ``state`` are those of one scope of the ``documents``. ``group`` sorts answers into its namespaces.
     """
+
+    def count_failures(namespace: str, trials: Mapping[int, Answer]) -> int:
+        """Return how many objects of a namespace fail if the ``trials`` replace the answers at their positions."""
+        with_trials = [trials.get(position, answer) for position, answer in enumerate(answers)]
+        members = group(with_trials).check_all({namespace})
+        return sum(bool(rejections_among(member.findings) or shortages_among(member.findings)) for member in members)
+
     for (namespace, name), positions in _find_trials(answers, state).items():
         if not _may_be_default(name, documents):
             continue
-        tried = list(answers)
-        for position in positions:
-            tried[position] = _ask_with_class(answers[position], name, state, ask)
+        trials = {position: _ask_with_class(answers[position], name, state, ask) for position in positions}
+        doubtful = {position for position in positions if trials[position].refused}
 
-        # Claims that fit one by one can still exceed the quota together.
-        rejected = {position for position in positions if tried[position].refused}
-        before = [tried[position] if position in rejected else answer for position, answer in enumerate(answers)]
-        known_failures = _count_failures(group(before).check_all({namespace}))
-        if _count_failures(group(tried).check_all({namespace})) > known_failures:
-            rejected.update(positions)
+        # The claims that are rejected alone are in both counts, so a further failure comes from claims that add up.
+        known_failures = count_failures(namespace, {position: trials[position] for position in doubtful})
+        exceed_quota_together = count_failures(namespace, trials) > known_failures
+        if exceed_quota_together:
+            doubtful.update(positions)
 
         reason = (
             f"it names no StorageClass, and if the default is {name}, the quota of that class is too small: "
             "set storageClassName, or add the default StorageClass to the input"
         )
-        yield from ((position, reason) for position in rejected)
+        yield from ((position, reason) for position in doubtful)
 
 
 def _find_trials(answers: Sequence[Answer], state: ClusterState) -> dict[tuple[str, str], list[int]]:
@@ -65,11 +74,12 @@ def _find_trials(answers: Sequence[Answer], state: ClusterState) -> dict[tuple[s
 def _may_be_default(name: str, documents: Documents) -> bool:
     """Whether the StorageClasses of all units, or of the cluster, leave open that a class is the default."""
     if any(STORAGE_CLASS in unit.state.listed_classes for unit in documents.units):
-        return False
+        return False  # a cluster has listed all its classes, so its default is known
     by_unit = [unit.state.classes_of(STORAGE_CLASS) for unit in documents.units]
-    if defaults := {default_class(STORAGE_CLASS, classes) for classes in by_unit} - {""}:
+    defaults = {default_class(STORAGE_CLASS, classes) for classes in by_unit} - {""}
+    if defaults:
         return name in defaults
-    return all(name not in classes for classes in by_unit)
+    return all(name not in classes for classes in by_unit)  # a class in the files would be marked as the default
 
 
 def _ask_with_class(answer: Answer, name: str, state: ClusterState, ask: Ask) -> Answer:
@@ -80,7 +90,3 @@ def _ask_with_class(answer: Answer, name: str, state: ClusterState, ask: Ask) ->
     except RefusedQuestion:  # a malformed quota of another unit, whose own answer has the error
         return answer
     return replace(answer, subject=claim, verdict=verdict)
-
-
-def _count_failures(members: Iterable[Member]) -> int:
-    return sum(bool(rejections_among(member.findings) or shortages_among(member.findings)) for member in members)

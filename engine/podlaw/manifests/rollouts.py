@@ -24,7 +24,7 @@ def has_expired_without_pods(owner: Owner) -> bool:
 
 
 def update_progress(workload: Any) -> str:
-    """Return how far an unfinished update is, "" if there is none."""
+    """Return how far an unfinished update is, such as "2 new and 3 old"; "" if there is none."""
     status = workload.get("status")
     if not isinstance(status, dict):
         return ""

@@ -1,4 +1,16 @@
-"""Chooses the version from which an upgrade starts. With Nodes of 1.35 and 1.36, one to 1.36 starts at 1.35."""
+"""Chooses the version from which an upgrade starts.
+
+A version that the user names comes first, and then that of the API server. Without either, the start is a guess.
+Suppose that the target is 1.36, and that the default of the rules is 1.35:
+
+    setting        Nodes              start
+    1.34           any                1.34
+    none or 1.36   1.33, 1.34, 1.36   1.34, the newest Node that does not have the target
+    1.36           none               1.35, with a remark that asks for --from
+    none           1.36, in an audit  1.35, with the same remark
+    none or 1.36   1.36, otherwise    1.36, with a remark that nothing changes
+    none           none               1.35
+"""
 
 from collections.abc import Sequence
 from typing import Any, Final, NamedTuple
@@ -14,7 +26,7 @@ class UpgradeStart(NamedTuple):
 
     version: Version
     objection: str = ""
-    """The error if the version is a guess that is not older than the target. Such a comparison must not pass."""
+    """The error if the version is a guess that is not older than the target. It fails the run, unlike a ``doubt``."""
 
 
 def start_of_upgrade(  # noqa: PLR0913
@@ -29,11 +41,8 @@ def start_of_upgrade(  # noqa: PLR0913
 ) -> UpgradeStart:
     """Return where an upgrade to ``target`` starts. The first of ``minors`` is the default of the rules.
 
-    The other arguments rank as in :func:`choose_versions`. But settings and Nodes that have the target already do not
-    show the start, and old Nodes are taken at their word: a newer control plane would hide the first step.
-
-    If all Nodes have the target, the upgrade is over. Only an audit without a setting then starts at the default,
-    because it has always failed for running Pods that the target rejects.
+    The other arguments are those of :func:`choose_versions`. That function assumes a newer control plane for very old
+    Nodes. This one does not, because the comparison would then miss the first step of the upgrade.
     """
     if named or server:
         return UpgradeStart(choose_versions(minors, named=named, server=server).control_plane)
@@ -41,21 +50,20 @@ def start_of_upgrade(  # noqa: PLR0913
     target = without_patch(target)
     remaining = [node for node in nodes if kubelet_version(node) not in ("", target)]
     newest = newest_of(kubelet_of(node, minors) for node in nodes)
-    newest_remaining = newest_of(kubelet_of(node, minors) for node in remaining)
     default = minors[0] if minors else ""
-    is_over = bool(newest.minor) and (bool(configured) or not is_audit)
+    has_only_setting = bool(configured) and not newest.minor
+    # An audit of upgraded Nodes must still fail for the running Pods that the target rejects.
+    audits_without_setting = is_audit and bool(newest.minor) and not configured
 
     if configured and without_patch(configured) != target:
         start = choose_versions(minors, configured=configured, nodes=remaining).control_plane
-    elif newest_remaining.minor:
-        start = newest_remaining
-    elif not configured and not newest.minor:  # the input has no version at all
-        start = Version()
-    elif is_over or not is_older(default, target):
-        start = newest
-    else:
+    elif remaining:
+        start = newest_of(kubelet_of(node, minors) for node in remaining)
+    elif (has_only_setting or audits_without_setting) and is_older(default, target):
         doubt = f"your input has {target} already, so the comparison starts at the default, {default}: {_ASK_START}"
-        start = Version(doubt=doubt)
+        start = Version(doubt=doubt)  # a version without a minor stands for the default
+    else:
+        start = newest  # this is the default if no Node reports a version
     return _check_start(start, default, target, are_nodes_upgraded=newest.minor == target and not remaining)
 
 

@@ -74,7 +74,10 @@ def _is_reworded(earlier: str, current: str) -> bool:
 
 
 def _read_placeholders(template: str, text: str) -> dict[str, str]:
-    """Return the value of each placeholder; nothing if the text does not fit the template."""
+    """Return the value of each placeholder; nothing if the text does not fit the template.
+
+    The template ``{cpu} is in whole cores`` and the text ``500 is in whole cores`` give ``{"cpu": "500"}``.
+    """
     pattern = re.sub(r"\\\{(\w+)\\\}", r"(?P<\1>.+?)", re.escape(template))
     match = re.fullmatch(pattern, text)
     return match.groupdict() if match else {}

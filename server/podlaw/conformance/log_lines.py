@@ -1,4 +1,12 @@
-"""Separates the entries of a file in JSON Lines from what else a decision log has: log lines, and cut-off entries."""
+"""Separates the entries of a file in JSON Lines from what else a decision log has: log lines, and cut-off entries.
+
+For example, ``kubectl logs`` can print these four lines:
+
+    {"id":"2026-01-05T10:00:00.000000Z/...", ...}                     an entry
+    {"time":"...","level":"info","event":"..."}                       a log line, which is skipped
+    {"time":"...","level":"warning","event":"gap","count":3, ...}     a gap of three calls
+    {"id":"2026-01-05T10:00:07.0                                      a cut-off entry, so a gap of one call
+"""
 
 import re
 from collections.abc import Iterable, Iterator

@@ -1,4 +1,12 @@
-"""Prepares the masked inputs of a log for a replay."""
+"""Prepares the masked inputs of a log for a replay.
+
+Each function makes one repair:
+
+    function              logged                                     repaired
+    evenly_masked         "masked 1" in oldPod, but "web" in pod     "web" in both
+    with_volume_sources   {"name": "data"}                           {"name": "data", "source": "masked 0"}
+    without_masks         {"name": "app", "command": ["masked 1"]}   {"name": "app"}
+"""
 
 from collections.abc import Mapping
 from typing import Any, Final

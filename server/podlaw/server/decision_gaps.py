@@ -47,7 +47,11 @@ def parse_gap(log_line: bytes) -> Gap | None:
 
 
 def count_missing(gaps: Iterable[Gap]) -> int:
-    """Return how many different calls the gaps stand for."""
+    """Return how many different calls the gaps stand for.
+
+    For one server, ``count=2, total=2`` are its lost calls 1 and 2, and ``count=4, total=5`` are its calls 2 to 5.
+    Together, they stand for five calls.
+    """
     missing = 0
     counted_up_to: dict[str, int] = {}
     for gap in sorted(gaps, key=lambda gap: gap.total - gap.count):

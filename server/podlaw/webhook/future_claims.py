@@ -1,4 +1,8 @@
-"""Finds the PVCs that StatefulSets have yet to create. A PVC that exists stays, whatever its template says."""
+"""Finds the PVCs that StatefulSets have yet to create. A PVC that exists stays, whatever its template says.
+
+Suppose that the StatefulSet ``web`` has the claim template ``data``, and two of its three Pods. This module asks the
+cluster for the PVC of the last replica, ``data-web-2``. If the cluster lacks it, the template has to be checked.
+"""
 
 from collections.abc import Iterable
 from dataclasses import replace

@@ -2,6 +2,9 @@
 
 The amounts of such a container are unknown, so the rules cannot judge it. This only tells whether the change is
 stricter for any container.
+
+For example, a LimitRange that lowers its ``max`` from 2Gi to 1Gi is stricter, and so is one that gets its first
+``min``. One that only raises its ``max`` to 4Gi is not, so that change gets no note.
 """
 
 from collections.abc import Sequence

@@ -1,6 +1,9 @@
 """Checks whether quotas leave room for all replicas of a workload, and for its update.
 
 A verdict is about a single Pod or claim, so this takes a second request, about the whole namespace.
+
+Suppose that a quota has 4 CPUs left, and that a new Deployment has five replicas of 1 CPU each. The verdict admits its
+Pod. :func:`check_room` returns a copy of that verdict, with a finding that the quota is too small for all five.
 """
 
 from collections import defaultdict

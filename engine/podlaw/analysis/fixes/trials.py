@@ -1,4 +1,12 @@
-"""A rejected object with its amounts, and the verdicts on changed copies of it."""
+"""A rejected object with its amounts, and the verdicts on changed copies of it.
+
+Suppose that a container has the limits ``memory: 512mi`` and ``cpu: 4``, and that a LimitRange allows 2 CPUs:
+
+    trials.corrections                 # the memory limit is meant as 512Mi
+    trials.baseline                    # the verdict with 512Mi, which rejects the CPU limit
+    trials.verdict({cpu_limit: "2"})   # the verdict with 512Mi and 2 CPUs
+    trials.edits({cpu_limit: "2"})     # both amounts, because the author has to edit both
+"""
 
 import re
 from collections.abc import Callable, Iterator, Mapping

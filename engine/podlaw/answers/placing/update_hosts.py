@@ -1,4 +1,12 @@
-"""Turns what the rules say about the nodes into the numbers with which an update starts."""
+"""Turns what the rules say about the nodes into the numbers with which an update starts.
+
+Suppose that a node runs two old Pods of a Deployment, which request 1 CPU each. The new Pod is tried there without
+them, and the rules report 3 free CPUs. If only CPU is counted, the node becomes this *host*, in thousandths:
+
+    Host(free=(1000,), old_pods=(OldPod((1000,)), OldPod((1000,))))
+
+Nodes without Pods of the workload become hosts too, but only as many as the new Pods can need.
+"""
 
 from collections import Counter, defaultdict
 from collections.abc import Mapping, Sequence
