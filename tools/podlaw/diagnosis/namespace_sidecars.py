@@ -1,6 +1,9 @@
 """Says that the Namespace of a live cluster asks for a sidecar, which no template shows.
 
-Not everyone may read a Namespace, and the sidecar is only a doubt. So neither changes an exit status.
+For example, the Namespace ``shop`` has the label ``istio-injection: enabled``. The Pods of a Deployment there may get
+a further container, whose requests and limits podlaw has not checked. That warning is called a *doubt* here.
+
+A doubt does not change the exit status. Nor does a Namespace that cannot be read, since not everyone may read one.
 """
 
 import json
@@ -54,7 +57,10 @@ def describe_sidecar(namespaces: Sequence[str], warning: str) -> str:
 
 
 def add_sidecar_doubts(diagnoses: Sequence[Diagnosis], documents: Documents, inventory: Inventory, ask: Ask) -> None:
-    """Give a warning to each workload whose Namespace asks for a sidecar. Those that run with it get one remark."""
+    """Give a warning to each workload whose Namespace asks for a sidecar.
+
+    Workloads that come from the cluster and already have Pods share one remark for their Namespace instead.
+    """
     for unit in documents.units:
         candidates = [diagnosis for diagnosis in diagnoses if _may_get_sidecar(diagnosis, unit)]
         warnings = _find_warnings(candidates, unit, inventory, ask) if candidates else {}

@@ -1,4 +1,11 @@
-"""Counts the Pod that a dry run returned against the quotas, because admission may have added a sidecar to it."""
+"""Counts the Pod that a dry run returned against the quotas, because admission may have added a sidecar to it.
+
+Suppose that a template requests 100m of CPU, and the dry run returns its Pod with a sidecar that requests 50m. The
+answer still describes the template, but each replica counts as 150m against the quotas.
+
+If the workload exists, the usage of the quotas already includes the sidecars of its old Pods. So the old template gets
+a sidecar too, in ``state.as_admitted``. Otherwise, an update would seem to need 50m more for each replica.
+"""
 
 from collections.abc import Iterable, Iterator, Mapping
 from copy import deepcopy
@@ -45,6 +52,7 @@ def _find_returned_pod(subject: Subject) -> dict[str, Any]:
 
 
 def _count_returned_pod(answer: Answer, unit: Documents, live: LiveObject, ask: Ask) -> Answer:
+    """Evaluate the returned Pod, and copy its conclusions about quotas into the answer about the manifest."""
     subject = answer.subject
     returned = _find_returned_pod(subject)
     previous = unit.state.previous.get(subject.object_key)

@@ -1,4 +1,10 @@
-"""Tells whether two Pods with one owner do the same work, and whether a Job is named like the run of a CronJob."""
+"""Tells whether two Pods with one owner do the same work, and whether a Job is named like the run of a CronJob.
+
+Two Pods of an indexed Job are attempts at the same *task* if they have the same completion index. So are the Pods of
+the Argo Workflows steps ``build(0)`` and ``build(1)``, but not those of ``build(0)`` and ``test(0)``.
+
+The Job ``backup-29000000`` is named like a run: the number is its scheduled time, in minutes since 1970.
+"""
 
 import re
 from datetime import UTC, datetime, timedelta

@@ -1,11 +1,19 @@
 """Finds what else may depend on the lines that a fix changes, although no run shows it.
 
-A fix edits a base that two overlays share, and one of them does not render. Nobody can tell what the edit does to that
-overlay, so the rules must hear of it. ``side_effects.py`` finds the dependents that a run does show.
+Suppose that a fix edits ``apps/web/base/deployment.yaml``. Four kinds of *dependent* may use that file without being
+evaluated, and the rules must hear of each:
+
+1. The overlay ``apps/web/test`` includes the base, but does not render.
+2. The workload is deployed to the clusters ``eu`` and ``us``, but the LimitRange that rejects it only to ``eu``.
+3. An Argo CD Application that podlaw could not check has ``path: apps/web``.
+4. The workload comes from a kustomization, and a patch that no kustomization uses has its kind and name.
+
+A *job* is a chart or a kustomization that is to be rendered. ``side_effects.py`` finds the dependents that a run does
+show.
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from enum import Enum
 from pathlib import Path, PurePosixPath
 from typing import Any, Final, NamedTuple
@@ -18,7 +26,7 @@ from podlaw.manifests.subjects import LIMIT_RANGE
 from podlaw.repositories.chart_values import all_paths
 from podlaw.repositories.charts import CHART
 from podlaw.repositories.checkout import working_tree
-from podlaw.repositories.drafts import Draft
+from podlaw.repositories.drafts import Draft, DraftJob
 from podlaw.repositories.files import Files, real
 from podlaw.repositories.kustomizations import Kustomizations
 
@@ -43,6 +51,21 @@ class Dependent(NamedTuple):
     impact: Impact
 
 
+class _UnusedPatch(NamedTuple):
+    """What a file that no kustomization uses may patch. It is a Component or a manifest, so one field is empty."""
+
+    component_text: bytes
+    """The content of all files of a Component."""
+    targets: list[tuple[str, str]]
+    """The kind and the name of each document in a manifest."""
+
+    def may_patch(self, kind: str, name: str) -> bool:
+        """Whether it may change an object. Kustomize may have added a prefix or suffix to the object's name."""
+        if self.component_text:
+            return kind.encode() in self.component_text and b"resources" in self.component_text
+        return any(target_kind == kind and target_name in name for target_kind, target_name in self.targets)
+
+
 class UncheckedDependents:
     """Finds what may use edited files, but is not evaluated.
 
@@ -58,31 +81,19 @@ class UncheckedDependents:
                 if subject.kind == LIMIT_RANGE:
                     self._limit_range_clusters[subject.place] |= unit.clusters
 
-        self._folder_references = list(dict.fromkeys(_folder_references(run)))
+        self._deployed_paths = list(dict.fromkeys(_find_deployed_paths(run)))
         unused = (notice.file for notice in run.documents.unchecked if notice.name == UNUSED_PATCH)
-        self._unused_patches = {file: _patch_matcher(real(file)) for file in unused}
+        self._unused_patches = {file: _read_unused_patch(real(file)) for file in unused}
 
     def of(self, answer: Answer, edited: Collection[Path]) -> Iterator[Dependent]:
         """Yield the unchecked dependents of the files that are edited for an object."""
-        readers = self._draft.readers_of(edited)
-        for job in readers:
-            if not job.is_rendered:
-                yield Dependent(job.unit_name, Impact.NOT_RENDERED)
-
+        jobs = self._draft.readers_of(edited)
+        yield from (Dependent(job.unit_name, Impact.NOT_RENDERED) for job in jobs if not job.is_rendered)
         for cluster in sorted(self._clusters_without_limit_ranges(answer)):
-            yield Dependent(f"{answer.unit} in cluster {cluster}", Impact.CHANGED)
-
-        folders = {job.file.parent for job in readers} | {file.parent for file in edited}
-        deployers = (title for title, path in self._folder_references if _may_lead_to(path, folders))
-        for title in dict.fromkeys(deployers):
-            yield Dependent(title, Impact.NOT_CHECKED)
-
-        is_kustomized = any(job.unit_name == answer.unit and job.file.name != CHART for job in readers)
-        if is_kustomized:
-            kind, _, name = answer.subject.object_key
-            for file, matches in self._unused_patches.items():
-                if matches(kind, name) and not _is_alternative_component(real(file), edited):
-                    yield Dependent(file, Impact.NOT_CHECKED)
+            yield Dependent(f"{answer.unit} in cluster {cluster}", Impact.CHANGED)  # it gets the same edited object
+        yield from self._unchecked_deployers(edited, jobs)
+        if any(job.unit_name == answer.unit and job.file.name != CHART for job in jobs):  # Kustomize renders it
+            yield from self._unused_patches_for(answer, edited)
 
     def _clusters_without_limit_ranges(self, answer: Answer) -> set[str]:
         """Return the clusters that get an object but not all of its LimitRanges, and so may not need the fix."""
@@ -92,9 +103,30 @@ class UncheckedDependents:
                 clusters |= self._unit_clusters.get(answer.unit, set()) - limited
         return clusters
 
+    def _unchecked_deployers(self, edited: Collection[Path], jobs: Iterable[DraftJob]) -> Iterator[Dependent]:
+        """Yield the unchecked objects, such as Applications, that may deploy an edited file or a job that reads one."""
+        folders = {job.file.parent for job in jobs} | {file.parent for file in edited}
+        for title in dict.fromkeys(title for title, path in self._deployed_paths if _may_lead_to(path, folders)):
+            yield Dependent(title, Impact.NOT_CHECKED)
+
+    def _unused_patches_for(self, answer: Answer, edited: Collection[Path]) -> Iterator[Dependent]:
+        """Yield the files that no kustomization uses, but that may be meant to patch an object."""
+        kind, _, name = answer.subject.object_key
+        for file, patch in self._unused_patches.items():
+            if patch.may_patch(kind, name) and not _is_alternative_component(real(file), edited):
+                yield Dependent(file, Impact.NOT_CHECKED)
+
 
 def _is_alternative_component(unused: Path, edited: Collection[Path]) -> bool:
-    """Whether an unused Component can replace an edited one: it lies beside it, and sets the same fields."""
+    """Whether an unused Component can replace an edited one: it lies beside it, and sets the same fields.
+
+    Such a Component takes nothing from the edited lines. For example:
+
+        sizes/small/kustomization.yaml   a Component that is in use
+        sizes/small/patch.yaml           the edited file
+        sizes/large/kustomization.yaml   ``unused``
+        sizes/large/patch.yaml           the counterpart, which differs only in the values of requests and limits
+    """
     component = Kustomizations(Files()).at(unused.parent)
     if component is None or component.file != unused:
         return False
@@ -113,7 +145,7 @@ def _is_alternative_component(unused: Path, edited: Collection[Path]) -> bool:
 
 
 def _read_without_amounts(file: Path) -> list[Any]:
-    """Return the documents of a patch without their amounts."""
+    """Return the documents of a patch without the values of their requests and limits."""
     return [_blank_amounts(document.value, "") for document in Files().documents(file)]
 
 
@@ -127,17 +159,15 @@ def _blank_amounts(value: Any, parent_key: Any) -> Any:
     return {key: _blank_amounts(child, key) for key, child in value.items()}
 
 
-def _folder_references(run: Run) -> Iterator[tuple[str, str]]:
+def _find_deployed_paths(run: Run) -> Iterator[tuple[str, str]]:
     """Yield the title of an unchecked object and a path, for each folder that such an object may deploy."""
     unchecked = {notice.title for notice in run.documents.unchecked}
     for subject in run.objects.values():
         if subject.title not in unchecked:
             continue
         for steps in all_paths(subject.value):
-            if steps and steps[-1] in _FOLDER_KEYS:
-                path = at(subject.value, steps)
-                if isinstance(path, str):
-                    yield subject.title, path
+            if steps and steps[-1] in _FOLDER_KEYS and isinstance(path := at(subject.value, steps), str):
+                yield subject.title, path
 
 
 def _may_lead_to(path: str, folders: Iterable[Path]) -> bool:
@@ -153,19 +183,12 @@ def _may_lead_to(path: str, folders: Iterable[Path]) -> bool:
     return any(above.match(pattern) for folder in folders for above in (folder, *folder.parents))
 
 
-def _patch_matcher(file: Path) -> Callable[[str, str], bool]:
-    """Return a test of whether an unused manifest or Component may patch the object with a kind and a name."""
+def _read_unused_patch(file: Path) -> _UnusedPatch:
     files = Files()
     component = Kustomizations(files).at(file.parent)
     if component is not None and component.file == file:
-        content = b"".join(map(files.data, component.paths))
-        return lambda kind, _: kind.encode() in content and b"resources" in content
+        return _UnusedPatch(component_text=b"".join(map(files.data, component.paths)), targets=[])
 
     patches = [document.value for document in files.documents(file)]
     targets = [(text_at(patch, "kind"), text_at(patch, "metadata", "name")) for patch in patches]
-
-    def matches(kind: str, name: str) -> bool:
-        # Kustomize may have added a prefix or suffix to the name.
-        return any(target_kind == kind and target_name in name for target_kind, target_name in targets)
-
-    return matches
+    return _UnusedPatch(component_text=b"", targets=targets)

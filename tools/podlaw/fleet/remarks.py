@@ -1,5 +1,8 @@
 """Turns the interim rows of a tally into remarks. They depend on all parts, so they wait for the sum.
 
+For example, one part of a file has a Deployment whose status reports a rejected Pod, which gives a ``SAVED`` row. That
+row becomes a warning, unless any part has given a ``REJECTED`` row for the same workload.
+
 What to say is decided in ``answers``, for `evaluate` as well.
 """
 

@@ -1,9 +1,22 @@
-"""Lets constraints, Namespaces and classes apply outside of the unit that defines them."""
+"""Lets constraints, Namespaces and classes apply outside of the unit that defines them.
+
+A *constraint* is a LimitRange or a ResourceQuota. Suppose that the user passes ``-f apps -f limits``, and that the
+overlay ``apps/web/prod`` has a Deployment in the namespace ``shop``. The unit of the plain files is the *owner* of the
+objects in ``limits``, and :meth:`SharedConstraints.apply_to` decides which of them the overlay gets:
+
+    a LimitRange for ``shop`` in limits/prod.yaml     yes
+    a LimitRange for ``shop`` in limits/dev.yaml      no: it is *foreign*, which means for another environment
+    a LimitRange for ``billing``                      no: the overlay has nothing in that namespace
+    a PriorityClass                                   yes: a class belongs to no namespace
+
+If the owner's constraints for ``shop`` could not be read, they are marked as *missing* in the overlay too, so that its
+Deployment does not count as admitted.
+"""
 
 from collections import defaultdict
 from collections.abc import Container, Iterable, Sequence
 from dataclasses import replace
-from functools import cache
+from functools import cache, partial
 from itertools import chain
 
 from podlaw.answers.answer import AFTER_ERROR
@@ -32,16 +45,16 @@ class SharedConstraints:
         """``errors`` and ``all_missing`` are those of the files that the objects come from."""
         self._owner = owner
         self._has_errors = bool(errors)
-        self._state = state_lacking(all_missing)
-
         self._objects = [subject for subject in objects if subject.kind in LIMITING or is_surrounding(subject)]
-        for subject in self._objects:
-            self._state.add(subject)
-        self._objects_without = cache(self._group_objects)  # many units have the same foreign paths
-        self._by_namespace = self._objects_without(frozenset())
 
-    def _group_objects(self, foreign_paths: frozenset[str]) -> dict[str, list[Subject]]:
-        return shared_by_namespace(self._objects, foreign_paths)
+        # This state only tells where constraints are missing. It needs the objects, as a namespace can be a variable.
+        self._state_for_missing = state_lacking(all_missing)
+        for subject in self._objects:
+            self._state_for_missing.add(subject)
+
+        # Many units have the same foreign paths, so the objects are grouped once for each set of them.
+        self._by_namespace_without = cache(partial(shared_by_namespace, self._objects))
+        self._by_namespace = self._by_namespace_without(frozenset())
 
     @property
     def places(self) -> set[str]:
@@ -60,20 +73,18 @@ class SharedConstraints:
         """
         with_workloads = unit.used_namespaces
         with_objects = {subject.namespace for subject in unit.state.objects}
-        given = self._objects_without(frozenset(unit.foreign_paths))
-        _add_objects(unit.state, given, (with_workloads | with_objects) - {EVERYWHERE})
-        self._mark_as_used(with_workloads, given)
-        self._mark_as_used(with_workloads, self._by_namespace)  # a foreign constraint is not in the wrong namespace
+        not_foreign = self._by_namespace_without(frozenset(unit.foreign_paths))
+        _add_objects(unit.state, not_foreign, (with_workloads | with_objects) - {EVERYWHERE})
 
-        copy_missing(self._state, unit)
+        # A foreign constraint counts as used too, since it is not in the wrong namespace. Both groupings are needed:
+        # in that of all objects, a foreign constraint may have replaced one of the same name that this unit gets.
+        for namespace in (*with_workloads, EVERYWHERE):
+            used = chain(not_foreign.get(namespace, ()), self._by_namespace.get(namespace, ()))
+            self._owner.used_elsewhere.update(subject.place for subject in used)
+
+        copy_missing(self._state_for_missing, unit)
         if self._has_errors:
             unit.state.mark_missing(LIMIT_RANGE, AFTER_ERROR)
-
-    def _mark_as_used(self, namespaces: set[str], by_namespace: dict[str, list[Subject]]) -> None:
-        """Keep the owner from reporting as unused the constraints that apply to these namespaces."""
-        for namespace in (*namespaces, EVERYWHERE):
-            for subject in by_namespace.get(namespace, ()):
-                self._owner.used_elsewhere.add(subject.place)
 
 
 def shared_by_namespace(objects: Iterable[Subject], foreign: Container[str]) -> dict[str, list[Subject]]:
@@ -122,15 +133,19 @@ def give_outer_constraints(original: Documents, variant: Documents) -> None:
 
 
 def drop_false_duplicates(unit: Documents, units: Sequence[Documents]) -> None:
-    """Drop the warning that a constraint replaces another, if some unit gets only the earlier one."""
+    """Drop the warning that a constraint replaces another, if some unit gets only the earlier one.
+
+    ``limits/dev.yaml`` and ``limits/prod.yaml`` may define a LimitRange of the same name. These are not duplicates if
+    the second file is foreign to ``web/dev``.
+    """
     latest: dict[ObjectKey, Subject] = {}
-    excused = set()
+    false_alarms = set()
     for subject in unit.subjects:
         earlier = latest.get(subject.object_key)
         if earlier and any(_gets_only_earlier(other, earlier, subject) for other in units):
-            excused.add((DUPLICATE_OBJECT, subject.title, subject.file))
+            false_alarms.add((DUPLICATE_OBJECT, subject.title, subject.file))
         latest[subject.object_key] = subject
-    unit.warnings = [notice for notice in unit.warnings if (notice.name, notice.title, notice.file) not in excused]
+    unit.warnings = [notice for notice in unit.warnings if (notice.name, notice.title, notice.file) not in false_alarms]
 
 
 def _gets_only_earlier(unit: Documents, earlier: Subject, later: Subject) -> bool:
