@@ -9,25 +9,36 @@ environment of the request, and ``t0`` the name:
         return (t0.startswith("db-") if "pod" in e.inputs else None,)
 
 It returns the same for "web-1" and "web-2", so the rule cannot tell these names apart.
+
+A rule can also *show* a text in an explanation. For a name, that is no test, because the real name is put into the
+cached response. Nothing does that for the time, so if a rule shows it, the function returns the time itself.
 """
 
 from collections.abc import Container, Iterable, Mapping
 from dataclasses import replace
+from typing import NamedTuple
 
 from podlaw.engine.cache_key.string_uses import StringUses, find_leaves
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.codegen.functions import FunctionWriter
+from podlaw.engine.codegen.writer import format_tuple
 from podlaw.engine.syntax.facts import FactSchema, Field, Kind
 from podlaw.engine.syntax.types import TEXT
 
 
+class InputTests(NamedTuple):
+    """The code of two dictionaries that list the generated functions by input."""
+
+    texts: str
+    """For the inputs that are texts: ``{'time': asked_time}``."""
+    names: str
+    """For the objects, each with the path of its name: ``{'pod': (('metadata', 'name'), asked_pod)}``."""
+
+
 def write_input_tests(
     writer: FunctionWriter, uses: StringUses, schema: FactSchema, output_kinds: Container[str]
-) -> tuple[str, str]:
-    """Write a function for each input that is a text or has a name. Return the code of a dictionary for each group:
-
-        {'time': asked_time}
-        {'pod': (('metadata', 'name'), asked_pod)}
+) -> InputTests:
+    """Write a function for each input that is a text or has a name.
 
     Objects of the ``output_kinds`` get no function: an answer shows them whole, so their names stay in the cache key.
     """
@@ -35,17 +46,16 @@ def write_input_tests(
     for name, declared in schema.inputs.items():
         function = f"asked_{name}"
         if declared.type == TEXT:
-            # Unlike a name, such a text is not put back into a cached response. If a rule shows it, it is in the key.
             write_tests(writer, function, uses.find_tests(("input", name), can_be_shown=False))
             texts += f"{name!r}: {function}, "
         elif declared.type.kind and declared.type.name not in output_kinds:
             field = _find_replaceable_name(schema.kinds[declared.type.name])
             if field is not None:
-                source = declared.type.name, field.name
-                tests = uses.find_tests(source, can_be_shown=True)
-                write_tests(writer, function, tests, uses.find_needed_inputs(source, can_be_shown=True))
+                name_field = declared.type.name, field.name  # such as ("Pod", "name")
+                tests = uses.find_tests(name_field, can_be_shown=True)
+                write_tests(writer, function, tests, needs=uses.find_needed_inputs(name_field, can_be_shown=True))
                 names += f"{name!r}: ({field.path!r}, {function}), "
-    return "{" + texts + "}", "{" + names + "}"
+    return InputTests(texts="{" + texts + "}", names="{" + names + "}")
 
 
 def write_tests(
@@ -53,18 +63,22 @@ def write_tests(
 ) -> None:
     """Write a function that takes a text, and returns the result of each test in ``terms`` for it.
 
-    ``needs`` lists inputs by the identity of a test. If one of them is absent, no rule makes the test: it gives None.
+    ``needs`` lists, by the identity of a test, the inputs that all rules with this test read. If a request lacks one of
+    them, none of these rules runs, so the result is None for every text.
     """
-    results = ""
+    results = []
     for test in terms:
-        # Where a rule reads the text from a fact, this function takes its argument.
-        reads_of_text = find_leaves(test, writer.depends_on_values) or [test.identity()]
-        code = replace(writer.code, computed=dict.fromkeys(reads_of_text, "t0"))
         needed_inputs = sorted(needs[test.identity()]) if needs else []
-        condition = " and ".join(f"{needed!r} in e.inputs" for needed in needed_inputs) or "True"
-        results += f"{code.of(test)} if {condition} else None, "
+        has_inputs = " and ".join(f"{needed!r} in e.inputs" for needed in needed_inputs) or "True"
+        results.append(f"{_format_test_of_argument(writer, test)} if {has_inputs} else None")
     writer.writer.line(0, f"def {name}(e, t0):")
-    writer.writer.line(1, f"return ({results})")
+    writer.writer.line(1, f"return {format_tuple(results)}")
+
+
+def _format_test_of_argument(writer: FunctionWriter, test: Term) -> str:
+    """Return the code of a test, with the argument ``t0`` where the rule reads the text, as in ``pod.name``."""
+    reads_of_text = find_leaves(test, writer.depends_on_values) or [test.identity()]  # or the test is the text itself
+    return replace(writer.code, computed=dict.fromkeys(reads_of_text, "t0")).of(test)
 
 
 def _find_replaceable_name(kind: Kind) -> Field | None:

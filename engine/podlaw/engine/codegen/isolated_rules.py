@@ -1,7 +1,25 @@
 """Generates the loops and conditions of a rule as separate functions; ``runtime/undecided_rules.py`` says why.
 
-Each function takes the environment and the facts of a row, ``t0``. In its code, ``a and b`` is false if either part is,
-even if the other one cannot be read.
+    for each: {container: pod.containers}
+    when: container.name = "app" and container.cacheSize > 1Gi
+    deny: the cache is too large
+
+If ``cacheSize`` can be unreadable, this rule becomes roughly the following. Each function takes the environment ``e``
+and the facts of a row, ``t0``, so ``t0[0]`` is the container.
+
+    IsolatedRule(
+        0, rows_of_0,                                  # its number in the pass, and its ordinary function
+        ((lambda e, t0: e.inputs["pod"].f_containers,  # for each loop: its list,
+          lambda e, t0: True),),                       #   and its `where`
+        ((1, lambda e, t0: CONDITION),),               # for each case: its number and its condition
+        {},                                            # for each case that sets a value: its target
+        False,                                         # whether the decision can do without the rule
+    )
+
+Python's ``and`` would stop at the first unreadable value. Here, `a and b` must be false if either part is, even if the
+other one cannot be read. ``holds_for_any`` goes on after such a value, so the CONDITION is "no part fails":
+
+    not holds_for_any((lambda: not a, lambda: not b), operator.call)
 """
 
 from dataclasses import replace
@@ -30,31 +48,39 @@ def format_isolated_rule(rule: CheckedRule, number: int, row_maker: str, code: E
     cases = [
         f"({case.number}, lambda e, t0: {_format_case(rule, index, code)})" for index, case in enumerate(rule.cases)
     ]
-    targets = [
+    targets = ", ".join(
         f"{case.number}: lambda e, t0: {format_tuple(map(code.of, case.effect.target.parts))}"
         for case in rule.cases
         if isinstance(case.effect, Fill)
-    ]
+    )
 
     is_detail = bool(rule.shape.section)
-    functions = f"{row_maker}, {format_tuple(loops)}, {format_tuple(cases)}, {{{', '.join(targets)}}}"
-    return f"IsolatedRule({number}, {functions}, {is_detail})"
+    arguments = str(number), row_maker, format_tuple(loops), format_tuple(cases), "{" + targets + "}", str(is_detail)
+    return f"IsolatedRule({', '.join(arguments)})"
 
 
 def _format_case(rule: CheckedRule, index: int, code: ExpressionCode) -> str:
-    """Return the condition of a case. After a case ``a and b``, such as an exception, ``a`` means ``a and not b``.
+    """Return the condition of a case. If the rule has exceptions, it also says that no earlier case applies.
 
-    So a denial is ruled out for an excepted object, even if ``a`` cannot be read.
+    An exception is a case of its own, before the denial:
+
+        as the rule has it             as it is generated
+        tooLarge and isExcepted        tooLarge and isExcepted        warns
+        tooLarge                       tooLarge and not isExcepted    denies
+
+    So the denial is ruled out for an excepted object, even if ``tooLarge`` cannot be read. The parts that two cases
+    share are recognized by their syntax trees. That does not work for a doubt (see ``missing_inputs/doubts.py``), whose
+    tests are rewritten but keep the original trees, so its conditions stay as they are.
     """
     parts = conjuncts(rule.cases[index].when)
-    trees = [part.tree for part in parts]
     tests = [_format_condition(part, code) for part in parts]
-    if not rule.rule.exceptions or rule.missing_inputs:  # the terms of a doubt no longer say what their trees say
+    if not rule.rule.exceptions or rule.missing_inputs:
         return _format_all(tests)
 
+    own_trees = [part.tree for part in parts]
     for earlier in rule.cases[:index]:
-        others = [_format_condition(part, code) for part in conjuncts(earlier.when) if part.tree not in trees]
-        tests.append(f"(not {_format_all(others)})")
+        extra_tests = [_format_condition(part, code) for part in conjuncts(earlier.when) if part.tree not in own_trees]
+        tests.append(f"(not {_format_all(extra_tests)})")
     return _format_all(tests)
 
 
@@ -69,6 +95,7 @@ def _format_all(tests: list[str]) -> str:
 
 
 def _format_condition(term: Term | None, code: ExpressionCode) -> str:
+    """Return the code of a condition, in which `and`, `or`, `any`, `every` and `no` go on after an unreadable value."""
     if term is None:
         return "True"
     if term.operation == "not":
@@ -82,7 +109,7 @@ def _format_condition(term: Term | None, code: ExpressionCode) -> str:
         return code.of(term)
     test = _format_condition(term.where, code)
     if term.data == "every":
-        test = f"not {test}"
+        test = f"not {test}"  # `every` holds if no element fails
     for loop in reversed(term.loops):
         test = f"holds_for_any({code.of(loop.source)}, lambda {loop.name}: {test})"
     return test if term.data == "any" else f"(not {test})"

@@ -1,7 +1,17 @@
 """Finds the changes that make a value present or absent.
 
-Adding a limit raises `limit is present` towards true, and removing it lowers that condition. Such a condition has no
-margin: if it held before an update too, nothing has become worse. Its changes are marked ``only_tests_presence``.
+This is how the changes of a container's memory limit act on some conditions. To *raise* a condition is to move it
+towards true, and to *lower* it is the opposite; ``influences.py`` has the other words.
+
+    condition                                         limit is added   is removed   goes up or down   marked
+    limit is present                                  raises           lowers       nothing           yes
+    limit is absent                                   lowers           raises       nothing           yes
+    (limit + 1Gi) is present                          either           either       nothing           yes
+    (max of limit for each container) is present      raises           lowers       nothing           no
+    (if limit > 8Gi then a else b) is present         either           either       either            no
+
+The mark is ``only_tests_presence``. It tells the webhook that the condition simply holds or does not: if it held before
+an update too, nothing has become worse. In contrast, `limit > 8Gi` gets worse if 9Gi becomes 10Gi.
 """
 
 from collections.abc import Iterable
@@ -27,12 +37,12 @@ def presence_of(value: Value) -> Influences:
     Adding a limit makes `limit` present. For a value that is computed from it, the direction is unknown. The size of
     the limit matters only if a condition tests it: `if limit > 8Gi then a else b` may select an absent value.
     """
-    presence = set()
+    presence: set[Influence] = set()
     for influence in value.influences:
-        if influence.adds_or_removes and influence.dependence is Dependence.DIRECT:
-            presence.add(influence)
-        elif influence.adds_or_removes or influence.dependence is Dependence.CONDITIONAL:
-            presence |= both_ways([influence])
+        if not influence.adds_or_removes and influence.dependence is not Dependence.CONDITIONAL:
+            continue  # an amount that only goes up or down stays present, and so does what is computed from it
+        has_known_direction = influence.dependence is Dependence.DIRECT
+        presence.update([influence] if has_known_direction else both_ways([influence]))
     return frozenset(presence)
 
 
@@ -51,10 +61,10 @@ def is_lowest_when_absent(value: Value) -> bool:
 
 
 def of_test(term: Term, value: Value) -> Influences:
-    """Return the influences on `value is present`, `is absent` or `is empty`.
+    """Return the influences on `value is present`, `is absent` or `is empty`; the table above has examples.
 
     Only a test of one amount is marked. A maximum of limits is already present with one of them, yet adding a second
-    one must still count.
+    one must still count. Whether a list is empty depends on its length, and for a resource list, on every resource.
     """
     test = term.data
     (operand,) = term.parts
@@ -79,7 +89,8 @@ def of_nonzero_test(influences: Influences) -> Influences:
 def has_upper_bounds(condition: Influences, conjunction: Influences) -> bool:
     """Whether a condition needs some amounts to be high, and the `and` around it needs each of them to be low.
 
-    That is so for `request > 0` within `request > 0 and request < 100m`.
+    That is so for `request > 0` within `request > 0 and request < 100m`. There, it only asks whether the request is
+    set, so the caller uses :func:`of_nonzero_test` for it: going up from 10m to 50m must not count as worse.
     """
     must_be_high = _find_raising_amounts(condition, Move.UP)
     return bool(must_be_high) and must_be_high <= _find_raising_amounts(conjunction, Move.DOWN)

@@ -3,6 +3,15 @@
 Suppose that a folder declares the field ``ownLimits`` at ``spec.resources.limits``. Then ``pod.ownLimits["memory"]``
 and ``pod.resources.limits["memory"]`` are one amount in the JSON, but two values in the facts. A house rule that sets
 one of them must set both. ``checker/field_aliases.py`` lists the fields to look for.
+
+To find the aliases, this module walks from the whole object to the amount. In each fact on the way, it looks for a
+field that the remaining *steps* lead to:
+
+    fact             remaining steps                   alias
+    pod              spec, resources, limits, memory   ownLimits["memory"]
+    pod.resources    limits, memory                    limits["memory"]
+
+If the Pod has no ``spec.resources``, setting the amount first creates the fact ``pod.resources``.
 """
 
 from collections.abc import Iterator, Sequence
@@ -28,7 +37,7 @@ class AmountField(msgspec.Struct):
 
     @property
     def main(self) -> "AmountField":
-        """The field by which the verdict names the amount."""
+        """The field by which the verdict names the amount. Without aliases, that is this one."""
         return self
 
     def get(self) -> Quantity | None:
@@ -79,17 +88,11 @@ class AliasedAmount:
     """Lets an effect treat an amount and all its aliases like a single :class:`AmountField`."""
 
     def __init__(self, effects: Effects, target: AmountField, fields: Sequence[tuple[str, str]]) -> None:
-        """``fields`` are the kinds and names of those that may be aliases, the main one first."""
+        """``fields`` has the kind and name of each possible alias, the main one first, and of each fact to create."""
         self._reader = effects.reader
         self._target = target
         self._fields = fields
-        whole = find_object(effects.environment.inputs, target.owner)
-        steps = None if whole is None else steps_within(whole, target.owner)
-        self._object = None if steps is None else whole
-
-        path = self._reader.fact_schema.kinds[target.owner.kind].fields[target.field].path
-        key = () if target.key is None else (target.key,)
-        self._steps = (*(steps or ()), *path, *key)
+        self._object, self._steps = _locate(effects, target)
 
     @property
     def main(self) -> AmountField:
@@ -115,14 +118,17 @@ class AliasedAmount:
             alias.remove(effects)
         if aliases[0].key is None:
             # Remove a single amount from the JSON of each fact around it, or the returned object would still have it.
-            for fact, steps in self._walk(self._object, self._steps):
+            for fact, steps in _walk(self._object, self._steps):
                 fact.source = without_field(fact.source, [str(step) for step in steps])
 
     def _create_facts(self) -> bool:
-        """Create the optional facts around the amount. Return False if this Kubernetes version drops one of them."""
-        for fact, steps in self._walk(self._object, self._steps):
+        """Create the optional facts around the amount. Return False if this Kubernetes version drops one of them.
+
+        The walk is lazy, so it goes on into each fact that has just been created.
+        """
+        for fact, steps in _walk(self._object, self._steps):
             for attribute, path in fact.nested:
-                name = attribute.removeprefix("f_")
+                name = attribute.removeprefix("f_")  # the attribute `f_resources` holds the field `resources`
                 is_missing = getattr(fact, attribute) is None and (fact.kind, name) in self._fields
                 if is_missing and _leads_into(path, steps) and not self._reader.create_fact(fact, name):
                     return False
@@ -130,13 +136,13 @@ class AliasedAmount:
 
     def _aliases(self) -> list[AmountField]:
         """Return the aliases of the amount, the main one first."""
-        facts = self._walk(self._object, self._steps)
-        found = [alias for fact, steps in facts for alias in self._aliases_in(fact, steps)]
+        found = [alias for fact, steps in _walk(self._object, self._steps) for alias in self._aliases_in(fact, steps)]
         if self._target not in found:  # it belongs to a fact that a rule has made
             return [self._target]
         return sorted(found, key=lambda alias: self._fields.index((alias.owner.kind, alias.field)))
 
     def _aliases_in(self, fact: FactRecord, steps: Steps) -> Iterator[AmountField]:
+        """Yield the fields of a fact that the steps lead to. In a resource list, the last step is the key."""
         for kind, name in self._fields:
             if kind != fact.kind:
                 continue
@@ -146,24 +152,32 @@ class AliasedAmount:
             elif field.type == QUANTITIES and field.path == steps[:-1]:
                 yield AmountField(fact, name, str(steps[-1]))
 
-    def _walk(self, fact: FactRecord | None, steps: Steps) -> Iterator[tuple[FactRecord, Steps]]:
-        """Yield each fact that contains the amount, with the steps from there."""
-        if fact is None:
-            return
-        yield fact, steps
-        for attribute, path in fact.nested:
-            if not _leads_into(path, steps):
-                continue
+
+def _locate(effects: Effects, target: AmountField) -> tuple[FactRecord | None, Steps]:
+    """Return the whole object with an amount, and the steps to the amount. A fact that a rule has made is in none."""
+    whole = find_object(effects.environment.inputs, target.owner)
+    if whole is None or (to_owner := steps_within(whole, target.owner)) is None:
+        return None, ()
+    to_field = effects.reader.fact_schema.kinds[target.owner.kind].fields[target.field].path
+    to_entry = () if target.key is None else (target.key,)
+    return whole, (*to_owner, *to_field, *to_entry)
+
+
+def _walk(fact: FactRecord | None, steps: Steps) -> Iterator[tuple[FactRecord, Steps]]:
+    """Yield each fact that contains the amount, from the outside in, with the remaining steps."""
+    if fact is None:
+        return
+    yield fact, steps
+    for attribute, path in fact.nested:
+        if _leads_into(path, steps):
             remaining = steps[len(path) :]
             inner = getattr(fact, attribute)
             if isinstance(inner, list | tuple):
-                inner, remaining = _find_element(inner, remaining[0]), remaining[1:]
-            yield from self._walk(inner, remaining)
+                index, remaining = remaining[0], remaining[1:]
+                inner = inner[index] if isinstance(index, int) and index < len(inner) else None
+            yield from _walk(inner, remaining)
 
 
 def _leads_into(path: Steps, steps: Steps) -> bool:
+    """Whether the steps begin with a path, and go on after it."""
     return len(path) < len(steps) and path == steps[: len(path)]
-
-
-def _find_element(facts: Sequence[FactRecord], index: str | int) -> FactRecord | None:
-    return facts[index] if isinstance(index, int) and index < len(facts) else None

@@ -1,4 +1,9 @@
-"""Reads the fields that only an author has declared. An error in one stays with its fact, until a rule reads it."""
+"""Reads the fields that only an author has declared. An error in one stays with its fact, until a rule reads it.
+
+Suppose that a folder declares the value of an environment variable as a quantity. Kubernetes admits
+``LOG_LEVEL=debug``, so that must not make the request invalid. The field is only marked as unreadable, and
+``undecided_rules.py`` runs the rules that use it.
+"""
 
 from collections.abc import Callable
 from typing import Any

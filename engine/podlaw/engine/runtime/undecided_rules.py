@@ -35,6 +35,7 @@ class IsolatedRule:
     number: int
     make_rows: Callable[..., None]
     loops: tuple[tuple[_Source, _Condition], ...]
+    """The list and the `where` of each loop."""
     cases: tuple[tuple[int, _Condition], ...]
     """The number and the condition of each case."""
     targets: Mapping[int, _Source]
@@ -43,12 +44,15 @@ class IsolatedRule:
     """Whether the decision can do without the rule."""
 
     def add_steps(self, environment: Environment, steps_of: Any, agenda: list[Any]) -> None:
-        """Put the steps of the rule on the agenda of its pass, as a generated function for rows does."""
+        """Put the steps of the rule on the agenda of its pass, as a generated function for rows does.
+
+        ``passes.py`` explains steps and the agenda, and ``steps_of`` is its :class:`Steps`.
+        """
         steps: list[Any] = []
         try:
             self.make_rows(environment, steps_of, steps)
         except UnreadableField as first_error:
-            steps = []
+            steps = []  # start again, and decide each row by itself
             for facts, row_error in self._list_rows(environment, (), None):
                 for case, error in self._find_possible_cases(environment, facts, row_error):
                     run = steps_of.cases[self.number, case]
