@@ -29,10 +29,12 @@ CASES = {
     "new scoped quota": ([ROOMY, scoped(without_status({"pods": "1"}), "NotTerminating")], 1),
     "new key": ([changed(ROOMY, ("spec", "hard", "cpu"), "1")], 1),
     "outdated usage": ([ROOMY, quota({"requests.cpu": "1"})], 1),
+    "outdated usage of a scope": ([ROOMY, scoped(quota({"pods": "1"}), "NotTerminating")], 1),
     "new quota with room": ([ROOMY, without_status({"pods": "2"})], 0),
     "unrelated quota": ([FULL, without_status({"configmaps": "1", "requests.storage": "1Gi"})], 0),
     "idle resource": ([FULL, quota({"requests.nvidia.com/gpu": "1"})], 0),
     "idle scope": ([FULL, scoped(quota({"pods": "1"}), "Terminating")], 0),
+    "new quota with another scope": ([FULL, scoped(without_status({"pods": "1"}), "Terminating")], 0),
 }
 
 

@@ -13,9 +13,9 @@ from typing import Final
 
 from podlaw.answers.answer import Answer
 from podlaw.answers.namespace_request import AMOUNTS
-from podlaw.engine.values.quantity import parse
+from podlaw.engine.values.quantity import QuantityError, parse
 from podlaw.manifests.contents import Documents
-from podlaw.manifests.reported_usage import keys_in_use
+from podlaw.manifests.json_path import at
 from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import LIMITING, QUOTA, Subject
 from podlaw.messages.findings import SHORT_SUMMARY
@@ -68,6 +68,23 @@ def prefix_assumption(findings: Iterable[pb.Finding], quotas: Sequence[Subject])
     for finding in affected:
         _prefix(finding)
     return bool(affected)
+
+
+def keys_in_use(quotas: Iterable[Subject]) -> set[str]:
+    """Return the keys, as in ``budget/requests.cpu``, under which quotas report more than nothing."""
+    keys = set()
+    for quota in quotas:
+        used = at(quota.value, ("status", "used"))
+        if isinstance(used, dict):
+            keys |= {f"{quota.name}/{resource}" for resource, amount in used.items() if _is_positive(amount)}
+    return keys
+
+
+def _is_positive(amount: object) -> bool:
+    try:
+        return parse(str(amount)).exact > 0
+    except QuantityError:
+        return False  # the answer about the quota reports it
 
 
 def _prefix_findings_and_fixes(answer: Answer) -> bool:

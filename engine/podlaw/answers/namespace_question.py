@@ -11,10 +11,10 @@ from typing import Any, NamedTuple
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion
 from podlaw.answers.namespace_members import Member
 from podlaw.answers.namespace_request import evaluated_template, namespace_object, namespace_request
+from podlaw.answers.trimmed_pods import with_stand_in_uid
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import LIMITING, Subject
-from podlaw.manifests.trimmed_pods import with_stand_in_uid
 from podlaw.messages.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 

@@ -44,7 +44,7 @@ def check_namespace(
 
     The Pods that would replace ``running_pods`` count against the quotas. ``template`` is the base of all requests.
     """
-    ask = LocalClient(policy, errors=(EvaluationFault, RequestError, UnsupportedRequest)).ask
+    ask = ask_of(policy)
     if documents.quotas:
         replacements = preview_replacements(documents, running_pods, cluster, template, ask, policy=policy)
         add_quota_usage(replacements, documents.state)
@@ -62,6 +62,11 @@ def check_namespace(
     for member in members:
         rows += _member_rows(member, answers, documents.ignored, cluster)
     return rows
+
+
+def ask_of(policy: Policy) -> Ask:
+    """Return a function that evaluates in this process. An error about one object does not end the audit."""
+    return LocalClient(policy, errors=(EvaluationFault, RequestError, UnsupportedRequest)).ask
 
 
 def _select_subjects(documents: Documents, policy: Policy) -> list[Subject]:
