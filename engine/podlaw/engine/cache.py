@@ -1,7 +1,7 @@
 """Caches compiled and checked rules on disk.
 
 The cache never changes an answer. The key of an entry covers its name, the code that makes it and the Python version.
-``caching/keys.py`` and ``caching/shared_keys.py`` make all names.
+``caching/keys.py`` makes all names.
 
 An entry is read only if it is intact and nobody but the user or root can have written it: the entries of an image
 belong to root, and serve any user. If anything is wrong with the cache, everything is computed without it.

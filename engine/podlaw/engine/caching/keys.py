@@ -20,19 +20,23 @@ For example, the folder ``house`` extends the *shipped* rules, which come with p
 
 So an edited test compiles nothing again, and a new house rule about Pods does not recompile the subpolicy ``node``.
 
-``shared_keys.py`` has the keys of the compiled code that several folders share.
-
 When you add a key, add an edit that must change it to ``tests/engine/test_stale_cache.py``.
 """
 
 import hashlib
+import marshal
 from collections.abc import Iterable
-from dataclasses import dataclass
-from functools import lru_cache
+from dataclasses import dataclass, replace
+from functools import cached_property, lru_cache
+from typing import TYPE_CHECKING
 
-from podlaw.engine.loading.plain_data import meaning
+from podlaw.engine.loading.plain_data import meaning, to_data
 from podlaw.engine.shipped_record import affects_answers, files_match_release, read_release_record
+from podlaw.engine.syntax.outline import Question
 from podlaw.engine.syntax.rule_files import RuleFile, RuleFiles, rule_files, shipped_folder
+
+if TYPE_CHECKING:
+    from podlaw.engine.loading.policy_tree import PolicyTree
 
 
 @dataclass(frozen=True, slots=True)
@@ -130,6 +134,47 @@ class PolicyKeys:
         return f"examples {self.folder}"
 
 
+class SharedModuleKeys:
+    """The keys of the modules in which none of a folder's own rules takes part.
+
+    If ``house`` only adds a rule for CREATE, its module for UPDATE has shipped rules alone. That code depends only on
+    those rules, the merged facts and the order of the rule sets, so folders that agree on these can share it. Unlike
+    :meth:`PolicyKeys.module`, this key needs the parsed rules, which are slow to load.
+    """
+
+    def __init__(self, tree: "PolicyTree") -> None:
+        self._tree = tree
+
+    def module(self, minor: str, question: Question | None, operation: str) -> str | None:
+        """Return the key of compiled code, or None if the folder can affect that code."""
+        sources = self._tree.sources(minor, question, operation)
+        if any(self._tree.is_added(source.rule.place.file) for source in sources):
+            return None
+        if self._extended_digest is None:  # asked last, because it is costly
+            return None
+
+        order = [(source.stage, source.rule_set.name) for source in sources]
+        without_stages = question and replace(question, stages=())  # a stage without rules has no code
+        digest = meaning(self._extended_digest, order, without_stages).hex()
+        return f"{digest}/shared/{minor}/{operation}"
+
+    @cached_property
+    def _extended_digest(self) -> bytes | None:
+        """The digest of the extended rules; None if the folder changes them."""
+        tree = self._tree
+        root_is_edited_copy = bool(tree.unshipped)
+        if not tree.extends or root_is_edited_copy or tree.replacing_files:
+            return None
+        extended = [rule_set for rule_set in tree.visible_rule_sets if not tree.is_added(rule_set.place.file)]
+        if any(map(tree.has_added_declarations, extended)):  # the folder has replaced something within one
+            return None
+
+        # Compiled code names the file and line of each rule, so these count. Examples are not compiled.
+        rules = to_data(extended, left_out=frozenset(("Example",)))
+        # Version 2 of the format has no references to shared objects, so equal data gives equal bytes.
+        return hashlib.sha256(marshal.dumps(rules, 2) + _digest_settings(tree)).digest()
+
+
 def parsed_root_key(files: RuleFiles) -> str:
     """Return the key of the collection of parsed files of a chain's root. Each is stored under its ``file_key``."""
     return f"parsed {files.extends or files.folder}"
@@ -159,6 +204,14 @@ def _digest_values(*values: object) -> str:
 
 def _digest_files(files: Iterable[RuleFile]) -> str:
     return hashlib.sha256(b"".join(map(file_key, files))).hexdigest()
+
+
+def _digest_settings(tree: "PolicyTree") -> bytes:
+    """Return a digest of what the compiler reads from ``facts.yaml`` and ``policy.yaml``, whatever their layout."""
+    inputs_of_stages = [(stage.name, stage.of) for stage in tree.policy.stages if stage.of]
+    # A handover says how an admitted object gets to a subpolicy, as a Pod joins those of a node.
+    handovers = [subpolicy.policy.handover for subpolicy in (tree, *tree.parts.values())]
+    return meaning(tree.fact_schema, inputs_of_stages, handovers)
 
 
 def _digest_baseline(root: RuleFiles) -> tuple[str, ...]:

@@ -12,7 +12,7 @@ from functools import cached_property
 from types import CodeType
 from typing import TYPE_CHECKING, Final, NamedTuple, Protocol, TypeVar
 
-from podlaw.engine.caching.shared_keys import SharedModuleKeys
+from podlaw.engine.caching.keys import SharedModuleKeys
 from podlaw.engine.caching.source import RuleSource
 from podlaw.engine.runtime.passes import CompiledPolicy, run_module
 from podlaw.engine.syntax.outline import Question
@@ -78,7 +78,10 @@ class ModuleStore:
             return self._loaded[module.name]
 
     def precompile(self, module: Module, *, shares: bool) -> None:
-        """Compile a module that may never be needed, and keep its code compressed; it loads within milliseconds."""
+        """Compile a module that may never be needed, and keep its code compressed; it loads within milliseconds.
+
+        :param shares: whether to use the entry that several folders share, if the folder cannot affect this module.
+        """
         if module.name in self._loaded or module.name in self._compressed:
             return
         key = self._source.keys.module(module.name)
