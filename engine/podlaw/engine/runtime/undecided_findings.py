@@ -53,7 +53,11 @@ def report_undecided(effects: Effects, stages: Mapping[str, Stage], *, is_allowe
 
 
 def find_unreadable_inputs(effects: Effects) -> Iterator[FieldViolation]:
-    """Yield why each undecided rule is so, if the answer to a question would rest on it, such as a default."""
+    """Yield the unreadable values that later answers depend on.
+
+    If a rule that sets a default is undecided, the QoS class is unknown too. An undecided house rule that only rejects
+    or warns has no such effect, so its values are left out.
+    """
     for case in effects.undecided_cases:
         is_independent = case.action.reference.house and case.action.kind in _INDEPENDENT_EFFECTS
         if not is_independent and not case.is_detail:
