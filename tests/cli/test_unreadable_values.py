@@ -101,6 +101,10 @@ def test_the_exit_status(podlaw, folder, command, annotations, status):
         (deployment_with(UNREADABLE), None, True),
         (deployment_with(UNREADABLE), deployment_with(VALID), True),
         (deployment_with(UNREADABLE, replicas=2), deployment_with(UNREADABLE), False),
+        (deployment_with(UNREADABLE, replicas=0), None, True),
+        (deployment_with(VALID, replicas=0), None, False),
+        (deployment_with(VALID | {"heap": "8GB"}), None, True),  # although no mutating webhook applies the default
+        (deployment_with(VALID | {"heap": "8G"}), None, False),
         (deployment_with(ONLY_WARNING), None, False),
         (deployment_with({}), None, False),  # a controller or a mutator may still add the value
     ],

@@ -40,7 +40,9 @@ class Forecast(NamedTuple):
     rejected: list[Subject]
     """The Pod and the claims that the controller will try to create because of this review, in vain."""
     unreadable: list[ReviewText]
-    """The denials for values that a house rule cannot read. A missing value is none: the Pod may still get it."""
+    """The denials for values that a house rule cannot read, even if the workload needs no Pods yet. A missing value is
+    none: the Pod may still get it.
+    """
 
 
 class _Results(NamedTuple):
@@ -79,13 +81,28 @@ async def make_forecast(
     unreadable = []
     for result in results:
         subject, verdict = result.subject, result.verdict
-        if verdict is None or not is_needed(subject):
+        if verdict is None or subject.owner is None or subject.owner.kind == POD:
             continue
-        if findings_of(verdict) and change.affects(subject):
+        if is_needed(subject) and findings_of(verdict) and change.affects(subject):
             rejected.append(subject)
-        if subject in change.changed:
-            unreadable += [rejection_text(subject, finding) for finding in find_unreadable_values(verdict)]
+        if must_be_complete and subject in change.changed:
+            unreadable += await _describe_unreadable(evaluation, subject, result.state, verdict)
     return Forecast(warnings, rejected, unreadable)
+
+
+async def _describe_unreadable(
+    evaluation: Evaluation, subject: Subject, state: ClusterState, verdict: pb.Verdict
+) -> list[ReviewText]:
+    """Return a denial for each value that a house rule cannot read.
+
+    The review of the Pod or claim will run the house defaults, even where no mutating webhook applies them. So if the
+    ``verdict`` was reached without them, this asks again.
+    """
+    request = evaluation.build_request(subject, state)
+    if request.without_house_values:
+        request.without_house_values = False
+        verdict = (await evaluation.send(request)).verdict
+    return [rejection_text(subject, finding) for finding in find_unreadable_values(verdict)]
 
 
 async def _evaluate(
