@@ -188,15 +188,15 @@ STEPS = (
 
 
 def measure(step: Step, authors: Sequence[Author], rounds: int) -> list[list[Run]]:
-    """Return the runs of each author. The slow steps, with an empty cache or a server, are measured only once."""
-    is_first_use = step.prepare is Author.empty_cache
+    """Return the runs of each author. The slow steps, with a server, are measured only once."""
+    is_first_serve = step.arguments == SERVE and step.prepare is Author.empty_cache
     for author in authors:
         author.edit_rule()  # the step before may have left a typo
-        if not is_first_use:
-            step.take(author)  # fills the cache
+        if not is_first_serve:
+            step.take(author)  # fills the cache, and lets Python compile the modules that the command imports
 
     runs: dict[Author, list[Run]] = {author: [] for author in authors}
-    for number in range(1 if is_first_use or step.arguments == SERVE else rounds):
+    for number in range(1 if step.arguments == SERVE else rounds):
         for author in reversed(authors) if number % 2 else authors:
             runs[author].append(step.take(author))
     return list(runs.values())
