@@ -166,3 +166,60 @@ def test_a_base_has_the_environment_of_its_overlay(repository, overlay, status):
     files = {f"{overlay}/kustomization.yaml": "resources: [../base]", "podlaw.yaml": json.dumps({"units": [unit]})}
     ran = repository(released_from("apps/prod") | kustomizations({"limits/base": [ROOMY]}) | files, "--strict")
     assert ran.status == status, ran.out
+
+
+def overlays(base, path, amounts):
+    files = kustomizations({"limits/base": [base]})
+    for name, amount in amounts.items():
+        patch = json.dumps([{"op": "replace", "path": path, "value": amount}])
+        overlay = {"resources": ["../base"], "patches": [{"target": {"name": "bounds|budget"}, "patch": patch}]}
+        files[f"limits/{name}/kustomization.yaml"] = json.dumps(overlay)
+    return files
+
+
+def declared(*paths, name="web"):
+    unit = {"name": name, "paths": ["chart", *paths], "release": "shop-web", "namespace": "shop"}
+    return {"podlaw.yaml": json.dumps({"units": [unit]})}
+
+
+BOUNDS = (limit_range("1Gi", "shop"), "/spec/limits/0/max/memory")
+BOUNDS_ANYWHERE = (limit_range("1Gi"), "/spec/limits/0/max/memory")
+BUDGET = (quota("1Gi", "shop"), "/spec/hard/limits.memory")
+
+
+@pytest.mark.parametrize(
+    ("base", "own", "other"),
+    [(BOUNDS, "prod", "dev"), (BOUNDS, "eu", "us"), (BOUNDS_ANYWHERE, "eu", "us"), (BUDGET, "prod", "dev")],
+    ids=["environment", "region", "no namespace", "quota"],
+)
+@pytest.mark.parametrize("is_own", [False, True])
+def test_only_its_own_overlay_lets_a_release_pass(repository, base, own, other, is_own):
+    files = overlays(*base, {own: "5Gi", other: "6Gi"}) | declared(f"limits/{own if is_own else other}")
+    ran = repository(released_from(f"apps/{own}") | files, "--strict")
+    assert ("? HelmRelease" not in words(ran), ran.status) == (is_own, 0 if is_own else 1), ran.out
+
+
+@pytest.mark.parametrize(
+    "files",
+    [
+        pytest.param(overlays(*BOUNDS, {"dev": "4Gi"}) | declared("limits/dev", name="prod"), id="name of the unit"),
+        pytest.param(overlays(*BOUNDS, {"a": "4Gi", "b": "1Gi"}) | declared("limits/a"), id="either overlay"),
+        pytest.param(kustomizations({"limits/prod": [TIGHT], "more": [ROOMY]}) | declared("more"), id="one of two"),
+        pytest.param(
+            kustomizations({"limits/prod": [ROOMY], "limits/all": [TIGHT]}) | declared("limits/prod"), id="common one"
+        ),
+    ],
+)
+def test_a_declared_unit_cannot_choose_the_constraints_of_a_release(repository, files):
+    ran = repository(released_from("apps/prod") | files, "--strict")
+    assert "? HelmRelease" in words(ran), ran.out
+    assert ran.status == 1
+
+
+@pytest.mark.parametrize(("folders", "status"), [(["apps/prod", "limits/dev"], 1), (["apps/prod"], 0)])
+def test_a_release_gets_what_flux_deploys_to_its_cluster(repository, folders, status):
+    files = kustomizations({"limits/dev": [TIGHT], "limits/prod": [ROOMY]}) | declared("limits/prod")
+    for number, folder in enumerate(folders):
+        files[f"flux{number}.yaml"] = json.dumps(flux(path=folder) | {"metadata": {"name": f"flux{number}"}})
+    ran = repository(released_from("apps/prod") | files, "--strict")
+    assert ran.status == status, ran.out

@@ -63,7 +63,7 @@ def check_deployers(
 
         DeployerCheck(deployed, reader.failed).mark_units()
     for release, rendering in releases:
-        mark_as_checked(release, rendering, shared, units.all)
+        mark_as_checked(release, rendering, shared, units.all, reader.rendered_from)
 
 
 def find_deployments(units: Units, planner: Planner, reader: UnitReader) -> "Deployed | None":

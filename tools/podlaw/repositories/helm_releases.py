@@ -22,7 +22,7 @@ from podlaw.manifests.subjects import LIMITING, Subject
 from podlaw.repositories.checkout import address, is_checkout_of, remotes, working_tree
 from podlaw.repositories.files import real
 from podlaw.repositories.gitops import Content, DeployedFolder, charts_of, find_git_repositories, is_deployer, targets
-from podlaw.repositories.release_environments import has_foreign_constraint, path_of
+from podlaw.repositories.release_environments import Folders, constraints_for, has_foreign_constraint, path_of
 from podlaw.repositories.settings import NAME, UnitSettings
 
 HELM_RELEASE_GROUP: Final = "helm.toolkit.fluxcd.io"
@@ -79,7 +79,7 @@ def would_lose_constraints(chart: UnitSettings, namespace: str, units: Sequence[
     present = chart.namespace or "default"
     if present == namespace:
         return False
-    with_constraints = {unit.name for unit in units if _constraint_places(unit, present)}
+    with_constraints = {unit.name for unit in units if _constraints_in(unit, present)}
     with_workloads = {unit.name for unit in units if present in unit.used_namespaces}
     left_behind = (with_constraints | with_workloads) - {chart.name}
     return bool(with_constraints and left_behind)
@@ -104,11 +104,15 @@ def substitute_renderings(units: Sequence[Documents], renderings: Iterable[Conte
 
 
 def mark_as_checked(
-    release: Release, rendering: Content, shared: Iterable[SharedNamespace], units: Sequence[Documents]
+    release: Release,
+    rendering: Content,
+    shared: Iterable[SharedNamespace],
+    units: Sequence[Documents],
+    folders: Folders,
 ) -> None:
-    """Drop the notice about a HelmRelease, if its chart was checked under the constraints of the HelmRelease's unit."""
+    """Drop the notice about a HelmRelease, if its chart was checked under the constraints that the HelmRelease gets."""
     unit = release.unit
-    if _has_wrong_constraints(rendering, release, units) or _misses_quota_users(rendering, unit, shared):
+    if _has_wrong_constraints(rendering, release, units, folders) or _misses_quota_users(rendering, unit, shared):
         return
 
     namesakes = [notice for notice in unit.unchecked if notice.title == release.subject.title]
@@ -117,15 +121,38 @@ def mark_as_checked(
         unit.skipped[release.subject.kind] += 1
 
 
-def _has_wrong_constraints(rendering: Content, release: Release, units: Sequence[Documents]) -> bool:
-    """Whether a rendering lacks a constraint that its HelmRelease has, or got one for another environment."""
+def _has_wrong_constraints(rendering: Content, release: Release, units: Sequence[Documents], folders: Folders) -> bool:
+    """Whether a rendering lacks a constraint that may apply to its HelmRelease, or got any other.
+
+    Even one too many is wrong, because its defaults can hide a rejection.
+    """
+    path = folders.get(release.subject.source, release.subject.file)
     for namespace in rendering.unit.used_namespaces:
-        expected = _constraint_places(release.unit, namespace)
-        if not expected.issubset(_constraint_places(rendering.unit, namespace)):
+        expected = constraints_for(path, namespace, units, folders)
+        for unit in _deployed_with(release, units):
+            expected += _constraints_in(unit, namespace)
+        applied = _constraints_in(rendering.unit, namespace)
+        if not (_includes(applied, expected) and _includes(expected, applied)):
             return True
-        if has_foreign_constraint(rendering.unit, release.path, namespace, units):
+        if has_foreign_constraint(rendering.unit, path, namespace, units):
             return True
     return False
+
+
+def _deployed_with(release: Release, units: Sequence[Documents]) -> list[Documents]:
+    """Return the unit of a release, and those that Argo CD or Flux deploys to its cluster."""
+    clusters = release.unit.clusters
+    for unit in units:
+        has_variant = any(subject.object_key == release.subject.object_key for subject in unit.state.objects)
+        if has_variant and unit is not release.unit:  # several clusters must have that name
+            clusters -= unit.clusters
+    return [unit for unit in units if unit is release.unit or unit.clusters & clusters]
+
+
+def _includes(constraints: Iterable[Subject], others: Iterable[Subject]) -> bool:
+    """Whether the constraints have the content of all others. Places do not tell: overlays share that of their base."""
+    contents = [(constraint.kind, constraint.value.get("spec")) for constraint in constraints]
+    return all((other.kind, other.value.get("spec")) in contents for other in others)
 
 
 def _misses_quota_users(rendering: Content, unit: Documents, shared: Iterable[SharedNamespace]) -> bool:
@@ -140,8 +167,8 @@ def _misses_quota_users(rendering: Content, unit: Documents, shared: Iterable[Sh
     return True
 
 
-def _constraint_places(unit: Documents, namespace: str) -> set[str]:
-    return {constraint.place for kind in LIMITING for constraint in unit.state.constraints_in(namespace, kind)}
+def _constraints_in(unit: Documents, namespace: str) -> list[Subject]:
+    return [constraint for kind in LIMITING for constraint in unit.state.constraints_in(namespace, kind)]
 
 
 def _can_reproduce(chart: DeployedFolder, checkout_root: Path) -> bool:

@@ -4,12 +4,40 @@ A unit's name decides which constraints it gets, and ``charts/web`` does not say
 ``apps/prod``. So a chart can join the namespace of its release only if there is no environment to choose.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from itertools import combinations
 
 from podlaw.manifests.contents import Documents
-from podlaw.manifests.subjects import LIMITING, QUOTA, Subject
-from podlaw.repositories.folder_names import closeness, differ_in_environment, environments_in
+from podlaw.manifests.missing_constraints import EVERYWHERE, may_be_same
+from podlaw.manifests.subjects import LIMITING, QUOTA, Source, Subject
+from podlaw.repositories.folder_names import closeness, differ_in_environment, environments_in, split_path
+
+Folders = Mapping[Source | None, str]
+"""The chart or overlay that each rendered source comes from."""
+
+
+def constraints_for(release_path: str, namespace: str, units: Sequence[Documents], folders: Folders) -> list[Subject]:
+    """Return all constraints of the input that may apply to a release in a namespace, whichever unit has them."""
+    defined = [subject for unit in units for subject in unit.subjects if subject.kind in LIMITING]
+    here = [item for item in defined if item.namespace == EVERYWHERE or may_be_same(item.namespace, namespace)]
+    # A variant that names no namespace is read into `default`, unless it is listed in the unit of the chart.
+    names = {(item.kind, item.name) for item in here}
+    here += [item for item in defined if item.namespace == "default" and (item.kind, item.name) in names]
+
+    located = [(item, folders.get(item.source, item.file)) for item in here]
+    possible = [(item, path) for item, path in located if not mix_environments([release_path, path], namespace)]
+    constraints = []
+    for constraint, path in possible:
+        variants = [other for item, other in possible if (item.kind, item.name) == (constraint.kind, constraint.name)]
+        if not any(_prefers(release_path, variant, path) for variant in variants):
+            constraints.append(constraint)
+    return constraints
+
+
+def _prefers(release_path: str, path: str, other: str) -> bool:
+    """Whether a release has the names that set a path apart: ``apps/eu`` prefers ``limits/eu`` to ``limits/us``."""
+    release, first, second = (set(split_path(text)) for text in (release_path, path, other))
+    return bool(first - second) and first - second <= release and release.isdisjoint(second - first)
 
 
 def depends_on_environment(release_path: str, namespace: str, units: Sequence[Documents]) -> bool:

@@ -114,6 +114,8 @@ class UnitReader:
 
         self._renderings: list[Content] = []
         """What each successful job has produced."""
+        self.rendered_from: dict[Source | None, str] = {}
+        """The chart or overlay that has produced each source, whatever the name of its unit."""
         self.failed: set[Path] = set()
         """The folders that do not render."""
         self.deployed_by_argo: set[Path] = set()
@@ -201,6 +203,7 @@ class UnitReader:
         self._renderings.append(Content(job.folder, subjects, unit, job.settings))
 
         folder = self._files.label(job.folder)
+        self.rendered_from.update(dict.fromkeys(rendered, folder))
         if not rendered:
             unit.why_empty = f"the rendering of {folder} is empty"
         if not unit.used_namespaces and not unit.unchecked and _may_need_values(job):
