@@ -223,3 +223,14 @@ def test_a_release_gets_what_flux_deploys_to_its_cluster(repository, folders, st
         files[f"flux{number}.yaml"] = json.dumps(flux(path=folder) | {"metadata": {"name": f"flux{number}"}})
     ran = repository(released_from("apps/prod") | files, "--strict")
     assert ran.status == status, ran.out
+
+
+@pytest.mark.parametrize("quota_unit", ["apps", "api"])
+@pytest.mark.parametrize("is_checked", [False, True])
+def test_an_unchecked_release_uses_an_unknown_part_of_a_quota(repository, quota_unit, is_checked):
+    folders = {"apps": [release(targetNamespace="shop")], "api": [], "extra": [ROOMY.replace("shop", "other")]}
+    folders[quota_unit] += [deployment("1Gi", "api", "shop"), quota("9Gi", "shop")]
+    files = kustomizations({folder: objects for folder, objects in folders.items() if objects})
+    ran = repository(CHECKOUT | files | ({} if is_checked else declared("extra")))
+    assert ("? HelmRelease" not in words(ran)) == is_checked, ran.out
+    assert ("uses an unknown part of this quota" not in words(ran)) == is_checked, ran.out

@@ -6,6 +6,7 @@ A HelmRelease does not show its Pods, so at first it is reported as not checked.
 1. :func:`find_releases` finds it, so that the caller can render the chart as the release ``web`` in ``shop``.
 2. :func:`substitute_renderings` lets that rendering count against quotas in place of the HelmRelease.
 3. :func:`mark_as_checked` drops the notice, if the rendering got the right LimitRanges and quotas (*constraints*).
+4. :func:`restore_quota_users` undoes step 2 if the notice stays.
 
 The HelmRelease and the rendering are usually in different *units*, the sets of manifests that are deployed together.
 """
@@ -37,6 +38,8 @@ class Release(NamedTuple):
     unit: Documents
     target: DeployedFolder | None
     """How Flux renders the chart; None if podlaw cannot reproduce that."""
+    quota_namespaces: Sequence[str] = ()
+    """Where it uses an unknown part of the quotas, unless it is checked."""
 
     @property
     def path(self) -> str:
@@ -67,7 +70,8 @@ def find_releases(units: Sequence[Documents]) -> dict[Path, list[Release]]:
             is_known = charts and all(_can_reproduce(chart, checkout_root) for chart in charts)
             target = charts[0] if is_known and not _may_be_changed(subject, deployers) else None
             folder = real(checkout_root / text_at(_chart_of(subject), "chart").lstrip("/"))
-            releases.setdefault(folder, []).append(Release(subject, unit, target))
+            namespaces = [name for name, users in unit.state.unknown_users.items() if subject in users]
+            releases.setdefault(folder, []).append(Release(subject, unit, target, namespaces))
     return releases
 
 
@@ -99,7 +103,7 @@ def substitute_renderings(units: Sequence[Documents], renderings: Iterable[Conte
     ]
     for release, _ in pairs:
         for users in release.unit.state.unknown_users.values():
-            users[:] = [user for user in users if user.object_key != release.subject.object_key]
+            users[:] = [user for user in users if user is not release.subject]
     return pairs
 
 
@@ -119,6 +123,17 @@ def mark_as_checked(
     if len(namesakes) == 1:
         unit.unchecked.remove(namesakes[0])
         unit.skipped[release.subject.kind] += 1
+
+
+def restore_quota_users(releases: Iterable[Release]) -> bool:
+    """Let the releases that stay unchecked count as unknown users of quotas again. Return whether there are any."""
+    unchecked = [item for item in releases if item.subject.title in (notice.title for notice in item.unit.unchecked)]
+    for release in unchecked:
+        for namespace in release.quota_namespaces:
+            users = release.unit.state.unknown_users[namespace]
+            if release.subject not in users:  # it may match several renderings
+                users.append(release.subject)
+    return bool(unchecked)
 
 
 def _has_wrong_constraints(rendering: Content, release: Release, units: Sequence[Documents], folders: Folders) -> bool:
