@@ -234,3 +234,11 @@ def test_an_unchecked_release_uses_an_unknown_part_of_a_quota(repository, quota_
     ran = repository(CHECKOUT | files | ({} if is_checked else declared("extra")))
     assert ("? HelmRelease" not in words(ran)) == is_checked, ran.out
     assert ("uses an unknown part of this quota" not in words(ran)) == is_checked, ran.out
+
+
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
+@pytest.mark.parametrize(("spec", "status"), [({}, 0), ({"values": {"a": 1}}, 1)], ids=["checked", "own values"])
+def test_a_release_beside_a_limit_range_has_one_answer(repository, command, spec, status):
+    files = {"web.yaml": release(targetNamespace="shop", **spec), "limits.yaml": ROOMY}
+    ran = repository(CHECKOUT | files, "--strict", command=command)
+    assert ran.status == status, ran.out

@@ -207,9 +207,14 @@ def _may_be_changed(release: Subject, deployers: Iterable[Subject]) -> bool:
     return any(folder.namespace not in ("", release.namespace) for folder in folders)
 
 
+def is_helm_release(subject: Subject) -> bool:
+    """Whether an object is a HelmRelease of Flux."""
+    return subject.kind == "HelmRelease" and group_of(text_at(subject.value, "apiVersion")) == HELM_RELEASE_GROUP
+
+
 def _installs_from_git(subject: Subject) -> bool:
     """Whether an object is a HelmRelease that sends a chart from Git as it is rendered."""
-    if subject.kind != "HelmRelease" or group_of(text_at(subject.value, "apiVersion")) != HELM_RELEASE_GROUP:
+    if not is_helm_release(subject):
         return False
     if at(subject.value, ("spec", "postRenderers")):  # a patch may drop empty values
         return False

@@ -28,6 +28,7 @@ from podlaw.manifests.state import is_surrounding
 from podlaw.manifests.subjects import LIMITING, Subject
 from podlaw.repositories.discovery import MARKERS
 from podlaw.repositories.gitops import is_deployer
+from podlaw.repositories.helm_releases import is_helm_release
 from podlaw.repositories.reading import read
 from podlaw.repositories.settings import Settings
 from podlaw.repositories.sources import SUFFIXES, inside
@@ -144,7 +145,8 @@ def _audited_objects(unit: Documents) -> Iterator[Subject]:
     for subject in unit.state.objects:
         if subject.kind in ("", *LIMITING) or is_surrounding(subject):
             continue
-        is_handled_elsewhere = subject.title in unchecked or is_deployer(subject)
+        # A HelmRelease without a notice was checked through its chart, which is exported in its place.
+        is_handled_elsewhere = subject.title in unchecked or is_deployer(subject) or is_helm_release(subject)
         if subject.object_key in evaluated or not is_handled_elsewhere:
             yield subject
 
