@@ -6,6 +6,8 @@ import trustme
 from tests.server.certificates import secured, write
 
 EXAMPLE = ("evaluate", "-f", "examples/only-limits.yaml")
+BAD_AUTHORITY = "LICENSE is not a certificate: pass the server's authority to --ca, in PEM format"
+BAD_CERTIFICATE = "is not a certificate, or has a different private key: pass a matching --cert and --key in PEM format"
 
 
 def test_a_token_is_not_sent_without_tls(tmp_path, podlaw):
@@ -52,10 +54,12 @@ def test_a_server_that_requires_tokens(tmp_path, podlaw):
     ("files", "error"),
     [
         (("--ca", "none"), "none: No such file or directory"),
-        (("--ca", "LICENSE"), "LICENSE is not a certificate, or has a different private key"),
+        (("--ca", "LICENSE"), BAD_AUTHORITY),
+        (("--ca", "LICENSE", "--cert", "{ca}"), BAD_AUTHORITY),
+        (("--ca", "{ca}", "--cert", "LICENSE"), "LICENSE " + BAD_CERTIFICATE),
         (("--token", "README.md"), "README.md is not a file with one token"),
         (("--cert", "{ca}"), "--cert, --key and --token need --ca: without it, there is no TLS"),
-        (("--ca", "{ca}", "--cert", "{ca}"), "{ca} is not a certificate, or has a different private key"),
+        (("--ca", "{ca}", "--cert", "{ca}"), "{ca} " + BAD_CERTIFICATE),
     ],
 )
 @pytest.mark.usefixtures("ca")
