@@ -45,30 +45,30 @@ def _analyse(policy: Policy, minor: str) -> pb.FieldReads:
 
 def _list_fields(policy: Policy, minor: str, *, is_about_node: bool) -> Iterator[pb.FieldRead]:
     rules = find_uses(policy, minor)
-    for place in list_field_paths(policy.outline.fact_schema):
-        type_ = place.field.type
+    for declared in list_field_paths(policy.outline.fact_schema):
+        type_ = declared.field.type
         holds_objects = bool(innermost(type_).kind)
         if holds_objects:  # their own fields are listed instead
             continue
 
-        uses = _merge_uses(place, rules, is_about_node=is_about_node)
+        uses = _merge_uses(declared, rules, is_about_node=is_about_node)
         holds_texts = TEXT in (type_, type_.of, type_.entry)  # a text, a list of texts, or a map of texts
         if uses or not holds_texts:
             yield pb.FieldRead(
-                input=place.input, path=place.path, about_node=is_about_node, holds_texts=holds_texts, uses=uses
+                input=declared.input, path=declared.path, about_node=is_about_node, holds_texts=holds_texts, uses=uses
             )
 
 
-def _merge_uses(place: FieldAtPath, rules: Sequence[RuleUses], *, is_about_node: bool) -> list[pb.FieldUse]:
+def _merge_uses(declared: FieldAtPath, rules: Sequence[RuleUses], *, is_about_node: bool) -> list[pb.FieldUse]:
     """Return one use for all rules that run for the same requests."""
     merged: dict[_Condition, Use] = defaultdict(Use)
     for rule in rules:
-        use = rule.uses.get(place.name)
+        use = rule.uses.get(declared.name)
         if use is None:
             continue
         if is_about_node:  # these rules get the Pod of the request under several names, whatever the operation
             total = merged[_ALWAYS]
-        elif _can_reach(rule, place.input):
+        elif _can_reach(rule, declared.input):
             total = merged[_Condition(tuple(sorted(rule.operations)), tuple(sorted(rule.needed_inputs)))]
         else:
             continue
