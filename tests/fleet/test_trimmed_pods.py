@@ -38,12 +38,23 @@ CASES = {
 }
 
 
+def export_with(quotas, folder):
+    bound = [pod(container(requests={"cpu": "1"}), name=name, nodeName="n1") for name in "ab"]
+    pods = [changed(value, ("metadata", "ownerReferences"), [OWNER]) for value in bound]
+    file = folder / "export.yaml"
+    file.write_text("\n---\n".join(map(json.dumps, [*quotas, *pods])))
+    return str(file)
+
+
 @pytest.mark.parametrize("command", ["evaluate", "audit"])
 @pytest.mark.parametrize(("quotas", "status"), CASES.values(), ids=list(CASES))
 def test_each_quota_counts_trimmed_pods(podlaw, tmp_path, command, quotas, status):
-    bound = [pod(container(requests={"cpu": "1"}), name=name, nodeName="n1") for name in "ab"]
-    pods = [changed(value, ("metadata", "ownerReferences"), [OWNER]) for value in bound]
-    file = tmp_path / "export.yaml"
-    file.write_text("\n---\n".join(map(json.dumps, [*quotas, *pods])))
-    ran = podlaw(command, "--strict", "-f", str(file))
+    ran = podlaw(command, "--strict", "-f", export_with(quotas, tmp_path))
+    assert ran.status == status, ran.out
+
+
+@pytest.mark.parametrize(("used", "status"), [({"pods": "2"}, 1), ({"pods": "2", "cpu": "2"}, 0)])
+def test_a_key_that_the_usage_lacks_is_not_counted(podlaw, tmp_path, used, status):
+    partly_counted = changed(quota({"pods": "9", "cpu": "2"}), ("status", "used"), used)
+    ran = podlaw("evaluate", "-f", export_with([partly_counted], tmp_path))
     assert ran.status == status, ran.out

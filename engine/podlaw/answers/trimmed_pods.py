@@ -16,7 +16,7 @@ from podlaw.manifests.contents import Documents
 from podlaw.manifests.empty_amounts import documents_as_applied
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.stored_pods import is_bound_replica, is_stored
-from podlaw.manifests.subjects import POD, Subject
+from podlaw.manifests.subjects import POD, QUOTA, Subject, without_usage
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -39,8 +39,10 @@ def find_running_trimmed_pods(unit: Documents, options: pb.EvaluateRequest, ask:
     if not with_quotas:
         return without_quotas
 
-    answers = single_answers(replace(unit, subjects=with_quotas), options, ask)
-    return without_quotas + [answer.subject for answer in answers if _is_counted(answer)]
+    # The rules leave out a key whose usage is unknown, so they are asked about an empty namespace.
+    empty = documents_as_applied(unit, _reset_usage)
+    answers = single_answers(replace(empty, subjects=with_quotas), options, ask)
+    return without_quotas + [answer.subject for answer in answers if _is_counted(answer, unit)]
 
 
 def with_stand_in_uid(subject: Subject) -> Any:
@@ -50,10 +52,14 @@ def with_stand_in_uid(subject: Subject) -> Any:
     return subject.value
 
 
-def _is_counted(answer: Answer) -> bool:
-    """Whether the quotas report usage of all that a Pod takes of them."""
+def _reset_usage(subject: Subject) -> Subject:
+    return replace(subject, value=without_usage(subject.value)) if subject.kind == QUOTA else subject
+
+
+def _is_counted(answer: Answer, unit: Documents) -> bool:
+    """Whether the quotas of a unit report usage of all that a Pod takes of them."""
     taken = evaluated_template(answer.subject, answer.verdict or pb.Verdict()).quota_usage
-    return set(taken) <= keys_in_use(answer.quotas)
+    return set(taken) <= keys_in_use(unit.quotas_of(answer.subject))
 
 
 def _is_trimmed(subject: Subject) -> bool:
