@@ -78,7 +78,8 @@ def find_releases(units: Sequence[Documents]) -> dict[Path, list[Release]]:
 def would_lose_constraints(chart: UnitSettings, namespace: str, units: Sequence[Documents]) -> bool:
     """Whether moving a chart to a namespace would split its objects from those of other units, under constraints.
 
-    Objects that name no namespace are all read into one, and may well be deployed together.
+    Objects that name no namespace are all read into one, and may well be deployed together. For example, a chart
+    and a plain LimitRange without a namespace are both in ``default``. In ``shop``, the chart would escape it.
     """
     present = chart.namespace or "default"
     if present == namespace:
@@ -155,11 +156,15 @@ def _has_wrong_constraints(rendering: Content, release: Release, units: Sequence
 
 
 def _deployed_with(release: Release, units: Sequence[Documents]) -> list[Documents]:
-    """Return the unit of a release, and those that Argo CD or Flux deploys to its cluster."""
+    """Return the unit of a release, and those that Argo CD or Flux deploys to its cluster.
+
+    If ``apps/dev`` and ``apps/prod`` both deploy this HelmRelease to a cluster of the same name, that name must stand
+    for two clusters. It then says nothing about what is deployed together, and is left out.
+    """
     clusters = release.unit.clusters
     for unit in units:
         has_variant = any(subject.object_key == release.subject.object_key for subject in unit.state.objects)
-        if has_variant and unit is not release.unit:  # several clusters must have that name
+        if has_variant and unit is not release.unit:
             clusters -= unit.clusters
     return [unit for unit in units if unit is release.unit or unit.clusters & clusters]
 

@@ -2,6 +2,16 @@
 
 A unit's name decides which constraints it gets, and ``charts/web`` does not say that its HelmRelease is in
 ``apps/prod``. So a chart can join the namespace of its release only if there is no environment to choose.
+
+Suppose that each folder in the second column has a LimitRange ``bounds`` for the namespace of the release:
+
+    HelmRelease in   LimitRanges in            may apply     depends on the environment
+    apps             limits                    limits        no
+    apps/prod        limits/dev, limits/prod   limits/prod   yes, so the user must declare a unit
+    apps/eu          limits/eu, limits/us      limits/eu     yes
+    apps             limits/dev, limits/prod   both          yes
+
+:func:`constraints_for` gives the third column, and :func:`depends_on_environment` the fourth.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
@@ -28,8 +38,9 @@ def constraints_for(release_path: str, namespace: str, units: Sequence[Documents
     possible = [(item, path) for item, path in located if not mix_environments([release_path, path], namespace)]
     constraints = []
     for constraint, path in possible:
-        variants = [other for item, other in possible if (item.kind, item.name) == (constraint.kind, constraint.name)]
-        if not any(_prefers(release_path, variant, path) for variant in variants):
+        key = constraint.kind, constraint.name
+        paths_of_variants = [item_path for item, item_path in possible if (item.kind, item.name) == key]
+        if not any(_prefers(release_path, variant, path) for variant in paths_of_variants):
             constraints.append(constraint)
     return constraints
 
@@ -37,11 +48,13 @@ def constraints_for(release_path: str, namespace: str, units: Sequence[Documents
 def _prefers(release_path: str, path: str, other: str) -> bool:
     """Whether a release has the names that set a path apart: ``apps/eu`` prefers ``limits/eu`` to ``limits/us``."""
     release, first, second = (set(split_path(text)) for text in (release_path, path, other))
-    return bool(first - second) and first - second <= release and release.isdisjoint(second - first)
+    only_in_first = first - second
+    only_in_second = second - first
+    return bool(only_in_first) and only_in_first <= release and release.isdisjoint(only_in_second)
 
 
 def depends_on_environment(release_path: str, namespace: str, units: Sequence[Documents]) -> bool:
-    """Whether some constraints of a namespace, or workloads under its quotas, may be apart from a release."""
+    """Whether a namespace has constraints, or workloads under its quotas, that may be for another environment."""
     paths = {release_path}
     for kind in LIMITING:
         owned = [(constraint, unit) for unit in units for constraint in unit.state.constraints_in(namespace, kind)]
