@@ -103,14 +103,26 @@ def test_the_exit_status(podlaw, folder, command, annotations, status):
         (deployment_with(UNREADABLE, replicas=2), deployment_with(UNREADABLE), False),
         (deployment_with(UNREADABLE, replicas=0), None, True),
         (deployment_with(VALID, replicas=0), None, False),
-        (deployment_with(VALID | {"heap": "8GB"}), None, True),  # although no mutating webhook applies the default
-        (deployment_with(VALID | {"heap": "8G"}), None, False),
         (deployment_with(ONLY_WARNING), None, False),
         (deployment_with({}), None, False),  # a controller or a mutator may still add the value
     ],
 )
 def test_the_webhook_denies_a_template_with_an_unreadable_value(house, new, old, is_denied):
     answer = answered(house, review_of(new, old), View({"kind": "Namespace", "metadata": {"name": "shop"}}))
+    assert (bool(answer.denied), answer.error) == (is_denied, "")
+
+
+@pytest.mark.parametrize("build", [pod_with, deployment_with])
+@pytest.mark.parametrize(
+    ("annotations", "applies_defaults", "is_denied"),
+    [(VALID, True, True), (VALID, False, False), (UNREADABLE, False, True), ({"budget": "2Gi"}, False, True)],
+)
+def test_an_undecided_default_denies_only_where_it_is_applied(house, build, annotations, applies_defaults, is_denied):
+    view = View({"kind": "Namespace", "metadata": {"name": "shop"}})
+    if applies_defaults:
+        creation = {"operations": ["CREATE"], "apiGroups": [""], "resources": ["pods"]}
+        view.limits("shop")["mutators"]["podlaw"] = [{"name": "defaults.podlaw.dev", "rules": [creation]}]
+    answer = answered(house, review_of(build(annotations | {"heap": "8GB"})), view)
     assert (bool(answer.denied), answer.error) == (is_denied, "")
 
 

@@ -83,11 +83,11 @@ class Evaluation:
             facets=["values", *facets],
             user=controller_user(subject),
             orders=orders,
-            without_house_values=self.has_house_rules and not self._may_get_house_values(subject, inputs),
+            without_house_values=self.has_house_rules and not self.may_get_house_values(subject, inputs),
         )
         return request_with(inputs, options)
 
-    def _may_get_house_values(self, subject: Subject, inputs: Mapping[str, Any]) -> bool:
+    def may_get_house_values(self, subject: Subject, inputs: Mapping[str, Any]) -> bool:
         """Whether podlaw's mutating webhook selects a Pod or claim, or that is unknown."""
         snapshot = self.snapshot()
         if MUTATORS not in snapshot:

@@ -85,24 +85,9 @@ async def make_forecast(
             continue
         if is_needed(subject) and findings_of(verdict) and change.affects(subject):
             rejected.append(subject)
-        if must_be_complete and subject in change.changed:
-            unreadable += await _describe_unreadable(evaluation, subject, result.state, verdict)
+        if subject in change.changed:
+            unreadable += [rejection_text(subject, finding) for finding in find_unreadable_values(verdict)]
     return Forecast(warnings, rejected, unreadable)
-
-
-async def _describe_unreadable(
-    evaluation: Evaluation, subject: Subject, state: ClusterState, verdict: pb.Verdict
-) -> list[ReviewText]:
-    """Return a denial for each value that a house rule cannot read.
-
-    The review of the Pod or claim will run the house defaults, even where no mutating webhook applies them. So if the
-    ``verdict`` was reached without them, this asks again.
-    """
-    request = evaluation.build_request(subject, state)
-    if request.without_house_values:
-        request.without_house_values = False
-        verdict = (await evaluation.send(request)).verdict
-    return [rejection_text(subject, finding) for finding in find_unreadable_values(verdict)]
 
 
 async def _evaluate(
