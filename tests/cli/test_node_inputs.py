@@ -245,3 +245,19 @@ def test_the_summary_of_a_large_node_may_exceed_the_size_of_an_object(podlaw, sa
 def test_a_kubelet_configuration_alone_gets_a_next_step(podlaw, tmp_path):
     (tmp_path / "kubelet.yaml").write_text("kind: KubeletConfiguration\nevictionHard: {nodefs.available: 8%}\n")
     assert "--summary" in podlaw("node", "--kubelet-config", tmp_path / "kubelet.yaml").out
+
+
+@pytest.mark.parametrize("first_unit", ["a", "b"])
+def test_a_problem_names_the_kubelet_configuration_of_its_own_unit(podlaw, saved, tmp_path, first_unit):
+    faulty = CONFIGURATION | {"evictionHard": {"memory.available": "500MB"}}
+    for name, configuration in (("a", faulty), ("b", CONFIGURATION)):
+        (tmp_path / name).mkdir()
+        saved(f"{name}/objects.yaml", node(name=name), pod(HALF, name=name))
+        saved(f"{name}/kubelet.yaml", configuration)
+    names = sorted("ab", key=lambda name: name != first_unit)
+    units = [{"paths": [f"{name}/objects.yaml", f"{name}/kubelet.yaml"]} for name in names]
+    (tmp_path / "podlaw.yaml").write_text(json.dumps({"units": units}))
+
+    ran = podlaw("evaluate", "--config", tmp_path / "podlaw.yaml", "-f", tmp_path)
+    assert "a/kubelet.yaml: keeps the kubelet from starting" in words(ran)
+    assert "b/kubelet.yaml" not in words(ran)

@@ -38,14 +38,14 @@ def input_names_by_node(documents: Documents | None) -> dict[str, InputNames]:
     files_by_node: dict[str, dict[str, str]] = defaultdict(dict)
     units = documents.units if documents else ()
     for manifests in map(node_files, units):
-        for node in manifests.nodes:
-            name = text_at(node.value, "metadata", "name")
+        nodes = {text_at(node.value, "metadata", "name"): node for node in manifests.nodes}
+        for name, node in nodes.items():
             files_by_node[name]["node"] = node.place if len(manifests.nodes) > 1 else node.file
         for name, summary in manifests.summaries.items():
             files_by_node[name]["summary"] = summary.file
         if manifests.configuration:
-            for files in files_by_node.values():
-                files["kubeletConfig"] = manifests.configuration.file
+            for name in (*nodes, *manifests.summaries):
+                files_by_node[name]["kubeletConfig"] = manifests.configuration.file
 
     names = {name: InputNames(files, _HOW_TO_ADD) for name, files in files_by_node.items()}
     advice_without_files = {} if files_by_node else _HOW_TO_ADD
