@@ -30,7 +30,7 @@ from podlaw.webhook.evaluation import Check, Evaluated, Evaluation
 from podlaw.webhook.room import check_room
 from podlaw.webhook.view import MUTATORS, NamespaceSnapshot, missing_classes, state_of
 from podlaw.webhook.wording import ReviewText, not_checked_text, rejection_text, title_of, warning_text
-from podlaw.webhook.workload_change import WorkloadChange, is_needed
+from podlaw.webhook.workload_change import WorkloadChange, is_needed, workload_of
 
 
 class Forecast(NamedTuple):
@@ -81,7 +81,7 @@ async def make_forecast(
     unreadable = []
     for result in results:
         subject, verdict = result.subject, result.verdict
-        if verdict is None or subject.owner is None or subject.owner.kind == POD:
+        if verdict is None or workload_of(subject) is None:
             continue
         if is_needed(subject) and findings_of(verdict) and change.affects(subject):
             rejected.append(subject)

@@ -99,10 +99,15 @@ def outlives_pod(subject: Subject) -> bool:
     return subject.kind == CLAIM and "ephemeral" not in subject.path
 
 
+def workload_of(subject: Subject) -> Owner | None:
+    """Return the workload that creates a subject; None for a single Pod or claim, and for the claims of such a Pod."""
+    return None if subject.owner is None or subject.owner.kind == POD else subject.owner
+
+
 def is_needed(subject: Subject) -> bool:
     """Whether the workload of a Pod or claim has replicas and is not suspended."""
-    owner = subject.owner
-    if owner is None or owner.kind == POD:
+    owner = workload_of(subject)
+    if owner is None:
         return False
     return owner.wanted > 0 or owner.kind == "DaemonSet"  # a new one has not counted its nodes yet
 
