@@ -7,6 +7,7 @@ import pytest
 from podlaw.engine import Policy, RequestError
 from podlaw.messages.evaluation import evaluate
 from podlaw.v1 import policy_pb2 as pb
+from tests.builders import quota
 from tests.rule_folders import write
 from tests.webhook.in_process import View, answered, review_of
 
@@ -80,6 +81,8 @@ def house(folder):
         ("evaluate", {}, 2),
         ("evaluate", ONLY_WARNING, 0),
         ("evaluate", {"budget": "2Gi", "heap": "2GB"}, 1),
+        ("evaluate --diff", UNREADABLE, 2),
+        ("evaluate --diff", ONLY_WARNING, 0),
         ("quota", VALID | {"heap": "2GB"}, 2),
         ("audit", UNREADABLE, 2),
         ("audit", ONLY_WARNING, 0),
@@ -93,6 +96,22 @@ def test_the_exit_status(podlaw, folder, command, annotations, status):
     ran = podlaw(*command.split(), "-f", file, "--rules", folder)
     assert ran.status == status
     assert status != 2 or "undecided" in ran.out + ran.err
+
+
+@pytest.mark.parametrize(
+    ("command", "status"), [("quota", 2), ("upgrade --from 1.34 --to 1.35", 2), ("evaluate", 1), ("evaluate --diff", 1)]
+)
+@pytest.mark.parametrize(
+    ("annotations", "is_undecided"), [({"heap": "2GB"}, True), ({"heap": "1Gi", "cache": "2GB"}, False)]
+)
+def test_a_rejection_does_not_hide_an_undecided_default(podlaw, folder, command, status, annotations, is_undecided):
+    # The quota rejects a Pod without a memory request, which the default would have set.
+    objects = [pod_with(VALID | annotations), quota({"requests.memory": "2Gi"})]
+    file = folder.parent / "with-quota.yaml"
+    file.write_text("\n---\n".join(map(json.dumps, objects)))
+    ran = podlaw(*command.split(), "-f", file, "--rules", folder)
+    assert ran.status == (status if is_undecided else 0)
+    assert ("annotations.heap" in ran.out + ran.err) == is_undecided
 
 
 @pytest.mark.parametrize(
