@@ -140,6 +140,7 @@ def test_a_declared_type_is_reported_or_reads_any_value(tmp_path, base):
         ("{bytes('a as b') * 1024 as bytes}", "6Ki"),
         ('{"}" + pod.f0} isn\'t "{pod.f0}"', '}a isn\'t "a"'),
         ("{sum of t for x in [1, 2] with t as running sum of x}", "4"),
+        ("{size(larger([[1], [2]], [[3]]))} {size(smaller([[1], [2]], [[3]]))}", "1 2"),
     ],
 )
 def test_a_message_shows(tmp_path, message, shown):
