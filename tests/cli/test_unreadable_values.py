@@ -101,17 +101,23 @@ def test_the_exit_status(podlaw, folder, command, annotations, status):
 @pytest.mark.parametrize(
     ("command", "status"), [("quota", 2), ("upgrade --from 1.34 --to 1.35", 2), ("evaluate", 1), ("evaluate --diff", 1)]
 )
-@pytest.mark.parametrize(
-    ("annotations", "is_undecided"), [({"heap": "2GB"}, True), ({"heap": "1Gi", "cache": "2GB"}, False)]
-)
-def test_a_rejection_does_not_hide_an_undecided_default(podlaw, folder, command, status, annotations, is_undecided):
+@pytest.mark.parametrize("is_undecided", [True, False])
+def test_a_rejection_does_not_hide_an_undecided_default(podlaw, folder, command, status, is_undecided):
+    annotations = VALID | {"heap": "2GB"} if is_undecided else ONLY_WARNING | {"heap": "1Gi"}
     # The quota rejects a Pod without a memory request, which the default would have set.
-    objects = [pod_with(VALID | annotations), quota({"requests.memory": "2Gi"})]
+    objects = [pod_with(annotations), quota({"requests.memory": "2Gi"})]
     file = folder.parent / "with-quota.yaml"
     file.write_text("\n---\n".join(map(json.dumps, objects)))
     ran = podlaw(*command.split(), "-f", file, "--rules", folder)
     assert ran.status == (status if is_undecided else 0)
     assert ("annotations.heap" in ran.out + ran.err) == is_undecided
+
+
+@pytest.mark.parametrize(("annotations", "status"), [({"budget": "2Gi", "heap": "2GB"}, 2), (ONLY_WARNING, 0)])
+def test_equal_folders_do_not_differ_in_an_undecided_rule(podlaw, folder, tmp_path, annotations, status):
+    file = tmp_path / "pod.json"
+    file.write_text(json.dumps(pod_with(annotations)))
+    assert podlaw("rules", "diff", folder, write(tmp_path / "copy", HOUSE), "-f", file).status == status
 
 
 @pytest.mark.parametrize(

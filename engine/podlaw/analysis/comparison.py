@@ -5,7 +5,15 @@ from collections.abc import Iterable, Iterator, Mapping
 from typing import Literal, NamedTuple, TypeVar
 
 from podlaw.engine.values.minors import number
-from podlaw.engine.verdict import PARTIAL_LIMITS, REPORTING_STAGE, Finding, Firing, RuleReference, Verdict
+from podlaw.engine.verdict import (
+    PARTIAL_LIMITS,
+    REPORTING_STAGE,
+    UNREADABLE_FIELD,
+    Finding,
+    Firing,
+    RuleReference,
+    Verdict,
+)
 
 _Item = TypeVar("_Item")
 Kind = Literal["outcome", "rejection", "value", "conclusion", "warning", "patch"]
@@ -104,7 +112,10 @@ def statements(verdict: Verdict) -> Iterator[Statement]:
     yield Statement("outcome", "outcome", outcome)
     yield from rejections((_full_message(finding), finding.rule) for finding in verdict.refusals)
     for finding in verdict.warnings:
-        yield Statement("warning", finding.summary, finding.summary, finding.rule)
+        text = finding.summary
+        if field := finding.explanation.get(UNREADABLE_FIELD):  # the summary has a path in the rules folder
+            text = f"a rule is undecided, because it cannot read {field}"
+        yield Statement("warning", text, text, finding.rule)
 
     for value in verdict.values:
         yield Statement("value", value.path, value.value, value.origin.rule)

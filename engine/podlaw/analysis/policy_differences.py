@@ -8,7 +8,7 @@ from podlaw.analysis.comparison import Statement, by_stage, differing, differing
 from podlaw.engine.errors import EvaluationFault, RequestError, UnsupportedRequest
 from podlaw.engine.policy import Policy
 from podlaw.engine.values.finding_names import NOT_CHECKED
-from podlaw.engine.verdict import Finding, Request, Verdict
+from podlaw.engine.verdict import Finding, Request, Verdict, is_undecided_check
 
 ADMITTED = "admitted"
 REJECTED = "rejected"
@@ -68,7 +68,8 @@ def result_of(evaluate: Callable[[], Verdict]) -> PolicyResult:
         verdict = evaluate()
     except (EvaluationFault, RequestError, UnsupportedRequest) as error:
         return PolicyResult(NOT_ANSWERED, texts=(("", str(error)),))
-    if undecided := verdict.undecided_checks:
+    # Even a rejection is no answer then, because an undecided default may be its cause.
+    if undecided := [finding for finding in verdict.warnings if is_undecided_check(finding.explanation)]:
         return PolicyResult(NOT_ANSWERED, texts=tuple(("", check.summary) for check in undecided))
 
     texts = _short_texts(verdict)
