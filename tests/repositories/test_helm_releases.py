@@ -225,6 +225,29 @@ def test_a_release_gets_what_flux_deploys_to_its_cluster(repository, folders, st
     assert ran.status == status, ran.out
 
 
+@pytest.mark.parametrize(("own", "other"), [("prod", "dev"), ("eu", "us")])
+@pytest.mark.parametrize("is_own", [False, True])
+def test_the_other_plain_files_do_not_apply_to_a_release(repository, own, other, is_own):
+    files = {f"limits/{name}/bounds.yaml": limit_range(most, "shop") for name, most in ((own, "5Gi"), (other, "6Gi"))}
+    files[f"apps/{own}/web.yaml"] = release(targetNamespace="shop")
+    ran = repository(CHECKOUT | files | declared(f"limits/{own if is_own else other}"), "--strict")
+    assert ("? HelmRelease" not in words(ran), ran.status) == (is_own, 0 if is_own else 1), ran.out
+
+
+@pytest.mark.parametrize(
+    ("constraint", "paths", "status"),
+    [
+        pytest.param(limit_range("1Gi"), [], 1, id="LimitRange"),
+        pytest.param(quota("1Gi"), [], 1, id="quota"),
+        pytest.param(limit_range("4Gi"), ["limits.yaml"], 0, id="listed"),
+        pytest.param(limit_range("1Gi", "default"), [], 0, id="of another namespace"),
+    ],
+)
+def test_a_constraint_without_a_namespace_may_apply_to_a_release(repository, constraint, paths, status):
+    ran = repository(released_from("apps/prod") | {"limits.yaml": constraint} | declared(*paths), "--strict")
+    assert ("? HelmRelease" in words(ran), ran.status) == (bool(status), status), ran.out
+
+
 @pytest.mark.parametrize("quota_unit", ["apps", "api"])
 @pytest.mark.parametrize("is_checked", [False, True])
 def test_an_unchecked_release_uses_an_unknown_part_of_a_quota(repository, quota_unit, is_checked):

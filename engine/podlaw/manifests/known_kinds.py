@@ -32,13 +32,12 @@ _PATCH: Final = "it lacks a selector and an image, so it seems to be a patch: ex
 
 
 class KnownKindReader:
-    """Reads the object at one place. ``is_namespace_named`` is false if it is in ``default`` for lack of a name."""
+    """Reads the object at one place."""
 
-    def __init__(self, kind: ObjectKind, place: Place, kinds: Kinds, *, is_namespace_named: bool) -> None:
+    def __init__(self, kind: ObjectKind, place: Place, kinds: Kinds) -> None:
         self._kind = kind
         self._place = place
         self._kinds = kinds
-        self._is_namespace_named = is_namespace_named
 
     def read(self, subject: Subject, state: ClusterState) -> ReadResult:
         """Return what the object adds. ``state`` has the earlier objects, and is not changed."""
@@ -109,7 +108,7 @@ class KnownKindReader:
             unchecked=unchecked,
             unknown_usage=unknown_usage,
             remark=_remark_on_controller(self._kind),
-            has_guessed_namespace=uses_quota and not self._is_namespace_named,
+            has_guessed_namespace=uses_quota and subject.has_guessed_namespace,
         )
 
 

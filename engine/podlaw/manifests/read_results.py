@@ -61,14 +61,25 @@ class Place:
 
     def make_subject(self, value: dict[str, Any], default_namespace: str, kind: str = "") -> Subject:
         """Return the object at this place, with its namespace filled in."""
-        namespace = text_at(value, "metadata", "namespace") or default_namespace or self.release_namespace or "default"
+        named_namespace = text_at(value, "metadata", "namespace") or default_namespace or self.release_namespace
+        namespace = named_namespace or "default"
         kind = kind or text_at(value, "kind")
         stored = _with_namespace(value, namespace)
         source = self.source
         if source.is_live:  # an object of a cluster has no file
-            return Subject(kind, stored, str(self), namespace, path=self.path)
+            return Subject(
+                kind, stored, str(self), namespace, path=self.path, has_guessed_namespace=not named_namespace
+            )
         return Subject(
-            kind, stored, str(self), namespace, source=source, path=self.path, file=source.label, line=self.line
+            kind,
+            stored,
+            str(self),
+            namespace,
+            source=source,
+            path=self.path,
+            file=source.label,
+            line=self.line,
+            has_guessed_namespace=not named_namespace,
         )
 
     def make_error(self, text: str) -> ReadError:

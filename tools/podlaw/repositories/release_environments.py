@@ -29,12 +29,7 @@ Folders = Mapping[Source | None, str]
 def constraints_for(release_path: str, namespace: str, units: Sequence[Documents], folders: Folders) -> list[Subject]:
     """Return all constraints of the input that may apply to a release in a namespace, whichever unit has them."""
     defined = [subject for unit in units for subject in unit.subjects if subject.kind in LIMITING]
-    here = [item for item in defined if item.namespace == EVERYWHERE or may_be_same(item.namespace, namespace)]
-    # A variant that names no namespace is read into `default`, unless it is listed in the unit of the chart.
-    names = {(item.kind, item.name) for item in here}
-    here += [item for item in defined if item.namespace == "default" and (item.kind, item.name) in names]
-
-    located = [(item, folders.get(item.source, item.file)) for item in here]
+    located = [(item, folders.get(item.source, item.file)) for item in defined if _may_be_in(item, namespace)]
     possible = [(item, path) for item, path in located if not mix_environments([release_path, path], namespace)]
     constraints = []
     for constraint, path in possible:
@@ -43,6 +38,13 @@ def constraints_for(release_path: str, namespace: str, units: Sequence[Documents
         if not any(_prefers(release_path, variant, path) for variant in paths_of_variants):
             constraints.append(constraint)
     return constraints
+
+
+def _may_be_in(constraint: Subject, namespace: str) -> bool:
+    """Whether a constraint may be deployed to a namespace. One that names no namespace may be deployed to any."""
+    if constraint.has_guessed_namespace or constraint.namespace == EVERYWHERE:
+        return True
+    return may_be_same(constraint.namespace, namespace)
 
 
 def _prefers(release_path: str, path: str, other: str) -> bool:
