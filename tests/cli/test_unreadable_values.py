@@ -99,7 +99,14 @@ def test_the_exit_status(podlaw, folder, command, annotations, status):
 
 
 @pytest.mark.parametrize(
-    ("command", "status"), [("quota", 2), ("upgrade --from 1.34 --to 1.35", 2), ("evaluate", 1), ("evaluate --diff", 1)]
+    ("command", "status"),
+    [
+        ("quota", 2),
+        ("upgrade --from 1.34 --to 1.35", 2),
+        ("audit --from 1.34 --to 1.35", 2),
+        ("evaluate", 1),
+        ("evaluate --diff", 1),
+    ],
 )
 @pytest.mark.parametrize("is_undecided", [True, False])
 def test_a_rejection_does_not_hide_an_undecided_default(podlaw, folder, command, status, is_undecided):

@@ -8,7 +8,7 @@ from podlaw.analysis.comparison import Statement, by_stage, differing, differing
 from podlaw.engine.errors import EvaluationFault, RequestError, UnsupportedRequest
 from podlaw.engine.policy import Policy
 from podlaw.engine.values.finding_names import NOT_CHECKED
-from podlaw.engine.verdict import Finding, Request, Verdict, is_undecided_check
+from podlaw.engine.verdict import Finding, Request, Verdict
 
 ADMITTED = "admitted"
 REJECTED = "rejected"
@@ -68,8 +68,7 @@ def result_of(evaluate: Callable[[], Verdict]) -> PolicyResult:
         verdict = evaluate()
     except (EvaluationFault, RequestError, UnsupportedRequest) as error:
         return PolicyResult(NOT_ANSWERED, texts=(("", str(error)),))
-    # Even a rejection is no answer then, because an undecided default may be its cause.
-    if undecided := [finding for finding in verdict.warnings if is_undecided_check(finding.explanation)]:
+    if undecided := verdict.undecided_checks:  # even a rejection may be due to an undecided default
         return PolicyResult(NOT_ANSWERED, texts=tuple(("", check.summary) for check in undecided))
 
     texts = _short_texts(verdict)
