@@ -227,11 +227,22 @@ def test_a_release_gets_what_flux_deploys_to_its_cluster(repository, folders, st
 
 @pytest.mark.parametrize(("own", "other"), [("prod", "dev"), ("eu", "us")])
 @pytest.mark.parametrize("is_own", [False, True])
-def test_the_other_plain_files_do_not_apply_to_a_release(repository, own, other, is_own):
+def test_a_release_in_a_plain_file_passes_if_each_environment_has_a_unit(repository, own, other, is_own):
     files = {f"limits/{name}/bounds.yaml": limit_range(most, "shop") for name, most in ((own, "5Gi"), (other, "6Gi"))}
     files[f"apps/{own}/web.yaml"] = release(targetNamespace="shop")
-    ran = repository(CHECKOUT | files | declared(f"limits/{own if is_own else other}"), "--strict")
+    listed, remaining = (own, other) if is_own else (other, own)
+    unit = {"paths": ["chart", f"limits/{listed}"], "release": "shop-web", "namespace": "shop"}
+    files["podlaw.yaml"] = json.dumps({"units": [unit, {"paths": [f"limits/{remaining}"]}]})
+    ran = repository(CHECKOUT | files, "--strict")
     assert ("? HelmRelease" not in words(ran), ran.status) == (is_own, 0 if is_own else 1), ran.out
+
+
+@pytest.mark.parametrize(("folder", "name"), [("infra/dev-portal", "tight"), ("infra", "roomy")])
+def test_a_release_does_not_escape_the_plain_files_beside_it(repository, folder, name):
+    files = {"apps/limits.yaml": ROOMY, f"{folder}/limits.yaml": limit_range("1Gi", "shop", name)}
+    files["apps/prod/web.yaml"] = release(targetNamespace="shop")
+    ran = repository(CHECKOUT | files | declared("apps/limits.yaml"), "--strict")
+    assert ran.status == 1, ran.out
 
 
 @pytest.mark.parametrize(

@@ -25,7 +25,6 @@ from podlaw.repositories.files import real
 from podlaw.repositories.gitops import Content, DeployedFolder, charts_of, find_git_repositories, is_deployer, targets
 from podlaw.repositories.release_environments import Folders, constraints_for, has_foreign_constraint, path_of
 from podlaw.repositories.settings import NAME, UnitSettings
-from podlaw.repositories.units import PLAIN
 
 HELM_RELEASE_GROUP: Final = "helm.toolkit.fluxcd.io"
 _MAX_RELEASE_NAME: Final = 53
@@ -163,8 +162,6 @@ def _deployed_with(release: Release, units: Sequence[Documents]) -> list[Documen
     for two clusters. It then says nothing about what is deployed together, and is left out.
     """
     clusters = release.unit.clusters
-    if release.unit.name == PLAIN and not clusters:
-        return []  # these files share a unit only because they belong to no other
     for unit in units:
         has_variant = any(subject.object_key == release.subject.object_key for subject in unit.state.objects)
         if has_variant and unit is not release.unit:
