@@ -73,7 +73,8 @@ def test_the_cost_of_a_pod_on_a_node(policy, name):
 
     for data in islice(asked, WARM_UP + 1):
         evaluate(pb.EvaluateRequest.FromString(data), policy, None, memory)
-    assert_cost(min(cost() for _ in range(3)), name)
+    # The requests differ in cost. Take several cheap ones, since the cache of quantities may fill up and start again.
+    assert_cost(min(cost() for _ in range(8)), name)
 
 
 @pytest.mark.long
