@@ -55,7 +55,8 @@ def calls(kubelet: Kubelet, seed: int, count: int) -> Iterator[Call]:
     for number in range(count):
         drawn = machine(Draw(f"{seed}/{number}"))
         if kubelet.conditions(drawn):  # such a node takes no new Pod
-            drawn = replace(drawn, is_pod_new=False)
+            running = replace(drawn, is_pod_new=False)
+            drawn = running if running.is_possible else drawn.measured
         for view in View:
             call = Call(drawn, view, kubelet)
             if view == View.DEFAULT_CONFIGURATION and drawn.thresholds != DEFAULTS:

@@ -86,6 +86,11 @@ class Machine:
         return sum(pod.memory for pod in self.pods)
 
     @property
+    def is_possible(self) -> bool:
+        """Whether the Pods can use this much memory. Beyond the node's or their cgroup's, the kernel kills them."""
+        return self.pods_memory <= min(self.memory - self.system_memory, self.allocatable + self.thresholds.memory)
+
+    @property
     def free_disk(self) -> float:
         """What neither Pods nor the system use."""
         return self.disk - self.system_disk - sum(pod.disk for pod in self.pods)
