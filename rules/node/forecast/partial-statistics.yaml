@@ -81,6 +81,20 @@ rules:
     - >-
       the node is short of pids, and the statistics of Pod web lack process_stats.process_count, so the Pod may be evicted sooner
       than podlaw says; add what is missing
+  - about: a summary has the memory of a container, but the kubelet ranks by the missing total
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {memory.available: "2"}}
+      measured: {memory: {availableBytes: 1, workingSetBytes: 9}}
+      first: {}
+      second: {}
+      statistics: {containers: [{name: app, memory: {workingSetBytes: 4}}]}
+      secondStatistics: {memory: {workingSetBytes: 3}}
+    warns:
+    - >-
+      the node is short of memory, and the statistics of Pod web lack memory.workingSetBytes, so the Pod may be evicted sooner
+      than podlaw says; add what is missing
   - about: without a shortage, the order decides nothing
     question: outlook
     given:
