@@ -30,10 +30,12 @@ class Contents:
     partial_edits: tuple[str, ...] = ()
     """A message for each edit that reaches only some of the rules that it concerns."""
     digest: str = ""
+    lock_mismatches: tuple[str, ...] = ()
+    """A message for each difference between the folder and its lock file."""
 
 
 def log_losses(now: Sequence[Contents], before: Sequence[Contents]) -> None:
-    """Warn about unparsed files, simulations, versions that two folders serve, and rules that are off or gone.
+    """Warn about unparsed files, simulations, locks, versions that two folders serve, and rules that are off or gone.
 
     ``now`` has the folders just loaded, the default one first; ``before`` has those of the previous load.
     """
@@ -47,6 +49,8 @@ def log_losses(now: Sequence[Contents], before: Sequence[Contents]) -> None:
             log_event("rules switched off", logging.WARNING, message=message)
         for message in contents.partial_edits:
             log_event("partial edit", logging.WARNING, message=message)
+        for message in contents.lock_mismatches:
+            log_event("lock mismatch", logging.WARNING, message=message)
 
         default = now[0]
         if contents is not default and contents.version in default.also_serves:
