@@ -5,6 +5,7 @@ import json
 import pytest
 
 from podlaw.engine import Policy
+from podlaw.manifests.names import owner_of
 from podlaw.messages.evaluation import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from tests.answers.namespaces import saved
@@ -40,3 +41,21 @@ def test_rules_see_the_owner(podlaw, tmp_path):
             assert ran.status == status, ran.err
         assert json.loads(podlaw("record", *given).out)["expect"]["admission"]["allowed"] == (not status)
     assert evaluate(pb.EvaluateRequest(pod={"text": json.dumps(owned)}), Policy.load(rules)).verdict.allowed
+
+
+@pytest.mark.parametrize(
+    ("job", "kind", "name"),
+    [
+        ("migrate-20261216", "Job", "migrate-20261216"),
+        ("migrate-12162026", "Job", "migrate-12162026"),
+        ("migrate-202612161030", "Job", "migrate-202612161030"),
+        ("migrate-1798794000", "Job", "migrate-1798794000"),
+        ("build-98765432", "Job", "build-98765432"),
+        ("migrate-29979900", "CronJob", "migrate"),
+        ("migrate-20261216-29979900", "CronJob", "migrate-20261216"),
+        pytest.param("web-00000000", "CronJob", "web", id="made from a template"),
+    ],
+)
+def test_a_job_belongs_to_a_cron_job_only_if_its_name_ends_with_a_scheduled_time(job, kind, name):
+    owned = {"metadata": {"ownerReferences": [{"kind": "Job", "name": job, "controller": True}]}}
+    assert owner_of(owned) == {"kind": kind, "metadata": {"name": name}}

@@ -16,10 +16,10 @@ from collections.abc import Iterable
 from typing import Any
 
 from podlaw.diagnosis.inventory import controller_of, created_at, revision_of, uid_of
-from podlaw.diagnosis.same_work import are_replicas, fits_schedule, scheduled_time, task_of
+from podlaw.diagnosis.same_work import are_replicas, fits_schedule, task_of
 from podlaw.diagnosis.symptoms import Symptom, condition, has_failed, has_succeeded, is_active, is_scaled_to_zero
 from podlaw.manifests.json_path import text_at
-from podlaw.manifests.names import ObjectName, object_name, workload_name
+from podlaw.manifests.names import ObjectName, object_name, scheduled_time, workload_name
 from podlaw.manifests.subjects import POD, Subject
 from podlaw.manifests.workloads import subjects_of
 
