@@ -73,7 +73,8 @@ def example_problems(
         yield example.place.problem(f"the example cannot be evaluated: {error}", NOT_YOURS)
         return
 
-    result = RuleResult(fact_schema, source, verdict)
+    is_built_in = not policy.rules.tree.is_house(source.rule)
+    result = RuleResult(fact_schema, source, verdict, pins_spelling=is_built_in)
     advice = ""
     for keyword, node in example.expected:
         if mismatch := check_expectation(result, keyword, plain_value(node)):

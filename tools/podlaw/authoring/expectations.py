@@ -8,6 +8,7 @@ from collections import Counter
 from collections.abc import Callable, Mapping
 from typing import Any, Final, NamedTuple
 
+from podlaw.authoring.equal_amounts import ActualValues
 from podlaw.authoring.example_paths import found_at, is_at
 from podlaw.authoring.failure_text import list_messages, quote_all
 from podlaw.authoring.undecided import why_undecided
@@ -16,7 +17,6 @@ from podlaw.engine.syntax.effect_parser import SETTING
 from podlaw.engine.syntax.exceptions import WARN
 from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.rule_tree import Source
-from podlaw.engine.values.own_names import resolved
 from podlaw.engine.verdict import Verdict
 
 _MAX_PATHS: Final = 3
@@ -33,9 +33,12 @@ class Mismatch(NamedTuple):
 class RuleResult:
     """The effects of one rule on one request."""
 
-    def __init__(self, fact_schema: FactSchema, source: Source, verdict: Verdict) -> None:
+    def __init__(
+        self, fact_schema: FactSchema, source: Source, verdict: Verdict, *, pins_spelling: bool = False
+    ) -> None:
         self.fact_schema = fact_schema
         self.verdict = verdict
+        self.values = ActualValues(fact_schema, verdict, pins_spelling)
         self.why_undecided = why_undecided(source.rule, verdict)
 
         name = (source.rule_set.name, source.rule.name)
@@ -89,7 +92,7 @@ def _check_fills(result: RuleResult, expected: Mapping[str, Any]) -> Mismatch | 
     if result.effects.isdisjoint(SETTING):
         return Mismatch("should fill a value, but filled none", _explain_unchanged(result, expected))
     for path, amount in expected.items():
-        actual = found_at(result.fact_schema, result.verdict, path)
+        actual = result.values.read_path(path, amount)
         if actual != str(amount):
             return Mismatch(f"should fill {path} with {amount}, but it is {actual or 'absent'}")
     return None
@@ -129,7 +132,7 @@ def _check_takes(result: RuleResult, expected: Mapping[str, Any]) -> Mismatch | 
     if "take" not in result.effects:
         return Mismatch("should take something over, but did not")
     for path, value in expected.items():
-        actual = found_at(result.fact_schema, result.verdict, path)
+        actual = result.values.read_path(path, value)
         if difference := describe_difference(path, value, actual):
             return Mismatch(f"leaves something else: {difference}")
     return None
@@ -139,7 +142,7 @@ def _check_concludes(result: RuleResult, expected: Mapping[str, Any]) -> Mismatc
     if result.effects.isdisjoint(("conclude", "rank", "choose", "remember", "note")):
         return Mismatch("should conclude, but did not")
     for name, value in expected.items():
-        actual = result.verdict.conclusions.get(resolved(name, result.verdict.conclusions))
+        actual = result.values.read_conclusion(name, value)
         if difference := describe_difference(name, value, actual):
             return Mismatch(f"concludes something else: {difference}")
     return None

@@ -6,8 +6,8 @@ from itertools import chain
 from pathlib import Path
 from typing import Any
 
+from podlaw.authoring.equal_amounts import ActualValues
 from podlaw.authoring.example_inputs import given_inputs
-from podlaw.authoring.example_paths import found_at
 from podlaw.authoring.example_versions import BOTH_KINDS_OF_VERSIONS, needs_later_version
 from podlaw.authoring.expectations import as_texts, describe_difference, same_messages
 from podlaw.authoring.failure_text import describe_rejections, list_messages, quote_all
@@ -20,14 +20,12 @@ from podlaw.engine.house_defaults import ASSUMED
 from podlaw.engine.loading.parsed_files import is_test_file
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax import schema_errors
-from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.minors import EMPTY_HINT
 from podlaw.engine.syntax.reader import Reader, nearest
-from podlaw.engine.syntax.rule_files import rule_files
+from podlaw.engine.syntax.rule_files import rule_files, shipped_folder
 from podlaw.engine.syntax.yaml_nodes import Mapping as Keys
 from podlaw.engine.syntax.yaml_nodes import Node, plain_value, read
 from podlaw.engine.values.minors import covers, in_order
-from podlaw.engine.values.own_names import resolved
 from podlaw.engine.verdict import Request, Verdict
 from podlaw.manifests.kinds import Kinds, kinds_of
 
@@ -58,7 +56,9 @@ def run_tests(policy: Policy, folder: Path) -> Iterator[TestResult]:
     problems = [problem for node in suites.values() for problem in _check_ranges(policy, node)]
     if problems:
         raise PolicyError(problems)
-    return chain.from_iterable(_run_suite(policy, node) for node in suites.values())
+    shipped = shipped_folder()
+    is_built_in = shipped is not None and folder.resolve().is_relative_to(shipped.resolve())
+    return chain.from_iterable(_run_suite(policy, node, is_built_in=is_built_in) for node in suites.values())
 
 
 def read_folder(folder: Path) -> dict[str, Node]:
@@ -100,7 +100,7 @@ def _check_ranges(policy: Policy, node: Node) -> Iterator[Problem]:
             yield place.problem("the test runs on no version of Kubernetes", EMPTY_HINT)
 
 
-def _run_suite(policy: Policy, node: Node) -> Iterator[TestResult]:
+def _run_suite(policy: Policy, node: Node, *, is_built_in: bool) -> Iterator[TestResult]:
     """Run the tests of one file, which has passed the schema."""
     suite_name = plain_value(node)["tests"]
     for case, given, place in _read_cases(node):
@@ -108,7 +108,7 @@ def _run_suite(policy: Policy, node: Node) -> Iterator[TestResult]:
         minors = in_order(_choose_minors(tested_policy, case, given))
         first_failing = ""
         for minor in minors:
-            failure = _run_case(tested_policy, kinds_of(policy), case, given, minor)
+            failure = _run_case(tested_policy, kinds_of(policy), case, given, minor, is_built_in=is_built_in)
             result = TestResult(suite_name, case["name"], minor, place.file, place.line, failure)
             if failure and not first_failing:
                 first_failing = minor
@@ -152,7 +152,9 @@ def _choose_minors(policy: Policy, case: Mapping[str, Any], given: Keys) -> list
     return [minor for minor in in_range if minor == since or not needs_later_version(policy.rules.tree, given, minor)]
 
 
-def _run_case(policy: Policy, kinds: Kinds, case: Mapping[str, Any], given: Keys, minor: str) -> str:
+def _run_case(  # noqa: PLR0913 - the test, and where it comes from
+    policy: Policy, kinds: Kinds, case: Mapping[str, Any], given: Keys, minor: str, *, is_built_in: bool
+) -> str:
     """Return why a test fails on a minor version, "" if it passes."""
     question = case.get("question", "")
     known_questions = policy.outline.questions()
@@ -171,7 +173,7 @@ def _run_case(policy: Policy, kinds: Kinds, case: Mapping[str, Any], given: Keys
         verdict = _evaluate(policy, case, inputs, minor)
     except (RequestError, EvaluationFault, UnsupportedRequest) as error:
         return f"cannot be evaluated: {error}"
-    failures = list(_compare_verdict(fact_schema, verdict, case["expect"]))
+    failures = list(_compare_verdict(ActualValues(fact_schema, verdict, pins_spelling=is_built_in), case["expect"]))
     if "warns" not in case["expect"]:
         failures += list_undecided_checks(verdict)
     if failures and verdict.refusals:
@@ -194,8 +196,9 @@ def _find_unknown_names(
             yield message
 
 
-def _compare_verdict(fact_schema: FactSchema, verdict: Verdict, expected: Mapping[str, Any]) -> Iterator[str]:
+def _compare_verdict(values: ActualValues, expected: Mapping[str, Any]) -> Iterator[str]:
     """Yield a sentence for each expectation that a verdict does not meet."""
+    verdict = values.verdict
     for name, actual in (("allowed", verdict.allowed), ("stage", verdict.stage)):
         if name in expected and actual != expected[name]:
             yield f"{name} is {actual!r}, not {expected[name]!r}"
@@ -211,14 +214,14 @@ def _compare_verdict(fact_schema: FactSchema, verdict: Verdict, expected: Mappin
         yield f"warns {warnings}, not {expected['warns']}"
 
     for path, amount in expected.get("values", {}).items():
-        value = found_at(fact_schema, verdict, path)
-        if value is None and (unknown := unknown_path(fact_schema, path)):
+        value = values.read_path(path, amount)
+        if value is None and (unknown := unknown_path(values.fact_schema, path)):
             yield unknown
         elif value != (None if amount is None else as_texts(amount)):
             yield f"{path} is {_show(value)}, not {_show(amount)}"
 
     for name, expected_value in expected.get("concludes", {}).items():
-        value = verdict.conclusions.get(resolved(name, verdict.conclusions))
+        value = values.read_conclusion(name, expected_value)
         if difference := describe_difference(name, expected_value, value):
             yield difference
 
