@@ -8,10 +8,10 @@ from typing import Any, Final
 
 import msgspec
 
-from podlaw.manifests.decoder import REQUEST
+from podlaw.manifests.decoder import JSON_STRING, REQUEST
 from podlaw.manifests.plain_json import decode, is_within
 
-_BRACKETS: Final = re.compile(rb'"(?:[^"\\]++|\\.)*+"?|([\[{])|([\]}])', re.DOTALL)
+_BRACKETS: Final = re.compile(JSON_STRING.encode() + rb"|([\[{])|([\]}])", re.DOTALL)
 _OPENING, _CLOSING = 1, 2
 """The groups of ``_BRACKETS``. A string matches without a group, so the brackets in it do not count."""
 _MARK: Final = "\ufdd2"  # Unicode reserves it for internal use

@@ -61,12 +61,13 @@ MACROS = {
     "map": "list of {condition} for {item} in {list}",
 }
 """What the macros of CEL are called here."""
-_QUOTED = r""" "(?:[^"\\]|\\.)*+" | '[^']*+' """
+# Atomic groups, because Python before 3.11.5 repeats a group wrongly with `*+` and `++` (gh-100061).
+_QUOTED = r""" "(?>(?:[^"\\]|\\.)*)" | '[^']*+' """
 _PIECE = re.compile(
-    r"(?P<literal>(?:[^{}]|\{\{|\}\}?)++) | \{(?P<value>(?:" + _QUOTED + r"|[^}])*+)(?P<end>\}?)", re.VERBOSE
+    r"(?P<literal>(?>(?:[^{}]|\{\{|\}\}?)+)) | \{(?P<value>(?>(?:" + _QUOTED + r"|[^}])*))(?P<end>\}?)", re.VERBOSE
 )
 """A piece of a message: literal text, or a value in braces."""
-_BEFORE_FORMAT = re.compile(rf"(?:{_QUOTED}|(?!\ as\ (?!running)).)*+", re.VERBOSE | re.DOTALL)
+_BEFORE_FORMAT = re.compile(rf"(?>(?:{_QUOTED}|(?!\ as\ (?!running)).)*)", re.VERBOSE | re.DOTALL)
 """The expression of such a value: all up to an `as` that is neither within quotes nor part of a loop."""
 
 

@@ -22,7 +22,7 @@ FINEST: Final = -9
 
 _MAX_DECIMAL_DIGITS: Final = 18
 # All parts are possessive, so the pattern never backtracks: a hostile text costs one pass.
-_SHAPE: Final = re.compile(r"([+-]?+)([0-9]*+)(?:\.([0-9]*+))?+([eEinumkKMGTP]*+[+-]?+[0-9]*+)")
+_SHAPE: Final = re.compile(r"([+-]?+)([0-9]*+)(?>(?:\.([0-9]*+))?)([eEinumkKMGTP]*+[+-]?+[0-9]*+)")
 _EXPONENT: Final = re.compile(r"[eE]([+-]?+)0*+([0-9]*+)(?<=[0-9])")
 
 
