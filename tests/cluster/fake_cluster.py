@@ -112,6 +112,7 @@ class FakeCluster:
 class _Handler(BaseHTTPRequestHandler):
     cluster: FakeCluster
     protocol_version = "HTTP/1.1"
+    disable_nagle_algorithm = True  # or each body waits 40 ms until its headers are acknowledged
 
     def do_GET(self) -> None:  # noqa: C901 - one branch for each kind of path
         url = urlsplit(self.path)

@@ -8,6 +8,7 @@ import json
 import re
 from collections.abc import Collection, Iterator
 from contextlib import suppress
+from functools import lru_cache
 from pathlib import Path
 from typing import Final
 
@@ -42,11 +43,16 @@ def shipped_originals(files: RuleFiles, rule_sets: Collection[RuleSet], parse: P
 
     edited_names = {rule_set.name.encode() for rule_set in rule_sets if rule_set.place.file not in unchanged}
     for data, file in shipped_by_content.items():
-        match = _RULE_SET.search(data) if isinstance(data, bytes) else None
-        if match and match[1] in edited_names:
+        if isinstance(data, bytes) and _rule_set_name(data) in edited_names:
             with suppress(PolicyError):  # someone is editing the shipped rules
                 if original := parse(file).rule_set:
                     yield original
+
+
+@lru_cache(maxsize=512)  # a file without a rule set is searched to its end
+def _rule_set_name(data: bytes) -> bytes | None:
+    match = _RULE_SET.search(data)
+    return match[1] if match else None
 
 
 def unshipped_rules(rule_sets: Collection[RuleSet], originals: Collection[RuleSet]) -> frozenset[Place]:
