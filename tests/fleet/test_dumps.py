@@ -55,3 +55,23 @@ def test_a_huge_dump_gets_the_option_that_leaves_the_logs_out(tmp_path, monkeypa
 def test_another_huge_file_gets_no_such_advice():
     with pytest.raises(ManifestError, match=r"is larger than 10 bytes$"):
         list(decode_all(json.dumps(pod()).encode(), Limits(size=10, nodes=1000)))
+
+
+def test_a_huge_list_is_read_once_it_is_saved_as_advised(podlaw, tmp_path, monkeypatch):
+    monkeypatch.setattr(files, "_PART", 1000)
+    monkeypatch.setattr(files, "_TAIL", 900)
+    monkeypatch.setattr(files, "MAX_RECORD", 1000)
+    pods = {"apiVersion": "v1", "items": [pod(name=f"web-{number}") for number in range(30)], "kind": "List"}
+    (tmp_path / "pods.yaml").write_text(yaml.safe_dump(pods))
+    (tmp_path / "pods.json").write_text(json.dumps(pods, indent=4))
+
+    assert "save it with `kubectl get -o json`" in podlaw("audit", "-f", tmp_path / "pods.yaml").err
+    assert podlaw("audit", "-f", tmp_path / "pods.json").status == 0
+
+
+@pytest.mark.parametrize(
+    ("start", "advice"), [(b"apiVersion: v1\nitems:\n", "kubectl get -o json"), (b"kind: Pod\n---\n", "smaller files")]
+)
+def test_the_limit_is_given_in_mebibytes(start, advice):
+    with pytest.raises(ManifestError, match=f"is larger than 1 MiB: .*{advice}"):
+        list(decode_all(start + b" " * 2**20, Limits(size=2**20, nodes=1000)))

@@ -5,7 +5,6 @@ import json
 import pytest
 
 from podlaw.manifests.decoder import REQUEST, ManifestError, decode, decode_all, encode
-from podlaw.manifests.documents import FILE
 from podlaw.manifests.scalars import Number
 from podlaw.repositories.reading import read
 
@@ -225,7 +224,7 @@ def test_a_huge_file_is_not_read(tmp_path):
     with huge.open("wb") as file:
         file.truncate(100 * 1024 * 1024)
     (error,) = read([str(huge)]).errors
-    assert error == f"{huge}: is larger than {FILE.size} bytes"
+    assert error == f"{huge}: is larger than 64 MiB"
 
 
 @pytest.mark.parametrize("end", [b"", b'"}'])

@@ -6,6 +6,8 @@ from typing import Final
 _START: Final = "==== START logs for container "
 _END: Final = "==== END logs for container "
 _LOG: Final = re.compile(rf"^{_START}.*?(?P<end>{_END}[^\n]*|\Z)", re.MULTILINE | re.DOTALL)
+_LIST: Final = re.compile(rb'(?m)^items:|"items": ?\[')
+_HEAD_BYTES: Final = 1024
 
 
 def without_logs(text: str) -> str:
@@ -27,9 +29,13 @@ def is_in_log(data: bytes, position: int) -> bool:
 
 
 def advise_on_size(data: bytes) -> str:
-    """Return how to make a dump that is too large smaller; "" for other data."""
+    """Return what to do about a dump, a list or a series of documents that is too large; "" for other data."""
     if _has_logs(data) or _has_logs(data.replace(b"\0", b"")):  # PowerShell saves UTF-16
         return "save this dump with `kubectl cluster-info dump --output-directory FOLDER`, and name that folder"
+    if _LIST.search(data[:_HEAD_BYTES].replace(b"\0", b"")):
+        return "split the list, or save it with `kubectl get -o json` for `podlaw audit`, which reads that at any size"
+    if b"\n---" in data:
+        return "split it into smaller files"
     return ""
 
 
