@@ -6,10 +6,12 @@ import os
 import shutil
 import subprocess
 import sys
+from datetime import datetime
 from itertools import islice
 from multiprocessing import active_children
 from signal import SIGKILL
 from threading import Thread
+from types import SimpleNamespace
 
 import pytest
 import yaml
@@ -414,6 +416,16 @@ def test_the_result_does_not_depend_on_processes_or_interruptions(podlaw, small_
     assert cut_off.counts == [10, 7, 4, 1]
     cut_off(*command_line)
     assert cut_off.counts[-1] == 10  # a complete audit leaves nothing behind
+
+
+@pytest.mark.long
+def test_an_audit_resumes_only_on_the_same_day(small_fleet, cut_off, monkeypatch):
+    """By the next day, an exception of a rule may have expired."""
+    times = map(datetime.fromisoformat, ("2027-03-30T00:00Z", "2027-03-30T23:59Z", "2027-03-31T00:00Z"))
+    monkeypatch.setattr(command, "datetime", SimpleNamespace(now=lambda _: next(times)))
+    for _ in range(3):
+        cut_off("audit", "-f", small_fleet)
+    assert cut_off.counts == [10, 7, 10]
 
 
 @pytest.mark.long
