@@ -16,6 +16,7 @@ from podlaw.manifests.documents import FILE
 from podlaw.repositories.discovery import MARKERS
 from podlaw.repositories.files import Files, real
 from podlaw.repositories.settings import Settings
+from podlaw.termination import uninterrupted
 
 _SOPS_KEY: Final = re.compile(r'^(?:sops|[ \t]*"sops"):', re.MULTILINE)
 
@@ -64,6 +65,7 @@ class WritableFiles:
             reason = _why_not_replaceable(file, status)
         return f"{self.label(file)} {reason}" if reason else ""
 
+    @uninterrupted()
     def save(self, contents: Mapping[Path, bytes]) -> None:
         """Replace files, keeping their owners and modes. None is replaced until all new ones are on the disk.
 

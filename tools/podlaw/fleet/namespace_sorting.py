@@ -13,6 +13,7 @@ from podlaw.fleet.files import Part, records
 from podlaw.fleet.namespace_files import ObjectWriter, file_of, looks_like_owned_pod, namespace_of
 from podlaw.fleet.objects import Found, found
 from podlaw.fleet.question import NamespaceKey
+from podlaw.fleet.secret_data import without_data
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.kinds import Kinds, kinds_of
 from podlaw.manifests.state import SURROUNDINGS
@@ -63,12 +64,7 @@ def _read_namespaced_objects(part: Part, *, with_running: bool) -> Iterator[tupl
             if not kind or not isinstance(value, dict) or kind in SURROUNDINGS:
                 continue
             if with_running or not is_running_pod(value, kind):
-                yield _without_data(value), kind
-
-
-def _without_data(value: dict[str, Any]) -> dict[str, Any]:
-    """Return an object without the content of a ConfigMap or Secret."""
-    return {key: inner for key, inner in value.items() if key not in ("data", "stringData")}
+                yield without_data(value, kind), kind
 
 
 def is_running_pod(value: Any, kind: str) -> bool:

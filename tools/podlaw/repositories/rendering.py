@@ -18,6 +18,7 @@ from podlaw.repositories.kustomizations import Kustomization, build
 from podlaw.repositories.programs import RenderError, Runner
 from podlaw.repositories.settings import UnitSettings
 from podlaw.repositories.sources import walk
+from podlaw.termination import cleanup_on_termination, temporary_folder
 
 _MAX_PROGRAMS: Final = 4
 
@@ -84,20 +85,19 @@ class Renderer:
         if any(job.has_chart for job in jobs):
             self._capabilities()  # the rules are loaded once, and not by each thread
         pool = ThreadPoolExecutor(min(os.cpu_count() or 1, _MAX_PROGRAMS))
-        try:
-            yield from logged(pool.map(self._run_job, jobs), len(jobs), "rendered")
-        finally:
-            self._cancelled.set()
-            pool.shutdown(cancel_futures=True)
+        with cleanup_on_termination():
+            try:
+                yield from logged(pool.map(self._run_job, jobs), len(jobs), "rendered")
+            finally:
+                self._cancelled.set()
+                pool.shutdown(cancel_futures=True)
 
     def _run_job(self, job: RenderJob) -> list[Source] | RenderError:
-        import tempfile
-
         roots = list(self._roots)
         if job.folder in self._named_and_parents:  # a named file of a chart stands for the whole chart
             roots.append(job.folder)
 
-        with tempfile.TemporaryDirectory(prefix="podlaw-") as folder:
+        with temporary_folder() as folder:
             runner = Runner(real(folder), self._settings.allow_remote, self._cancelled)
             try:
                 if job.kustomizations:

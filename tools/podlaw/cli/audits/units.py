@@ -17,6 +17,7 @@ from podlaw.cli.cluster_version import common_minors
 from podlaw.cli.project import settings_for
 from podlaw.cli.rules_folder import named_folders
 from podlaw.fleet.rows import Row, RowKind
+from podlaw.fleet.secret_data import KINDS_WITH_DATA, without_data
 from podlaw.manifests.contents import OTHER_FILE, Documents
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.empty_amounts import is_sent_by_helm, with_zeros
@@ -135,6 +136,8 @@ def _objects_to_export(unit: Documents) -> Iterator[Any]:
 
 def _value_to_export(subject: Subject) -> Any:
     """Return the manifest of an object. The file does not tell that Helm sends it, so it has what Helm stores."""
+    if subject.kind in KINDS_WITH_DATA:
+        return without_data(subject.value, subject.kind)
     return with_zeros(subject.value) if is_sent_by_helm(subject) else subject.value
 
 
