@@ -35,6 +35,7 @@ def certificate(name, issuer="authority"):
 
 
 AUTHORITY = certificate("authority")
+PRIVATE = "nobody-may-see-this"
 
 
 def encoded(data):
@@ -68,13 +69,21 @@ class _Api(BaseHTTPRequestHandler):
         if peer := self.connection.getpeercert():
             state.calls.append(f"certificate: {peer['subject'][0][0][1]}")
         state.paths.append(self.path)
-        status, body, *headers = state.script.pop(0) if state.script else (200, {"gitVersion": "v1.35.4"})
+        self.rfile.read(int(self.headers.get("Content-Length", 0)))
+        answer = state.script.pop(0) if state.script else (200, {"gitVersion": "v1.35.4"})
+        if isinstance(answer, bytes):  # all that is sent before the connection closes
+            self.wfile.write(answer)
+            return
+        status, body, *headers = answer
         data = body if isinstance(body, bytes) else json.dumps(body).encode()
         self.send_response(status)
         for header in (("Content-Length", len(data)), ("Content-Type", "application/json"), *headers):
             self.send_header(*header)
         self.end_headers()
         self.wfile.write(data)
+
+    def do_POST(self):
+        self.do_GET()
 
     def log_message(self, *_):
         pass

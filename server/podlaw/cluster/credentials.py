@@ -16,6 +16,8 @@ from kubernetes.config.kube_config import KubeConfigLoader
 
 from podlaw.cluster.errors import ClusterError
 from podlaw.cluster.kubeconfig import Target, content_of, no_connection
+from podlaw.cluster.oidc import OidcLogin
+from podlaw.cluster.pools import basic
 
 _FILE_SECONDS: Final = 50
 """After this time, files are read again."""
@@ -40,6 +42,7 @@ class Credentials:
         self._target = target
         self._lock = Lock()
         self._current = Credential()
+        self._oidc: OidcLogin | None = None
 
     def current(self, rejected: Credential | None = None) -> Credential:
         """Return the credential, a new one if it has expired or was rejected; raise :class:`ClusterError`."""
@@ -58,7 +61,10 @@ class Credentials:
 
         if "exec" in user and not authorization and not certificate:
             return _ask_plugin(user["exec"], self._target.cluster)
-        return Credential(authorization, certificate, end=time.time() + _FILE_SECONDS)
+        end = time.time() + _FILE_SECONDS
+        if self._oidc:
+            end = min(end, self._oidc.end)
+        return Credential(authorization, certificate, end)
 
     def _authorization(self) -> str:
         """Return the Authorization header from the first source that the user has; "" if there is none."""
@@ -75,15 +81,16 @@ class Credentials:
         if "token" in user:
             return _bearer(user["token"], "token")
         if "auth-provider" in user:
-            return _ask_auth_provider(user)
+            return self._ask_auth_provider(user)
         if "username" in user:
             return basic(user["username"], user.get("password", ""))
         return ""
 
-
-def basic(name: str, password: str) -> str:
-    """Return the header value for basic authentication."""
-    return "Basic " + b64encode(f"{name}:{password}".encode()).decode()
+    def _ask_auth_provider(self, user: dict[str, Any]) -> str:
+        if user["auth-provider"].get("name") != "oidc":
+            return _ask_client_library(user)
+        self._oidc = self._oidc or OidcLogin(self._target)
+        return _bearer(self._oidc.token(), "auth-provider oidc")
 
 
 def _bearer(token: str, source: str) -> str:
@@ -94,8 +101,8 @@ def _bearer(token: str, source: str) -> str:
     return f"Bearer {token}"
 
 
-def _ask_auth_provider(user: dict[str, Any]) -> str:
-    """Ask the client library, which renews the tokens of ``oidc`` and ``gcp`` and keeps them in the entry."""
+def _ask_client_library(user: dict[str, Any]) -> str:
+    """Return the header for the provider ``gcp``. Its renewal spends no token, so nothing has to be saved."""
     config = {
         "clusters": [{"name": "own", "cluster": {"server": "unused"}}],
         "users": [{"name": "own", "user": user}],

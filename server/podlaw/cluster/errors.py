@@ -30,3 +30,11 @@ class GoneError(ClusterError):
 
 class NotFoundError(UnreadableError):
     """An object or an API that the cluster does not have."""
+
+
+def innermost_reason(error: BaseException) -> str:
+    """Return the innermost reason of an error, in one line."""
+    while error.__cause__ or error.__context__:
+        error = error.__cause__ or error.__context__ or error
+    text = error.strerror if isinstance(error, OSError) else ""
+    return " ".join((text or str(error)).split())

@@ -5,7 +5,7 @@ import re
 from base64 import b64decode
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 import yaml
 
@@ -23,6 +23,13 @@ _FIELD_TYPES: Final[dict[str, type]] = {
 }
 
 
+class UserSource(NamedTuple):
+    """The file that defines a user, and the name of the user in it."""
+
+    file: Path
+    name: str
+
+
 @dataclass(frozen=True, slots=True)
 class Target:
     """The cluster to connect to, and the user to connect as.
@@ -36,6 +43,7 @@ class Target:
     cluster: dict[str, Any] = field(repr=False)
     user: dict[str, Any] = field(repr=False)
     context: str = ""
+    user_source: UserSource | None = None
 
 
 @dataclass(slots=True, repr=False)
@@ -45,6 +53,7 @@ class _Kubeconfig:
     current_context: str = ""
     entries: dict[tuple[str, str], dict[str, Any]] = field(default_factory=dict)
     """By section and name, such as ``("user", "admin")``."""
+    user_sources: dict[str, UserSource] = field(default_factory=dict)
 
 
 def no_connection(reason: str) -> ClusterError:
@@ -92,6 +101,7 @@ def _merge_files(files: list[Path]) -> _Kubeconfig:
         config = _read_file(file)
         merged.current_context = merged.current_context or config.current_context
         merged.entries = config.entries | merged.entries
+        merged.user_sources = config.user_sources | merged.user_sources
     return merged
 
 
@@ -107,7 +117,15 @@ def _context_target(config: _Kubeconfig, name: str) -> Target:
     user = config.entries.get(("user", context.get("user", "")), {})
     if "server" not in cluster:
         raise no_connection(f"context {name} names no cluster with a server")
-    return Target(f"context {name}", context.get("namespace", "default"), cluster, user, context=name)
+    source = config.user_sources.get(context.get("user", ""))
+    return Target(
+        f"context {name}", context.get("namespace", "default"), cluster, user, context=name, user_source=source
+    )
+
+
+def read_user(source: UserSource) -> dict[str, Any]:
+    """Read the entry of a user again; it is empty if the user is gone."""
+    return _read_file(source.file).entries.get(("user", source.name), {})
 
 
 def content_of(entry: dict[str, Any], key: str) -> bytes:
@@ -143,6 +161,8 @@ def _read_document(document: Any, file: Path) -> _Kubeconfig:
         for item in document.get(f"{section}s") or ():
             name = str(item["name"])
             config.entries[section, name] = _read_entry(item.get(section) or {}, file)
+            if section == "user":
+                config.user_sources[name] = UserSource(file.absolute(), name)
     return config
 
 

@@ -1,24 +1,20 @@
 """Sends the requests of the client library as kubectl would: with its certificates, proxy and headers."""
 
-import os
 import ssl
 from http import HTTPStatus
-from importlib.util import find_spec
-from ipaddress import ip_address
 from tempfile import NamedTemporaryFile
 from threading import Lock
 from typing import Any, Final
-from urllib.parse import quote, unquote
+from urllib.parse import quote
 
 from kubernetes.client import ApiClient, Configuration
-from kubernetes.client.rest import should_bypass_proxies
-from urllib3 import BaseHTTPResponse, HTTPHeaderDict, HTTPResponse, PoolManager, ProxyManager, disable_warnings
+from urllib3 import BaseHTTPResponse, HTTPHeaderDict, HTTPResponse, PoolManager, disable_warnings
 from urllib3.exceptions import InsecureRequestWarning
-from urllib3.util import Url, parse_url
 
-from podlaw.cluster.credentials import Credential, Credentials, basic
-from podlaw.cluster.kubeconfig import Target, content_of, no_connection
-from podlaw.installation import missing_extra
+from podlaw.cluster.credentials import Credential, Credentials
+from podlaw.cluster.kubeconfig import Target, no_connection
+from podlaw.cluster.pools import new_pool, proxy_for, proxy_headers, read_url, verifying_context
+from podlaw.termination import uninterrupted
 
 _CONNECTIONS: Final = 32
 _SHORTEST_SECRET: Final = 12
@@ -40,7 +36,7 @@ class _Transport:
         self._target = target
         self._cluster = cluster = target.cluster
         uses_tls = any(key.startswith(("certificate-", "client-", "insecure-")) for key in (*cluster, *target.user))
-        self.server = _parse_url(cluster["server"], "server", "https" if uses_tls else "http")._replace(auth=None)
+        self.server = read_url(cluster["server"], "server", "https" if uses_tls else "http")._replace(auth=None)
         self._proxy = proxy_for(self.server, cluster.get("proxy-url", ""))
         self._impersonation = _impersonation(target.user)
         self._credentials = Credentials(target)
@@ -79,7 +75,7 @@ class _Transport:
     def _hide_secrets(self, response: BaseHTTPResponse, credential: Credential) -> HTTPResponse:
         """Return a failed response without credentials: the error page of a gateway can repeat the request."""
         body = response.data
-        for header in filter(None, (credential.authorization, *self._proxy_headers().values())):
+        for header in filter(None, (credential.authorization, *proxy_headers(self._proxy).values())):
             secret = header.partition(" ")[2]
             if len(secret) < _SHORTEST_SECRET:
                 secret = header
@@ -88,87 +84,25 @@ class _Transport:
         # With an empty body, urllib3 would give None as the data.
         return HTTPResponse(body or b" ", {"Retry-After": response.headers.get("Retry-After", "")}, response.status)
 
-    def _proxy_login(self) -> tuple[str, str]:
-        if self._proxy is None or not self._proxy.auth:
-            return "", ""
-        name, _, password = self._proxy.auth.partition(":")
-        return unquote(name), unquote(password)
-
-    def _proxy_headers(self) -> dict[str, str]:
-        return {"Proxy-Authorization": basic(*self._proxy_login())} if any(self._proxy_login()) else {}
-
     def _new_pool(self, certificate: bytes) -> PoolManager:
-        options: dict[str, Any] = {"retries": False, "maxsize": _CONNECTIONS}
+        options: dict[str, Any] = {"maxsize": _CONNECTIONS}
         if self.server.scheme == "https":
             context = options["ssl_context"] = _tls_context(self._cluster)
             options |= {"server_hostname": self._cluster.get("tls-server-name"), "cert_reqs": context.verify_mode}
             if certificate:
                 _load_certificate(context, certificate, self._target.user)
 
-        if self._proxy is None:
-            return PoolManager(**options)
-        if self._proxy.scheme in ("http", "https"):
-            trusted = _tls_context(self._cluster) if self._proxy.scheme == "https" else None
-            address = self._proxy._replace(auth=None).url
-            return ProxyManager(address, proxy_headers=self._proxy_headers(), proxy_ssl_context=trusted, **options)
-        if self._proxy.scheme not in ("socks5", "socks5h"):
-            raise no_connection("the proxy must use http, https or socks5")
-        if find_spec("socks") is None:
-            raise no_connection(missing_extra("a SOCKS proxy", "cluster"))
-        from urllib3.contrib.socks import SOCKSProxyManager
-
-        return SOCKSProxyManager(f"socks5h://{self._proxy.netloc}", *self._proxy_login(), **options)
-
-
-def proxy_for(server: Url, configured: str) -> Url | None:
-    """Return the proxy of the kubeconfig, else that of the environment, which never applies to this machine."""
-    if configured:
-        return _parse_url(configured, "proxy-url")
-
-    variable = f"{server.scheme}_proxy".upper()
-    proxy = _getenv_in_either_case(variable)
-    exceptions = _getenv_in_either_case("NO_PROXY").replace("*.", ".")
-    if not proxy or _is_local(server) or should_bypass_proxies(server.url, exceptions):
-        return None
-    return _parse_url(proxy, variable)
-
-
-def _getenv_in_either_case(name: str) -> str:
-    return os.environ.get(name) or os.environ.get(name.lower(), "")
-
-
-def _is_local(server: Url) -> bool:
-    try:
-        return ip_address(str(server.host).strip("[]")).is_loopback
-    except ValueError:
-        return server.host == "localhost"
-
-
-def _parse_url(text: str, source: str, scheme: str = "http") -> Url:
-    try:
-        url = parse_url(text if "://" in text else f"{scheme}://{text}")
-    except ValueError:
-        url = Url()
-    if not url.host:
-        raise no_connection(f"{source} is not a URL")
-    return url
+        return new_pool(self._proxy, lambda: _tls_context(self._cluster), **options)
 
 
 def _tls_context(cluster: dict[str, Any]) -> ssl.SSLContext:
-    """Return a context without the strict checks of Python 3.13, which the certificates of older clusters fail."""
+    if "insecure-skip-tls-verify" not in cluster:
+        return verifying_context(cluster, "certificate-authority")
+
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
-    if "insecure-skip-tls-verify" in cluster:
-        context.check_hostname = False
-        context.verify_mode = ssl.CERT_NONE
-        disable_warnings(InsecureRequestWarning)
-    elif any(key.startswith("certificate-authority") for key in cluster):
-        try:
-            context.load_verify_locations(cadata=content_of(cluster, "certificate-authority").decode("ascii", "ignore"))
-        except (ssl.SSLError, ValueError):
-            raise no_connection("certificate-authority is not a certificate in PEM") from None
-    else:
-        context.load_default_certs()
+    context.check_hostname = False
+    context.verify_mode = ssl.CERT_NONE
+    disable_warnings(InsecureRequestWarning)
     return context
 
 
@@ -178,7 +112,7 @@ def _load_certificate(context: ssl.SSLContext, certificate: bytes, user: dict[st
         if "client-certificate" in user and "client-key" in user:
             context.load_cert_chain(user["client-certificate"], user["client-key"], password="")
             return
-        with NamedTemporaryFile(buffering=0) as file:
+        with uninterrupted(), NamedTemporaryFile(buffering=0) as file:
             file.write(certificate)
             context.load_cert_chain(file.name, password="")
     except OSError as error:
