@@ -78,6 +78,7 @@ def write_folder(rules, folder):
         "f83348a",
         "3daa048",
         "b2c11c0",
+        "a879e1d",
     ],
 )
 def test_every_word_of_a_release_loads(tmp_path, release):
