@@ -5,7 +5,6 @@ Copies of their public definitions mean the shipped ones, and reports name only 
 """
 
 import json
-import tarfile
 import tempfile
 import textwrap
 from collections.abc import Iterator
@@ -19,6 +18,7 @@ from podlaw.engine.loading.loader import load
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax import internal_words
 from podlaw.engine.syntax.internal_words import Declaration
+from scripts.archives import unpack
 
 
 def offered(tree: PolicyTree) -> Iterator[str]:
@@ -47,8 +47,8 @@ def main() -> None:
     root = Path(__file__).resolve().parent.parent
     minors = load(root / "rules").policy.minors
     for path in sorted(root.glob("tests/released/*/rules.tar.xz")):
-        with tempfile.TemporaryDirectory() as folder, tarfile.open(path) as archive:
-            archive.extractall(folder, filter="data")
+        with tempfile.TemporaryDirectory() as folder:
+            unpack(path, Path(folder))
             tree = load(Path(folder, "rules"))
         digests.append(simulations.rule_set_digests(tree))
         for subpolicy in (tree, *tree.parts.values()):

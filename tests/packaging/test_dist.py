@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from scripts.archives import unpack
 from tests.packaging.running import COMPILERS, PYTHONS, install_commands, released, run
 from tests.places import ROOT
 
@@ -33,8 +34,10 @@ def assert_answers(program):
     ],
 )
 def test_each_file_has_its_code_and_its_licence(tmp_path, pattern, content, licence):
-    options = {"format": "zip"} if pattern.endswith(".whl") else {"filter": "data"}
-    shutil.unpack_archive(released(pattern), tmp_path, **options)
+    if pattern.endswith(".whl"):
+        shutil.unpack_archive(released(pattern), tmp_path, "zip")
+    else:
+        unpack(released(pattern), tmp_path)
     assert list(tmp_path.rglob(content))
     assert any(licence in file.read_text() for file in tmp_path.rglob("LICENSE"))
 

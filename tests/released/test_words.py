@@ -9,6 +9,7 @@ import yaml
 
 from podlaw.engine.compiler import check_policy
 from podlaw.engine.loading.loader import load
+from scripts.archives import unpack
 from tests.builders import container, deployment
 
 HERE = Path(__file__).parent
@@ -82,7 +83,7 @@ def write_folder(rules, folder):
     ],
 )
 def test_every_word_of_a_release_loads(tmp_path, release):
-    shutil.unpack_archive(HERE / release / "rules.tar.xz", tmp_path, filter="data")
+    unpack(HERE / release / "rules.tar.xz", tmp_path)
     if release == "13b3c2b":  # its subpolicies could not be extended
         shutil.rmtree(tmp_path / "rules" / "node")
     assert write_folder(tmp_path / "rules", tmp_path / "uses") > 300
