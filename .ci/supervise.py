@@ -2,12 +2,14 @@
 
 Linux makes this process the parent of the stage's orphans, so it finds all of them, and no process of anybody else.
 The stage is also ended when the process RUNNER has ended.
+While the process PODLAW_GUEST_JOB runs, the stage keeps off the first core. Afterwards, it gets all cores.
 """
 
 import ctypes
 import os
 import signal
 import sys
+import threading
 import time
 from collections.abc import Callable
 from contextlib import suppress
@@ -28,6 +30,32 @@ def children() -> dict[int, str]:
             if f"\nPPid:\t{os.getpid()}\n".encode() in (folder / "status").read_bytes():
                 found[int(folder.name)] = (folder / "cmdline").read_text(errors="replace").replace("\0", " ")
     return found
+
+
+def give_cores(process: int, cores: set[int]) -> None:
+    """Let all threads of a process, and of its descendants, run on some cores."""
+    with suppress(OSError):  # the process has just ended
+        for thread in Path(f"/proc/{process}/task").iterdir():
+            with suppress(OSError):
+                os.sched_setaffinity(int(thread.name), cores)
+                for child in (thread / "children").read_text().split():
+                    give_cores(int(child), cores)
+
+
+def spare_a_core(guest_job: str) -> None:
+    """Keep this process and its descendants off the first core, until the job that runs the guests has ended."""
+    cores = os.sched_getaffinity(0)
+    os.sched_setaffinity(0, cores - {min(cores)})
+    os.environ.setdefault("PYTEST_XDIST_AUTO_NUM_WORKERS", str(len(cores)))  # pytest counts them only at its start
+
+    def return_the_core() -> None:
+        while Path("/proc", guest_job).exists():
+            time.sleep(0.2)
+        for _ in range(2):  # the first pass can miss a process that starts meanwhile
+            give_cores(os.getpid(), cores)
+            time.sleep(1)
+
+    threading.Thread(target=return_the_core, daemon=True).start()
 
 
 def wait_for_stage(stage: int, is_interrupted: Callable[[], bool]) -> int:
@@ -74,6 +102,8 @@ def main(runner: str, *command: str) -> int | str:
     received = []
     for number in (signal.SIGINT, signal.SIGTERM):
         signal.signal(number, lambda number, _: received.append(number))
+    if guest_job := os.environ.pop("PODLAW_GUEST_JOB", ""):
+        spare_a_core(guest_job)
 
     # Linux shares the cores among sessions, so a stage does not starve the low-priority workers of another one.
     # The program `setsid` starts the session, because conda-forge's Python lacks that option of posix_spawnp.

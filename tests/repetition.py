@@ -33,14 +33,19 @@ def third_of(file: Path) -> int:
 
 
 def left_out(items: Iterable[pytest.Item], seed: int) -> list[pytest.Item]:
-    """Return the ``slowest`` tests, and the long ``sampled`` ones that a seed skips: never all of a group."""
+    """Return the ``slowest`` tests, and two thirds of each group, but never a whole group. A seed selects the thirds.
+
+    The tests that need a cluster or a kubelet are one group. The long cases of each ``sampled`` function are another.
+    """
     skipped = []
     groups = defaultdict(list)
     for item in items:
         if item.get_closest_marker("slowest"):
             skipped.append(item)
-        elif (mark := item.get_closest_marker("sampled")) and item.get_closest_marker("long"):
-            groups[mark.args or item.nodeid.partition("[")[0]].append(item)
+        elif item.get_closest_marker("cluster") or item.get_closest_marker("kubelet"):
+            groups["real Kubernetes"].append(item)
+        elif item.get_closest_marker("sampled") and item.get_closest_marker("long"):
+            groups[item.nodeid.partition("[")[0]].append(item)
     for tests in groups.values():
         step = min(ONE_IN, len(tests))
         skipped += (test for number, test in enumerate(tests) if number % step != seed % step)

@@ -11,6 +11,7 @@ from pathlib import Path
 import pytest
 import yaml
 
+from tests.git import git
 from tests.places import ROOT
 from tests.serving import wait_until
 
@@ -26,7 +27,8 @@ prepare_stage() {
     esac
 }
 meet() {
-    nproc >build/$1
+    nproc >build/$1.new
+    mv build/$1.new build/$1
     timeout 100 sh -c "until [ -e build/$2 ]; do sleep 0.1; done"
 }
 run_stage() {
@@ -37,7 +39,7 @@ run_stage() {
     worse) exit 3 ;;
     editing) touch edited ;;
     guest) meet guest beside ;;
-    beside) meet beside guest ;;
+    outlasting) (meet beside guest; timeout 100 sh -c "until [ \\$(nproc) = $(<build/guest) ]; do sleep 0.1; done") ;;
     leaking) setsid env -i sleep 600 & echo $! >build/pid ;;
     lingering) sleep 0.3 & ;;
     endless) sleep 600 & echo $! >build/new; mv build/new build/pid; wait ;;
@@ -69,14 +71,7 @@ def ci(tmp_path, monkeypatch):
     return run
 
 
-def git(*words):
-    command = "git", "-c", "user.name=test", "-c", "user.email=test@example.com", *words
-    return subprocess.run(command, capture_output=True, text=True, check=True).stdout
-
-
 def commit():
-    if not shutil.which("git"):
-        pytest.skip("needs git")
     Path(".gitignore").write_text("build\n")
     for words in (["init"], ["add", "."], ["commit", "--allow-empty", "-m", "Next"]):
         git(*words)
@@ -214,11 +209,16 @@ def test_a_touched_file_runs_whole_in_any_sample():
     assert collected("--also=tests/test_benchmarks.py", "--also=tests/test_ci.py") == {"test_benchmarks.py"}
 
 
-def test_a_stage_runs_beside_the_guest_and_leaves_it_a_core(ci):
+def test_a_stage_leaves_the_guest_a_core_until_it_has_ended(ci):
     if (cores := len(os.sched_getaffinity(0))) == 1:
         pytest.skip("needs two cores")
-    assert ci("all", STAGES="beside guest") == (0, {"beside": "passed", "guest": "passed"})
+    assert ci("all", STAGES="outlasting guest") == (0, {"outlasting": "passed", "guest": "passed"})
     assert int(Path("build/beside").read_text()) < cores
+
+
+def test_the_oldest_python_of_the_stages_is_the_oldest_that_is_promised():
+    [promised] = re.findall(r'requires-python = ">=([\d.]+)', (ROOT / "pyproject.toml").read_text())
+    assert f"OLDEST_PYTHON={promised}.0\n" in (ROOT / ".ci/stages.sh").read_text()
 
 
 def test_only_the_stage_that_leaves_a_process_fails(ci):

@@ -7,8 +7,8 @@ import pytest
 from tests.repetition import ONE_IN, left_out, third_of
 
 
-def items(function, count, *marks, group=()):
-    by_name = dict.fromkeys(marks, SimpleNamespace(args=group))
+def items(function, count, *marks):
+    by_name = dict.fromkeys(marks, True)
     return [SimpleNamespace(nodeid=f"{function}[{n}]", get_closest_marker=by_name.get) for n in range(count)]
 
 
@@ -26,8 +26,9 @@ def test_successive_seeds_run_everything_and_none_skips_a_function(count):
     assert len(ran) == count
 
 
-def test_the_functions_of_a_group_take_turns():
-    a, b, c = (items(name, 1, "long", "sampled", group=("advice",))[0] for name in "abc")
+@pytest.mark.parametrize("marker", ["cluster", "kubelet"])
+def test_the_tests_with_real_kubernetes_take_turns(marker):
+    a, b, c = (items(name, 1, marker)[0] for name in "abc")
     alone = items("d", 1, "long", "sampled")
     assert [left_out([a, b, c, *alone], seed) for seed in range(3)] == [[b, c], [a, c], [a, b]]
 

@@ -4,7 +4,6 @@ import codecs
 import itertools
 import json
 import os
-import subprocess
 from pathlib import Path
 
 import pytest
@@ -13,6 +12,7 @@ import yaml
 from podlaw.answers.local_client import LocalClient
 from podlaw.messages import request_builder
 from tests.fixing.manifests import app, contents, minimum
+from tests.git import git
 from tests.repositories.manifests import deployment, limit_range, words
 
 FILES = {"app.yaml": app(), "limits.yaml": minimum()}
@@ -37,7 +37,7 @@ def test_a_diff_changes_nothing_and_applies(repository):
     assert Path("my app.yaml").read_text() == app().rstrip()
     assert ran.status == 1
     assert "--fix would fix 1 object in 1 file" in ran.err
-    subprocess.run(["git", "apply"], input=ran.out, text=True, check=True)  # noqa: S607
+    git("apply", stdin=ran.out)
     assert Path("my app.yaml").read_text() == FIXED.rstrip()
 
 

@@ -1,6 +1,5 @@
 """`evaluate --fix` leaves a line that something else may use, however that is connected to it."""
 
-import subprocess
 from pathlib import Path
 
 import pytest
@@ -8,6 +7,7 @@ import yaml
 
 from tests.fixing.manifests import app, minimum
 from tests.fixing.rendered import BASE, WEB, changed
+from tests.git import git
 from tests.repositories.applications import URL, argo
 from tests.repositories.manifests import CHART, words
 
@@ -67,7 +67,7 @@ def test_an_unchecked_application_of_the_whole_repository(repository):
 )
 def test_a_second_cluster_without_the_limits(repository, clusters, written):
     for command in ("init -q -b main", f"remote add origin {URL}"):
-        subprocess.run(["git", *command.split()], check=True)  # noqa: S607
+        git(*command.split())
     deployed = [("base", "eu"), ("base", "us"), *(("limits", cluster) for cluster in clusters)]
     applications = [argo(*pair) | {"metadata": {"name": "-".join(pair)}} for pair in deployed]
     given = BASE | {"base/kustomization.yaml": "namespace: shop\nresources: [app.yaml]"}

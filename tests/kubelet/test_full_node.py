@@ -73,7 +73,6 @@ def assert_no_more_evictions(guest, disk_usage):
     assert guest.conditions() == {"Ready"}
 
 
-@pytest.mark.sampled("followed advice")
 class TestThreeClasses:
     def test_a_gets_a_request_and_c_no_blame(self, guest):
         a = pod("a", container(run=hold(300)))
@@ -88,7 +87,6 @@ class TestThreeClasses:
         assert_no_more_evictions(guest, {"b": 0, "c": 0})
 
 
-@pytest.mark.sampled("followed advice")
 class TestSidecarBudget:
     def test_the_first_patch_saves_the_pod(self, guest):
         proxy = program("proxy", requests="disk=10Mi", limits="disk=110Mi")
@@ -120,7 +118,6 @@ class TestKillBelowLimit:
         assert_alive(guest, *others)
 
 
-@pytest.mark.sampled("followed advice")
 class TestReplicas:
     def test_with_requests_four_run_and_one_waits(self, guest):
         template = pod("worker", program(requests="cpu=100m mem=64Mi", run=f"{PAUSE}; {hold(275)}"))
@@ -144,7 +141,6 @@ class TestReplicas:
         assert "The fix is in place" in screen(guest, "deploy/worker")
 
 
-@pytest.mark.sampled("followed advice")
 class TestLeak:
     def test_the_cap_stops_the_leaking_pod_alone(self, guest):
         important = deployment(pod("api", program(requests="mem=16Mi", run=hold(150)), priorityClassName="high"))

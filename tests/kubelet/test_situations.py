@@ -44,7 +44,6 @@ from tests.kubelet.workloads import (
 pytestmark = [pytest.mark.kubelet, pytest.mark.long]
 
 
-@pytest.mark.sampled("followed advice")
 class TestKills:
     def test_trial_limits(self, guest):
         setup = program("setup", limits="mem=32Mi") | {"command": ["sh", "-c", touch(48)]}
@@ -103,7 +102,6 @@ class TestOtherEnds:
         assert [status["state"]["terminated"]["reason"] for status in statuses(guest.pods()[name])] == ["Completed"]
 
 
-@pytest.mark.sampled("followed advice")
 class TestStorage:
     def test_evictions_that_leave_no_failed_pod(self, guest):
         filling = program(run=write("/data/f", 8), mounts=["data"], limits="disk=7Mi")
@@ -129,7 +127,6 @@ class TestStorage:
             assert json.loads(why(guest, words, "-n", "default", "-o", "json"))["outcome"] == "admitted"
 
 
-@pytest.mark.sampled("followed advice")
 class TestSmallPod:
     def test_a_request_saves_it_from_a_large_pod_with_a_higher_priority(self, guest):
         steps = growing(750, 80, turns=7)  # it stops, or on a slow day the kernel would be faster than the kubelet
@@ -152,7 +149,6 @@ class TestSmallPod:
         assert_alive(guest, name)
 
 
-@pytest.mark.sampled("followed advice")
 class TestFullDisk:
     def test_the_cap_stops_the_pod_that_fills_the_disk(self, guest):
         steps = "fallocate -l 570M /f; sleep 30; while :; do fallocate -l 20M $(mktemp); sleep 15 & wait $!; done"

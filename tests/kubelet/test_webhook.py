@@ -14,7 +14,7 @@ from tests.kubelet.comparing import in_bytes
 from tests.kubelet.guest import NODE, TASKS, THRESHOLDS
 from tests.kubelet.pods import container, has_died, hold, pod, write
 from tests.kubelet.pressure import MEMORY, evicted, press, settled, usage
-from tests.repetition import sampled_except
+from tests.repetition import long_except
 from tests.serving import started
 
 pytestmark = pytest.mark.kubelet
@@ -159,7 +159,7 @@ def logged(guest, tmp_path_factory):
 
 
 class TestBindings:
-    @pytest.mark.parametrize("name", sampled_except(NEW_PODS, {"wide", "important"}))
+    @pytest.mark.parametrize("name", long_except(NEW_PODS, {"wide", "important"}))
     def test_the_prediction_is_what_happens(self, guest, logged, name):
         new = NEW_PODS[name]
         prepare(guest)

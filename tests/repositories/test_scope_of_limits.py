@@ -1,11 +1,10 @@
 """Which units a LimitRange or quota reaches: those of its namespace, but not other clusters, variants or examples."""
 
-import subprocess
-
 import pytest
 import yaml
 
 from tests.builders import container, deployment, limit_range, manifest, quota
+from tests.git import git
 from tests.repositories.above_max import BOUNDS, LARGE, WEB
 from tests.repositories.applications import URL, argo
 from tests.repositories.manifests import ABOVE_MAX, CHART, words
@@ -67,7 +66,7 @@ def flux(path, cluster):
 def test_clusters_share_no_limits(repository, deployer, second, status, is_rendered):
     """The quota needs a memory limit, which only the LimitRange of the other folder would add."""
     for command in ("init -q -b main", f"remote add origin {URL}"):
-        subprocess.run(["git", *command.split()], check=True)  # noqa: S607
+        git(*command.split())
     source = manifest("GitRepository", "config", "source.toolkit.fluxcd.io/v1", spec={"url": URL})
     files = {
         "apps/all.yaml": yaml.dump_all([source, deployer("a", "eu"), deployer("b", second)]),
@@ -85,7 +84,7 @@ def test_clusters_share_no_limits(repository, deployer, second, status, is_rende
 @pytest.mark.parametrize(("name", "third", "status"), [("api", "eu", 1), ("api", "us", 1), ("web", "eu", 0)])
 def test_a_limit_range_applies_in_its_cluster_but_not_to_a_variant(repository, name, third, status):
     for command in ("init -q -b main", f"remote add origin {URL}"):
-        subprocess.run(["git", *command.split()], check=True)  # noqa: S607
+        git(*command.split())
     files = {
         "apps/all.yaml": yaml.dump_all([argo("a", "eu"), argo("b", "eu"), argo("c", third)]),
         "a/kustomization.yaml": "resources: [limits.yaml, app.yaml]",
