@@ -48,7 +48,7 @@ def webhooks(cluster):
     cluster.authority.issue_cert("127.0.0.1").configure_cert(context)
     with ThreadingHTTPServer(("127.0.0.1", 0), Handler) as server:
         server.socket = context.wrap_socket(server.socket, server_side=True)
-        Thread(target=server.serve_forever, daemon=True).start()
+        Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
         cluster.apply(*(registration(cluster, name, server.server_port) for name in WEBHOOKS))
         wait_until(lambda: dry_run(cluster) and "validating" in seen.get("default", ()))
         yield seen

@@ -20,6 +20,8 @@ PATCH = [
 
 
 class _Handler(BaseHTTPRequestHandler):
+    disable_nagle_algorithm = True
+
     def do_POST(self):
         review = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
         patch = b64encode(json.dumps(PATCH).encode()).decode()

@@ -24,6 +24,7 @@ from typing import Any
 import trustme
 import urllib3
 
+from tests.dead_servers import watching
 from tests.serving import wait_until
 
 PROGRAMS = "PODLAW_API_SERVER"
@@ -148,6 +149,7 @@ def running(program: Path, options: list[str], log: Path, seconds: int = SECONDS
     environment = {**os.environ, "GOGC": "400"}  # less garbage collection
     with log.open("wb") as file, subprocess.Popen(command, stdout=file, stderr=file, env=environment) as process:
         try:
-            yield
+            with watching(process, log):
+                yield
         finally:
             process.terminate()

@@ -19,6 +19,7 @@ import trustme
 
 from tests.cluster.api_server import PROGRAMS, free_ports, running
 from tests.cluster.control_plane import control_plane
+from tests.dead_servers import describe_deaths
 from tests.kubelet.pods import has_died, is_running, statuses
 
 NODE = "guest"
@@ -145,6 +146,8 @@ class Guest:
         """Wait until a condition is true, and return its value."""
         start = time.monotonic()
         while not (found := condition()):
+            if deaths := describe_deaths():
+                raise AssertionError(deaths)
             if time.monotonic() > start + _PATIENCE:
                 pods = self.cluster.kubectl("get", "pods", "-A").stdout
                 raise AssertionError(f"waited in vain until {what}\n{pods}\n{self.shell('tail -n 20 /kubelet.log')}")
@@ -269,6 +272,6 @@ def _tunnel(folder, port):
     ):
         for server in (for_api_server, for_others):
             server.daemon_threads = True
-            Thread(target=server.serve_forever, daemon=True).start()
+            Thread(target=server.serve_forever, args=(0.01,), daemon=True).start()
             serving.callback(server.shutdown)
         yield f"http://127.0.0.1:{for_others.server_address[1]}"

@@ -55,7 +55,7 @@ def _record() -> None:
         HTTPServer(("127.0.0.1", 0), Handler) as listening,
     ):
         listening.socket = context.wrap_socket(listening.socket, server_side=True)
-        Thread(target=listening.serve_forever, daemon=True).start()
+        Thread(target=listening.serve_forever, args=(0.01,), daemon=True).start()
         server.apply({"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}})
         webhook = configuration(f"https://127.0.0.1:{listening.server_port}/review", authority)
         del webhook["webhooks"][0]["matchConditions"]
