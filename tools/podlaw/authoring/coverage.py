@@ -4,9 +4,12 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
+from podlaw.authoring.measured_rules import find_measured_rules
 from podlaw.authoring.observer import Observer
 from podlaw.authoring.probes import RuleKey, site_of
 from podlaw.engine.checker.checked_rules import CheckedRule, used_lets
+from podlaw.engine.checker.dependencies import words_in
+from podlaw.engine.checker.rule_digests import RuleDigests
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.compiler import lower_policy
 from podlaw.engine.errors import Place
@@ -58,6 +61,8 @@ def coverage(policy: Policy, observer: Observer) -> Coverage:
     covered: Counter[str] = Counter()
     uncovered = []
     for tree in (policy.rules.tree, *policy.rules.tree.parts.values()):
+        if tree.is_untouched:
+            continue
         for is_covered, item in (*_check_cases(tree, observer), *_check_comparisons(tree, observer)):
             total[item.what] += 1
             if is_covered:
@@ -89,9 +94,12 @@ def _check_cases(tree: PolicyTree, observer: Observer) -> Iterator[tuple[bool, U
 
 def _check_comparisons(tree: PolicyTree, observer: Observer) -> Iterator[tuple[bool, Uncovered]]:
     """Yield for both outcomes of each comparison and test whether it occurred, and what to report if it did not."""
+    measured = tree.with_rules(find_measured_rules(RuleDigests(tree)))
+    used_words = words_in(*((source.rule, source.rule_set.explain) for source in measured.sources()))
     roots: list[Term] = []
     for minor in tree.policy.minors:
-        lowered = lower_policy(tree, minor)
+        own_names = {name for name, definition in tree.definitions(minor).items() if tree.is_own(definition.place.file)}
+        lowered = lower_policy(measured, minor, definitions=sorted(used_words | own_names))
         roots += _list_deciding_terms(lowered.rules)
         roots += [definition.body for definition in lowered.checker.definitions.values() if definition is not None]
     comparisons = (term for root in roots for term in root.all() if term.operation in ("compare", "test"))

@@ -33,6 +33,10 @@ class ExamplePolicies:
         name = source.rule_set.name, source.rule.name
         return [other for other in self._defaults if (other.rule_set.name, other.rule.name) != name]
 
+    def runs_with_defaults(self, source: Source, example: Example) -> bool:
+        """Whether a house rule can set a value in an example."""
+        return any(example.with_defaults or default.rule is source.rule for default in self._defaults)
+
     def of(self, example: Example, without: list[Source]) -> Policy:
         """Return the policy with the tables of an example, and without some rules.
 

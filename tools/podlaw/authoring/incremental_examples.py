@@ -4,7 +4,7 @@ Each example gets a digest of its own text and of the rules that can change its 
 passed. After an author has edited one rule, only the examples that depend on it have new digests, and run again.
 Likewise, an example that passed on 1.35 does not run on 1.36 if its rules are the same there.
 
-A policy with an observer runs all examples with all rules, because the observer measures what they cover.
+A policy with an observer ignores the cache. Each example then also runs with all rules whose coverage is measured.
 """
 
 from collections import defaultdict
@@ -18,6 +18,7 @@ from podlaw.authoring.example_policies import ExamplePolicies
 from podlaw.authoring.example_runner import run_example
 from podlaw.authoring.example_versions import examples_of, is_skipped
 from podlaw.authoring.influences import Influences
+from podlaw.authoring.measured_rules import find_measured_rules
 from podlaw.engine.compiler import SoundPolicy
 from podlaw.engine.errors import Place, Problem
 from podlaw.engine.inspection import policy_of
@@ -67,7 +68,7 @@ def find_failed_examples(policy: Policy, sound: SoundPolicy) -> list[FailedExamp
     for minor in policy.minors:
         jobs = list(runner.list_jobs(minor))
         passed |= {job.digest for job in jobs if job.digest in passed_before}
-        pending = [job for job in jobs if runner.is_observed or job.digest not in passed]
+        pending = [job for job in jobs if job.digest not in passed]
         for job, problems in runner.run(pending):
             if not problems:
                 passed.add(job.digest)
@@ -76,7 +77,7 @@ def find_failed_examples(policy: Policy, sound: SoundPolicy) -> list[FailedExamp
             for problem in problems:
                 failure.minors_by_problem[problem].append(job.minor)
 
-    if passed != passed_before:
+    if passed != passed_before and not runner.is_observed:
         cache.write(cache_key, lambda: frozenset(passed))
     return list(failed.values())
 
@@ -88,7 +89,8 @@ class _Runner:
         self.is_observed = policy.rules.observer is not None
         self._policy = policy
         self._tree = policy.rules.tree
-        self._influences = Influences(sound)
+        self._influences = Influences(sound, find_measured_rules(sound.digests) if self.is_observed else ())
+        self._policies = ExamplePolicies(policy, self._tree.house_files)
         self._example_digests = {
             example.place: _digest_example(rule, example)
             for rule in self._tree.rules()
@@ -100,6 +102,9 @@ class _Runner:
         """Yield a job for each example that applies to a minor version."""
         for source, example in examples_of(self._tree, minor):
             needed_rules = self._influences.on(source, example)
+            if self.is_observed and self._policies.runs_with_defaults(source, example):
+                # Unless some rule rejects the object, it is evaluated again without the defaults, which covers more.
+                needed_rules = self._influences.all_rules
             digest = meaning(self._example_digests[example.place], self._influences.state(needed_rules, minor))
             yield _Job(source, example, minor, needed_rules, digest)
 
@@ -108,7 +113,8 @@ class _Runner:
         by_tables = defaultdict(list)
         for job in jobs:
             if not is_skipped(self._tree, job.example, job.minor):
-                by_tables[meaning(job.example.tables)].append(job)
+                needs_all = job.needed_rules == self._influences.all_rules
+                by_tables[meaning(job.example.tables), needs_all].append(job)
 
         for group in by_tables.values():
             policies = ExamplePolicies(self._reduce_policy(group), self._tree.house_files)
@@ -118,10 +124,10 @@ class _Runner:
 
     def _reduce_policy(self, jobs: list[_Job]) -> Policy:
         """Return the policy with only the rules that some jobs need, so that no others are compiled."""
-        if self.is_observed:
-            return self._policy
         needed_rules = {number for job in jobs for number in job.needed_rules}
-        return policy_of(self._influences.only(needed_rules))
+        if self.is_observed and (not self._tree.extends or needed_rules == self._influences.all_rules):
+            return self._policy  # tests and recorded cases share its compiled rules
+        return policy_of(self._influences.only(needed_rules), self._policy.rules.observer)
 
 
 def _digest_example(rule: Rule, example: Example) -> bytes:

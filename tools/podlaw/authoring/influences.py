@@ -5,7 +5,7 @@ writes; and so on for that rule. Rules are identified by their position in the p
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 
 from podlaw.authoring.example_inputs import default_operation
@@ -13,7 +13,7 @@ from podlaw.engine.checker.rules import ANY_FIELD, NO_ANSWER
 from podlaw.engine.compiler import SoundPolicy
 from podlaw.engine.loading.plain_data import meaning
 from podlaw.engine.loading.policy_tree import PolicyTree
-from podlaw.engine.syntax.rule_tree import Example, Source
+from podlaw.engine.syntax.rule_tree import Example, Rule, Source
 from podlaw.engine.syntax.yaml_nodes import Mapping as Keys
 from podlaw.engine.values.minors import covers
 from podlaw.engine.values.own_names import qualified
@@ -39,8 +39,11 @@ class _Rule:
 class Influences:
     """The rules of a policy, indexed by what they read and write."""
 
-    def __init__(self, policy: SoundPolicy) -> None:
-        """Number the rules of a checked policy or subpolicy, and note which of them write each name."""
+    def __init__(self, policy: SoundPolicy, measured: Iterable[Rule] = ()) -> None:
+        """Number the rules of a checked policy or subpolicy, and note which of them write each name.
+
+        What the ``measured`` rules do counts as a part of the result of every example.
+        """
         digests = policy.digests
         self._tree = digests.tree
         self._shared = digests.shared
@@ -58,6 +61,8 @@ class Influences:
                 self._writers[name].add(number)
         self._writers[ANY_FIELD] = set().union(*self._writers.values())
         self._numbers = {id(rule.source.rule): number for number, rule in enumerate(self._rules)}
+        self._measured = {self._numbers[id(rule)] for rule in measured if id(rule) in self._numbers}
+        self.all_rules = frozenset(self._numbers.values())
 
         # The results of `on` and `state`, which many examples have in common.
         self._influence_cache: dict[tuple[int, str, str, Names], frozenset[int]] = {}
@@ -94,7 +99,7 @@ class Influences:
         running = {self._numbers[id(source.rule)] for source in self._tree.sources("", question, operation)}
 
         influencing: set[int] = set()
-        waiting = running & {number, *self._find_writers({NO_ANSWER, *expected})}
+        waiting = running & {number, *self._measured, *self._find_writers({NO_ANSWER, *expected})}
         while waiting:
             influencing |= waiting
             touched = {name for rule_number in waiting for name in self._rules[rule_number].touched}
