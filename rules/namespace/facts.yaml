@@ -27,6 +27,7 @@ conclusions:
   largestPods: {type: list of ResizedPod, internal: true, about: The largest ones.}
   injectorKeys: {type: list of text, internal: true, about: The labels and annotations that turn an injector on or off.}
   injectedNames: {type: list of text, internal: true, about: The names of the containers that injectors add.}
+  filledAmounts: {type: list of FilledAmount, internal: true, about: What an injector gives a placeholder that lacks these amounts.}
 
 kinds:
   # The objects of the input, and their parts.
@@ -278,6 +279,12 @@ kinds:
       initContainers: {type: list of Container, path: object.spec.initContainers, about: Its init containers.}
       resources: {type: Resources, path: object.spec.resources, about: "The pod-level resources, or those of a PVC."}
       volumes: {type: list of Volume, path: object.spec.volumes, about: Its volumes.}
+      hostNetworkText:
+        type: text
+        path: object.spec.hostNetwork
+        reading: boolean or text
+        internal: true
+        about: "`True` if it shares the network of its node. A manifest can also have a variable here."
       deviceClaims: {type: list of Reference, path: object.spec.resourceClaims, about: The ResourceClaims of a Pod.}
       deadline: {type: optional int64, path: object.spec.activeDeadlineSeconds, about: How long a Pod may run.}
       gracePeriod:
@@ -329,6 +336,7 @@ kinds:
     about: A container.
     fields:
       name: {type: text, path: name, about: Its name.}
+      imageName: {type: text, path: image, internal: true, about: Its image.}
       restartPolicy: {type: text, path: restartPolicy, about: Always for a sidecar.}
       resources: {type: Resources, path: resources, about: Its resources.}
   Volume:
@@ -407,6 +415,14 @@ kinds:
       resource: {type: text, internal: true, about: The resource.}
       request: {type: quantity, internal: true, about: The request.}
       limit: {type: optional quantity, internal: true, about: The limit.}
+  FilledAmount:
+    about: A request or limit that an injector fills in.
+    fields:
+      container: {type: text, internal: true, about: The name of the container.}
+      side: {type: text, internal: true, about: "`requests` or `limits`."}
+      resource: {type: text, internal: true, about: The resource.}
+      usual: {type: text, internal: true, about: The amount with the default settings of the injector.}
+      least: {type: text, internal: true, about: The smallest amount that other settings could give.}
   NumberedClaim:
     about: A claim that a StatefulSet may use instead of creating one.
     fields:

@@ -1,22 +1,24 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: injector-signs
-version: 0.1.0
+version: 0.2.0
 about: >-
-  The names that sidecars.yaml looks for. A call about a single Pod runs the rule in that file only if the Pod or its Namespace has one
-  of these labels or annotations, so that other calls lose no time. If you add an injector there, add its names here.
+  The names from the tables in injectors.yaml. A call about a single Pod runs the rules about injectors only if the Pod or its Namespace
+  has one of these labels or annotations, so that other calls lose no time.
 
 rules:
 - name: names
   source: the documentation of each injector
+  let:
+    switches: list of name for injector in keys of knownInjectors for name in switchesOf(injector)
+    templatesKeys: list of knownInjectors[injector].templatesKey otherwise "" for injector in keys of knownInjectors
   conclude:
-    injectorKeys: >-
-      ["sidecar.istio.io/inject", "istio-injection", "istio.io/rev", "linkerd.io/inject", "kuma.io/sidecar-injection",
-      "consul.hashicorp.com/connect-inject", "vault.hashicorp.com/agent-inject", "dapr.io/enabled", "sidecar.opentelemetry.io/inject"]
-    injectedNames: '["istio-proxy", "linkerd-proxy", "kuma-sidecar", "consul-dataplane", "vault-agent", "daprd", "otc-container"]'
+    injectorKeys: list of name for name in switches + templatesKeys + amountAnnotations where name is not empty
+    injectedNames: list of name for injector in keys of knownInjectors for name in knownInjectors[injector].containers
+  example tables:
+    knownInjectors:
+      rows: {Mesh: {podSwitches: [inject], switches: [mesh], containers: [proxy], templatesKey: templates}, Other: {}}
+    istioAmounts: {rows: {requests.cpu: {annotation: proxyCPU}}}
   examples:
   - question: injectorSigns
     given: {objects: []}
-    concludes:
-      injectorKeys: [sidecar.istio.io/inject, istio-injection, istio.io/rev, linkerd.io/inject, kuma.io/sidecar-injection,
-        consul.hashicorp.com/connect-inject, vault.hashicorp.com/agent-inject, dapr.io/enabled, sidecar.opentelemetry.io/inject]
-      injectedNames: [istio-proxy, linkerd-proxy, kuma-sidecar, consul-dataplane, vault-agent, daprd, otc-container]
+    concludes: {injectorKeys: [inject, mesh, templates, proxyCPU], injectedNames: [proxy]}

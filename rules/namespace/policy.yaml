@@ -20,6 +20,14 @@ questions:
   answers: [injectorKeys, injectedNames]
   as given: true
   in reports: false
+- question: placeholders
+  internal: true
+  about: Which amounts an injector fills into a container that a manifest has only in part.
+  stages: [placeholders]
+  needs: [objects]
+  answers: [filledAmounts]
+  as given: true
+  in reports: false
 
 stages:
 - stage: demands
@@ -48,3 +56,8 @@ stages:
   about: The labels, annotations and containers of well-known injectors.
   questions only: true
   rulesets: [injector-signs]
+- stage: placeholders
+  internal: true
+  about: The containers that injectors complete.
+  questions only: true
+  rulesets: [injectors]

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: sidecars
-version: 0.2.3
+version: 0.3.0
 about: Warns if a webhook will add a container that no manifest shows, and its unknown resources can matter.
 
 rules:
@@ -18,17 +18,21 @@ rules:
       first candidate in pod.appliedRanges where (any bounds in candidate.items
       where bounds.type in ["Container", "Pod"] and bounds.minimums + bounds.maximums + bounds.ratios is not empty)
     hasPodLevelResources: pod.resources.requests + pod.resources.limits is not empty
-    mayLackRequests: injector in ["Linkerd", "Dapr", "Consul", "OpenTelemetry"]
+    written: >-
+      list of container for container in pod.containers + pod.initContainers where container.name in knownInjectors[injector].containers
     # The first reason why the unknown container matters. Without one, it is empty, and there is no warning.
     risk: >-
       if key is present then message "ResourceQuota {quotaOf(key)} may reject the Pod"
       else if range is present then message "LimitRange {range.name} may reject the Pod"
       else if hasPodLevelResources then "the pod-level resources may be too small for it"
-      else if mayLackRequests and object.scalesOnWholePod then message "{object.autoscalerTitle} cannot scale unless it has requests"
+      else if (knownInjectors[injector].mayLackRequests otherwise false) and object.scalesOnWholePod
+      then message "{object.autoscalerTitle} cannot scale unless it has requests"
       else ""
-  when: risk is not empty and (no container in pod.containers + pod.initContainers where container.name = sidecarOf[injector])
+  when: risk is not empty and (every container in written where isPlaceholder(pod, container, injector))
   warn: "{injector} will add a container that was not checked, and {risk}. `podlaw why --dry-run` asks the cluster"
-  explain: {shownAs: '"open"'}
+  explain:
+    shownAs: '"open"'
+    isNote: 'if (knownInjectors[injector].isNote otherwise false) or written is not empty then "true" else absent'
   examples:
   - given: {podMetadata: {annotations: {linkerd.io/inject: enabled}}}
     warns:
@@ -74,26 +78,22 @@ rules:
   - about: the manifest has the sidecar already
     given: {podMetadata: {annotations: {linkerd.io/inject: enabled}}, podSpec: {containers: [{name: linkerd-proxy}]}}
     silent: true
+  - about: Linkerd skips a Pod on the network of its node
+    given: {podMetadata: {annotations: {linkerd.io/inject: enabled}}, podSpec: {hostNetwork: true}}
+    silent: true
+  - about: the Pod vetoes what its namespace asks for
+    given:
+      podMetadata: {labels: {sidecar.istio.io/inject: "false"}}
+      second: {kind: Namespace, metadata: {labels: {istio-injection: enabled}}}
+    silent: true
+  - about: an init container does not hinder an autoscaler
+    given: {template: {quotaUsage: {}}, podMetadata: {annotations: {instrumentation.opentelemetry.io/inject-java: "true"}}, autoscaler: {}}
+    silent: true
   - about: a stored Pod gets no more containers
     given: {object: {kind: Pod, metadata: {name: web, uid: a}}, podMetadata: {annotations: {linkerd.io/inject: enabled}}}
     silent: true
 
 internal: true
-tables:
-  sidecarOf:
-    about: The name of the container that an injector adds.
-    by: [injector]
-    gives: text
-    rows:
-      Istio: istio-proxy
-      Linkerd: linkerd-proxy
-      Kuma: kuma-sidecar
-      Consul: consul-dataplane
-      Vault: vault-agent
-      Dapr: daprd
-      OpenTelemetry: otc-container
-    otherwise: none
-
 define:
   scalesOnWholePod:
     about: Whether an autoscaler measures the utilization of whole Pods, for which each container needs a request.
@@ -112,23 +112,24 @@ define:
     is: >-
       if setting(pod, name) is not empty or namespace is absent then setting(pod, name)
       else namespace.labels[name] otherwise namespace.annotations[name] otherwise ""
-  asksForIstio:
-    about: Whether a Pod or its namespace turns Istio's injection on, and neither turns it off.
-    given: {pod: Template}
+  switchValue:
+    about: The value that one of an injector's switches has for a Pod.
+    given: {pod: Template, injector: text, name: text}
+    is: if name in knownInjectors[injector].podSwitches then setting(pod, name) else inherited(pod, name)
+  isInjectedBy:
+    about: Whether a Pod or its namespace turns an injector on, and nothing turns it off.
+    given: {pod: Template, injector: text}
     let:
-      inject: setting(pod, "sidecar.istio.io/inject")
-      injection: inherited(pod, "istio-injection")
-      revision: inherited(pod, "istio.io/rev")
-      isAnySet: inject + injection + revision is not empty
-    is: inject != "false" and injection != "disabled" and isAnySet
+      settings: list of switchValue(pod, injector, name) for name in switchesOf(injector)
+      onValues: knownInjectors[injector].onValues
+      isOn: any word in settings where (if onValues is empty then word not in ["", "false"] else word in onValues)
+      isSkipped: (knownInjectors[injector].skipsHostNetwork otherwise false) and pod.hostNetworkText = "True"
+    is: isOn and not isSkipped and not isVetoed(pod, injector)
+  isVetoed:
+    about: Whether a Pod or its namespace turns an injector off, whatever the other says.
+    given: {pod: Template, injector: text}
+    is: any name in switchesOf(injector) where name + "=" + switchValue(pod, injector, name) in knownInjectors[injector].vetoes
   injectors:
     about: The well-known injectors that a Pod asks for.
     given: {pod: Template}
-    is: >-
-      (if pod.asksForIstio then ["Istio"] else [])
-      + (if inherited(pod, "linkerd.io/inject") in ["enabled", "ingress"] then ["Linkerd"] else [])
-      + (if inherited(pod, "kuma.io/sidecar-injection") in ["enabled", "true"] then ["Kuma"] else [])
-      + (if setting(pod, "consul.hashicorp.com/connect-inject") = "true" then ["Consul"] else [])
-      + (if setting(pod, "vault.hashicorp.com/agent-inject") = "true" then ["Vault"] else [])
-      + (if setting(pod, "dapr.io/enabled") = "true" then ["Dapr"] else [])
-      + (if inherited(pod, "sidecar.opentelemetry.io/inject") not in ["", "false"] then ["OpenTelemetry"] else [])
+    is: list of injector for injector in keys of knownInjectors where isInjectedBy(pod, injector)

@@ -1,16 +1,12 @@
 """A call about one Pod says that an injector will add a container which podlaw has not checked."""
 
 import json
-import re
 
 import pytest
-import yaml
 
 from podlaw.answers.local_client import LocalClient
 from podlaw.answers.pipeline import answers
 from podlaw.conformance.messages import read_verdict
-from podlaw.engine import Request
-from podlaw.engine.syntax.rule_files import shipped_folder
 from podlaw.manifests.documents import Reader
 from podlaw.manifests.subjects import Source
 from podlaw.messages.evaluation import evaluate
@@ -88,10 +84,3 @@ def test_manifests_get_the_warning_once(policy):
         reader.source(Source("all.json", json.dumps(manifest).encode()))
     found = answers(reader.documents, pb.EvaluateRequest(), LocalClient(policy).ask)
     assert [finding.name for answer in found for finding in answer.findings] == [INJECTED]
-
-
-def test_the_signs_are_the_names_that_the_rule_reads(policy):
-    text = (shipped_folder() / "namespace" / "sidecars.yaml").read_text()
-    signs = policy.evaluate(Request({}, question="injectorSigns")).conclusions
-    assert set(signs["injectorKeys"]) == set(re.findall(r'\(pod, "([^"]+)"\)', text))
-    assert set(signs["injectedNames"]) == set(yaml.safe_load(text)["tables"]["sidecarOf"]["rows"].values())

@@ -17,7 +17,9 @@ from podlaw.answers.namespace_routing import report_finding, route_finding, set_
 from podlaw.answers.resize_check import check_resizes
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.state import EVERYWHERE
+from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import CLAIM, QUOTA, Subject
+from podlaw.messages.notes import as_note
 
 _NEEDS: Final = "quotaNeeds"
 
@@ -63,6 +65,8 @@ class Namespaces:
             has_quota = bool(self._state.constraints_in(name, QUOTA))
             if self._has_house_rules or name in with_workloads_or_claims or has_autoscaler or has_quota:
                 self.check(name, validates_templates=not recheck)
+            else:
+                _note_sidecars(self._members.by_namespace[name])
 
         members = chain.from_iterable(self._members.by_namespace.values())
         return (member for member in members if member.findings or member.why_not_checked)
@@ -115,6 +119,15 @@ class Namespaces:
         check_resizes(question, verdict)
         conclusions = verdict.conclusions.more
         return json.loads(conclusions[_NEEDS].json) if _NEEDS in conclusions else []
+
+
+def _note_sidecars(members: Iterable[Member]) -> None:
+    """Tell the Pods of a namespace that needs no check about their sidecars, without affecting the exit status."""
+    for member in members:
+        for answer in member.answers:
+            if not is_stored(answer.subject.value):
+                for warning in answer.sidecar_warnings:
+                    member.add_finding(as_note(warning))
 
 
 def _mark_all_unchecked(members: Iterable[Member], refused: RefusedQuestion) -> None:

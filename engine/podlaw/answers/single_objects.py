@@ -16,6 +16,7 @@ from podlaw.manifests.subjects import POD, Subject
 from podlaw.messages.cluster_versions import ClusterVersions, Origin, Version
 from podlaw.messages.injected_sidecars import INJECTED
 from podlaw.messages.outcome import is_rejected, rejections_among
+from podlaw.messages.placeholder_containers import PLACEHOLDER
 from podlaw.messages.request_builder import request_with
 from podlaw.messages.withdrawal import withdraw_rejection
 from podlaw.v1 import policy_pb2 as pb
@@ -102,6 +103,8 @@ def _answer_unit(
             yield Answer(subject, limit_ranges, None, errors, unit=documents.name)
             continue
 
+        _leave_placeholder_unchecked(response)
+        sidecar_warnings = [finding for finding in response.verdict.findings if finding.name == INJECTED]
         drop_ignored(response.verdict, {INJECTED})  # `with_namespaces` adds it, and also knows the autoscalers
         if subject.unknown_resources:
             _drop_uncertain(response, subject.unknown_resources)
@@ -117,6 +120,7 @@ def _answer_unit(
             after_changes=response.after_changes if response.HasField("after_changes") else None,
             without_cuts=response.without_cuts if response.HasField("without_cuts") else None,
             version=version,
+            sidecar_warnings=sidecar_warnings,
         )
 
 
@@ -135,6 +139,18 @@ def _ask_admission(
     for name in _QUOTA_CONCLUSIONS & set(conclusions):  # they say how many more there could be
         as_existing.verdict.conclusions.more[name].CopyFrom(conclusions[name])
     return as_existing
+
+
+def _leave_placeholder_unchecked(response: pb.EvaluateResponse) -> None:
+    """Withdraw a rejection that an injector can prevent. Unlike the Pod of a call, a manifest has yet to pass it."""
+    doubt = next((finding for finding in response.verdict.findings if finding.name == PLACEHOLDER), None)
+    if doubt is None:
+        return
+    response.reason = doubt.summary
+    response.verdict.findings.remove(doubt)
+    withdraw_rejection(response.verdict)
+    for name in ("orders", "after_changes", "without_cuts"):
+        response.ClearField(name)
 
 
 def _drop_uncertain(response: pb.EvaluateResponse, unknown_resources: Iterable[str]) -> None:

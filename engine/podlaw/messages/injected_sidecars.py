@@ -14,12 +14,13 @@ from weakref import WeakKeyDictionary
 from podlaw.engine import Policy, Request, RequestError
 from podlaw.engine.cache_key.relevance import encode_key
 from podlaw.engine.verdict import SKIPPED_RANGES, Verdict
-from podlaw.manifests.json_path import text_at
+from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.messages.findings import finding_message
 from podlaw.messages.namespace_inputs import QUESTION
 from podlaw.v1 import policy_pb2 as pb
 
 INJECTED: Final = "sidecars/injected"
+CONTAINER_LISTS: Final = ("containers", "initContainers")
 
 _SIGNS_QUESTION: Final = "injectorSigns"
 _MAX_REMEMBERED: Final = 1024
@@ -31,6 +32,9 @@ class InjectorSigns:
 
     metadata: dict[str, dict[str, Any]]
     is_stored: bool
+    uses_host_network: bool = False
+    sidecars: list[dict[str, Any]] = field(default_factory=list)
+    """The name and image of each container that is named like an injected one."""
 
 
 @dataclass(slots=True)
@@ -67,14 +71,28 @@ def find_injector_signs(request: Request, policy: Policy) -> InjectorSigns | Non
                 found.setdefault(input_name, {})[name] = {key: entries[key] for key in keys.intersection(entries)}
     if not found:
         return None
-    return InjectorSigns(found, is_stored=bool(text_at(inputs["pod"], "metadata", "uid")))
+    pod = inputs["pod"]
+    return InjectorSigns(
+        found,
+        is_stored=bool(text_at(pod, "metadata", "uid")),
+        uses_host_network=at(pod, ("spec", "hostNetwork")) is True,
+        sidecars=_list_sidecars(pod, _get_injectors(policy, request.kubernetes).sidecar_names),
+    )
+
+
+def _list_sidecars(pod: Any, names: frozenset[str]) -> list[dict[str, Any]]:
+    return [
+        {"name": container["name"], "image": text_at(container, "image")}
+        for key in CONTAINER_LISTS
+        for container in items_at(pod, "spec", key)
+        if text_at(container, "name") in names
+    ]
 
 
 def sidecar_warnings(signs: InjectorSigns, request: Request, admission: Verdict, policy: Policy) -> list[pb.Finding]:
     """Return a warning for each container that an admitted Pod will get, if it can matter. Do not change them."""
     injectors = _get_injectors(policy, request.kubernetes)
-    spec = _trim_spec(request.inputs["pod"].get("spec") or {}, injectors.sidecar_names)
-    inputs = {"objects": _build_objects(signs, spec, admission), "limitRanges": request.inputs.get("limitRanges", [])}
+    inputs = {"objects": build_objects(signs, request, admission), "limitRanges": request.inputs.get("limitRanges", [])}
     key = hashlib.sha256(encode_key((request.kubernetes, inputs))).digest()
     remembered = injectors.warnings
     warnings = remembered.get(key)
@@ -96,18 +114,10 @@ def _get_injectors(policy: Policy, kubernetes: str) -> _Injectors:
     return injectors
 
 
-def _trim_spec(spec: Mapping[str, Any], sidecar_names: frozenset[str]) -> dict[str, Any]:
-    """Return the spec of an admitted Pod with only its pod-level resources, and the names of the injected sidecars."""
-    containers = *(spec.get("containers") or ()), *(spec.get("initContainers") or ())
-    names = [container.get("name") for container in containers if container]
-    return {
-        "containers": [{"name": name} for name in names if name in sidecar_names],
-        "resources": spec.get("resources"),
-    }
-
-
-def _build_objects(signs: InjectorSigns, spec: Mapping[str, Any], admission: Verdict) -> list[dict[str, Any]]:
+def build_objects(signs: InjectorSigns, request: Request, admission: Verdict) -> list[dict[str, Any]]:
     """Return the Pod and its Namespace, as the rules about namespaces take them."""
+    resources = at(request.inputs["pod"], ("spec", "resources"))
+    spec = {"containers": signs.sidecars, "resources": resources, "hostNetwork": signs.uses_host_network}
     conclusions: Mapping[str, Any] = admission.conclusions
     # The rule reads which keys of quotas count the Pod, but not how much it uses of them.
     quota_keys = [f"{amount['quota']}/{amount['resource']}" for amount in conclusions.get("quotaAmounts", ())]

@@ -23,6 +23,7 @@ from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import CLAIM, POD, QUOTA, Subject
 from podlaw.messages.injected_sidecars import INJECTED
 from podlaw.messages.outcome import findings_of, outcome_of
+from podlaw.messages.placeholder_containers import PLACEHOLDER
 from podlaw.messages.undecided import find_unreadable_values
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.certainty import doubt_about
@@ -74,7 +75,7 @@ async def make_forecast(
     warnings = describe_findings(results, snapshot)
     # Injectors have already seen a reviewed Pod, and every rollout in a mesh would repeat the same doubt.
     if review.kind == POD or review.old is not None:
-        warnings = [warning for warning in warnings if warning.name != INJECTED]
+        warnings = [warning for warning in warnings if warning.name not in (INJECTED, PLACEHOLDER)]
     warnings += _describe_unchecked(results)
 
     rejected = []

@@ -25,16 +25,17 @@ from podlaw.answers.single_objects import single_answers
 from podlaw.answers.unknown_default_class import find_doubtful_claims
 from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
 from podlaw.fleet.replacements import add_quota_usage, preview_replacements
-from podlaw.fleet.rows import PLANNED, ConstraintTitle, FindingRow, ObjectTitle, RemarkRow, RowKind, in_cluster
+from podlaw.fleet.rows import PLANNED, ConstraintTitle, FindingRow, NoteRow, ObjectTitle, RemarkRow, RowKind, in_cluster
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import CLAIM, LIMITING, Subject
 from podlaw.messages.findings import labelled
 from podlaw.messages.namespace_inputs import has_namespace_rules
+from podlaw.messages.notes import is_note
 from podlaw.messages.outcome import rejections_among
 from podlaw.v1 import policy_pb2 as pb
 
-NamespaceRow = FindingRow | RemarkRow
+NamespaceRow = FindingRow | RemarkRow | NoteRow
 
 
 def check_namespace(
@@ -133,7 +134,11 @@ def _member_rows(
     yield from _rejection_rows(rejections, member.subject, title, cluster)
 
     for finding in member.findings:
-        if finding.severity == pb.SEVERITY_WARNING and not is_ignored(finding.name, ignored):
+        if finding.severity != pb.SEVERITY_WARNING or is_ignored(finding.name, ignored):
+            continue
+        if is_note(finding):
+            yield NoteRow(RowKind.NOTE, f"Namespace {namespace}: {labelled(finding)}.")
+        else:
             yield _finding_row(RowKind.NAMESPACE_WARNING, finding, title, namespace)
 
 

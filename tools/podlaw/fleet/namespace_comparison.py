@@ -14,7 +14,7 @@ from podlaw.answers.empty_amounts import DEPENDS_ON_TOOL_WITH_STEP, EMPTY_AMOUNT
 from podlaw.answers.ignoring import is_ignored
 from podlaw.answers.tool_comparison import Difference, ToolResult, compare_tools
 from podlaw.fleet.namespace_check import NamespaceRow
-from podlaw.fleet.rows import FindingRow, RemarkRow, RowKind
+from podlaw.fleet.rows import FindingRow, NoteRow, RemarkRow, RowKind
 
 _REJECTIONS: Final = (RowKind.REJECTED, RowKind.ALSO_REJECTED)
 
@@ -28,6 +28,8 @@ def new_on_last_side(rows_by_side: Sequence[list[NamespaceRow]]) -> list[Namespa
 
 def _identify_problem(row: NamespaceRow) -> tuple[str, ...]:
     """Return a row without its text, in which amounts differ from side to side."""
+    if isinstance(row, NoteRow):
+        return row
     if isinstance(row, RemarkRow):
         return row.kind, row.title
     kind = RowKind.REJECTED if row.kind in _REJECTIONS else row.kind

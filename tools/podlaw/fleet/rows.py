@@ -118,6 +118,13 @@ class RemarkRow(NamedTuple):
     text: str
 
 
+class NoteRow(NamedTuple):
+    """A ``NOTE``, which changes no exit status."""
+
+    kind: str
+    text: str
+
+
 class TroubledWorkload(NamedTuple):
     """A workload with a Pod that may have died, or was not created."""
 

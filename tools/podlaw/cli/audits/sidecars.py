@@ -31,12 +31,15 @@ def sidecar_notes(
     files = {key: file for key, file in objects.files.items() if key in namespaces}
     tally = namespace_tally(replace(question, around=around), objects._replace(files=files), processes)
 
+    notes: list[Row] = []
     names_by_warning = defaultdict(set)
-    for kind, *fields in tally.keys() - known.keys():
-        if kind == RowKind.NAMESPACE_WARNING:
+    for kind, *fields in sorted(tally.keys() - known.keys()):
+        if kind == RowKind.NOTE:
+            notes.append((kind, *fields))
+        elif kind == RowKind.NAMESPACE_WARNING:
             _source, _workload, rule, warning, name = fields
             if rule == INJECTED:
                 names_by_warning[warning].add(name)
-    return [
+    return notes + [
         (RowKind.NOTE, f"{describe_sidecar(sorted(names), text)}.") for text, names in sorted(names_by_warning.items())
     ]

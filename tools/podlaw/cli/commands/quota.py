@@ -72,7 +72,7 @@ def run(options: argparse.Namespace) -> int:
     _print_needs(namespaces, notices, options.output)
     if options.output == "text":
         sys.stdout.writelines(f"{line}\n" for line in Style.of(sys.stdout).paragraph(describe_versions(answers), 0))
-    return 1 if notices and getattr(options, "strict", False) else 0
+    return 1 if getattr(options, "strict", False) and _collect_notices(documents, answers, with_notes=False) else 0
 
 
 def _ask_needs(documents: Documents, options: argparse.Namespace) -> tuple[list[NamespaceNeeds], list[Answer]]:
@@ -90,11 +90,11 @@ def _ask_needs(documents: Documents, options: argparse.Namespace) -> tuple[list[
     return list(without_idle_copies(namespaces)), answers
 
 
-def _collect_notices(documents: Documents, answers: Sequence[Answer]) -> list[Notice]:
+def _collect_notices(documents: Documents, answers: Sequence[Answer], *, with_notes: bool = True) -> list[Notice]:
     """Return what the amounts leave out, and what more quota would not solve."""
     notices = [replace(notice, text=f"not counted: {notice.text}") for notice in documents.unchecked]
     for answer in answers:
-        notices.extend(caveats(answer))
+        notices.extend(caveats(answer, with_notes=with_notes))
     notices.extend(input_warnings(documents))
     return notices
 

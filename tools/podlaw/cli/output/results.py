@@ -15,6 +15,7 @@ from podlaw.manifests.notices import Notice
 from podlaw.manifests.read_error import ReadError
 from podlaw.messages.findings import labelled
 from podlaw.messages.fix_notes import fix_lines, own_changes
+from podlaw.messages.notes import is_note
 from podlaw.messages.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
@@ -37,6 +38,8 @@ class Result(NamedTuple):
     level: Level
     notice: Notice
     rule: str = ""
+    is_note: bool = False
+    """Whether it is a warning that `--strict` lets pass."""
 
     @property
     def message(self) -> str:
@@ -82,7 +85,7 @@ def _finding_result(level: Level, answer: Answer, finding: pb.Finding) -> Result
     place = finding.place
     if place.file:
         notice = replace(notice, file=place.file, line=place.line, column=place.column)
-    return Result(level, notice, finding.rule.rule)
+    return Result(level, notice, finding.rule.rule, is_note(finding))
 
 
 def _object_notice(answer: Answer, text: str, name: str) -> Notice:
@@ -108,5 +111,7 @@ def _error_notice(error: ReadError) -> Notice:
 
 
 def is_clean(answers: Sequence[Answer], documents: Documents) -> bool:
-    """Whether everything is checked and admitted, without a warning."""
-    return not any(input_results(documents)) and not any(any(answer_results(answer)) for answer in answers)
+    """Whether everything is checked and admitted, without a warning other than notes."""
+    if any(input_results(documents)):
+        return False
+    return all(result.is_note for answer in answers for result in answer_results(answer))

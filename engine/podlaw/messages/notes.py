@@ -1,0 +1,20 @@
+"""A *note* is a warning that changes no exit status, even with `--strict`. A rule sets ``isNote`` under ``explain``."""
+
+from copy import deepcopy
+from typing import Final
+
+from podlaw.v1 import policy_pb2 as pb
+
+_IS_NOTE: Final = "isNote"
+
+
+def is_note(finding: pb.Finding) -> bool:
+    """Whether a finding is a warning that `--strict` lets pass."""
+    return finding.severity == pb.SEVERITY_WARNING and finding.explanation.more.get(_IS_NOTE) == "true"
+
+
+def as_note(warning: pb.Finding) -> pb.Finding:
+    """Return a copy of a warning that `--strict` lets pass."""
+    note = deepcopy(warning)
+    note.explanation.more[_IS_NOTE] = "true"
+    return note
