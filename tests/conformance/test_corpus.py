@@ -4,16 +4,18 @@ import gzip
 import json
 import re
 import sys
+from pathlib import Path
 
 import pytest
 
-from podlaw.conformance.format import SCHEMA, TAGS
+from podlaw.conformance.format import SCHEMA, TAGS, read_cases, read_corpus
 from podlaw.conformance.tags import tags_of
 from scripts.case_docs import page
 from tests import builders
 from tests.conformance import example_program
 from tests.conftest import EVERY
 from tests.places import CASES, ROOT
+from tests.recorded import recorded
 
 LISTED_ONLY = {"real-kubelet", "statements"}
 FEW = "shipped/runtime-class.jsonl"
@@ -151,6 +153,37 @@ def test_the_files_list_their_tags(every):
         assert set(found["tags"]) - LISTED_ONLY == set(tags_of(found["input"], found["expect"])), found["id"]
         used.update(found["tags"])
     assert used == TAGS.keys()
+
+
+@pytest.mark.long
+def test_the_shipped_cases_need_none_of_the_checks_that_they_skip():
+    """The texts are compared, because -0 equals 0, and 1.0 equals 1."""
+    for quick, checked in zip(read_cases([Path("shipped")]), recorded(sorted(CASES.glob("*.jsonl")), 1), strict=True):
+        assert repr((quick.input, quick.expect)) == repr((checked.input, checked.expect)), quick.id
+
+
+def test_only_the_needed_inputs_of_shipped_cases_are_decoded():
+    whole = read_corpus([Path(FEW)])
+    part = read_corpus([Path(FEW)], needs_input=lambda case: case.line == 3)
+    assert [case for case in part.cases if case.input] == [whole.cases[2]]
+    assert (len(part.cases), part.digest) == (11, whole.digest)
+
+
+def test_a_damaged_shipped_file_is_reported(podlaw, file, monkeypatch):
+    file.write_bytes(file.read_bytes()[:-9])
+    monkeypatch.setattr("podlaw.conformance.format.shipped_files", lambda: {"shipped/cases.jsonl": file})
+    ran = podlaw("cases", "replay", "shipped", "--id=plain")
+    assert ran.status == 2
+    assert "shipped/cases.jsonl:3: " in ran.err
+
+
+@pytest.mark.parametrize("selection", ["--id=plain", "--tags=overhead"])
+@pytest.mark.parametrize("damage", ['{"id": "cut', '{"id": "a"}', '{"id": "twice", ' + json.dumps(case("a"))[1:]])
+def test_a_damaged_line_of_the_user_is_reported_although_it_is_not_selected(podlaw, file, selection, damage):
+    file.write_text(f"{json.dumps(case('plain'))}\n{damage}\n")
+    ran = podlaw("cases", "replay", FEW, file, selection)
+    assert ran.status == 2
+    assert "cases.jsonl:2: " in ran.err
 
 
 def test_shipped_is_found_from_anywhere(podlaw, tmp_path, monkeypatch):

@@ -65,8 +65,9 @@ def select_cases(offered: list[Asked], options: argparse.Namespace) -> list[Aske
 
     chosen = []
     for case, facets in offered:
-        compared = [facet for facet in facets if decides_any(facet, case.expect[facet], selectors)]
-        if compared and _is_chosen(case, options):
+        if not _is_chosen(case, options):
+            continue
+        if compared := [facet for facet in facets if decides_any(facet, case.expect[facet], selectors)]:
             chosen.append((case, compared))
     if not chosen:
         raise CasesError(
@@ -109,13 +110,20 @@ def _check_minors(covered: set[str], options: argparse.Namespace) -> None:
 
 
 def _is_chosen(case: Case, options: argparse.Namespace) -> bool:
+    if options.operation and case.operation != options.operation:
+        return False
+    return may_be_chosen(case, options)
+
+
+def may_be_chosen(case: Case, options: argparse.Namespace) -> bool:
+    """Whether the options select a case, as far as that does not depend on its input."""
+    if options.profile and not PROFILES[options.profile].facets_of(case):
+        return False
     if not case.id.startswith(options.prefix):
         return False
     if options.id and case.id != options.id:
         return False
     if options.kubernetes and case.kubernetes not in options.kubernetes:
-        return False
-    if options.operation and case.operation != options.operation:
         return False
     if options.tags and case.tags.isdisjoint(options.tags):
         return False
