@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: injector-signs
-version: 0.2.0
+version: 0.2.1
 about: >-
   The names from the tables in injectors.yaml. A call about a single Pod runs the rules about injectors only if the Pod or its Namespace
   has one of these labels or annotations, so that other calls lose no time.
@@ -9,10 +9,9 @@ rules:
 - name: names
   source: the documentation of each injector
   let:
-    switches: list of name for injector in keys of knownInjectors for name in switchesOf(injector)
     templatesKeys: list of knownInjectors[injector].templatesKey otherwise "" for injector in keys of knownInjectors
   conclude:
-    injectorKeys: list of name for name in switches + templatesKeys + amountAnnotations where name is not empty
+    injectorKeys: list of name for name in allSwitches + templatesKeys + amountAnnotations where name is not empty
     injectedNames: list of name for injector in keys of knownInjectors for name in knownInjectors[injector].containers
   example tables:
     knownInjectors:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: injectors
-version: 0.1.0
+version: 0.1.1
 about: >-
   The well-known webhooks that add containers to a Pod. sidecars.yaml and injector-signs.yaml read the table below, so a further injector
   only needs a row there. The rules here are about a placeholder, which is a container that its injector completes.
@@ -125,6 +125,9 @@ define:
     about: All labels and annotations that turn an injector on or off.
     given: {injector: text}
     is: knownInjectors[injector].podSwitches + knownInjectors[injector].switches
+  allSwitches:
+    about: The switches of all injectors.
+    is: list of name for injector in keys of knownInjectors for name in switchesOf(injector)
   isPlaceholder:
     about: Whether an injector will complete a container with requests and limits.
     given: {pod: Template, container: Container, injector: text}

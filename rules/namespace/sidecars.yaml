@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: sidecars
-version: 0.3.0
+version: 0.3.1
 about: Warns if a webhook will add a container that no manifest shows, and its unknown resources can matter.
 
 rules:
@@ -129,7 +129,17 @@ define:
     about: Whether a Pod or its namespace turns an injector off, whatever the other says.
     given: {pod: Template, injector: text}
     is: any name in switchesOf(injector) where name + "=" + switchValue(pod, injector, name) in knownInjectors[injector].vetoes
+  hasSwitch:
+    about: Whether some labels or annotations concern an injector.
+    given: {entries: map of text}
+    is: any name in keys of entries where name in allSwitches
+  namespaceHasSwitch:
+    about: Whether the Namespace has such a label or annotation.
+    is: namespace is present and (hasSwitch(namespace.labels) or hasSwitch(namespace.annotations))
   injectors:
     about: The well-known injectors that a Pod asks for.
     given: {pod: Template}
-    is: list of injector for injector in keys of knownInjectors where isInjectedBy(pod, injector)
+    let:
+      # Most Pods have no switch at all, and this is quicker than trying each injector.
+      mayAsk: namespaceHasSwitch or hasSwitch(pod.labels) or hasSwitch(pod.annotations)
+    is: list of injector for injector in keys of knownInjectors where mayAsk and isInjectedBy(pod, injector)
