@@ -4,6 +4,8 @@ import json
 
 import pytest
 
+from podlaw import api
+from podlaw.v1 import policy_pb2 as pb
 from tests.rule_folders import write
 
 pytestmark = pytest.mark.long
@@ -60,3 +62,15 @@ def test_the_outcome_of_each_object(podlaw, folder, labels, status, texts):
     assert ran.status == status
     for text in texts:
         assert text in " ".join(ran.out.split())
+
+
+@pytest.mark.parametrize(
+    ("labels", "outcome", "allowed"),
+    [
+        ({"budget": "2GB"}, pb.ADMISSION_NOT_CHECKED, False),
+        ({"budget": "1Gi", "cache": "2GB"}, pb.ADMISSION_ADMITTED, True),
+    ],
+)
+def test_an_undecided_check_clears_allowed(folder, labels, outcome, allowed):
+    response = api.evaluate_manifests(json.dumps(job_with("job", labels)), rules=folder)
+    assert [(answer.outcome, answer.verdict.allowed) for answer in response.objects] == [(outcome, allowed)]

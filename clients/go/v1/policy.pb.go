@@ -4575,9 +4575,9 @@ type Outcome struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The names of the LimitRanges in that order.
 	Order []string `protobuf:"bytes,1,rep,name=order,proto3" json:"order,omitempty"`
-	// Whether the object is admitted.
+	// Whether no rule rejects the object, and no undecided rule could.
 	Allowed bool `protobuf:"varint,2,opt,name=allowed,proto3" json:"allowed,omitempty"`
-	// The stage that rejects the object; "" if it is admitted.
+	// The stage that rejects the object; "" if none does.
 	Stage string `protobuf:"bytes,3,opt,name=stage,proto3" json:"stage,omitempty"`
 	// The rejections that Kubernetes reports.
 	Findings []*Finding `protobuf:"bytes,4,rep,name=findings,proto3" json:"findings,omitempty"`
@@ -4692,14 +4692,15 @@ func (x *Outcome) GetOrders() int32 {
 // The complete answer about one object.
 type Verdict struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Deprecated: read EvaluateResponse.outcome. Whether no rule rejects the object; it is also true if podlaw could not
-	// check the object.
+	// Deprecated: read EvaluateResponse.outcome. False if a rule rejects the object, or if a rule that could reject or
+	// change it cannot read a value. It is true if the object is not checked for another reason, such as a missing
+	// Namespace.
 	//
 	// Deprecated: Marked as deprecated in podlaw/v1/policy.proto.
 	Allowed bool `protobuf:"varint,1,opt,name=allowed,proto3" json:"allowed,omitempty"`
-	// The stage that rejects the object, such as "validation" or "limitRanger"; "" if it is admitted.
+	// The stage that rejects the object, such as "validation" or "limitRanger"; "" if none does.
 	Stage string `protobuf:"bytes,2,opt,name=stage,proto3" json:"stage,omitempty"`
-	// The HTTP status of the rejection, such as 403 or 422; 0 if the object is admitted.
+	// The HTTP status of the rejection, such as 403 or 422; 0 if there is none.
 	Code int32 `protobuf:"varint,3,opt,name=code,proto3" json:"code,omitempty"`
 	// What is wrong. The rejections that Kubernetes reports come first, in Kubernetes' order. They are followed by the
 	// rejections that it would report once those are fixed, and then by warnings.
@@ -4739,7 +4740,8 @@ type Verdict struct {
 	// The hashed text is a JSON object in UTF-8, with sorted keys and no whitespace. Its keys are allowed, stage, code,
 	// findings, values (by path), conclusions (by name, with numbers and booleans as strings), kubernetes and
 	// policyDigest. Each finding is the list [name, "refused" or "warning", field, message]. The findings order/random,
-	// kubernetes/* and inputs/unknown-overhead are left out, as are misspellings in LimitRanges and quotas.
+	// kubernetes/*, inputs/typed-message and inputs/unknown-overhead are left out, as are misspellings in LimitRanges
+	// and quotas.
 	Digest string `protobuf:"bytes,11,opt,name=digest,proto3" json:"digest,omitempty"`
 	// The names of the LimitRanges in the order of the request, which the verdict uses.
 	Order []string `protobuf:"bytes,18,rep,name=order,proto3" json:"order,omitempty"`

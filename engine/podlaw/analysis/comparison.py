@@ -108,7 +108,7 @@ def by_stage(stage: str, code: int) -> str:
 
 def statements(verdict: Verdict) -> Iterator[Statement]:
     """Break a verdict down into the statements by which it is compared."""
-    outcome = "admitted" if verdict.allowed else f"refused {by_stage(verdict.stage, verdict.code)}"
+    outcome = f"refused {by_stage(verdict.stage, verdict.code)}" if verdict.is_rejected else "admitted"
     yield Statement("outcome", "outcome", outcome)
     yield from rejections((_full_message(finding), finding.rule) for finding in verdict.refusals)
     for finding in verdict.warnings:
@@ -204,7 +204,7 @@ def _find_cause(before: Verdict, after: Verdict, changes: Iterable[ChangedStatem
 
     # If the same amounts get another outcome, the rule that rejects is to blame: its definitions can have versions.
     has_same_amounts = not any(change.kind == "value" for change in changes)
-    if has_same_amounts and before.allowed != after.allowed:
+    if has_same_amounts and before.is_rejected != after.is_rejected:
         rejecting_same_amounts = [rule for rule in rules if rule in rejecting]
     else:
         rejecting_same_amounts = []

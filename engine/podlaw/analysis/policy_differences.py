@@ -68,7 +68,7 @@ def result_of(evaluate: Callable[[], Verdict]) -> PolicyResult:
         verdict = evaluate()
     except (EvaluationFault, RequestError, UnsupportedRequest) as error:
         return PolicyResult(NOT_ANSWERED, texts=(("", str(error)),))
-    if undecided := verdict.undecided_checks:  # even a rejection may be due to an undecided default
+    if undecided := verdict.undecided_checks:
         return PolicyResult(NOT_ANSWERED, texts=tuple(("", check.summary) for check in undecided))
 
     texts = _short_texts(verdict)
@@ -78,12 +78,12 @@ def result_of(evaluate: Callable[[], Verdict]) -> PolicyResult:
         findings=_finding_names(verdict),
         statements=texts,
         lists={name: list(value) for name, value in verdict.conclusions.items() if _is_list_of_names(value)},
-        rejected_by="" if verdict.allowed else by_stage(verdict.stage, verdict.code),
+        rejected_by=by_stage(verdict.stage, verdict.code) if verdict.is_rejected else "",
     )
 
 
 def _outcome_of(verdict: Verdict) -> str:
-    if not verdict.allowed:
+    if verdict.is_rejected:
         return REJECTED
     if any(warning.name == NOT_CHECKED for warning in verdict.warnings):
         return UNCHECKED

@@ -59,6 +59,7 @@ def report_finding(finding: pb.Finding, member: Member, ignored: Mapping[str, st
         finding.summary = finding.summary.removeprefix(f"{finding.root}.")
 
     is_undecided = is_undecided_check(finding.explanation.more)
+    member.has_undecided_check |= is_undecided
     if not is_undecided and _NOT_CHECKED not in finding.explanation.more:
         member.add_finding(finding)
     elif is_undecided or not is_ignored(finding.name, ignored):  # no setting hides an undecided check

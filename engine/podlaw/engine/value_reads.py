@@ -13,6 +13,7 @@ from podlaw.engine.checker.terms import Term
 from podlaw.engine.compiler import lower_needed
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.policy import Policy
+from podlaw.engine.rule_influence import name_of
 from podlaw.engine.syntax.expression_tree import expressions
 
 Keys = frozenset[str] | None
@@ -36,6 +37,8 @@ class RuleUses(NamedTuple):
     needed_inputs: Set[str]
     reads: Set[tuple[str, str]]
     uses: Mapping[tuple[str, str], Use]
+    finding: str
+    """The name of the rule's findings."""
 
 
 def find_uses(policy: Policy, minor: str) -> list[RuleUses]:
@@ -50,7 +53,7 @@ def find_uses(policy: Policy, minor: str) -> list[RuleUses]:
         reads = ValueReads(lowered.checker.definitions, partial(_is_house_read, tree, rule))
         reads.visit_rule(rule)
         operations = rule.rule.on or policy.operations[:1]
-        found.append(RuleUses(operations, rule.shape.inputs, rule.reads, reads.uses))
+        found.append(RuleUses(operations, rule.shape.inputs, rule.reads, reads.uses, name_of(rule)))
     return found
 
 

@@ -28,11 +28,25 @@ _ALWAYS: Final = _Condition(operations=(), needed_inputs=())
 
 def field_reads_message(policy: Policy, minor: str) -> pb.FieldReads:
     """Return the fields for a Kubernetes version; none for the shipped rules, or a version that the policy lacks."""
+    return _analyse(policy, minor) if _has_own_rules(policy, minor) else pb.FieldReads()
+
+
+def field_reads_by_rule(policy: Policy, minor: str) -> list[tuple[str, pb.FieldReads]]:
+    """Return the name of each own rule about admission, with the fields that it uses."""
+    if not _has_own_rules(policy, minor):
+        return []
+    declared_fields = list_field_paths(policy.outline.fact_schema)
+    reads = []
+    for rule in find_uses(policy, minor):
+        if used := [declared for declared in declared_fields if declared.name in rule.uses]:
+            reads.append((rule.finding, pb.FieldReads(fields=_describe_fields(used, [rule], is_about_node=False))))
+    return reads
+
+
+def _has_own_rules(policy: Policy, minor: str) -> bool:
     files = policy.rules.files
     is_shipped = files is not None and files.is_shipped
-    if is_shipped or minor not in policy.minors:
-        return pb.FieldReads()
-    return _analyse(policy, minor)
+    return not is_shipped and minor in policy.minors
 
 
 @cache
@@ -44,8 +58,14 @@ def _analyse(policy: Policy, minor: str) -> pb.FieldReads:
 
 
 def _list_fields(policy: Policy, minor: str, *, is_about_node: bool) -> Iterator[pb.FieldRead]:
-    rules = find_uses(policy, minor)
-    for declared in list_field_paths(policy.outline.fact_schema):
+    fields = list_field_paths(policy.outline.fact_schema)
+    return _describe_fields(fields, find_uses(policy, minor), is_about_node=is_about_node)
+
+
+def _describe_fields(
+    fields: Sequence[FieldAtPath], rules: Sequence[RuleUses], *, is_about_node: bool
+) -> Iterator[pb.FieldRead]:
+    for declared in fields:
         type_ = declared.field.type
         holds_objects = bool(innermost(type_).kind)
         if holds_objects:  # their own fields are listed instead

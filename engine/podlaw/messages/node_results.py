@@ -29,7 +29,7 @@ class NodeResults:
         """The inputs of the request after admission, which adds an admitted Pod to ``nodePods``."""
         self.is_new_pod_on_node = bool(survey.after_admission.pod_path)
         admission = survey.admission
-        self.is_rejected = not self.is_new_pod_on_node and admission is not None and not admission.allowed
+        self.is_rejected = not self.is_new_pod_on_node and admission is not None and admission.is_rejected
         """Whether admission keeps the new Pod off the node."""
         self.has_signal = bool(self.inputs.get("signal"))
         """Whether the request asks about only one kind of node pressure."""

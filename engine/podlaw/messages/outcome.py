@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable
 from typing import Final, NamedTuple
 
-from podlaw.engine.verdict import SKIPPED_RANGES, Verdict
+from podlaw.engine.verdict import SKIPPED_RANGES, Verdict, is_allowed
 from podlaw.manifests.state import NOT_CHECKED
 from podlaw.v1 import policy_pb2 as pb
 
@@ -37,12 +37,18 @@ def skipped_ranges(verdict: pb.Verdict | None) -> list[str]:
 def is_rejected(verdict: pb.Verdict | Verdict) -> bool:
     """Whether a rule rejects the object. An empty message counts as a rejection, so that it never passes."""
     if isinstance(verdict, Verdict):
-        return not verdict.allowed
+        return verdict.is_rejected
 
     # `stage` is set only if a stage has rejected the object.
     if verdict.stage or pb.SEVERITY_REFUSED in [finding.severity for finding in verdict.findings[:]]:
         return True
     return not (verdict.kubernetes or verdict.ListFields())
+
+
+def is_message_allowed(verdict: pb.Verdict) -> bool:
+    """Return ``allowed`` for a message whose findings have changed."""
+    has_rejection = bool(verdict.stage or rejections_among(verdict.findings))
+    return is_allowed((finding.explanation.more for finding in verdict.findings), has_rejection=has_rejection)
 
 
 def rejections_among(findings: Iterable[pb.Finding]) -> list[pb.Finding]:

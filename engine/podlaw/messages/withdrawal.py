@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from podlaw.messages.node_selection import NOT_SELECTED
-from podlaw.messages.outcome import NOT_CHECKED_ON_NODE, rejections_among
+from podlaw.messages.outcome import NOT_CHECKED_ON_NODE, is_message_allowed, rejections_among
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -13,15 +13,15 @@ def withdraw_rejection(verdict: pb.Verdict, *, keep_only: Sequence[str] | None =
     If the amounts themselves are in doubt, so are the warnings and conclusions. ``keep_only`` then names the fields
     that stay besides the Kubernetes version.
     """
-    if keep_only is not None:
-        kept = {name: getattr(verdict, name) for name in keep_only}
-        verdict.CopyFrom(pb.Verdict(kubernetes=verdict.kubernetes, **kept))
     for finding in rejections_among(verdict.findings):
         verdict.findings.remove(finding)
-    verdict.allowed = True
     verdict.stage = ""
     verdict.code = 0
     verdict.digest = ""
+    verdict.allowed = is_message_allowed(verdict)
+    if keep_only is not None:
+        kept = {name: getattr(verdict, name) for name in keep_only}
+        verdict.CopyFrom(pb.Verdict(allowed=verdict.allowed, kubernetes=verdict.kubernetes, **kept))
 
 
 def fit_in_doubt(fits: "pb.Decision") -> "pb.Decision":

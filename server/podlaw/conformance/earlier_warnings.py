@@ -47,6 +47,13 @@ _REWORDINGS: Final = (
         earlier="memory request {excess} cpu: mebibytes are written Mi",
         current="memory request {excess} cpu: gibibytes are written Gi, as in {meant}Gi",
     ),
+    # In 0.13.0
+    _Rewording(
+        earlier="{rule} uses {any_path}, which a typed {kind} cannot carry: send it as text",
+        current="{rule} uses {path}, which a typed {kind} cannot carry: send it as text",
+    ),
+    # In any release, this advice names a folder and a line, which differ between copies of the same rules.
+    _Rewording(earlier="{cause} is undecided: {other_advice}", current="{cause} is undecided: {advice}"),
 )
 
 

@@ -110,7 +110,7 @@ def _log_other_mutators(review: Review, subject: Subject, snapshot: NamespaceSna
 
 async def _why_controller_may_succeed(view: View, subject: Subject, orders: pb.Orders) -> str:
     """Return how a controller may get a Pod or claim that the rules reject; "" if it cannot."""
-    if any(outcome.allowed for outcome in orders.outcomes):
+    if any(not outcome.stage for outcome in orders.outcomes):
         return "a different order of the LimitRanges admits them, and the order is random"
 
     # A claim with a fixed name is not created again if it exists.

@@ -130,7 +130,7 @@ def _find_rule_with_hole(policy: Policy, case: Mapping[str, Any], given: Keys, p
         after = _evaluate(policy, case, inputs, failing)
     except (RequestError, EvaluationFault, UnsupportedRequest):
         return ""  # the failure of the test names the error
-    if not after.allowed:
+    if after.is_rejected:
         return ""
     rejecting = (finding.rule for finding in before.refusals + before.unreported)
     return next((rule.rule for rule in rejecting if rule.file and tree.is_added(rule.file)), "")
@@ -199,7 +199,7 @@ def _find_unknown_names(
 def _compare_verdict(values: ActualValues, expected: Mapping[str, Any]) -> Iterator[str]:
     """Yield a sentence for each expectation that a verdict does not meet."""
     verdict = values.verdict
-    for name, actual in (("allowed", verdict.allowed), ("stage", verdict.stage)):
+    for name, actual in (("allowed", not verdict.is_rejected), ("stage", verdict.stage)):
         if name in expected and actual != expected[name]:
             yield f"{name} is {actual!r}, not {expected[name]!r}"
 

@@ -15,4 +15,4 @@ def why_undecided(rule: Rule, verdict: Verdict) -> str:
 
 def list_undecided_checks(verdict: Verdict) -> list[str]:
     """Return a failure for each undecided rule that could reject the object of a test."""
-    return [f"is not checked: {warning.summary}" for warning in verdict.undecided_checks if verdict.allowed]
+    return [f"is not checked: {warning.summary}" for warning in verdict.undecided_checks if not verdict.is_rejected]

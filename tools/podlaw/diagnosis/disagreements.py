@@ -29,6 +29,7 @@ from podlaw.diagnosis.symptoms import Symptom, Topic
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.rollouts import ROLLING_KINDS, update_progress
 from podlaw.manifests.subjects import CLAIM, EXCEEDED_QUOTA, POD, Subject
+from podlaw.messages.outcome import is_message_allowed
 from podlaw.messages.topics import NO_ROOM, FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
@@ -166,9 +167,9 @@ def _withdraw_rejections(answer: Answer) -> Answer:
     for remaining in result.refusals:
         remaining.reported = True
     if not result.refusals:
-        verdict.allowed = True
         verdict.stage = ""
         verdict.code = 0
+        verdict.allowed = is_message_allowed(verdict)
     return result
 
 

@@ -89,7 +89,8 @@ def _breaks_limit_range(trials: Trials, new_inputs: Mapping[str, Any]) -> bool:
     """Whether a LimitRange that was valid is invalid in the new inputs."""
 
     def is_valid(limit_range: Any) -> bool:
-        return trials.policy.evaluate(Request({"limitRanges": [limit_range]}, trials.request.kubernetes)).allowed
+        request = Request({"limitRanges": [limit_range]}, trials.request.kubernetes)
+        return not trials.policy.evaluate(request).is_rejected
 
     pairs = zip(trials.request.inputs["limitRanges"], new_inputs["limitRanges"], strict=True)
     return any(new is not old and not is_valid(new) and is_valid(old) for old, new in pairs)

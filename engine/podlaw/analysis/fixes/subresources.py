@@ -19,10 +19,10 @@ def advise_subresource(trials: Trials, verdict: Verdict, is_cancelled: Callable[
     redirected = replace(update, subresource=subresource.name)
     result = policy.evaluate(redirected, is_cancelled)
     other_orders = decisive_orders(policy, redirected, result, is_cancelled)
-    if not result.allowed or not all(other.allowed for other in other_orders):
+    if result.is_rejected or any(other.is_rejected for other in other_orders):
         return ""
 
     # A subresource ignores changes of other fields, so the rest of the update must be admitted after it.
     stored = result.objects[judged_input(policy, update)]
     rest = replace(update, inputs={**update.inputs, trials.old_input_name: stored})
-    return subresource.advice if policy.evaluate(rest, is_cancelled).allowed else ""
+    return "" if policy.evaluate(rest, is_cancelled).is_rejected else subresource.advice

@@ -8,6 +8,7 @@ from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.effects import Deny
 from podlaw.engine.syntax.facts import reached
+from podlaw.engine.syntax.rule_tree import Rule
 
 
 class RuleWords(NamedTuple):
@@ -18,6 +19,7 @@ class RuleWords(NamedTuple):
     operations: tuple[str, ...]
     affects_others: bool
     """Whether it sets something that other rules can read."""
+    rule: Rule
 
 
 def field_users(tree: PolicyTree, fields: frozenset[str]) -> Iterator[RuleWords]:
@@ -33,4 +35,4 @@ def field_users(tree: PolicyTree, fields: frozenset[str]) -> Iterator[RuleWords]
         if words & fields:
             affects_others = not all(isinstance(case.effect, Deny) for case in rule.cases)
             operations = rule.on or tree.policy.operations[:1]
-            yield RuleWords(rule.finding(source.rule_set.name), words, operations, affects_others)
+            yield RuleWords(rule.finding(source.rule_set.name), words, operations, affects_others, rule)

@@ -31,9 +31,10 @@ def _describe_outcome(outcome: pb.Outcome) -> str:
     if outcome.other_first:
         order += " (checked in a different order)"
 
-    if outcome.allowed:
+    if not outcome.stage:
         filled = [value for value in outcome.values if value.origin.kind == pb.ORIGIN_KIND_FILLED]
         defaults = ", ".join(f"{value.path} {value.value}" for value in filled)
-        return f"{order}: admitted, with {defaults or 'no defaults'}"
+        result = "admitted" if outcome.allowed else "not checked"
+        return f"{order}: {result}, with {defaults or 'no defaults'}"
     reasons = dict.fromkeys(map(labelled, outcome.findings))
     return f"{order}: rejected, because {'; '.join(reasons)}"
