@@ -49,6 +49,10 @@ _REWORDINGS: Final = (
     ),
     # In 0.13.0
     _Rewording(
+        earlier="it keeps {kept}, and a later update will be stuck: it needs {need}. {old}",
+        current="its first revision does not fit, so it gets no Pods. With {kept}, it needs {need}. {new}",
+    ),
+    _Rewording(
         earlier="{rule} uses {any_path}, which a typed {kind} cannot carry: send it as text",
         current="{rule} uses {path}, which a typed {kind} cannot carry: send it as text",
     ),
