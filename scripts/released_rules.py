@@ -12,9 +12,9 @@ from pathlib import Path
 
 from podlaw.engine import simulations
 from podlaw.engine.copies import fingerprints as copy_fingerprints
+from podlaw.engine.loader import load
 from podlaw.engine.loading import house_rules, released_copies
 from podlaw.engine.loading.declarations import list_definitions
-from podlaw.engine.loading.loader import load
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax import internal_words
 from podlaw.engine.syntax.internal_words import Declaration

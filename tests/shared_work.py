@@ -21,7 +21,7 @@ from podlaw.engine import Policy, PolicyError, rules
 from podlaw.engine import cache as compiled
 from podlaw.engine.cache import Cache
 from podlaw.engine.caching.keys import file_key, parsed_root_key
-from podlaw.engine.loading.loader import tree_of
+from podlaw.engine.loader import tree_of
 from podlaw.engine.loading.packing import pack, unpack
 from podlaw.engine.loading.parsed_files import ParsedFile, parse_file
 from podlaw.engine.loading.policy_tree import PolicyTree

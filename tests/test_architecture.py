@@ -7,9 +7,8 @@ from unittest.mock import Mock
 import pytest
 import yaml
 
-from podlaw.engine import Policy, Request
+from podlaw.engine import Policy, Request, loader
 from podlaw.engine.compiler import compile_policy, lower_policy
-from podlaw.engine.loading import loader
 from podlaw.engine.matching import ruleset
 from podlaw.messages.outcome import outcome_of
 from podlaw.v1 import policy_pb2 as pb

@@ -7,7 +7,7 @@ from podlaw.authoring.mutants import mutants, refused
 from podlaw.authoring.observer import Observer
 from podlaw.engine import Policy, Request
 from podlaw.engine.inspection import policy_of
-from podlaw.engine.loading.loader import load as read
+from podlaw.engine.loader import load as read
 from tests.language import small
 
 FACTS = """

@@ -71,7 +71,9 @@ class ApiServer:
 
 
 @contextmanager
-def api_server(folder: Path, *flags: str, seconds: int = SECONDS) -> Iterator[ApiServer]:
+def api_server(
+    folder: Path, *flags: str, seconds: int = SECONDS, with_service_accounts: bool = False
+) -> Iterator[ApiServer]:
     """Start a server that keeps its files and logs in a folder; later flags replace earlier ones."""
     programs = Path(os.environ[PROGRAMS])
     etcd, peers, port = free_ports(3)
@@ -103,9 +105,10 @@ def api_server(folder: Path, *flags: str, seconds: int = SECONDS) -> Iterator[Ap
         f"--service-account-key-file={key}",
         f"--service-account-signing-key-file={key}",
         "--endpoint-reconciler-type=none",
-        "--disable-admission-plugins=ServiceAccount",  # a controller would create the accounts that it wants
         *flags,
     ]
+    if not with_service_accounts:  # a controller would create the accounts that this plugin wants
+        serve.append("--disable-admission-plugins=ServiceAccount")
     with ExitStack() as processes:
         for program, options in (("etcd", store), ("kube-apiserver", serve)):
             processes.enter_context(running(programs / program, options, folder / f"{program}.log", seconds))

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from podlaw.engine.loading.loader import load
+from podlaw.engine.loader import load
 from podlaw.engine.syntax.yaml_nodes import syntax_problem
 from tests.rule_folders import write
 

@@ -129,5 +129,6 @@ def test_completion_offers_it_in_its_own_folder_only(house):
         return {each.word.name for each in suggestions(opened, f"{folder.name}/{name}", lines, 3, len(lines[3]))}
 
     own = house("pod.name")
-    assert offered(own, "own.yaml") == {"name", "openMember", "path", "position"}
+    of_kubernetes = "apiVersion", "kind", "metadata", "spec", "status"
+    assert offered(own, "own.yaml") == {"name", "openMember", "path", "position", *of_kubernetes}
     assert offered(own.with_name("rules"), "base.yaml") >= {"secretField", "secretMember"}

@@ -5,7 +5,7 @@ import shutil
 
 import pytest
 
-from podlaw.engine.loading.loader import load
+from podlaw.engine.loader import load
 from tests import builders
 from tests.places import RULES
 from tests.versions import NEWEST, NEXT

@@ -6,7 +6,7 @@ import pytest
 
 from podlaw import api
 from podlaw.authoring.checks import check
-from podlaw.engine.loading.loader import load
+from podlaw.engine.loader import load
 from tests.places import RULES
 from tests.server.on_node import NODE, pod, summary
 

@@ -5,7 +5,7 @@ import pytest
 from podlaw.authoring import unused
 from podlaw.authoring.mutants import mutants
 from podlaw.engine import Policy, PolicyError, Request
-from podlaw.engine.loading.loader import load as read
+from podlaw.engine.loader import load as read
 from podlaw.engine.values.generated_names import NAMES
 from podlaw.engine.version_lock import versions_of
 from tests.language import small, things

@@ -6,7 +6,7 @@ import pytest
 
 from podlaw.engine import Request
 from podlaw.engine.inspection import policy_of
-from podlaw.engine.loading.loader import load
+from podlaw.engine.loader import load
 from podlaw.engine.syntax.types import innermost
 from tests import builders
 from tests.language.word_values import list_public

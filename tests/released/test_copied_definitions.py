@@ -7,7 +7,7 @@ import pytest
 from podlaw.authoring import unused
 from podlaw.authoring.ineffective_edits import edit_hints
 from podlaw.engine import Policy, Request
-from podlaw.engine.loading.loader import load
+from podlaw.engine.loader import load
 from podlaw.engine.simulations import replaced_names
 from podlaw.engine.syntax.rule_files import rule_files
 from podlaw.engine.version_lock import compare_lock

@@ -8,7 +8,7 @@ import pytest
 import yaml
 
 from podlaw.engine.compiler import check_policy
-from podlaw.engine.loading.loader import load
+from podlaw.engine.loader import load
 from scripts.archives import unpack
 from tests.builders import container, deployment
 

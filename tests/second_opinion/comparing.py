@@ -10,7 +10,7 @@ from collections import Counter
 from typing import NamedTuple
 
 from podlaw.engine import Policy, RequestError
-from podlaw.engine.loading.loader import load
+from podlaw.engine.loader import load
 from podlaw.processes import end_with_parent
 from recorder.differential.generator import Generator
 from tests.places import RULES

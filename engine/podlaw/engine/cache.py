@@ -19,6 +19,8 @@ from functools import cache
 from pathlib import Path
 from typing import Any, Final, TypeVar
 
+from podlaw.engine.syntax.api_fields import api_folder
+
 MAX_ENTRIES: Final = 1024
 """The maximum number of entries; the least recently used are removed first."""
 
@@ -38,8 +40,10 @@ class Cache:
 
     @classmethod
     def of_user(cls) -> "Cache":
-        """Return the user's cache. Any change of the engine's code invalidates its entries."""
-        return cls(user_folder()).made_by(Path(__file__).parent)
+        """Return the user's cache. Any change of the engine's code or of ``rules/api/`` invalidates its entries."""
+        entries = cls(user_folder()).made_by(Path(__file__).parent)
+        tables = api_folder()
+        return entries.made_by(tables) if tables else entries
 
     def made_by(self, package: Path) -> "Cache":
         """Return a cache in the same folder whose entries also depend on the code of a package."""

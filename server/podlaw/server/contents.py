@@ -32,6 +32,8 @@ class Contents:
     digest: str = ""
     lock_mismatches: tuple[str, ...] = ()
     """A message for each difference between the folder and its lock file."""
+    pathless_fields: tuple[str, ...] = ()
+    """A message for each field that a rule reads, but that has no path."""
 
 
 def log_losses(now: Sequence[Contents], before: Sequence[Contents]) -> None:
@@ -49,6 +51,8 @@ def log_losses(now: Sequence[Contents], before: Sequence[Contents]) -> None:
             log_event("rules switched off", logging.WARNING, message=message)
         for message in contents.partial_edits:
             log_event("partial edit", logging.WARNING, message=message)
+        for message in contents.pathless_fields:
+            log_event("field without path", logging.WARNING, message=message)
         for message in contents.lock_mismatches:
             log_event("lock mismatch", logging.WARNING, message=message)
 

@@ -102,7 +102,7 @@ def _check_comparisons(tree: PolicyTree, observer: Observer) -> Iterator[tuple[b
         lowered = lower_policy(measured, minor, definitions=sorted(used_words | own_names))
         roots += _list_deciding_terms(lowered.rules)
         roots += [definition.body for definition in lowered.checker.definitions.values() if definition is not None]
-    comparisons = (term for root in roots for term in root.all() if term.operation in ("compare", "test"))
+    comparisons = (term for root in roots for term in root.all() if _is_written_comparison(term))
 
     for site in dict.fromkeys(map(site_of, comparisons)):
         if not tree.is_own(site.file):
@@ -112,6 +112,11 @@ def _check_comparisons(tree: PolicyTree, observer: Observer) -> Iterator[tuple[b
         place = Place(site.file, site.line, site.column)
         yield bool(seen & holding), Uncovered(place, "comparison", f"`{site.text}` never held")
         yield bool(seen & failing), Uncovered(place, "comparison", f"`{site.text}` never failed")
+
+
+def _is_written_comparison(term: Term) -> bool:
+    """Whether a term is a comparison or test, but none of those that give a path its default."""
+    return term.operation in ("compare", "test") and not term.tree.api_field
 
 
 def _list_deciding_terms(rules: Iterable[CheckedRule]) -> Iterator[Term]:

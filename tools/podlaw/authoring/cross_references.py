@@ -11,6 +11,7 @@ from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.expression_tree import words_of
 from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.types import INT64, QUANTITIES, QUANTITY
+from podlaw.engine.values.own_names import is_generated
 
 AMOUNTS = (QUANTITY, QUANTITIES, INT64)
 
@@ -42,8 +43,9 @@ def neighbours(tree: PolicyTree) -> Neighbours:
 def _find_adjacent_fields(tree: PolicyTree, kind: str, name: str) -> tuple[str, ...]:
     """Return the fields of the same type that are declared directly before and after a field."""
     fields = tree.fact_schema.kinds[kind].fields
-    of_same_type = [field.name for field in fields.values() if field.type == fields[name].type]
-    return map_to_adjacent(of_same_type)[name]
+    declared = [field for field in fields.values() if not is_generated(field.name)]
+    of_same_type = [field.name for field in declared if field.type == fields[name].type]
+    return map_to_adjacent(of_same_type).get(name, ())
 
 
 def _find_adjacent_definitions(tree: PolicyTree, checker: Checker) -> dict[str, tuple[str, ...]]:

@@ -19,6 +19,7 @@ from podlaw.authoring.parsed_content import content_of
 from podlaw.engine.errors import Place
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.rule_tree import RuleSet, Source
+from podlaw.engine.values.own_names import is_generated
 
 
 @dataclass(frozen=True, slots=True)
@@ -106,5 +107,7 @@ def _list_tables(tree: PolicyTree) -> Iterator[Declaration]:
 def _list_fields(tree: PolicyTree) -> Iterator[Declaration]:
     for kind in tree.fact_schema.kinds.values():
         for field in kind.fields.values():
+            if is_generated(field.name):
+                continue  # the rule with the path shows the change
             lines = tuple(format_field(field))
             yield Declaration(kind.place, lines, name=f"fact {kind.name}.{field.name}", content=content_of(field))

@@ -13,7 +13,7 @@ from podlaw.authoring.observer import Observer
 from podlaw.authoring.policy_tests import run_tests
 from podlaw.engine.errors import Place, PolicyError, Problem
 from podlaw.engine.inspection import policy_of
-from podlaw.engine.loading.loader import load
+from podlaw.engine.loader import load
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.effects import Leave

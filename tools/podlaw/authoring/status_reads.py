@@ -7,8 +7,10 @@ from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.errors import Problem
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.replacement_checks import list_replacements
+from podlaw.engine.syntax.expression_tree import Tree
 from podlaw.engine.syntax.facts import FactSchema, Field, reached
 from podlaw.engine.syntax.rule_tree import Definition, Rule
+from podlaw.engine.values.own_names import is_generated
 
 
 def status_hints(tree: PolicyTree) -> Iterator[Problem]:
@@ -53,9 +55,15 @@ def _check_rule(
     used_definitions = [definitions[name] for name in words & definitions.keys()]
     nodes = [node for expression in trees((rule, *used_definitions)) for node in expression.walk()]
 
-    tested = {node.parts[0].written for node in nodes if node.form == "test"}
+    tested = {_name_field(node.parts[0]) for node in nodes if node.form == "test"}
     untested_fields = status_fields.keys() - tested
     for node in nodes:
-        if node.form == "field" and node.written in untested_fields:
-            message = f"hint: `{node.written}` is empty on creation"
-            yield node.place.problem(message, status_fields[node.written].about, written=node.written)
+        if _name_field(node) in untested_fields:
+            field = status_fields[_name_field(node)]
+            advice = "read the status only in a rule for updates" if is_generated(field.name) else field.about
+            yield node.place.problem(f"hint: `{node.written}` is empty on creation", advice, written=node.written)
+
+
+def _name_field(node: Tree) -> str:
+    """Return ``pod.phase`` for both `pod.phase` and `pod.status.phase`; "" for what is no field."""
+    return f"{node.parts[0].written}.{node.word}" if node.form == "field" else ""

@@ -40,6 +40,7 @@ def warn_of_folders(options: argparse.Namespace) -> bool:
             if loaded.files.extends and reads_manifests:
                 other_warnings += _input_warnings(loaded)
             other_warnings += _change_warnings(loaded, is_check=is_check)
+            other_warnings += map(str, loaded.policy.rules.pathless_fields())
 
     write_errors(f"warning: {warning}" for warning in (*sorted(unparsed), *dict.fromkeys(other_warnings)))
     return bool(unparsed)

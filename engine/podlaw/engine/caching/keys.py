@@ -1,7 +1,7 @@
 """The keys of the entries in the cache on disk: what each depends on, and why that is enough.
 
 An entry is never invalidated. When something changes that it depends on, its key must change. ``Cache.of_user`` adds
-the engine's code, its JSON files and the version of Python to every key, so the keys here cover only rules.
+the engine's code, the JSON files that it reads and the version of Python to every key, so those here cover only rules.
 
 There are two kinds of entries:
 
@@ -84,7 +84,7 @@ class PolicyKeys:
     def of_subpolicy(self, name: str, *, is_untouched: bool) -> "PolicyKeys":
         """Return the keys of a subpolicy.
 
-        The rules of an untouched one come from shipped files alone (see ``_is_untouched`` in ``loading/loader.py``).
+        The rules of an untouched one come from shipped files alone (see ``_is_untouched`` in ``loader.py``).
         All folders therefore share the entries about these rules, and no edit of a folder changes their keys.
         """
         is_untouched = is_untouched and bool(self.shipped_digest)

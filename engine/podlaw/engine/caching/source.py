@@ -31,7 +31,7 @@ class RuleSource:
 
 def load_tree(files: RuleFiles, cache: Cache, dropping: "Dropping | None" = None) -> "PolicyTree":
     """Return what ``tree_of`` does, but take the unchanged files from the cache."""
-    from podlaw.engine.loading.loader import tree_of
+    from podlaw.engine.loader import tree_of
     from podlaw.engine.loading.released_copies import Dropping
 
     root = _ParsedFiles(cache, parsed_root_key(files))

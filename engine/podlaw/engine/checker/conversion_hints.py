@@ -2,6 +2,7 @@
 
 from podlaw.engine.checker.errors import article
 from podlaw.engine.checker.terms import Term
+from podlaw.engine.syntax.expression_tree import Tree
 from podlaw.engine.syntax.types import (
     BOOL,
     EXACT,
@@ -51,8 +52,22 @@ _CONVERSIONS = {
 
 def suggest_presence_test(term: Term) -> str:
     """Return what to write for a value that may be absent."""
-    default = "[]" if term.type.of else _DEFAULTS.get(term.type, "...")
-    return f"test `{term.tree} is present` first, or write `{term.tree} otherwise {default}`"
+    return f"test `{term.tree} is present` first, or write `{term.tree} otherwise {write_empty_value(term.type)}`"
+
+
+def write_empty_value(type_: Type) -> str:
+    """Return what an absent value of a type can count as, for a hint."""
+    if entry_of(type_):
+        return "{}"
+    return "[]" if type_.of else _DEFAULTS.get(type_, "...")
+
+
+def suggest_quoted_number(tree: Tree, left: Term, right: Term) -> str:
+    """Return the hint for `httpGet.port = 22`, where the path is a text; "" for any other expression."""
+    if not left.tree.api_field or tree.word not in ("=", "!=") or (left.type, right.type) != (TEXT, NUMBER):
+        return ""
+    value = f'({left.tree} otherwise "")' if left.optional else left.tree
+    return f'write `{value} {tree.word} "{right.tree}"`'
 
 
 def conversion_hint(term: Term, expected: Type) -> str:

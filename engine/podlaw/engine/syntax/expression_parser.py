@@ -152,7 +152,16 @@ class _Parser(Cursor):
             raise ExpressionError(place.problem(*TOO_DEEP))
 
         return _new_tree(
-            form, word, parts, place, loops=loops, where=where, written=written, named=rest.get("named"), depth=depth
+            form,
+            word,
+            parts,
+            place,
+            loops=loops,
+            where=where,
+            written=written,
+            named=rest.get("named"),
+            depth=depth,
+            api_field="",
         )
 
     def peek(self, distance: int = 1) -> Token:

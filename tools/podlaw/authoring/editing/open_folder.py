@@ -11,7 +11,7 @@ from podlaw.authoring.editing.incremental_check import IncrementalCheck
 from podlaw.authoring.example_files import example_file_problems
 from podlaw.engine.cache import no_garbage
 from podlaw.engine.errors import PolicyError, Problem
-from podlaw.engine.loading.loader import tree_of
+from podlaw.engine.loader import tree_of
 from podlaw.engine.loading.parsed_files import ParsedFile, parse_file
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.encodings import file_text

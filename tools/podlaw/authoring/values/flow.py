@@ -27,6 +27,7 @@ from podlaw.engine.syntax.tables import Table
 from podlaw.engine.syntax.types import EXACT, INT64, QUANTITIES, QUANTITY, TEXT, Type
 from podlaw.engine.syntax.yaml_nodes import Mapping as Keys
 from podlaw.engine.syntax.yaml_nodes import Node, Sequence, Text
+from podlaw.engine.values.own_names import field_as_written
 from podlaw.engine.values.quantity import Quantity, QuantityError, parse
 
 _SAME_TEXTS = frozenset(("sorted", "distinct", "item", "before"))
@@ -255,7 +256,8 @@ class Flow(TermWalker[FlowValue]):
         kind, name = term.data
         declared = self._schema.kinds[kind].fields[name]
         word = f"{kind}.{name}"
-        unit = self._sets.unit("memory") if word in _SIZES else declared.unit
+        is_size = f"{kind}.{field_as_written(name)}" in _SIZES
+        unit = self._sets.unit("memory") if is_size else declared.unit
         return _make_declared_value(declared.type, self._sets.of(word, declared.words), unit)
 
     def _index(self, term: Term, known: Known) -> FlowValue:
@@ -300,6 +302,8 @@ class Flow(TermWalker[FlowValue]):
     def _if(self, term: Term, known: Known) -> FlowValue:
         condition = term.parts[0]
         _, first, second = self._visit_operands(term, known)
+        if term.tree.api_field:  # the checker has added it to a path, and its second branch is absent
+            return first
         if condition.operation == "compare" and condition.data == "=":
             first, second = _label_branches(condition, if_equal=first, if_unequal=second)
         elif condition.operation == "compare" and condition.data == "!=":

@@ -10,6 +10,7 @@ import re
 from collections.abc import Collection, Iterator
 from typing import Final
 
+from podlaw.authoring.path_reads import path_read_hints
 from podlaw.authoring.values.flow import Flow, FlowValue, Uses, WrittenAmount, WrittenText
 from podlaw.authoring.values.sets import ValueSets
 from podlaw.engine.checker.checked_rules import CheckedRule
@@ -67,7 +68,7 @@ def hints_in(lowered: Lowered) -> Iterator[Problem]:
     all_uses = [Flow(lowered.checker, sets).follow_rule(rule) for rule in rules]
     all_uses += [Flow(lowered.checker, sets).follow_definition(name) for name in tree.replacements]
 
-    hints: list[Problem] = []
+    hints = list(path_read_hints(lowered, rules))
     for rule in rules:
         hints += _check_double_braces(rule)
     for uses in all_uses:

@@ -20,7 +20,7 @@ def run(options: argparse.Namespace) -> int:
         return 0
     result = search(policy.rules.tree, options.word)
     if not result.matches:
-        hint = result.hint or "to read another field of an object, declare it in facts.yaml"
+        hint = result.hint or "read any other field of a Pod or PVC by its path, as in pod.spec.hostNetwork"
         write_errors([f"no word matches {options.word!r}: {hint}"])
         return 1
     sys.stdout.writelines(f"{line}\n" for line in _match_lines(result, Style.of(sys.stdout)))

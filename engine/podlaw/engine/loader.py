@@ -1,6 +1,6 @@
 """Loads a rules folder as a :class:`PolicyTree`, and collects the problems of all files. Start at :func:`tree_of`.
 
-Loading takes these steps, and repeats steps 3 to 5 for each folder that extends another:
+Loading takes these steps, most of them in ``loading/``. It repeats steps 3 to 5 for each folder that extends another:
 
 1. Follow ``extends``, and read the bytes of the files (``syntax/rule_files.py``). This needs no YAML parser, and is
    enough to find compiled rules in the cache.
@@ -11,6 +11,7 @@ Loading takes these steps, and repeats steps 3 to 5 for each folder that extends
 5. Merge the facts, switch off or replace rules, and insert stages (``extension.py``, ``replacing.py``, ``stages.py``).
    The result is the base of the next folder.
 6. Build the tree, and check that the files fit together (``cross_checks.py``).
+7. Declare the fields that house rules read by their paths (``paths/``).
 
 A file that is missing or is not YAML raises ``PolicyError``. Mistakes within files are collected in ``tree.problems``,
 so that the author sees them together. Every node keeps its file and line through the merge, which is also how the tree
@@ -89,9 +90,10 @@ def tree_of(files: RuleFiles, parse: Parse = parse_file, *, dropping: Dropping =
         unshipped=unshipped,
         of_kubernetes=of_kubernetes,
         written=written if files.extends else (),
+        has_shipped_root=files.is_shipped or files.extends_shipped,
     )
 
-    subtrees = {name: _build_subpolicy(tree, merged, files) for name, merged in subpolicies.items()}
+    subtrees = {name: _build_subpolicy(tree, name, merged, files) for name, merged in subpolicies.items()}
     for name, merged in subpolicies.items():
         if files.extends_shipped and _is_untouched(subtrees[name], merged, root_rule_sets):
             subtrees[name] = replace(subtrees[name], is_untouched=True)
@@ -100,7 +102,8 @@ def tree_of(files: RuleFiles, parse: Parse = parse_file, *, dropping: Dropping =
         switched_off += subtree.switched_off
 
     tree = replace(tree, parts=subtrees, switched_off=switched_off, problems=tree.problems + chain.test_problems)
-    return mark_own_fields(_fill_added_fields(_mark_unread_fields(tree, files), main), files)
+    tree = _declare_paths(_fill_added_fields(tree, main))
+    return mark_own_fields(_mark_unread_fields(tree, files), files)
 
 
 @dataclass(frozen=True, slots=True)
@@ -205,7 +208,7 @@ def _compare_with_shipped(files: RuleFiles, root: Files, parse: Parse) -> tuple[
     return unshipped, rules_of_kubernetes(originals) | definitions
 
 
-def _build_subpolicy(main: PolicyTree, merged: Merged, files: RuleFiles) -> PolicyTree:
+def _build_subpolicy(main: PolicyTree, name: str, merged: Merged, files: RuleFiles) -> PolicyTree:
     """Return the tree of a subpolicy, with what it takes from the main policy."""
     is_shipped = files.extends_shipped and not merged.earlier_facts
     tree = _build_tree(merged.files, main.digest, main.policy.minors, is_shipped=is_shipped)
@@ -219,6 +222,7 @@ def _build_subpolicy(main: PolicyTree, merged: Merged, files: RuleFiles) -> Poli
         tree,
         problems=tree.problems + reader.problems,
         shared=shared,
+        subfolder=name,
         switched_off=merged.switched_off,
         # The rest describes the chain of folders, which is the same for all subpolicies.
         extends=main.extends,
@@ -227,6 +231,7 @@ def _build_subpolicy(main: PolicyTree, merged: Merged, files: RuleFiles) -> Poli
         unshipped=main.unshipped,
         of_kubernetes=main.of_kubernetes,
         written=main.written,
+        has_shipped_root=main.has_shipped_root,
     )
     return mark_own_fields(_mark_unread_fields(_fill_added_fields(tree, merged), files), files)
 
@@ -312,6 +317,14 @@ def _collect_rule_sets(reader: Reader, files: Files) -> tuple[dict[str, RuleSet]
         else:
             rule_sets[rule_set.name] = rule_set
     return rule_sets, all_are_named
+
+
+def _declare_paths(tree: PolicyTree) -> PolicyTree:
+    if not tree.extends or not tree.facts_are_sound:
+        return tree
+    from podlaw.engine.paths.declaring import declare_paths  # it imports the checker, which is slow
+
+    return declare_paths(tree, filter(tree.has_added_declarations, tree.rule_sets.values()))
 
 
 def _mark_unread_fields(tree: PolicyTree, files: RuleFiles) -> PolicyTree:

@@ -1,0 +1,76 @@
+"""Finds the paths in rules whose values may surprise the author.
+
+- The cluster adds to some fields, such as `pod.spec.tolerations`, so a rule can pass in CI and reject in the webhook.
+  ``rules/api/set-by-cluster.json`` lists them: under "values", or under "presence" if only `is present` is affected.
+- In a declared kind, `hostPath.path` is the place of the fact, and not the field of Kubernetes.
+"""
+
+from collections.abc import Iterable, Iterator
+
+from podlaw.engine.checker.checked_rules import CheckedRule
+from podlaw.engine.checker.terms import Term
+from podlaw.engine.checker.undeclared_paths import suggest_declaration
+from podlaw.engine.compiler import Lowered
+from podlaw.engine.errors import Problem
+from podlaw.engine.loading.policy_tree import PolicyTree
+from podlaw.engine.paths.schema import read_built_in_kinds
+from podlaw.engine.syntax.api_fields import read_api_file
+
+
+def path_read_hints(lowered: Lowered, rules: Iterable[CheckedRule]) -> Iterator[Problem]:
+    """Yield the hints about some rules, and about the definitions that the folder adds."""
+    tree = lowered.tree
+    roots = [term for rule in rules for term in rule.terms()]
+    for name, definition in lowered.checker.definitions.items():
+        if definition and tree.is_added(lowered.checker.sources[name].place.file):
+            roots.append(definition.body)
+
+    by_file_and_advice: dict[tuple[str, str], Problem] = {}
+    for hint in sorted(hint for root in roots for term in root.all() for hint in _check_term(term, tree)):
+        by_file_and_advice.setdefault((hint.file, hint.hint), hint)
+    yield from by_file_and_advice.values()
+
+
+def _check_term(term: Term, tree: PolicyTree) -> Iterator[Problem]:
+    if term.operation == "field":
+        yield from _check_set_by_cluster(term, "values", tree)
+    elif term.operation == "test" and term.tree.form == "test":
+        (value,) = term.parts
+        yield from _check_set_by_cluster(value.definition or value, "presence", tree)
+    elif term.operation == "path":
+        yield from _check_hidden_field(term, tree)
+
+
+def _check_set_by_cluster(term: Term, section: str, tree: PolicyTree) -> Iterator[Problem]:
+    if term.operation != "field":
+        return
+    kind, name = term.data
+    api_field = term.tree.api_field
+    if (
+        not api_field
+        and kind in tree.path_starts
+        and not tree.is_added(tree.fact_schema.kinds[kind].fields[name].place.file)
+    ):
+        api_field = f"{tree.path_starts[kind]}.{name}"  # a built-in field can be its own path, as `imagePullPolicy` is
+
+    if addition := read_api_file("set-by-cluster.json").get(section, {}).get(api_field):
+        message = f"hint: the cluster can add to `{term.tree}`, so the webhook may see more than your files have"
+        yield term.tree.place.problem(message, addition, written=term.tree)
+
+
+def _check_hidden_field(term: Term, tree: PolicyTree) -> Iterator[Problem]:
+    (owner,) = term.parts
+    if owner.type.name in read_built_in_kinds():
+        return  # this is the usual case, and none of these has such a field
+
+    schema = tree.fact_schema
+    path: tuple[str, ...] = ("path",)
+    if owner.operation == "field":  # one kind can stand for several types, so start at the fact around it
+        kind, name = owner.data
+        path = *schema.kinds[kind].fields[name].path, "path"
+        (owner,) = owner.parts
+
+    facts_file = tree.name_facts_file(term.tree.place.file)
+    if advice := suggest_declaration(schema, schema.kinds[owner.type.name], owner.tree, path, facts_file):
+        message = f"hint: `{term.tree}` is the place of this object in its manifest, and not its field `path`"
+        yield term.tree.place.problem(message, advice, written=term.tree)
