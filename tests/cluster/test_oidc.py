@@ -82,6 +82,7 @@ def test_other_addresses_of_the_issuer(gateway, provider, reaches, path):
 
 
 @pytest.mark.parametrize("authority", [None, encoded(certificate("other", "other"))], ids=["none", "another"])
+@pytest.mark.filterwarnings("ignore:Unverified HTTPS")  # as an error, the warning itself would stop the request
 def test_an_untrusted_provider_gets_no_request(gateway, provider, reaches, authority):
     unverified = {"certificate-authority-data": None, "insecure-skip-tls-verify": True}
     assert not reaches(gateway.kubeconfig(provider.user({AUTHORITY_DATA: authority}), unverified))
@@ -166,7 +167,7 @@ def test_json_without_an_id_token(gateway, provider, reaches):
 def test_no_token_is_spent_if_the_file_cannot_be_written(provider, expired, monkeypatch, call, code):
     before = expired.read_text()
     monkeypatch.setattr(call, Mock(side_effect=OSError(code, os.strerror(code))))
-    with pytest.raises(ClusterError, match=r"cannot be written .* Use a writable kubeconfig"):
+    with pytest.raises(ClusterError, match=r"cannot be written .* Make that file writable"):
         connect(str(expired))
     assert provider.paths == []
     assert expired.read_text() == before

@@ -23,7 +23,6 @@ _SPARE_BYTES: Final = 16 * 1024
 _POLL_SECONDS: Final = 0.05
 _WRITE_SECONDS: Final = 2
 _RENEWAL_SECONDS: Final = 120
-_MAKE_WRITABLE: Final = "Use a writable kubeconfig, or log in again"
 
 
 def provider_config(user: Mapping[str, Any]) -> dict[str, str]:
@@ -49,7 +48,7 @@ class TokenStore:
         kubectl's lock file cannot be held for that long: if kubectl finds it, it discards the tokens it has renewed.
         """
         if not self._file.resolve().is_file():  # such as a pipe
-            raise self._not_renewed("is not a regular file", _MAKE_WRITABLE)
+            raise self._not_renewed("is not a regular file", "Name the original file, or log in again")
 
         with ExitStack() as stack:
             with suppress(OSError):  # some network file systems have no such locks
@@ -73,7 +72,9 @@ class TokenStore:
                 _grow(stream, len(content) + _SPARE_BYTES)
                 stream.truncate(len(content))
         except OSError as error:
-            raise self._not_renewed(f"cannot be written ({error.strerror})", _MAKE_WRITABLE) from None
+            # Never advise a copy: renewing its tokens would end the login in the original.
+            remedy = "Make that file writable, or log in again"
+            raise self._not_renewed(f"cannot be written ({error.strerror})", remedy) from None
         except LayoutError:
             problem = "has an encoding or layout that podlaw cannot edit"
             raise self._not_renewed(problem, "To renew it, run `kubectl version` with the same context") from None
