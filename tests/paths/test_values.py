@@ -88,3 +88,17 @@ def test_a_value_of_the_wrong_type_is_named_by_its_path(wishes):
     assert "pod.spec.hostNetwork" in str(verdict.warnings)
     assert "api__" not in str(verdict.warnings)
     assert "declaration" not in str(verdict.warnings)
+
+
+@pytest.mark.long
+def test_a_default_is_set_by_its_path(tmp_path):
+    loops = {"v": "pod.spec.volumes where v.emptyDir is present"}
+    fill = {"name": "size", "for each": loops, "fill": "v.emptyDir.sizeLimit", "with": "2Gi"}
+    too_large = rule("(v.sizeLimit otherwise 0) > 1Gi", v="pod.volumes")
+    too_large["except"] = [{"when": "pod.spec.hostPID", "until": "2030-01-01", "reason": "Tracing.", "owner": "ops"}]
+    policy = Policy.load(house(tmp_path, fill, too_large))
+    unlimited = {"volumes": [{"name": "v", "emptyDir": {}}]}
+    now = {"time": "2027-01-01T00:00:00Z"}
+    assert rejections(policy, inputs_with(spec=unlimited) | now) == ["wrong"]
+    assert rejections(policy, inputs_with(spec=unlimited | {"hostPID": True}) | now) == []
+    assert rejections(policy, inputs_with(spec={"volumes": [{"name": "v", "emptyDir": {"sizeLimit": "1Gi"}}]})) == []

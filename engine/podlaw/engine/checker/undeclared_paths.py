@@ -34,7 +34,11 @@ def explain_path(schema: FactSchema, kind: Kind, whole: Tree, facts_file: str) -
         path = "object", *path
 
     if name := _find_short_name(kind, path, whole.place.file):
-        return fail(owner, f"`{whole}` has a shorter name in rules", f"write `{owner}.{name}`", written=whole)
+        hint = f"write `{owner}.{name}`"
+        api_field = _find_api_field(api_types, path)
+        if api_field and api_field.default is not None:
+            hint += f"; if the manifest omits it, it does not get the default {json.dumps(api_field.default)}"
+        return fail(owner, f"`{whole}` has a shorter name in rules", hint, written=whole)
     if hint := suggest_declaration(schema, kind, owner, path, facts_file):
         return fail(owner, f"`{whole}` needs a declaration here", hint, written=whole)
     return None
