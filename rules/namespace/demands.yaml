@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: demands
-version: 0.2.1
+version: 0.3.0
 about: What each object needs of the ResourceQuotas, with all that its controller creates.
 
 # The first four rules note autoscalers and claims. The last one uses these notes to work out the demand of each object.
@@ -86,7 +86,7 @@ rules:
 
 - name: demand
   about: >-
-    facts.yaml explains each field. Other files decide whether the object is invalid (apply.yaml), its Helm phases (quota-needs.yaml),
+    facts.yaml explains each field. Other files decide whether the object is invalid (apply.yaml), its hook phases (quota-needs.yaml),
     the extra Pods of an update (rolling-updates.yaml) and what it keeps (history.yaml).
   when: object.isLastOfItsName and not object.isCountedByOwner
   note:
@@ -98,13 +98,25 @@ rules:
       replicas: object.replicas
       perReplica: object.replicaUsage
       current: if object.existing is present then object.existing.currentUsage else {}
-      applied: if object.existing is present then minus(object.ownUsage, object.existing.ownUsage) else object.ownUsage
-      atRest: object.ownUsage + controlledUsage(object, 1) + object.replicasUsage
+      applied: >-
+        if object.existing is present then minus(object.ownUsage, object.existing.ownUsage) else atSyncPeak(object, object.ownUsage)
+      atRest: atSyncPeak(object, object.ownUsage + controlledUsage(object, 1) + object.replicasUsage)
       surge: multipliedBy(object.replicaUsage, surgeOf(object, object.replicas))
       scaling: multipliedBy(object.replicaUsage, object.mostReplicas - object.replicas)
       fullSurge: multipliedBy(object.replicaUsage, surgeOf(object, object.mostReplicas))
       history: object.keptUsage
   examples:
+  - about: of Argo CD's hooks, only the phase that needs the most counts
+    given:
+      object: {kind: Job, metadata: {name: a, annotations: {argocd.argoproj.io/hook: PreSync}}}
+      template: {copies: 2}
+      second:
+        kind: Job
+        metadata: {name: b, annotations: {argocd.argoproj.io/hook: PostSync, argocd.argoproj.io/sync-wave: "1"}}
+        templates: [{copies: 3, quotaUsage: {q/cpu: 1}}]
+    concludes:
+      quotaNeeds:
+      - {quota: q, resource: cpu, atRest: 3, duringUpdates: 3, atFullScale: 3, peak: 3, raiseTo: 3}
   - about: the later of two objects with one name counts
     given: {template: {copies: 9}, second: {kind: Deployment, metadata: {name: web}, templates: [{copies: 4, quotaUsage: {q/cpu: 1}}]}}
     concludes:
@@ -125,6 +137,48 @@ tables:
     otherwise: none
 
 define:
+  # Argo CD's hooks. A step is a phase and a wave, such as "PreSync:0". Argo CD waits for the hooks of one step before it starts the next.
+  syncSteps:
+    about: The steps in which Argo CD runs a Job or Pod as a hook. Empty if it is also a Helm hook, or never runs.
+    given: {object: Object}
+    let:
+      named: split(object.annotations["argocd.argoproj.io/hook"] otherwise "", ",")
+      wave: wholeNumberIn(object, "argocd.argoproj.io/sync-wave") otherwise wholeNumberIn(object, "helm.sh/hook-weight") otherwise 0
+    is: >-
+      if object.kind not in ["Job", "Pod"] or object.phases is not empty or object.hasRejectedTemplate then []
+      else list of message "{phase}:{wave}" for phase in ["PreSync", "Sync", "PostSync", "SyncFail", "PreDelete", "PostDelete"]
+      where (any entry in named where phase in split(entry, " "))
+  wholeNumberIn:
+    about: The number in an annotation, or absent. The addition gives "01" the spelling of "1".
+    given: {object: Object, annotation: text}
+    let:
+      written: object.annotations[annotation] otherwise ""
+    is: if matches(written, "[-+]?[0-9]+") then quantity(written) + 0 else absent
+  syncHooks:
+    about: The hooks of Argo CD that count.
+    is: >-
+      list of object for object in objects
+      where object.syncSteps is not empty and object.isLastOfItsName and not object.isCountedByOwner and not object.isInvalid
+  usageBySyncStep:
+    about: What these hooks use in each step, under keys such as "PreSync:0 q/cpu".
+    is: sum of prefixed(step + " ", object.ownUsage + object.replicasUsage) for object in syncHooks for step in object.syncSteps
+  peakSyncStep:
+    about: The step that needs the most of a key.
+    given: {key: text}
+    let:
+      entries: sorted(list of entry for entry in keys of usageBySyncStep where after(entry, " ") = key)
+      most: (max of amountOf(usageBySyncStep, entry) for entry in entries) otherwise 0
+    is: upTo((first entry in entries where amountOf(usageBySyncStep, entry) = most) otherwise "", " ")
+  atSyncPeak:
+    about: Amounts without the keys of which the hooks of another step need more. A finished hook still counts as an object.
+    given: {object: Object, amounts: quantities}
+    let:
+      freed: >-
+        list of key for key in keys of amounts
+        where not matches(resourceOf(key), "count/.*|(.*/)?(persistentvolumeclaims|requests[.]storage)")
+        and peakSyncStep(key) not in object.syncSteps
+    is: if object.syncSteps is empty then amounts else without(amounts, freed)
+
   # Amounts by key. A key is QUOTA/RESOURCE, such as compute/requests.cpu.
   minus:
     about: The difference of amounts.
