@@ -25,7 +25,7 @@ def argo_set(**generator):
         pytest.param(argo(targetRevision="v1.0"), "origin and revision", id="other revision"),
         pytest.param(argo(path="missing"), "not checked as a whole", id="missing folder"),
         pytest.param(argo(path=".."), "not checked as a whole", id="folder above"),
-        pytest.param(argo(path="bare"), "a different namespace", id="folder without a namespace"),
+        pytest.param(argo(path="bare"), "", id="folder without a namespace"),
         pytest.param(
             argo(kustomize={"replicas": [{"name": "web", "count": 9}]}),
             "does not apply kustomize",
@@ -45,12 +45,13 @@ def argo_set(**generator):
         ),
         pytest.param(
             argo_set(list={"elements": [{"path": "apps/shop"}, {"path": "bare"}]}),
-            "a different namespace",
+            "",
             id="generator of a list",
         ),
         pytest.param(argo_set(clusters={}), "what it deploys", id="generator of clusters"),
         pytest.param(flux(targetNamespace="shop"), "", id="Flux"),
-        pytest.param(flux(targetNamespace="other"), "a different namespace", id="Flux with another namespace"),
+        pytest.param(flux(targetNamespace="other"), "", id="Flux with another namespace"),
+        pytest.param(flux(targetNamespace="${TEAM}"), "a different namespace", id="Flux with a variable"),
         pytest.param(flux(patches=[{"patch": "[]"}]), "patches", id="Flux with patches"),
         pytest.param(
             flux(sourceRef={"kind": "OCIRepository", "name": "own"}),
@@ -88,14 +89,14 @@ def test_an_excluded_file_is_still_deployed(repository):
 
 def test_limits_of_the_destination(repository):
     files = FILES | {"app.yaml": json.dumps(argo("team", path="bare")), "limits.yaml": limit_range("8Gi", "team")}
-    assert "? Deployment default/bare" in words(repository(files))
+    assert "✓ Deployment team/bare" in words(repository(files, "-v"))
     settings = "units: [{paths: [bare, limits.yaml], namespace: team}]"
     assert repository({"podlaw.yaml": settings}, "--strict").status == 0
 
 
 def test_limits_that_are_deployed_into_a_namespace(repository):
     files = FILES | {"app.yaml": json.dumps(flux(path="limits", targetNamespace="shop"))}
-    assert "? Deployment shop/web" in words(repository(files | {"limits/a.yaml": limit_range(namespace="base")}))
+    assert "✗ Deployment shop/web" in words(repository(files | {"limits/a.yaml": limit_range(namespace="base")}))
 
 
 @pytest.mark.renderers

@@ -1,6 +1,8 @@
 """Warns if a workload passes only because it gets the constraints of several environments at once.
 
 No cluster has them all. A default of ``limits/dev`` can supply the request that the quota of ``limits/prod`` requires.
+
+It also leaves a workload unchecked if it passes only because a LimitRange was taken for that of another environment.
 """
 
 from collections.abc import Callable, Iterable, Iterator
@@ -24,14 +26,29 @@ _Evaluate = Callable[[Documents, str], Iterable[Answer]]
 
 def with_environment_warnings(answers: Iterable[Answer], documents: Documents, evaluate: _Evaluate) -> Iterator[Answer]:
     """Yield the answers, with a warning for each environment whose constraints alone reject an admitted object."""
-    units = {unit.name: unit for unit in documents.units if unit.possible_environments}
+    units = {unit.name: unit for unit in documents.units if unit.possible_environments or unit.doubtful_constraints}
     for answer in answers:
         unit = units.get(answer.unit)
         is_admitted = answer.outcome is Outcome.ADMITTED and answer.subject.kind not in LIMITING
-        if unit is None or not is_admitted or is_ignored(REJECTED_IN_ENVIRONMENT, unit.ignored):
+        if unit is None or not is_admitted:
+            yield answer
+        elif reason := _find_doubt(answer, unit, evaluate):
+            yield replace(answer, why_not_checked=reason)
+        elif is_ignored(REJECTED_IN_ENVIRONMENT, unit.ignored):
             yield answer
         else:
             yield answer.with_findings(_find_rejections(answer, unit, evaluate))
+
+
+def _find_doubt(answer: Answer, unit: Documents, evaluate: _Evaluate) -> str:
+    """Return why an object is not checked, if a doubtful LimitRange would reject it."""
+    for constraint, reason in unit.doubtful_constraints:
+        if answer.verdict is not None and constraint.namespace == answer.subject.namespace:
+            trial = _with_constraints(unit, answer.subject, [*answer.limit_ranges, *answer.quotas, constraint])
+            (limited,) = evaluate(trial, answer.verdict.kubernetes)
+            if limited.refused:
+                return reason
+    return ""
 
 
 def _find_rejections(answer: Answer, unit: Documents, evaluate: _Evaluate) -> Iterator[pb.Finding]:

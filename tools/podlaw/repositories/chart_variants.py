@@ -58,7 +58,7 @@ def render_chart_variants(
 def _plan_variant(chart: RenderJob, values_file: Path, files: Files) -> UnitPlan:
     label = files.label(values_file)
     settings = replace(chart.settings, name=f"{files.label(chart.folder)} with {label}", values=(label,))
-    return UnitPlan(settings, [RenderJob(chart.folder, settings, kustomizations=())], plain=[])
+    return UnitPlan(settings, [chart._replace(settings=settings, kustomizations=())], plain=[])
 
 
 def register_installers(

@@ -32,6 +32,12 @@ def is_checkout_of(top: Path, url: str, revision: str) -> bool:
     return address(url) == remotes(top).get("origin") and revision.removeprefix("refs/heads/") in revisions
 
 
+def is_other_repository(top: Path, url: str) -> bool:
+    """Whether a working tree has remotes, and a URL is known to be none of them."""
+    addresses = remotes(top).values()
+    return bool(url and addresses) and address(url) not in addresses
+
+
 def remotes(top: Path) -> dict[str, str]:
     """Return the address of each remote of a working tree, by its name."""
     return {name: address(url) for name, url in _REMOTE.findall(_read_text(_git_folders(top)[1] / "config"))}

@@ -73,4 +73,4 @@ def split_by_cluster(
 def _clusters_of(source: Source, destinations: Mapping[Path, set[str]]) -> frozenset[str]:
     if not source.is_discovered:  # a named file is meant for all
         return frozenset()
-    return frozenset(destinations.get(real(source.label), ()))
+    return source.delivery.clusters or frozenset(destinations.get(real(source.label), ()))

@@ -17,10 +17,12 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from podlaw.manifests.contents import Documents
+from podlaw.manifests.delivery import Omission
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, Subject
 from podlaw.repositories.deployed import (
     Deployed,
     is_other_release,
+    is_unrendered_by_argo,
     moved_subjects,
     target_folder,
     top_folder,
@@ -39,6 +41,10 @@ _OTHER_RELEASE: Final = (
     "its chart was checked with a different release name, namespace or values: set them in podlaw.yaml"
 )
 _MOVED: Final = "what it deploys was checked in a different namespace: set that of the unit in podlaw.yaml"
+_NOT_RENDERED: Final = (
+    "{} sets directory.recurse, so Argo CD does not render {}, and what it applies instead is not checked. "
+    "Remove that setting."
+)
 _SUBFOLDER: Final = "Argo CD reads no subfolders without directory.recurse, so it does not deploy the {} in {}"
 
 
@@ -90,6 +96,7 @@ class DeployerCheck:
         coverages: dict[str, _Coverage] = {}
         for deployer in filter(is_deployer, unit.state.objects):
             kinds[deployer.title] = deployer.kind
+            self._note_undeployed(deployer, unit)
             earlier = coverages.get(deployer.title)
             if earlier is None or earlier.is_checked:  # deployers with one title are checked only if all of them are
                 coverages[deployer.title] = self._follow_deployer(deployer)
@@ -105,10 +112,22 @@ class DeployerCheck:
                 notices.append(replace(notice, text=coverage.reason or notice.text))
         unit.unchecked = notices
 
+    def _note_undeployed(self, deployer: Subject, unit: Documents) -> None:
+        """Count the Applications that a selector filters out, and say which folders Argo CD does not render."""
+        top = top_folder(deployer)
+        filtered_out = set()
+        for target in self._deployed.unfiltered_targets_of(deployer, top):
+            if target.omission is Omission.EVERYTHING:
+                filtered_out.add((target.release, target.namespace, target.cluster))  # it may have several sources
+            elif is_unrendered_by_argo(top, target) and self._deployed.is_from_checkout(top, target):
+                unit.remarks.append(_NOT_RENDERED.format(deployer.title, target.path))
+        if filtered_out:
+            unit.skipped["Application"] += len(filtered_out)
+
     def _follow_deployer(self, deployer: Subject) -> _Coverage:
         top = top_folder(deployer)
         its_targets = self._deployed.targets_of(deployer, top)
-        if not its_targets:
+        if not self._deployed.unfiltered_targets_of(deployer, top):
             return _Coverage(is_checked=False)
 
         reasons = []
@@ -160,7 +179,7 @@ class DeployerCheck:
         for subject in moved_subjects(content, target):
             if subject.kind in LIMITING:
                 self._namespaces_gaining_constraints.add(target.namespace)
-            elif not content.settings.namespace:  # a namespace that was set explicitly is taken as meant
+            elif not content.namespace:  # a namespace that was set explicitly is taken as meant
                 self._moved_objects.append(_MovedObject(content.unit, subject, target.namespace))
 
     def _brings_constraints(self, top: Path, target: DeployedFolder) -> bool:

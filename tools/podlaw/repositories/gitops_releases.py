@@ -7,17 +7,17 @@ default values. If the Applications ``dev`` and ``prod`` turn out to install it,
 
 from collections.abc import Iterator
 from dataclasses import replace
-from itertools import count
+from itertools import chain, count
 from pathlib import Path
 from typing import Final
 
 from podlaw.manifests.subjects import Subject
 from podlaw.repositories.discovery import InputLayout
-from podlaw.repositories.files import real
+from podlaw.repositories.gitops import DeployedFolder
 from podlaw.repositories.gitops_units import find_deployments
 from podlaw.repositories.helm_releases import Release, find_releases, would_lose_constraints
 from podlaw.repositories.planning import Planner
-from podlaw.repositories.release_environments import depends_on_environment
+from podlaw.repositories.release_environments import Folders, guess_environment
 from podlaw.repositories.settings import UnitSettings
 from podlaw.repositories.units import PlanFilter, UnitPlan, UnitReader, Units
 
@@ -33,12 +33,7 @@ class ReleaseRenderer:
         self._reader = reader
         self._select_needed = select_needed
 
-    def render(self, units: Units) -> Units:
-        """Return the units with releases in place of the charts that they install."""
-        units = self._with_argo_releases(units)
-        return self._with_flux_releases(units)
-
-    def _with_argo_releases(self, units: Units) -> Units:
+    def with_argo_releases(self, units: Units) -> Units:
         """Replace each discovered chart that Argo CD installs by one unit for each of its releases."""
         charts = self._find_discovered_charts(units)
         if not charts:
@@ -51,12 +46,14 @@ class ReleaseRenderer:
                 break
 
             new_plans = []
-            for chart, settings, application in deployed.releases(charts):
+            for chart, settings, application, target in deployed.releases(charts):
                 if (chart, settings) in seen:
                     continue
                 seen.add((chart, settings))
-                plan = self._plan_release(chart, settings, application, units)
-                units = units.without(charts[chart]).with_plan(plan)
+                if charts[chart] in units.plans:
+                    units = units.without(charts[chart])
+                plan = self._plan_release(chart, settings, application, target, units)
+                units = units.with_plan(plan)
                 new_plans.append(plan)
 
             needed = self._select_needed(new_plans)
@@ -69,17 +66,20 @@ class ReleaseRenderer:
         charts = {job.folder: plan for plan in units.plans for job in plan.jobs if not job.kustomizations}
         return {folder: plan for folder, plan in charts.items() if plan.name not in self._planner.declared_names}
 
-    def _plan_release(self, chart: Path, settings: UnitSettings, application: Subject, units: Units) -> UnitPlan:
+    def _plan_release(
+        self, chart: Path, settings: UnitSettings, application: Subject, target: DeployedFolder, units: Units
+    ) -> UnitPlan:
         files = self._planner.files
         taken = {plan.name for plan in units.plans}
-        name = next(name for name in _release_names(files.label(chart), settings) if name not in taken)
+        names = _release_names(files.label(chart), settings)
+        if target.is_recursive:  # Argo CD does not render it, so the unit is not named like a release
+            names = chain([files.label(chart)], names)
+        name = next(name for name in names if name not in taken)
         values = tuple(files.label(Path(file)) for file in settings.values)
         plan = self._planner.plan_unit(replace(settings, name=name, values=values), InputLayout(rendered=[chart]))
-        if application.source is None:
-            return plan
-        return plan._replace(deployer_files=(real(application.source.label),))
+        return plan._replace(deployer_files=tuple(self._reader.files_behind(application)))
 
-    def _with_flux_releases(self, units: Units) -> Units:
+    def with_flux_releases(self, units: Units) -> Units:
         """Give each discovered chart with exactly one HelmRelease the name and the namespace of that release.
 
         Also tell the reader which folders Flux installs.
@@ -94,19 +94,21 @@ class ReleaseRenderer:
             if len(chart_releases) != 1:
                 continue
             (release,) = chart_releases
-            settings = _settings_for_flux(plan, release, units)
+            settings = _settings_for_flux(plan, release, units, self._reader.rendered_from)
             if settings is None:
                 continue
 
             jobs = [job._replace(settings=settings)]
-            new_plan = UnitPlan(settings, jobs, plain=[], deployer_files=_files_of_release(release, units))
+            new_plan = UnitPlan(
+                settings, jobs, plain=[], deployer_files=tuple(self._reader.files_behind(release.subject))
+            )
             units = units.without(plan).with_plan(new_plan)
             if self._select_needed([new_plan]):
                 units = units.with_rendered(self._reader.render([new_plan]))
         return units
 
 
-def _settings_for_flux(plan: UnitPlan, release: Release, units: Units) -> UnitSettings | None:
+def _settings_for_flux(plan: UnitPlan, release: Release, units: Units, folders: Folders) -> UnitSettings | None:
     """Return the settings that render a discovered chart as its HelmRelease does; None if it must stay as it is."""
     (job,) = plan.jobs
     target = release.target
@@ -115,19 +117,9 @@ def _settings_for_flux(plan: UnitPlan, release: Release, units: Units) -> UnitSe
         return None
     if would_lose_constraints(job.settings, target.namespace, units.all):
         return None
-    if depends_on_environment(release.path, target.namespace, units.without(plan).all):
+    if guess_environment(release.path, target.namespace, units.without(plan).all, folders).needs_unit:
         return None
     return replace(job.settings, release=target.release, namespace=target.namespace)
-
-
-def _files_of_release(release: Release, units: Units) -> tuple[Path, ...]:
-    """Return the file of a HelmRelease, and the kustomizations and patches that can change its name or namespace."""
-    jobs = (job for plan in units.plans if plan.name == release.unit.name for job in plan.jobs)
-    files = [real(release.subject.file)]
-    for job in jobs:
-        for kustomization in job.kustomizations:
-            files += [kustomization.file, *kustomization.other_files]
-    return tuple(files)
 
 
 def _release_names(chart: str, settings: UnitSettings) -> Iterator[str]:

@@ -11,11 +11,11 @@ from itertools import chain
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
-from podlaw.manifests.contents import Documents, SharedNamespace
-from podlaw.manifests.subjects import Subject
+from podlaw.manifests.contents import SharedNamespace
+from podlaw.manifests.subjects import Source, Subject
 from podlaw.repositories.files import real
 from podlaw.repositories.gitops import Content, is_deployer
-from podlaw.repositories.helm_releases import Release, mark_as_checked
+from podlaw.repositories.helm_releases import Release, explain_doubts, is_helm_release, mark_as_checked
 from podlaw.repositories.planning import Planner
 from podlaw.repositories.settings import UnitSettings
 from podlaw.repositories.units import PLAIN, UnitReader, Units
@@ -64,6 +64,25 @@ def check_deployers(
         DeployerCheck(deployed, reader.failed).mark_units()
     for release, rendering in releases:
         mark_as_checked(release, rendering, shared, units.all, reader.rendered_from)
+    explain_doubts(units.all, reader.renderings_of(units), reader.rendered_from, planner.declared_names)
+
+
+def exempt_unplaced(
+    units: Units, shared: list[SharedNamespace], planner: Planner, reader: UnitReader
+) -> tuple[Units, list[SharedNamespace]]:
+    """Take the constraints of ``default`` from the objects that were read there, but are deployed elsewhere."""
+    if not uses_gitops(units):
+        return units, shared
+    from podlaw.repositories.deployed import Deployed
+    from podlaw.repositories.unplaced_objects import exempt_from_default
+
+    deployed = Deployed(units.all, list_contents(units, planner, reader))
+    return exempt_from_default(units, shared, deployed, planner.declared_names)
+
+
+def uses_gitops(units: Units) -> bool:
+    """Whether the input has a deployer, including a HelmRelease."""
+    return any(is_deployer(item) or is_helm_release(item) for unit in units.all for item in unit.state.objects)
 
 
 def find_deployments(units: Units, planner: Planner, reader: UnitReader) -> "Deployed | None":
@@ -72,7 +91,12 @@ def find_deployments(units: Units, planner: Planner, reader: UnitReader) -> "Dep
         return None
     from podlaw.repositories.deployed import Deployed
 
-    return Deployed(units.all, chain(reader.renderings_of(units), _list_plain_contents(units, planner, reader)))
+    return Deployed(units.all, list_contents(units, planner, reader))
+
+
+def list_contents(units: Units, planner: Planner, reader: UnitReader) -> Iterator[Content]:
+    """Yield what each rendering and plain file has given to its unit."""
+    return chain(reader.renderings_of(units), _list_plain_contents(units, planner, reader))
 
 
 def _list_plain_contents(units: Units, planner: Planner, reader: UnitReader) -> Iterator[Content]:
@@ -80,19 +104,21 @@ def _list_plain_contents(units: Units, planner: Planner, reader: UnitReader) -> 
     default_settings = UnitSettings(PLAIN, namespace=reader.namespace)
     settings_by_unit = {plan.name: replace(plan.settings, values=()) for plan in units.plans}
     sources = chain(planner.layout.plain_sources, *(plan.plain for plan in units.plans))
-    without_subjects = {source.label for source in sources}
+    without_objects = {source.label for source in sources}
 
     for unit in units.all:
-        for label, subjects in _subjects_by_plain_file(unit).items():
-            without_subjects.discard(label)
-            yield Content(real(label), subjects, unit, settings_by_unit.get(unit.name, default_settings))
-    for label in without_subjects:
+        settings = settings_by_unit.get(unit.name, default_settings)
+        subjects = _group_by_plain_file(unit.subjects)
+        for source, objects in _group_by_plain_file(unit.state.objects).items():
+            without_objects.discard(source.label)
+            yield Content(real(source.label), subjects[source], unit, settings, objects, source.delivery)
+    for label in without_objects:
         yield Content(real(label), [], units.plain_unit, default_settings)
 
 
-def _subjects_by_plain_file(unit: Documents) -> dict[str, list[Subject]]:
+def _group_by_plain_file(subjects: Iterable[Subject]) -> defaultdict[Source, list[Subject]]:
     by_file = defaultdict(list)
-    for subject in unit.subjects:
+    for subject in subjects:
         if subject.source and not subject.source.origin:
-            by_file[subject.source.label].append(subject)
+            by_file[subject.source].append(subject)
     return by_file

@@ -12,18 +12,20 @@ The HelmRelease and the rendering are usually in different *units*, the sets of 
 """
 
 import re
-from collections.abc import Iterable, Sequence
+from collections.abc import Container, Iterable, Sequence
+from dataclasses import replace
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
-from podlaw.manifests.contents import Documents, SharedNamespace
+from podlaw.manifests.contents import Documents, DoubtfulConstraint, SharedNamespace
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.kinds import group_of
 from podlaw.manifests.subjects import LIMITING, Subject
-from podlaw.repositories.checkout import address, is_checkout_of, remotes, working_tree
+from podlaw.repositories.checkout import is_checkout_of, is_other_repository, working_tree
+from podlaw.repositories.clusters import are_apart
 from podlaw.repositories.files import real
 from podlaw.repositories.gitops import Content, DeployedFolder, charts_of, find_git_repositories, is_deployer, targets
-from podlaw.repositories.release_environments import Folders, constraints_for, has_foreign_constraint, path_of
+from podlaw.repositories.release_environments import Folders, Located, guess_environment, path_of
 from podlaw.repositories.settings import NAME, UnitSettings
 
 HELM_RELEASE_GROUP: Final = "helm.toolkit.fluxcd.io"
@@ -64,8 +66,7 @@ def find_releases(units: Sequence[Documents]) -> dict[Path, list[Release]]:
         for subject in filter(_installs_from_git, unit.state.objects):
             checkout_root = working_tree(real(subject.file)) or real(".")
             charts = charts_of(subject, repositories)
-            own_addresses = set(remotes(checkout_root).values())
-            if charts and own_addresses and own_addresses.isdisjoint(address(chart.url) for chart in charts):
+            if charts and all(is_other_repository(checkout_root, chart.url) for chart in charts):
                 continue
             is_known = charts and all(_can_reproduce(chart, checkout_root) for chart in charts)
             target = charts[0] if is_known and not _may_be_changed(subject, deployers) else None
@@ -126,6 +127,45 @@ def mark_as_checked(
         unit.skipped[release.subject.kind] += 1
 
 
+def explain_doubts(
+    units: Sequence[Documents], renderings: Iterable[Content], folders: Folders, declared_names: Container[str]
+) -> None:
+    """Note the LimitRanges that only a part of a folder's name keeps from a release, with the unit to declare.
+
+    If the release is not checked anyway, that becomes the reason. Otherwise it depends on whether they would reject it.
+    """
+    releases = find_releases(units)
+    for rendering in renderings:
+        for release in releases.get(rendering.path, ()):
+            if release.target is None:
+                continue
+            path = folders.get(release.subject.source, release.subject.file)
+            for doubtful in guess_environment(path, release.target.namespace, units, folders).doubtful:
+                if doubtful.owner.name not in declared_names and not are_apart(doubtful.owner, release.unit):
+                    reason = _describe_doubt(release.subject, release.target, doubtful)
+                    _note_doubt(release, rendering, DoubtfulConstraint(doubtful.constraint, reason))
+
+
+def _note_doubt(release: Release, rendering: Content, doubt: DoubtfulConstraint) -> None:
+    if release.matches(rendering.settings):
+        rendering.unit.doubtful_constraints.append(doubt)
+    release.unit.unchecked = [
+        replace(notice, text=doubt.reason) if notice.title == release.subject.title else notice
+        for notice in release.unit.unchecked
+    ]
+
+
+def _describe_doubt(release: Subject, target: DeployedFolder, doubtful: Located) -> str:
+    chart = Path(target.path.lstrip("/"))
+    settings = f"release: {target.release}, namespace: {target.namespace}"
+    return (
+        f"LimitRange {doubtful.constraint.name} may reject the Pods of {release.title}, and only a part of the name "
+        f"{doubtful.path} suggests that it is for another environment. If it applies, declare the chart in podlaw.yaml "
+        f"as the unit `{{paths: [{chart}, {doubtful.path}], {settings}}}`. "
+        f"If not, declare the units `{{paths: [{chart}], {settings}}}` and `{{paths: [{doubtful.path}]}}`"
+    )
+
+
 def restore_quota_users(releases: Iterable[Release]) -> bool:
     """Let the releases that stay unchecked count as unknown users of quotas again. Return whether there are any."""
     unchecked = [item for item in releases if item.subject.title in (notice.title for notice in item.unit.unchecked)]
@@ -144,13 +184,17 @@ def _has_wrong_constraints(rendering: Content, release: Release, units: Sequence
     """
     path = folders.get(release.subject.source, release.subject.file)
     for namespace in rendering.unit.used_namespaces:
-        expected = constraints_for(path, namespace, units, folders)
+        guess = guess_environment(path, namespace, units, folders)
+        # The user settles a doubt by listing the LimitRange in the unit of the chart.
+        listed = [item.constraint for item in guess.doubtful if item.owner is rendering.unit]
+        expected = guess.applicable + listed
         for unit in _deployed_with(release, units):
             expected += _constraints_in(unit, namespace)
         applied = _constraints_in(rendering.unit, namespace)
         if not (_includes(applied, expected) and _includes(expected, applied)):
             return True
-        if has_foreign_constraint(rendering.unit, path, namespace, units):
+        foreign_sources = {id(item.source) for item in guess.foreign} - {id(item.source) for item in listed}
+        if any(id(constraint.source) in foreign_sources for constraint in applied):
             return True
     return False
 
@@ -208,6 +252,8 @@ def _may_be_changed(release: Subject, deployers: Iterable[Subject]) -> bool:
     if any(folder.is_flux and folder.unapplied for folder in folders):
         return True
     if text_at(release.value, "spec", "targetNamespace"):
+        return False
+    if release.source and release.source.delivery.namespace:  # it was read into the namespace that it gets
         return False
     return any(folder.namespace not in ("", release.namespace) for folder in folders)
 

@@ -18,6 +18,7 @@ from itertools import chain
 from pathlib import Path
 
 from podlaw.manifests.contents import Documents
+from podlaw.manifests.delivery import Delivery
 from podlaw.manifests.read_error import ReadError
 from podlaw.manifests.state import EVERYWHERE
 from podlaw.manifests.subjects import LIMITING, Source
@@ -41,6 +42,8 @@ class PlainFiles:
         self._reader = reader
         self._settings = reader.settings
         self._configured = configured_sources(reader.settings)
+        self.deliveries: Mapping[Path, Sequence[Delivery]] = {}
+        """How Argo CD and Flux deploy the files. Each is read once for each of its deliveries."""
 
     def read_units(self, destinations: Mapping[Path, set[str]]) -> Units:
         """Return the unit ``plain files``, then one for each separate folder or cluster.
@@ -110,7 +113,13 @@ class PlainFiles:
             for source in self._configured:
                 if real(source.label) not in already_listed:
                     sources.append(source._replace(is_discovered=False))
-        return sources
+        if not self.deliveries:
+            return sources
+        return [copy for source in sources for copy in self._deliver(source)]
+
+    def _deliver(self, source: Source) -> list[Source]:
+        deliveries = self.deliveries.get(real(source.label), [source.delivery])
+        return [source._replace(delivery=delivery) for delivery in deliveries]
 
     def _excuse_emptiness(self, source: Source) -> Source:
         """Let a named file have no objects if the user allows that, or if it is the settings, as in ``-f *.yaml``."""

@@ -1,43 +1,95 @@
-"""Keeps the chart of a HelmRelease from being checked in another environment.
+"""Guesses from paths which constraints are for the environment of a HelmRelease.
 
 A unit's name decides which constraints it gets, and ``charts/web`` does not say that its HelmRelease is in
 ``apps/prod``. So a chart can join the namespace of its release only if there is no environment to choose.
 
 Suppose that each folder in the second column has a LimitRange ``bounds`` for the namespace of the release:
 
-    HelmRelease in   LimitRanges in            may apply     depends on the environment
-    apps             limits                    limits        no
-    apps/prod        limits/dev, limits/prod   limits/prod   yes, so the user must declare a unit
-    apps/eu          limits/eu, limits/us      limits/eu     yes
-    apps             limits/dev, limits/prod   both          yes
+    HelmRelease in   LimitRanges in            applicable    foreign            needs a unit
+    apps             limits                    limits                           no
+    apps/prod        limits/dev, limits/prod   limits/prod   limits/dev         yes
+    apps/eu          limits/eu, limits/us      limits/eu                        yes
+    apps             limits/dev, limits/prod   both                             yes
+    apps/prod        infra/dev-portal                        infra/dev-portal   yes
 
-:func:`constraints_for` gives the third column, and :func:`depends_on_environment` the fourth.
+In the last row, the LimitRange is also *doubtful*, because ``dev-portal`` may be an application in production.
 """
 
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import combinations
+from typing import NamedTuple
 
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.missing_constraints import EVERYWHERE, may_be_same
-from podlaw.manifests.subjects import LIMITING, QUOTA, Source, Subject
-from podlaw.repositories.folder_names import closeness, differ_in_environment, environments_in, split_path
+from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, Source, Subject
+from podlaw.repositories.folder_names import (
+    closeness,
+    differ_in_environment,
+    environments_in,
+    is_environment,
+    split_path,
+)
 
 Folders = Mapping[Source | None, str]
 """The chart or overlay that each rendered source comes from."""
 
 
-def constraints_for(release_path: str, namespace: str, units: Sequence[Documents], folders: Folders) -> list[Subject]:
-    """Return all constraints of the input that may apply to a release in a namespace, whichever unit has them."""
-    defined = [subject for unit in units for subject in unit.subjects if subject.kind in LIMITING]
-    located = [(item, folders.get(item.source, item.file)) for item in defined if _may_be_in(item, namespace)]
-    possible = [(item, path) for item, path in located if not mix_environments([release_path, path], namespace)]
-    constraints = []
-    for constraint, path in possible:
-        key = constraint.kind, constraint.name
-        paths_of_variants = [item_path for item, item_path in possible if (item.kind, item.name) == key]
-        if not any(_prefers(release_path, variant, path) for variant in paths_of_variants):
-            constraints.append(constraint)
-    return constraints
+class Located(NamedTuple):
+    """A constraint, the unit that defines it, and its plain file, chart or overlay."""
+
+    constraint: Subject
+    owner: Documents
+    path: str
+
+    @property
+    def all_paths(self) -> tuple[str, ...]:
+        """A LimitRange in ``limits/base`` is for development if ``limits/dev``, or a unit ``dev``, has rendered it."""
+        return self.path, self.constraint.file, path_of(self.constraint, self.owner)
+
+
+class EnvironmentGuess(NamedTuple):
+    """What paths say about the constraints in one namespace of a release."""
+
+    applicable: list[Subject]
+    """All that may apply, whichever unit has them."""
+    foreign: list[Subject]
+    """Those with a path that names another environment."""
+    doubtful: list[Located]
+    """The foreign LimitRanges that only a part of a name rules out, if that leaves the release without any."""
+    needs_unit: bool
+    """Whether the namespace has constraints, or workloads under its quotas, that may be for another environment."""
+
+
+def guess_environment(
+    release_path: str, namespace: str, units: Sequence[Documents], folders: Folders
+) -> EnvironmentGuess:
+    """Sort the constraints of the input for the HelmRelease at a path."""
+
+    def is_foreign(path: str) -> bool:
+        return _mix_environments([release_path, path], namespace)
+
+    def has_foreign_folder(item: Located) -> bool:
+        return any(is_environment(name) and is_foreign(name) for path in item.all_paths for name in split_path(path))
+
+    located = [
+        Located(subject, unit, folders.get(subject.source, subject.file))
+        for unit in units
+        for subject in unit.subjects
+        if subject.kind in LIMITING and _may_be_in(subject, namespace)
+    ]
+    possible = [item for item in located if not is_foreign(item.path)]
+    applicable = [item.constraint for item in possible if not _has_better_variant(item, possible, release_path)]
+    foreign = [item for item in located if any(map(is_foreign, item.all_paths))]
+    foreign_here = [item for item in foreign if item.constraint.namespace in (namespace, EVERYWHERE)]
+
+    doubtful = []
+    if all(constraint.kind != LIMIT_RANGE for constraint in applicable):
+        doubtful = [
+            item for item in foreign_here if item.constraint.kind == LIMIT_RANGE and not has_foreign_folder(item)
+        ]
+
+    needs_unit = bool(foreign_here) or _leaves_choice(release_path, namespace, units)
+    return EnvironmentGuess(applicable, [item.constraint for item in foreign], doubtful, needs_unit)
 
 
 def _may_be_in(constraint: Subject, namespace: str) -> bool:
@@ -45,6 +97,12 @@ def _may_be_in(constraint: Subject, namespace: str) -> bool:
     if constraint.has_guessed_namespace or constraint.namespace == EVERYWHERE:
         return True
     return may_be_same(constraint.namespace, namespace)
+
+
+def _has_better_variant(item: Located, others: Iterable[Located], release_path: str) -> bool:
+    key = item.constraint.kind, item.constraint.name
+    variants = (other for other in others if (other.constraint.kind, other.constraint.name) == key)
+    return any(_prefers(release_path, variant.path, item.path) for variant in variants)
 
 
 def _prefers(release_path: str, path: str, other: str) -> bool:
@@ -55,8 +113,8 @@ def _prefers(release_path: str, path: str, other: str) -> bool:
     return bool(only_in_first) and only_in_first <= release and release.isdisjoint(only_in_second)
 
 
-def depends_on_environment(release_path: str, namespace: str, units: Sequence[Documents]) -> bool:
-    """Whether a namespace has constraints, or workloads under its quotas, that may be for another environment."""
+def _leaves_choice(release_path: str, namespace: str, units: Sequence[Documents]) -> bool:
+    """Whether the constraints of a namespace, or the workloads under its quotas, may not all be deployed together."""
     paths = {release_path}
     for kind in LIMITING:
         owned = [(constraint, unit) for unit in units for constraint in unit.state.constraints_in(namespace, kind)]
@@ -68,33 +126,13 @@ def depends_on_environment(release_path: str, namespace: str, units: Sequence[Do
             return True
         paths |= constraint_paths
 
-    if any(has_foreign_constraint(unit, release_path, namespace, units) for unit in units):
-        return True
-
     if any(unit.state.constraints_in(namespace, QUOTA) for unit in units):
         for unit in units:
             paths.update(path_of(subject, unit) for subject in unit.subjects if subject.namespace == namespace)
-    return mix_environments(paths, namespace)
+    return _mix_environments(paths, namespace)
 
 
-def has_foreign_constraint(unit: Documents, release_path: str, namespace: str, units: Sequence[Documents]) -> bool:
-    """Whether a unit has a constraint whose file or owner is for another environment than a release.
-
-    A LimitRange in ``limits/base`` is for development if the unit ``limits/dev`` has rendered it.
-    """
-    paths = set()
-    for kind in LIMITING:
-        for constraint in unit.state.constraints_in(namespace, kind):
-            paths.add(constraint.file)
-            paths.update(path_of(constraint, owner) for owner in units if _owns(owner, constraint))
-    return any(mix_environments([release_path, path], namespace) for path in paths)
-
-
-def _owns(unit: Documents, constraint: Subject) -> bool:
-    return any(subject.source is constraint.source for subject in unit.subjects)
-
-
-def mix_environments(paths: Iterable[str], namespace: str) -> bool:
+def _mix_environments(paths: Iterable[str], namespace: str) -> bool:
     """Whether two paths are for different environments. In a namespace such as ``shop-prod``, they never are."""
     if environments_in(namespace):
         return False

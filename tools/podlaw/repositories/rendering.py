@@ -7,6 +7,7 @@ from pathlib import Path
 from threading import Event
 from typing import Final, NamedTuple
 
+from podlaw.manifests.delivery import Delivery
 from podlaw.manifests.subjects import Source
 from podlaw.progress import logged
 from podlaw.repositories.capabilities import capabilities
@@ -29,6 +30,7 @@ class RenderJob(NamedTuple):
     folder: Path
     settings: UnitSettings
     kustomizations: Sequence[Kustomization]
+    delivery: Delivery = Delivery()
 
     @property
     def has_chart(self) -> bool:

@@ -18,13 +18,14 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from podlaw.manifests.contents import Documents
+from podlaw.manifests.delivery import Omission
 from podlaw.manifests.documents import Reader
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.notices import NOT_RENDERED, Notice
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, Source, Subject
 from podlaw.progress import logged
 from podlaw.repositories.discovery import Discovery
-from podlaw.repositories.files import Files, mentions
+from podlaw.repositories.files import Files, mentions, real
 from podlaw.repositories.gitops import Content
 from podlaw.repositories.patches import full_path, patch_files
 from podlaw.repositories.programs import RenderError
@@ -114,6 +115,9 @@ class UnitReader:
 
         self._renderings: list[Content] = []
         """What each successful job has produced."""
+        self._outputs: dict[tuple[Path, UnitSettings | None], list[Source] | RenderError] = {}
+        """What Helm and Kustomize have printed, so that they need not run again for a delivery."""
+        self._jobs_by_source: dict[Source | None, RenderJob] = {}
         self.rendered_from: dict[Source | None, str] = {}
         """The chart or overlay that has produced each source, whatever the name of its unit."""
         self.failed: set[Path] = set()
@@ -154,10 +158,28 @@ class UnitReader:
 
     def render(self, plans: Sequence[UnitPlan]) -> Iterator[Documents]:
         """Yield the unit of each plan. Later units are rendered while the first are read."""
-        jobs = [job for plan in plans for job in plan.jobs]
-        with closing(self._renderer.render(jobs)) as results:
+        jobs = {self._key_of(job): job for plan in plans for job in plan.jobs}
+        new_jobs = [job for key, job in jobs.items() if key not in self._outputs]
+        with closing(self._renderer.render(new_jobs)) as results:
             for plan in plans:
-                yield self._read_results(plan, [next(results) for _ in plan.jobs])
+                keys = list(map(self._key_of, plan.jobs))
+                for key in keys:
+                    if key not in self._outputs:
+                        self._outputs[key] = next(results)
+                yield self._read_results(plan, [self._outputs[key] for key in keys])
+
+    def _key_of(self, job: RenderJob) -> tuple[Path, UnitSettings | None]:
+        """Return what an output depends on. Kustomize takes no settings, but a draft must see the job of each unit."""
+        return job.file, (None if job.kustomizations and self.settings.draft is None else job.settings)
+
+    def files_behind(self, subject: Subject) -> Iterator[Path]:
+        """Yield the file of an object, and the kustomizations, patches and values that can change it."""
+        yield real(subject.file)
+        if job := self._jobs_by_source.get(subject.source):
+            if not job.kustomizations:
+                yield from self._renderer.inputs(job)
+            for kustomization in job.kustomizations:
+                yield from (kustomization.file, *kustomization.other_files)
 
     def renderings_of(self, units: Units) -> list[Content]:
         """Return what the jobs of these units have produced, without the charts that releases have replaced."""
@@ -165,7 +187,7 @@ class UnitReader:
         return [content for content in self._renderings if id(content.unit) in current]
 
     def _read_results(self, plan: UnitPlan, results: Sequence[list[Source] | RenderError]) -> Documents:
-        results = [self._with_installer_lookups(job, result) for job, result in zip(plan.jobs, results, strict=True)]
+        results = [self._with_deployer(job, result) for job, result in zip(plan.jobs, results, strict=True)]
         sources = list(plan.plain)
         for result in results:
             if not isinstance(result, RenderError):
@@ -179,13 +201,16 @@ class UnitReader:
                 self._note_success(job, set(result), unit)
         return unit
 
-    def _with_installer_lookups(self, job: RenderJob, result: list[Source] | RenderError) -> list[Source] | RenderError:
-        """Return the output of a chart with functions that tell who installs it.
+    def _with_deployer(self, job: RenderJob, result: list[Source] | RenderError) -> list[Source] | RenderError:
+        """Return the output of a job with its delivery and, for a chart, with functions that tell who installs it.
 
         The answer is not known yet: the Application or HelmRelease may be in a unit that is read later. Later steps
         fill ``deployed_by_argo`` and ``installed_by_flux``, and the functions look there when they are called.
         """
-        if job.kustomizations or isinstance(result, RenderError):
+        if isinstance(result, RenderError):
+            return result
+        result = [source._replace(delivery=job.delivery) for source in result]
+        if job.kustomizations:
             return result
 
         def is_installed_by_helm() -> bool:
@@ -200,7 +225,9 @@ class UnitReader:
 
     def _note_success(self, job: RenderJob, rendered: set[Source], unit: Documents) -> None:
         subjects = [subject for subject in unit.subjects if subject.source in rendered]
-        self._renderings.append(Content(job.folder, subjects, unit, job.settings))
+        objects = [subject for subject in unit.state.objects if subject.source in rendered]
+        self._renderings.append(Content(job.folder, subjects, unit, job.settings, objects, job.delivery))
+        self._jobs_by_source.update(dict.fromkeys(rendered, job))
 
         folder = self._files.label(job.folder)
         self.rendered_from.update(dict.fromkeys(rendered, folder))
@@ -260,7 +287,7 @@ class UnitReader:
 
 def _may_need_values(job: RenderJob) -> bool:
     """Whether a job renders a chart with only its default values, and the templates have Pods."""
-    if job.kustomizations or job.settings.values:
+    if job.kustomizations or job.settings.values or Omission.EVERYTHING in job.delivery.omissions:
         return False
     return any(b"containers:" in Files.data(file) for file in inside(job.folder / "templates", SUFFIXES))
 

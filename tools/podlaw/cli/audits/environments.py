@@ -33,6 +33,8 @@ def environment_rows(question: Question, units: Iterable[Documents]) -> Iterator
         version = side.kubernetes or question.versions.get(cluster, "")
         answers = evaluate(_select_unassigned(applied), version)
         for answer in with_environment_warnings(answers, applied, evaluate):
+            if any(answer.why_not_checked == doubt.reason for doubt in unit.doubtful_constraints):
+                yield RemarkRow(RowKind.NOT_CHECKED, in_cluster(answer.subject.title, cluster), answer.why_not_checked)
             for finding in answer.findings:
                 if finding.name == REJECTED_IN_ENVIRONMENT:
                     yield RemarkRow(RowKind.WARNING, in_cluster(answer.subject.title, cluster), finding.summary)
@@ -40,5 +42,7 @@ def environment_rows(question: Question, units: Iterable[Documents]) -> Iterator
 
 def _select_unassigned(unit: Documents) -> Documents:
     """Return a unit with only the objects that could be deployed to several environments."""
+    if unit.doubtful_constraints:
+        return unit
     subjects = [item for item in unit.subjects if (item.namespace, item.place) in unit.possible_environments]
     return replace(unit, subjects=subjects)

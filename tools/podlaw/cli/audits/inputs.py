@@ -24,7 +24,9 @@ def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
     """
     collected = Inputs()
     repository = read_repository(options)
-    collected.units_of_no_environment.extend(unit for unit in repository.documents.units if unit.possible_environments)
+    collected.units_of_no_environment.extend(
+        unit for unit in repository.documents.units if unit.possible_environments or unit.doubtful_constraints
+    )
     rendered = repository.documents if repository.paths else Documents()
     plain_files = find_plain_files(options.filename or (), repository.paths, folder)
 

@@ -1,0 +1,347 @@
+"""Objects are checked in the namespace that Argo CD or Flux gives them, unless the deployer never applies them."""
+
+import json
+import re
+from pathlib import Path
+
+import pytest
+
+from tests.repositories.gitops import FILES, URL, argo, flux, kustomizations, quota
+from tests.repositories.manifests import CHART, deployment, limit_range, words
+
+CHECKOUT = {name: FILES[name] for name in (".git/config", "source.yaml")}
+ARGO_HOOK = "argocd.argoproj.io/hook"
+HELM_HOOK = "helm.sh/hook"
+TIGHT_SHOP = {"shop.yaml": limit_range("1Gi", "shop")}
+TIGHT_DEFAULT = {"default.yaml": limit_range("1Gi", "default")}
+
+
+@pytest.fixture(params=["plain", pytest.param("kustomization", marks=pytest.mark.renderers)])
+def folder(request):
+    def write(name, *objects):
+        files = kustomizations({name: objects})
+        if request.param == "plain":
+            del files[f"{name}/kustomization.yaml"]
+        return files
+
+    return write
+
+
+def by_flux(namespace, path="web", **spec):
+    return flux(path=path, targetNamespace=namespace, **spec)
+
+
+def by_argo(namespace, path="web", **source):
+    return argo(namespace, path=path, **source)
+
+
+def by_set(generator, namespace="shop", path="web"):
+    spec = {"generators": [generator], "template": by_argo(namespace, path)}
+    return {"apiVersion": "argoproj.io/v1alpha1", "kind": "ApplicationSet", "spec": spec}
+
+
+def by_release(**spec):
+    chart = {"spec": {"chart": "./web", "sourceRef": {"kind": "GitRepository", "name": "own", "namespace": "default"}}}
+    spec = {"chart": chart, "targetNamespace": "shop", "releaseName": "web"} | spec
+    return {"apiVersion": "helm.toolkit.fluxcd.io/v2", "kind": "HelmRelease", "metadata": {"name": "web"}, "spec": spec}
+
+
+def deployed(*deployers):
+    named = (deployer | {"metadata": {"name": f"app{number}"}} for number, deployer in enumerate(deployers))
+    return CHECKOUT | {f"{item['metadata']['name']}.yaml": json.dumps(item) for item in named}
+
+
+def chart(*objects):
+    return {"web/Chart.yaml": CHART, "web/templates/all.yaml": "\n---\n".join(objects)}
+
+
+def hook(annotations, name="hook", kind="Job", memory="3Gi"):
+    container = {"name": "main", "image": "web", "resources": {"limits": {"memory": memory}}}
+    spec = {"restartPolicy": "Never", "containers": [container]}
+    body = {"apiVersion": "batch/v1", "spec": {"template": {"spec": spec}}}
+    if kind == "Pod":
+        body = {"apiVersion": "v1", "spec": spec}
+    return json.dumps(body | {"kind": kind, "metadata": {"name": name, "annotations": annotations}})
+
+
+def rejected(ran):
+    return set(re.findall(r"✗ (?:Deployment|Job) (\S+)", ran.out))
+
+
+@pytest.mark.parametrize("deployer", [by_flux, by_argo])
+@pytest.mark.parametrize(
+    ("maxima", "status"), [({"default": "1Gi", "shop": "4Gi"}, 0), ({"default": "4Gi", "shop": "1Gi"}, 1)]
+)
+def test_only_the_target_namespace_counts(repository, folder, deployer, maxima, status):
+    limits = folder("limits", *(limit_range(most, namespace) for namespace, most in maxima.items()))
+    files = deployed(deployer("shop"), flux(path="limits")) | limits | folder("web", deployment())
+    for command in ("evaluate", "audit"):
+        ran = repository(files, "--strict", command=command)
+        assert "not checked" not in words(ran), ran.out
+        assert ran.status == status, ran.out
+
+
+@pytest.mark.parametrize(("deployer", "expected"), [(by_flux, "shop/web"), (by_argo, "default/web")])
+def test_only_flux_replaces_a_written_namespace(repository, folder, deployer, expected):
+    files = deployed(deployer("shop")) | folder("web", deployment(namespace="default"))
+    ran = repository(files | TIGHT_SHOP | TIGHT_DEFAULT)
+    assert rejected(ran) == {expected}, ran.out
+    assert "not checked" not in words(ran), ran.out
+
+
+@pytest.mark.parametrize("deployer", [by_flux, by_argo])
+@pytest.mark.parametrize("tight", ["shop", "blog", "default"])
+def test_each_of_several_namespaces_is_checked(repository, folder, deployer, tight):
+    files = deployed(*map(deployer, ("shop", "blog", "default"))) | folder("web", deployment())
+    ran = repository(files | {"limits.yaml": limit_range("1Gi", tight)})
+    assert rejected(ran) == {f"{tight}/web"}, ran.out
+    assert "1 rejected, 2 admitted" in words(ran), ran.out
+
+
+@pytest.mark.parametrize(("cluster", "status"), [("eu", 1), ("us", 0)])
+def test_each_namespace_keeps_its_cluster(repository, folder, cluster, status):
+    def to(name):
+        return {"kubeConfig": {"secretRef": {"name": name}}}
+
+    files = deployed(by_flux("shop", **to("eu")), by_flux("blog", **to("us")), by_flux("shop", "limits", **to(cluster)))
+    ran = repository(files | folder("web", deployment()) | folder("limits", limit_range()), "--strict")
+    assert ran.status == status, ran.out
+
+
+@pytest.mark.parametrize(
+    ("of_limits", "expected"),
+    [
+        pytest.param([by_flux("shop", "limits")], {"shop/web"}, id="same namespace"),
+        pytest.param([by_flux("blog", "limits")], set(), id="other namespace"),
+        pytest.param([by_flux("${TEAM}", "limits")], {"default/web"}, id="unknown namespace"),
+        pytest.param([], {"default/web"}, id="no deployer"),
+    ],
+)
+def test_a_limit_range_without_a_namespace(repository, folder, of_limits, expected):
+    files = deployed(by_flux("shop"), *of_limits) | folder("web", deployment()) | folder("limits", limit_range())
+    ran = repository(files)
+    assert rejected(ran) == expected, ran.out
+
+
+@pytest.mark.parametrize(
+    "deployer",
+    [
+        pytest.param(by_flux("${TEAM}"), id="variable"),
+        pytest.param(by_flux("shop", patches=[{"patch": "[]"}]), id="patches"),
+        pytest.param(by_argo("shop", targetRevision="v1"), id="other revision"),
+        pytest.param(by_set({"clusters": {}}, "{{name}}"), id="unknown generator"),
+    ],
+)
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
+def test_default_rejects_nothing_that_goes_elsewhere(repository, folder, deployer, command):
+    files = deployed(deployer) | folder("web", deployment()) | TIGHT_DEFAULT | TIGHT_SHOP
+    ran = repository(files | {"quota.yaml": quota("1Gi", "default")}, command=command)
+    assert re.search("2 (objects )?not checked", words(ran)), ran.out
+    assert ran.status == 0, ran
+
+
+@pytest.mark.parametrize("options", [[], ["--changed", "app0.yaml"]])
+def test_default_still_rejects_what_stays_beside_it(repository, folder, options):
+    files = deployed(by_argo("shop", targetRevision="v1")) | TIGHT_DEFAULT
+    ran = repository(files | folder("web", deployment(), deployment(name="tool", namespace="default")), *options)
+    assert rejected(ran) == {"default/tool"}, ran.out
+    assert "a namespace other than default" in words(ran), ran.out
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(("namespace", "status"), [("shop", 0), ("default", 1)])
+def test_a_chart_with_inline_values_is_rejected_only_in_its_namespace(repository, namespace, status):
+    for deployer in (
+        by_argo(namespace, helm={"values": "a: 1"}),
+        by_release(targetNamespace=namespace, values={"a": 1}),
+    ):
+        ran = repository(deployed(deployer) | chart(deployment()) | TIGHT_DEFAULT)
+        assert ran.status == status, ran
+
+
+def test_a_named_file_may_have_only_skipped_objects(repository):
+    files = deployed(by_argo("shop")) | {"web/a.yaml": deployment(), "web/b.yaml": hook({ARGO_HOOK: "Skip"})}
+    ran = repository(files, "--strict", "-f", "app0.yaml", "web/a.yaml", "web/b.yaml")
+    assert ran.status == 0, ran
+
+
+@pytest.mark.parametrize(
+    ("files", "beside"),
+    [
+        pytest.param(deployed(by_flux("${TEAM}"), by_flux("default")) | TIGHT_DEFAULT, [], id="also in default"),
+        pytest.param(deployed(by_flux("${TEAM}")), [limit_range("1Gi", "default")], id="moves along"),
+        pytest.param(deployed(by_flux("${TEAM}")) | TIGHT_DEFAULT, [limit_range(name="own")], id="own LimitRange"),
+        pytest.param(deployed(by_argo("shop", repoURL=f"{URL}-2")) | TIGHT_DEFAULT, [], id="other repository"),
+        pytest.param(
+            deployed(by_flux("shop")) | TIGHT_DEFAULT | {"podlaw.yaml": "units: [{paths: [web, default.yaml]}]"},
+            [],
+            id="declared",
+        ),
+    ],
+)
+def test_what_is_still_rejected_in_default(repository, folder, files, beside):
+    ran = repository(files | folder("web", deployment(), *beside))
+    assert rejected(ran) == {"default/web"}, ran.out
+    assert repository({}, command="audit").status == 1
+
+
+@pytest.mark.parametrize(
+    ("file", "status"), [("app0.yaml", 1), ("app1.yaml", 1), ("web/all.yaml", 1), ("app2.yaml", 0)]
+)
+def test_a_changed_deployer_affects_what_it_deploys(repository, folder, file, status):
+    files = deployed(by_flux("shop"), by_flux("shop", "limits"), by_flux("blog", "api"))
+    files |= folder("web", deployment()) | folder("limits", limit_range()) | folder("api", deployment(name="api"))
+    ran = repository(files, "--changed", file)
+    assert ran.status == status, ran.out
+
+
+@pytest.mark.long
+def test_a_file_for_two_namespaces_is_fixed_once(repository, folder):
+    files = deployed(by_flux("shop"), by_flux("blog")) | folder("web", deployment("1gi"))
+    ran = repository(files, "--fix")
+    assert Path("web/all.yaml").read_text() == deployment("1Gi"), ran.out
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(("namespace", "status"), [("shop", 1), ("blog", 0)])
+def test_a_release_gets_its_namespace_from_a_kustomization(repository, folder, namespace, status):
+    files = deployed(by_flux(namespace, "apps")) | folder("apps", json.dumps(by_release(targetNamespace="")))
+    ran = repository(files | chart(deployment()) | TIGHT_SHOP, "--strict")
+    assert "not checked" not in words(ran), ran.out
+    assert ran.status == status, ran.out
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(
+    ("deployer", "annotations", "status"),
+    [
+        (by_argo("shop"), {HELM_HOOK: "test"}, 0),
+        (by_argo("shop"), {HELM_HOOK: "test, post-upgrade"}, 1),
+        (by_argo("shop"), {HELM_HOOK: "post-delete"}, 1),
+        (by_argo("shop"), {HELM_HOOK: "test", ARGO_HOOK: "PostSync"}, 1),
+        (by_argo("shop", helm={"skipTests": True}), {HELM_HOOK: "test,post-upgrade"}, 0),
+        (by_release(), {HELM_HOOK: "test"}, 0),
+        (by_release(), {HELM_HOOK: "test,post-upgrade"}, 1),
+        (by_release(), {ARGO_HOOK: "Skip"}, 1),
+        (by_release(test={"enable": False}), {HELM_HOOK: "test"}, 0),
+        (by_release(test={"enable": True}), {HELM_HOOK: "test"}, 1),
+    ],
+)
+def test_the_hooks_of_a_chart(repository, deployer, annotations, status):
+    ran = repository(deployed(deployer) | chart(deployment("1Gi"), hook(annotations)) | TIGHT_SHOP, "--strict")
+    assert "not checked" not in words(ran), ran.out
+    assert ran.status == status, ran.out
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(("release", "status"), [("app0", 0), ("by-hand", 1)])
+def test_a_declared_release_loses_its_tests_only_if_it_is_deployed(repository, release, status):
+    files = deployed(by_argo("shop")) | chart(deployment("1Gi"), hook({HELM_HOOK: "test"})) | TIGHT_SHOP
+    ran = repository(files | {"podlaw.yaml": f"units: [{{paths: [web], namespace: shop, release: {release}}}]"})
+    assert ran.status == status, ran.out
+
+
+@pytest.mark.parametrize(
+    ("deployers", "phases", "skipped"),
+    [([by_argo], "Skip", 1), ([by_argo], "Skip,PreSync", 0), ([by_argo, by_flux], "Skip", 0), ([], "Skip", 0)],
+)
+def test_only_argo_skips_a_hook(repository, folder, deployers, phases, skipped):
+    files = deployed(*(deployer("shop") for deployer in deployers))
+    ran = repository(files | folder("web", deployment(), hook({ARGO_HOOK: phases})), "-o", "json")
+    assert json.loads(ran.out)["skipped"].get("Job", 0) == skipped
+
+
+@pytest.mark.parametrize(
+    ("selector", "status"),
+    [
+        ({"matchLabels": {"team": "blog"}}, 0),
+        ({"matchLabels": {"team": "nobody"}}, 0),
+        ({"matchLabels": {"values.live": "true"}}, 1),
+        ({"matchExpressions": [{"key": "team", "operator": "NotIn", "values": ["shop"]}]}, 0),
+        ({"matchExpressions": [{"key": "team", "operator": "In", "values": ["shop"]}]}, 1),
+        ({"matchExpressions": [{"key": "values.live", "operator": "DoesNotExist"}]}, 0),
+        ({"matchExpressions": [{"key": "values.live", "operator": "Exists"}]}, 1),
+        ({"matchExpressions": [7], "matchLabels": []}, 1),
+    ],
+)
+def test_a_selector_filters_a_list(repository, selector, status):
+    elements = [{"team": "shop", "values": {"live": "true"}}, {"team": "blog"}]
+    files = deployed(by_set({"list": {"elements": elements}, "selector": selector}, "{{team}}"))
+    ran = repository(files | {"web/all.yaml": deployment()} | TIGHT_SHOP, "--strict")
+    assert ran.status == status, ran
+
+
+@pytest.mark.parametrize(("selected", "status"), [("small", 0), ("large", 1)])
+def test_a_selector_filters_folders(repository, folder, selected, status):
+    git = {"repoURL": URL, "directories": [{"path": "apps/*"}]}
+    files = deployed(by_set({"git": git, "selector": {"matchLabels": {"path.basename": selected}}}, path="{{path}}"))
+    files |= folder("apps/small", deployment("1Gi")) | folder("apps/large", deployment("3Gi", "large", "shop"))
+    ran = repository(files | TIGHT_SHOP, "--strict", "-v")
+    assert "1 Application, 1 ApplicationSet, 1 Deployment" in words(ran), ran.out
+    assert ran.status == status, ran.out
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize("recurse", [True, False])
+def test_argo_renders_no_chart_with_recursion(repository, recurse):
+    ran = repository(deployed(by_argo("shop", directory={"recurse": recurse})) | chart(deployment()), "--strict", "-v")
+    assert ("Argo CD does not render web" in words(ran)) == recurse, ran.out
+    assert ("web:app0" in words(ran)) != recurse, ran.out
+    assert ran.status == 0
+
+
+@pytest.mark.parametrize("kind", ["Job", "Pod"])
+@pytest.mark.parametrize(
+    ("second", "status"),
+    [
+        ({ARGO_HOOK: "PostSync"}, 0),
+        ({ARGO_HOOK: "Sync"}, 0),
+        ({ARGO_HOOK: "PreSync", "argocd.argoproj.io/sync-wave": "-1"}, 0),
+        ({ARGO_HOOK: "PreSync", "argocd.argoproj.io/sync-wave": "00"}, 1),
+        ({ARGO_HOOK: "PostSync, PreSync"}, 1),
+        ({HELM_HOOK: "pre-upgrade"}, 1),
+        ({}, 1),
+    ],
+)
+def test_only_hooks_of_one_phase_and_wave_are_added_up(repository, kind, second, status):
+    files = {"a.yaml": hook({ARGO_HOOK: "PreSync"}, "a", kind), "b.yaml": hook(second, "b", kind)}
+    ran = repository(files | {"quota.yaml": quota("5Gi")}, "--strict")
+    assert ran.status == status, ran.out
+
+
+def test_the_largest_phase_runs_beside_the_workloads(repository):
+    files = {"a.yaml": hook({ARGO_HOOK: "PreSync"}, "a"), "b.yaml": hook({ARGO_HOOK: "PostSync"}, "b", memory="1Gi")}
+    ran = repository(files | {"web.yaml": deployment("3Gi"), "quota.yaml": quota("5Gi")})
+    assert "need 6Gi" in words(ran), ran.out
+
+
+def test_a_finished_hook_still_counts_as_an_object(repository):
+    files = {"a.yaml": hook({ARGO_HOOK: "PreSync"}, "a"), "b.yaml": hook({ARGO_HOOK: "PostSync"}, "b")}
+    assert repository(files | {"quota.yaml": quota("1").replace("limits.memory", "count/jobs.batch")}).status == 1
+
+
+def beside_limits(folder, most):
+    files = kustomizations({"apps/prod": [json.dumps(by_release())], folder: [limit_range(most, "shop")]})
+    settings = "units: [{name: web-prod, paths: [web], release: web, namespace: shop}]"
+    return CHECKOUT | chart(deployment()) | files | {"podlaw.yaml": settings}
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
+@pytest.mark.parametrize(
+    ("name", "most", "status"), [("dev-portal", "1Gi", 1), ("dev-portal", "4Gi", 0), ("dev", "1Gi", 0)]
+)
+def test_a_part_of_a_name_does_not_let_a_release_pass(repository, command, name, most, status):
+    ran = repository(beside_limits(f"infra/{name}", most), "--strict", command=command)
+    assert ran.status == status, ran.out
+    assert repository({}, command=command).status == 0
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize("settings", [{}, {"podlaw.yaml": "units: []"}], ids=["declared", "discovered"])
+def test_the_advised_units_settle_the_doubt(repository, settings):
+    ran = repository(beside_limits("infra/dev-portal", "1Gi") | settings)
+    together, *apart = re.findall("`({paths.*?})`", words(ran))
+    assert repository({"podlaw.yaml": f"units: [{', '.join(apart)}]"}, "--strict").status == 0
+    assert rejected(repository({"podlaw.yaml": f"units: [{together}]"})) == {"shop/web"}
+    assert repository(chart(deployment("1Gi")), "--strict").status == 0

@@ -1,0 +1,95 @@
+"""Runs the list and directory generators of an ApplicationSet, and applies their selectors."""
+
+import re
+from collections.abc import Callable, Iterator, Mapping
+from pathlib import PurePosixPath
+from typing import Any, NamedTuple
+
+from podlaw.manifests.json_path import at, items_at, text_at
+
+Folders = Callable[[str, str, str], list[str]]
+"""Returns the folders that match a pattern, from the URL of a repository, a revision and the pattern."""
+
+
+class Element(NamedTuple):
+    """The parameters of one Application, and whether the generator's ``selector`` lets it through."""
+
+    parameters: Any
+    is_selected: bool
+
+
+def run_generator(generator: Any, folders: Folders, *, is_go_template: bool) -> list[Element]:
+    """Return the elements of a list or directory generator; nothing for other generators."""
+    selector = at(generator, ("selector",))
+    if keys_with_values(at(generator, ("list",))) == {"elements"}:
+        entries = items_at(generator, "list", "elements")
+        return [Element(entry, _selects(selector, dict(_flatten(entry)))) for entry in entries]
+
+    elements = []
+    for path in _list_directories(at(generator, ("git",)), folders):
+        # `{{path}}` is written `{{.path.path}}` in a Go template.
+        parameters = {"path": path, "path.path": path, "path.basename": PurePosixPath(path).name}
+        labels = _describe_directory(PurePosixPath(path), is_go_template=is_go_template)
+        elements.append(Element(parameters, _selects(selector, labels)))
+    return elements
+
+
+def _list_directories(git: Any, folders: Folders) -> list[str]:
+    if keys_with_values(git) - {"repoURL", "revision", "requeueAfterSeconds"} != {"directories"}:
+        return []
+    included: set[str] = set()
+    excluded: set[str] = set()
+    for entry in items_at(git, "directories"):
+        paths = folders(text_at(git, "repoURL"), text_at(git, "revision"), text_at(entry, "path"))
+        if at(entry, ("exclude",)):
+            excluded.update(paths)
+        else:
+            included.update(paths)
+    return sorted(included - excluded)
+
+
+def _describe_directory(path: PurePosixPath, *, is_go_template: bool) -> dict[str, str]:
+    """Return what a selector sees of a folder (``GitGenerator.generateParamsFromApps``)."""
+    labels = {
+        "path.path" if is_go_template else "path": str(path),
+        "path.basename": path.name,
+        "path.basenameNormalized": re.sub("[^-a-z0-9.]", "-", path.name.lower()).strip("-."),
+    }
+    for number, name in enumerate(path.parts):
+        labels[f"path.segments.{number}" if is_go_template else f"path[{number}]"] = name
+    return labels
+
+
+def _flatten(value: Any, *steps: str) -> Iterator[tuple[str, str]]:
+    """Yield nested parameters as a selector sees them: ``{"a": {"b": True}}`` gives ``a.b`` and ``true``."""
+    if isinstance(value, dict | list):
+        for key, item in value.items() if isinstance(value, dict) else enumerate(value):
+            yield from _flatten(item, *steps, str(key))
+    else:
+        yield ".".join(steps), _as_label(value)
+
+
+def _as_label(value: Any) -> str:
+    return str(value).lower() if isinstance(value, bool) else str(value)
+
+
+def _selects(selector: Any, labels: Mapping[str, str]) -> bool:
+    """Whether a label selector matches. A term that is malformed filters nothing out."""
+    required = at(selector, ("matchLabels",))
+    if isinstance(required, dict) and any(labels.get(key) != _as_label(value) for key, value in required.items()):
+        return False
+    return all(_meets(term, labels) for term in items_at(selector, "matchExpressions"))
+
+
+def _meets(term: Any, labels: Mapping[str, str]) -> bool:
+    label = labels.get(text_at(term, "key"))
+    is_listed = label in map(_as_label, items_at(term, "values"))
+    results = {"In": is_listed, "NotIn": not is_listed, "Exists": label is not None, "DoesNotExist": label is None}
+    return results.get(text_at(term, "operator"), True)
+
+
+def keys_with_values(mapping: Any) -> set[str]:
+    """Return the keys whose values are not empty; none if the argument is not a mapping."""
+    if not isinstance(mapping, dict):
+        return set()
+    return {key for key, value in mapping.items() if value}
