@@ -61,6 +61,10 @@ rules:
   for each: {container: pod.containers}
   when: container.name = "server" and container.probe is absent
   deny: the server has no probe
+- name: user
+  for each: {container: pod.spec.containers}
+  when: container.name = "server" and (container.securityContext.runAsUser otherwise 0) = 0
+  warn: the server runs as root
 - name: init probe
   for each: {container: pod.initContainers}
   when: container.probe is absent
@@ -82,7 +86,7 @@ NEEDS_CPU = {"resourceQuotas": [quota({"requests.cpu": "2"}, used={"requests.cpu
 NO_BEST_EFFORT = quota({"pods": "0"}, used={"pods": "0"}) | {"spec": {"hard": {"pods": "0"}, "scopes": ["BestEffort"]}}
 MAX_CPU = {"limitRanges": [limit_range(max={"cpu": "1"})]}
 TWO_CPUS = container(limits={"cpu": "2"})
-SERVER = container("server") | {"readinessProbe": {"exec": {"command": ["true"]}}}
+SERVER = container("server") | {"readinessProbe": {"exec": {"command": ["true"]}}, "securityContext": {"runAsUser": 7}}
 PROBE_IS_LOST = "ours/probe uses spec.containers.readinessProbe, which a typed Pod cannot carry: send it as text"
 
 
@@ -189,7 +193,9 @@ def test_a_typed_pod_gets_the_path_that_each_rule_reads_instead_of_its_findings(
     response = evaluate(call({"pod": given}, is_typed=True, orders=True), house)
     assert (response.outcome, response.reason) == (NOT_CHECKED, PROBE_IS_LOST)
     assert "ours/init-probe uses spec.initContainers.readinessProbe" in response.verdict.findings[-1].summary
+    assert "ours/user uses spec.containers.securityContext" in response.verdict.findings[-2].summary
     assert "has no probe" not in str(response)
+    assert "runs as root" not in str(response)
 
 
 def test_a_typed_pod_does_not_excuse_the_same_pod_as_text(house):
@@ -227,6 +233,7 @@ def audit(podlaw, folder, tmp_path):
         ({"pod": pod(name="owned"), "namespace": annotated(namespace(), team="shop")}, 0, "annotations[team], which"),
         ({"pod": annotated(pod(), budget="1Gi")}, 0, "pod.metadata.annotations.budget, which the log has masked"),
         ({"pod": annotated(pod(), heap="1Gi")} | NEEDS_MEMORY, 0, "annotations.heap, which the log has masked"),
+        ({"pod": pod(SERVER)}, 0, "securityContext.runAsUser, which the log has masked"),
         ({"pod": pod(name="bad")} | CLOSED, 1, "the name is bad"),
         ({"pod": pod(name="owned"), "namespace": annotated(namespace(), team="shop")} | NEEDS_CPU, 1, "cpu"),
         ({"pod": annotated(pod(TWO_CPUS), heap="1Gi")} | MAX_CPU, 1, "limit-range/maximum"),
