@@ -39,11 +39,14 @@ def spelled_as_recorded(path: Keys, recorded: Any, answered: Any) -> Any:
             answered = _with_recorded_zeros(recorded, answered)
         return {key: spelled_as_recorded((*path, key), recorded.get(key), value) for key, value in answered.items()}
 
-    if is_amount_list(path[:-1]) or _SINGLE_AMOUNT.fullmatch(" ".join(path)):
-        value = _value_of(recorded)
-        if value is not None and value == _value_of(answered):
-            return recorded
-    return answered
+    is_amount = is_amount_list(path[:-1]) or _SINGLE_AMOUNT.fullmatch(" ".join(path))
+    return recorded if is_amount and is_same_amount(recorded, answered) else answered
+
+
+def is_same_amount(first: Any, second: Any) -> bool:
+    """Whether both are quantities or numbers, and have the same value."""
+    value = _value_of(first)
+    return value is not None and value == _value_of(second)
 
 
 def _with_recorded_zeros(recorded: dict[str, Any], answered: dict[str, Any]) -> dict[str, Any]:

@@ -37,6 +37,11 @@ def _decides(facet: str, recorded: Any, selector: str) -> bool:
     return any(is_amount_list(path) and _is_below(selector, path) for path, _ in _objects((facet,), recorded))
 
 
+def overlaps_any(part: str, selectors: Collection[str]) -> bool:
+    """Whether a selector names a part of a facet, something around it, or something within it."""
+    return any(_is_below(f"{part}.", (selector,)) or _is_below(selector, (part,)) for selector in selectors)
+
+
 def overlay_selected(path: Keys, selectors: Collection[str], recorded: Any, answered: Any) -> Any:
     """Return the recorded value at a path, with the selected fields as answered. Only these can then differ.
 

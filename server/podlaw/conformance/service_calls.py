@@ -7,12 +7,13 @@ cannot see all of it. So ``cases replay``, ``cases record`` and ``rules diff`` a
 import re
 from collections.abc import Callable
 from contextlib import suppress
-from typing import TypeVar
+from typing import NamedTuple, TypeVar
 
 from podlaw.analysis.own_notes import without_notes
 from podlaw.conformance.facets import Answered
 from podlaw.conformance.format import Case
 from podlaw.conformance.messages import read_verdict
+from podlaw.conformance.own_facets import OWN_FACETS
 from podlaw.conformance.request_messages import request_message
 from podlaw.conformance.typed_objects import restore_typed_objects
 from podlaw.conformance.whole_call import Call, local_call
@@ -20,6 +21,16 @@ from podlaw.engine import Policy, Request, RequestError, Verdict
 from podlaw.v1 import policy_pb2 as pb
 
 _Result = TypeVar("_Result")
+
+
+class Exchange(NamedTuple):
+    """A request with its response, and the function that can ask the same service again."""
+
+    request: pb.EvaluateRequest
+    response: pb.EvaluateResponse
+    send: Call
+    has_own_facets: bool
+    """Whether the case records what podlaw itself has answered, such as the outcome."""
 
 
 class ServiceCalls:
@@ -31,9 +42,15 @@ class ServiceCalls:
         self._send = local_call(service) if isinstance(service, Policy) else service
         self._logged_time = re.sub(r"\.\d+", "", case.time) if case else ""  # the service gives the rules whole seconds
         self._typed = case.typed if case else ()
-        self.responses: list[pb.EvaluateResponse] = []
+        self._has_own_facets = case is not None and not OWN_FACETS.isdisjoint(case.expect)
+        self.exchanges: list[Exchange] = []
         self.supplied_time = ""
         """The time that the rules have read, if it is not among the inputs."""
+
+    @property
+    def responses(self) -> list[pb.EvaluateResponse]:
+        """The responses so far."""
+        return [exchange.response for exchange in self.exchanges]
 
     def call(self, message: pb.EvaluateRequest) -> pb.EvaluateResponse:
         """Fill in the typed objects and the time of a message, and return the response to it."""
@@ -42,7 +59,7 @@ class ServiceCalls:
         response = self._send(message)
         if response.time:  # the rules read the time, so the service has filled in the present one
             response = self._repeat_at(self._logged_time or response.time, message)
-        self.responses.append(response)
+        self.exchanges.append(Exchange(message, response, self._send, self._has_own_facets))
         return response
 
     def ask(self, request: Request) -> Answered:

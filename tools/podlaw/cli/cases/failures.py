@@ -39,7 +39,7 @@ def failure_lines(failed: list[CaseResult], options: argparse.Namespace) -> Iter
 
 
 def failure_details(outcome: CaseResult) -> Iterator[str]:
-    """Yield a line for each facet without an answer, and for each difference."""
+    """Yield a line for each facet without an answer, each difference, and each contradiction."""
     for facet, why in outcome.unanswered.items():
         yield f"{facet}: {why}"
     for differences in outcome.differing.values():
@@ -47,6 +47,8 @@ def failure_details(outcome: CaseResult) -> Iterator[str]:
             length = _MAX_ANNOTATION_LENGTH if difference.place.endswith(".annotation") else _MAX_TEXT_LENGTH
             recorded, answered = difference.recorded[:length], difference.answered[:length]
             yield f"{difference.place}: recorded {recorded}, answered {answered}"
+    for contradiction in outcome.contradictions:
+        yield contradiction[:_MAX_TEXT_LENGTH]
 
 
 def _describe_failure(outcome: CaseResult, repeats: list[CaseResult], options: argparse.Namespace) -> Iterator[str]:
