@@ -25,7 +25,7 @@ ERRORS = {
     "c.securityContext.privileged": "write `c.securityContext.privileged otherwise false`",
     "c.readinessProbe.httpGet.port = 22": 'write `(c.readinessProbe.httpGet.port otherwise "") = "22"`',
     "c.resources.limits.memory > 1Gi": '`(c.resources.limits["memory"] otherwise 0)`',
-    "c.resources is absent": "as in `c.resources.requests`",
+    "c.resources is absent": "as in `c.resources.limits`",
     "c.livenessProbe is present and c.startupProbe is present and c.livenessProbe = c.startupProbe": "its fields",
     "pod.spec.dnsPolicy is absent": 'Kubernetes sets it to "ClusterFirst" by default',
     "c.imagePullPolicy is present": "write `c.imagePullPolicy is not empty`",

@@ -23,6 +23,7 @@ from podlaw.engine.syntax.expression_tree import Tree
 from podlaw.engine.syntax.fact_schema import BUILT_IN
 from podlaw.engine.syntax.internal_words import misuse
 from podlaw.engine.syntax.rule_tree import Definition
+from podlaw.engine.syntax.types import entry_of
 from podlaw.engine.values.own_names import unqualified
 
 
@@ -147,7 +148,8 @@ class PathFinder(Checker):
 
 
 def _explain_group(tree: Tree, api_type: str) -> _Mistake:
-    names = list(fields_of(api_type))
-    example = next((name for name in ("containers", "labels", "requests") if name in names), names[0])
+    fields = fields_of(api_type)
+    maps = [name for name, field in fields.items() if entry_of(field.type)]  # rules most often want one of these
+    example = (maps or list(fields))[0]
     message = f"`{tree}` is always there, and only its fields can be read"
     return _Mistake(message, f"add a field, as in `{tree}.{example}`")
