@@ -35,7 +35,9 @@ def why_not(value: Any, kind: str, *, is_file: bool = False) -> str:
     actual_kind = kubelet_kind(value)
     if actual_kind not in ("", kind):
         title = _TITLES.get(actual_kind, f"of kind {actual_kind[:100]}")
-        return f"is {title}, not {_TITLES[kind]}"
+        mismatch = f"is {title}, not {_TITLES[kind]}"
+        hint = unread_thresholds(value) if kind == CONFIGURATION else ""
+        return f"{mismatch}. It {hint}" if hint else mismatch
     if _has_typical_key(value, kind) or actual_kind or not is_file:
         return ""
 
@@ -65,17 +67,25 @@ def configuration(value: dict[str, Any]) -> Any:
 
 def unread_thresholds(value: Any) -> str:
     """Return where a configuration has eviction thresholds in another form than the kubelet's; "" if it has none."""
-    settings = configuration(value) if isinstance(value, dict) else {}
-    others = {key: inner for key, inner in settings.items() if key not in ("evictionHard", "evictionSoft", "metadata")}
-    bare_signals = [(key,) for key in others if str(key).endswith(".available")]
-    paths = [*bare_signals, *_find_thresholds(others, ())]
-    if not paths:
+    place = _locate_thresholds(value)
+    if not place:
         return ""
 
     return (
-        f"has thresholds in {path_text(paths[0])[:100]}, which podlaw does not read: use the output of the kubelet's "
+        f"has thresholds in {place[:100]}, which podlaw does not read: use the output of the kubelet's "
         "/configz, or write evictionHard or evictionSoft at the top level, with a map like {memory.available: 400Mi}"
     )
+
+
+def _locate_thresholds(value: Any) -> str:
+    if not isinstance(value, dict):  # a command line, or a list of arguments
+        return "flags" if list(_find_thresholds(value, ())) else ""
+
+    settings = configuration(value)
+    others = {key: inner for key, inner in settings.items() if key not in ("evictionHard", "evictionSoft", "metadata")}
+    bare_signals = [(key,) for key in others if str(key).endswith(".available")]
+    paths = [*bare_signals, *_find_thresholds(others, ())]
+    return path_text(paths[0]) if paths else ""
 
 
 def _find_thresholds(value: Any, path: Steps) -> Iterator[Steps]:
