@@ -144,6 +144,16 @@ kinds:
       replicatedJobs: {type: list of ReplicatedJob, path: byKind.JobSet.spec.replicatedJobs, internal: true, about: The groups of a JobSet.}
       # The status of a stored object
       phase: {type: text, path: byKind.Pod.status.phase, internal: true, about: The phase of a Pod.}
+      setGeneration:
+        type: optional int64
+        path: byKind.StatefulSet.status.observedGeneration
+        internal: true
+        about: The generation of a StatefulSet that its controller has last acted on.
+      daemonGeneration:
+        type: optional int64
+        path: byKind.DaemonSet.status.observedGeneration
+        internal: true
+        about: The same for a DaemonSet.
       currentReplicas: {type: int64, path: status.replicas, about: How many Pods a workload has.}
       currentNodes: {type: int64, path: status.currentNumberScheduled, about: How many Pods a DaemonSet has.}
       desiredNodes: {type: optional int64, path: status.desiredNumberScheduled, about: How many Pods a DaemonSet should have.}

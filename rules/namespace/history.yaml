@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: history
-version: 0.3.1
+version: 0.4.0
 about: Whether the ResourceQuotas have room for finished Jobs, their Pods and old revisions, which count until they are deleted.
 
 # `demand` is what the object needs (demands.yaml). Amounts are listed by key, QUOTA/RESOURCE; `short` has the keys that lack room.
@@ -57,16 +57,30 @@ rules:
   source: deployment.cleanupDeployment, statefulset.truncateHistory, daemon.cleanupHistory
   when: demand.hasAllPods and short is not empty and object.kind not in ["CronJob", "Job"]
   let: {fewer: 'if object.keptRevisions > 0 then ", or lower revisionHistoryLimit" else ""'}
-  warn: >-
-    it keeps {numberOf(object.keptRevisions, "old revision")}, and a later update will be stuck: it needs {shortage(short, need)}.
-    {raiseQuota(short, need)}{fewer}
   explain: {topic: '"update"'}
+  first:
+  - when: not object.lacksFirstRevision
+    warn: >-
+      it keeps {numberOf(object.keptRevisions, "old revision")}, and a later update will be stuck: it needs {shortage(short, need)}.
+      {raiseQuota(short, need)}{fewer}
+  - warn: >-
+      its first revision does not fit, so it gets no Pods. With {numberOf(object.keptRevisions, "old revision")},
+      it needs {shortage(short, need)}. {raiseQuota(short, need)}
   examples:
   - given: {hard: {count/replicasets.apps: 2}, spec: {revisionHistoryLimit: 1}}
     warns:
     - >-
       it keeps 1 old revision, and a later update will be stuck: it needs 3 count/replicasets.apps, but ResourceQuota q allows 2.
       Raise count/replicasets.apps of quota q to 3, or lower revisionHistoryLimit
+  - about: other workloads have used up the quota
+    given:
+      hard: {count/controllerrevisions.apps: 2}
+      used: {count/controllerrevisions.apps: 2}
+      object: {kind: StatefulSet, metadata: {name: web, uid: a}}
+    warns:
+    - >-
+      its first revision does not fit, so it gets no Pods. With 10 old revisions, it needs 12 count/controllerrevisions.apps, but
+      ResourceQuota q allows 2. Raise count/controllerrevisions.apps of quota q to 12
   - given: {hard: {count/replicasets.apps: 12}, object: {}}
     silent: true
 
@@ -77,6 +91,19 @@ define:
     about: How many old ReplicaSets or ControllerRevisions a workload keeps.
     given: {object: Object}
     is: object.revisionHistoryLimit otherwise 10
+  lacksFirstRevision:
+    about: >-
+      Whether a stored workload waits for room for its first revision. The controllers of StatefulSets and DaemonSets then write
+      neither an event nor a status.
+    given: {object: Object}
+    let:
+      stored: object.existing
+      revision: controlledUsage(object, 1)
+      hasNoPods: stored is present and stored.currentReplicas = 0 and stored.currentNodes = 0
+      wasSeen: (stored.setGeneration otherwise stored.daemonGeneration) is present
+    is: >-
+      object.kind in ["StatefulSet", "DaemonSet"] and hasNoPods and not wasSeen
+      and exceededBy(revision, reportedUsage + revision) is not empty
   historyLimit:
     about: How many finished Jobs a CronJob keeps if they do not expire.
     given: {object: Object}

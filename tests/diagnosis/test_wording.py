@@ -65,6 +65,37 @@ def test_the_amounts_of_a_stored_pod(replay):
     assert "Set by a LimitRange when the Pod was created: app limits.memory, app requests.memory" in out
 
 
+@pytest.mark.parametrize(("generation", "is_named"), [(1, True), pytest.param(2, False, id="resized")])
+def test_the_defaults_of_the_pod_of_a_deployment(replay, generation, is_named):
+    web = stored(workload("Deployment"), {"replicas": 1})
+    replica_set = stored(workload("ReplicaSet"), {"replicas": 1}, web)
+    replica = stored(pod(container(limits={"cpu": "100m"}), name="web-a"), READY, replica_set)
+    annotations = {"kubernetes.io/limit-ranger": "LimitRanger plugin set: cpu limit for container app"}
+    replica["metadata"] |= {"generation": generation, "annotations": annotations}
+    out = replay([web, replica_set, replica], "deployment/web", "-v").out
+    assert "app: limits cpu 100m" in out
+    assert ("Set by a LimitRange when the Pod was created: app limits.cpu" in out) == is_named, out
+
+
+@pytest.mark.parametrize("kind", ["StatefulSet", "DaemonSet"])
+@pytest.mark.parametrize(
+    ("counts", "status", "text"),
+    [
+        (("0", "0"), {}, "first revision does not fit, so it gets no Pods"),
+        (("2", "2"), {}, "first revision does not fit, so it gets no Pods"),
+        (("2", "1"), {}, "a later update will be stuck"),
+        (("2", "2"), {"observedGeneration": 1}, "a later update will be stuck"),
+    ],
+)
+def test_a_quota_without_room_for_a_revision(replay, kind, counts, status, text):
+    hard, used = counts
+    key = "count/controllerrevisions.apps"
+    room = stored(quota({key: hard}), {"hard": {key: hard}, "used": {key: used}})
+    ran = replay([stored(workload(kind), status), room])
+    assert text in ran.out
+    assert ran.status == 0
+
+
 def test_workloads_that_want_no_pod(replay):
     assert "starts no Pods because spec.suspend is true." in replay([stored(workload("Job", suspend=True))]).out
     daemons = stored(workload("DaemonSet"), {"observedGeneration": 1, "desiredNumberScheduled": 0})
