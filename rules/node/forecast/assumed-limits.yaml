@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: assumed-limits
-version: 0.2.3
+version: 0.3.0
 about: >-
   Warns if a Pod cannot reach the usage that the request assumes for it (`assumedUsage`), because its memory limit or the size
   of the node stops it first.
@@ -8,13 +8,20 @@ about: >-
 # `configured` has the kubelet's eviction thresholds. `plain` drops the unit of a number, so that it can be compared with an assumed amount.
 rules:
 - name: memory
-  source: cm.ResourceConfigForPod
+  source: cm.ResourceConfigForPod, kuberuntime.generateLinuxContainerResources
   let:
-    limit: pod.enforcedMemoryLimit
-  when: limit is present and assumedAmount("memory") is present and assumedAmount("memory") > plain(limit)
-  warn: >-
-    the assumed memory usage of {binaryQuantity(assumedAmount("memory"))} is above the Pod's limit of {binaryQuantity(limit)}:
-    the kernel kills a container first (OOMKilled). Raise the limit, or assume less
+    assumed: assumedAmount("memory") otherwise 0
+    ofPod: pod.enforcedMemoryLimit
+    ofContainers: pod.runningMemoryLimit otherwise 0
+  when: pod.unreachableMemory > 0
+  first:
+  - when: ofPod is present and assumed > plain(ofPod)
+    warn: >-
+      the assumed memory usage of {binaryQuantity(assumed)} is above the Pod's limit of {binaryQuantity(ofPod)}:
+      the kernel kills a container first (OOMKilled). Raise the limit, or assume less
+  - warn: >-
+      the assumed memory usage of {binaryQuantity(assumed)} is above the limit of {binaryQuantity(ofContainers)} for the running containers:
+      the kernel kills one first (OOMKilled), unless an init container or a volume in memory takes the rest. Raise the limit, or assume less
   examples:
   - about: one byte above the limit
     question: assumedUsage
@@ -32,6 +39,21 @@ rules:
     question: assumedUsage
     given: {container: {limits: {memory: 1Ki}}, secondContainer: {}, assumedUsage: {memory: 1Gi}}
     silent: true
+  - about: an init container without a limit does not lift that of the app
+    question: assumedUsage
+    given: {container: {limits: {memory: 1Ki}}, pod.spec.initContainers: [{name: wait}], assumedUsage: {memory: "1025"}}
+    warns:
+    - >-
+      the assumed memory usage of 1025 is above the limit of 1Ki for the running containers: the kernel kills one first (OOMKilled),
+      unless an init container or a volume in memory takes the rest. Raise the limit, or assume less
+  - about: the init container can leave the rest in a volume
+    question: assumedUsage
+    given:
+      container: {limits: {memory: 1Ki}}
+      pod.spec.initContainers: [{name: load, volumeMounts: [{name: ram}]}]
+      pod.spec.volumes: [{name: ram, emptyDir: {medium: Memory, sizeLimit: 1Ki}}]
+      assumedUsage: {memory: 2Ki}
+    silent: true
   - about: a Pod that counts as Guaranteed, but has no limit
     question: assumedUsage
     given: {container: {}, pod.status: {qosClass: Guaranteed}, assumedUsage: {memory: 1Gi}}
@@ -46,7 +68,7 @@ rules:
   let:
     capacity: plain(value(node.capacity[name]))
     assumed: assumedAmount(name)
-    limit: plain(pod.enforcedMemoryLimit)
+    limit: pod.reachableMemory
     isStoppedByLimit: name = "memory" and capacity is present and limit is present and limit <= capacity
     threshold: first threshold in configured where resourceOf[threshold.signal] = name
   when: capacity is present and assumed is present and assumed > capacity and not isStoppedByLimit
@@ -151,3 +173,33 @@ define:
       computes 0, which leaves its cgroup unlimited.
     given: {pod: Pod}
     is: if isLimit(pod.memoryCap) then pod.memoryCap else absent
+  runningMemoryLimit:
+    about: The sum of the memory limits of the regular containers and sidecars. Absent if one of them has none.
+    given: {pod: Pod}
+    let:
+      running: pod.containers + pod.sidecars
+      total: sum of container.memoryLimited for container in running
+    is: if isLimit(total) and (every container in running where isLimit(container.memoryLimited)) then total else absent
+  preloadedMemory:
+    about: The sizeLimits of the volumes in memory that init containers can fill. Such files count against no running container.
+    given: {pod: Pod}
+    let:
+      writable: >-
+        list of mount.name for container in pod.initContainers for mount in container.mounts
+        where container.restartPolicy != "Always" and not mount.isReadOnly
+    is: >-
+      sum of value(volume.emptyDir.sizeLimit otherwise 0) for volume in pod.volumes
+      where (volume.emptyDir.medium otherwise "") = "Memory" and volume.name in writable
+  reachableMemory:
+    about: >-
+      The memory usage above which the kernel is expected to kill a container. An init container can raise or remove the limit of the
+      whole Pod, but the containers that run after it keep their own.
+    given: {pod: Pod}
+    let:
+      ofPod: plain(pod.enforcedMemoryLimit)
+      afterStart: plain(pod.runningMemoryLimit) + plain(pod.preloadedMemory) + plain(value(pod.overhead["memory"] otherwise 0))
+    is: smaller(ofPod, afterStart) otherwise ofPod otherwise afterStart
+  unreachableMemory:
+    about: How far the assumed memory usage is above that. 0 if it is not.
+    given: {pod: Pod}
+    is: larger(0, (assumedAmount("memory") - pod.reachableMemory) otherwise 0)

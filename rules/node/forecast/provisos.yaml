@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: provisos
-version: 0.1.3
+version: 0.2.0
 about: >-
   What the forecast of later-cycles.yaml depends on: why a victim is not certain, how much the cleanup has to free to save a Pod,
   and which of two disks the Pod is assumed to write to.
@@ -37,7 +37,7 @@ rules:
 
     # The cleanup may save them. The first rescue has the largest amount, so it also saves the others.
     need: first one in rescues where one.isOfVictim and one.signal = forecast.gauge.seen.signal and one.isDue = forecast.gauge.isDue
-    verb: if forecast.isFirm and onTheWay is empty then " goes" else " may go"
+    verb: if forecast.isFirm and not isKilledFirst and onTheWay is empty then " goes" else " may go"
     ofCleanup: >-
       if need is absent then []
       else [Unknown(part: "victims", input: "summaryAfterReclaim",
