@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: fix-advice
-version: 0.8.0
+version: 0.9.0
 about: >-
   What people must know before they apply a fix: its risks, what would do instead, and the quota that all replicas need.
   A cut is a change after which a container may get less.
@@ -233,8 +233,10 @@ rules:
       list of finding.boundInWords for finding in fix.rejections
       where finding.observed is empty and finding.resource = cut.resource and matches(finding.name, "limit-range/(maximum|.*ratio)")
     remark: if bounds is empty then "or remove it from the ResourceQuotas" else "at most " + join(distinct(bounds), ", and at most ")
+    addsRequest: any edit in fix.changes where edit.side = "requests" and edit.resource = cut.resource and edit.direction = "add"
+    withRequest: if addsRequest then " with a request, or Kubernetes copies the limit to it" else ""
   when: bounds is not empty or (any finding in fix.rejections where finding.name = "quota-requirements/required-amounts")
-  conclude: {alternatives: 'message "set limits.{cut.resource} above the peak usage ({remark})"'}
+  conclude: {alternatives: 'message "set limits.{cut.resource} above the peak usage ({remark}){withRequest}"'}
   keep: each
   examples:
   - given:
@@ -252,6 +254,12 @@ rules:
       - set limits.cpu above the peak usage (at most 2 for the whole Pod, and at most 1.5 times the request)
   - given: {fix: {changes: [{side: limits, resource: cpu, direction: add}], rejections: [{name: quota-requirements/required-amounts}]}}
     concludes: {alternatives: [set limits.cpu above the peak usage (or remove it from the ResourceQuotas)]}
+  - about: the container has no request either
+    given:
+      fix:
+        changes: [{side: limits, resource: cpu, direction: add}, {side: requests, resource: cpu, direction: add}]
+        rejections: [{name: limit-range/maximum, resource: cpu, bound: "2"}]
+    concludes: {alternatives: ["set limits.cpu above the peak usage (at most 2) with a request, or Kubernetes copies the limit to it"]}
   - given: {fix: {changes: [{side: limits, resource: cpu, direction: add}], rejections: [{name: house-rules/cpu-limit}]}}
     silent: true
 

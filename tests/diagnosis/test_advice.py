@@ -107,7 +107,10 @@ def test_the_limit_of_the_pod_comes_first_in_one_block(replay):
 
 def test_logs_get_the_bound_of_their_rotation(replay):
     given = advice(replay, objects("logs"), "-n", "plain")
-    assert changes(given) == {("container monitor", "limits.ephemeral-storage"): "61Mi"}  # 11Mi, and 5 files of 10Mi
+    assert changes(given) == {
+        ("container monitor", "limits.ephemeral-storage"): "61Mi",
+        ("container monitor", "requests.ephemeral-storage"): "11Mi",
+    }  # 11Mi, and 5 files of 10Mi
 
 
 def test_a_budget_that_has_been_raised(replay):

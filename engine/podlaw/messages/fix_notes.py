@@ -24,6 +24,7 @@ _CAUSE: Final = "houseValues"
 _ALTERNATIVE: Final = "alternative"
 _ALTERNATIVE_RISK: Final = "alternativeRisk"
 _HOW_TO_APPLY: Final = "howToApply"
+_REQUEST_CHANGES: Final = "requestChanges"
 
 # A note about a quota can have a table. The keys of its parts have these suffixes, as in `quotaNeededTable`.
 TABLE: Final = "Table"
@@ -62,6 +63,7 @@ def add_notes(finding: pb.Finding, fix: "Fix") -> None:
         ALTERNATIVE_QUOTA_NEEDED: ", and ".join(fix.alternative.quota_needs),
         QUOTA_NEEDED: ", and ".join(fix.quota_needs),
         _HOW_TO_APPLY: fix.how_to_apply,
+        _REQUEST_CHANGES: "; ".join(fix.request_changes),
     }
     finding.explanation.more.update({key: readable_sizes(text) for key, text in notes.items() if text})
     for step in fix.alternative.steps:
@@ -74,7 +76,8 @@ def withdraw_fix(finding: pb.Finding) -> None:
     """Remove the changes of a finding, and the notes that only hold with them."""
     finding.ClearField("changes")
     finding.ClearField("alternative_steps")
-    for key in (RISK, _ALTERNATIVE, _ALTERNATIVE_RISK, _HOW_TO_APPLY, QUOTA_NEEDED, ALTERNATIVE_QUOTA_NEEDED):
+    about_changes = (RISK, _REQUEST_CHANGES, _HOW_TO_APPLY, QUOTA_NEEDED)
+    for key in (*about_changes, _ALTERNATIVE, _ALTERNATIVE_RISK, ALTERNATIVE_QUOTA_NEEDED):
         for suffix in ("", TABLE, IN_TABLE, BESIDE_TABLE):
             finding.explanation.more.pop(key + suffix, None)
 
@@ -98,6 +101,11 @@ def alternative_of(findings: Iterable[pb.Finding]) -> str:
     return ""
 
 
+def request_changes_of(findings: Iterable[pb.Finding]) -> str:
+    """Return which requests move with the changes although these do not write them; "" if none does."""
+    return "".join(finding.explanation.more.get(_REQUEST_CHANGES, "") for finding in findings)
+
+
 def is_risky(findings: Iterable[pb.Finding]) -> bool:
     """Whether the changes of an object's findings can harm it."""
     return any(RISK in finding.explanation.more for finding in findings)
@@ -118,6 +126,7 @@ def fix_advice(changes: str, findings: Iterable[pb.Finding]) -> list[AdviceLine]
         _quota_advice(notes, ALTERNATIVE_QUOTA_NEEDED),
         _changes_advice(notes, changes),
         AdviceLine("Risk", notes.get(RISK, "")),
+        AdviceLine("Note", notes.get(_REQUEST_CHANGES, "") if changes else ""),
         AdviceLine("Note", notes.get(_HOW_TO_APPLY, "")),
         _quota_advice(notes, QUOTA_NEEDED),
     )

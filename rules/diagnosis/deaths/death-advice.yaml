@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: death-advice
-version: 0.5.0
+version: 0.6.0
 about: >-
   A last check of the advice after an eviction or a kill. The death may be long past, the template may have the fix already, or something
   may keep a change of the template from helping.
@@ -119,7 +119,7 @@ rules:
     resource: if killed is present then "memory" else "ephemeral-storage"
     reachedLimits: >-
       if (killCause otherwise "") in ["limit", "podLimit"] then [orZero(limitInEffect), orZero(sharedLimit)]
-      else list of orZero(proposal.old) for proposal in proposals where proposal.purpose = "trial"
+      else list of orZero(proposal.old) for proposal in proposals where proposal.purpose = "trial" and not proposal.isRequest
     # An earlier Pod that filled its node with an amount that the limit prevents, and that twice the limit would allow again.
     culprit: >-
       first victim in death.earlier

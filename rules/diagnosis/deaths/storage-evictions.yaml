@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: storage-evictions
-version: 0.4.0
+version: 0.5.0
 about: Why one of the three checks of local storage evicted a Pod, and what prevents it. Their messages name no usage.
 let:
   # The kubelet puts names and limits in quotes. After a split at the quotes, they are the parts 1 and 3.
@@ -32,7 +32,7 @@ rules:
       else []
     higherBudget: >-
       if isInBudget and limited is present
-      then [propose("trial", limited, "limits", "ephemeral-storage", orZero(limited.limits["ephemeral-storage"]) + size)]
+      then limitWithRequest("trial", limited, "ephemeral-storage", orZero(limited.limits["ephemeral-storage"]) + size)
       else []
   when: startsWith(death.words, "Usage of EmptyDir volume")
   first:
@@ -50,7 +50,7 @@ rules:
       causeOfDeath: '"volume-size"'
       explanation: >-
         [whoWrote + message " wrote more to emptyDir {name} than its sizeLimit of {limit}. The kubelet does not report how much."]
-      fixSteps: '["write less there, " + orPersistentVolume + "or try twice the size."] + budgetStep'
+      fixSteps: '["write less there, " + orPersistentVolume + "or try twice the size."] + budgetStep + requestSteps(higherBudget)'
       proposals: (list of proposeSize("trial", volume, size * 2) for volume in volumes) + higherBudget
       probes: diskProbes(volumes)
   examples:
@@ -99,7 +99,14 @@ rules:
     # Where to add it: a container that asks for storage, else one with a volume, else the first.
     withRequest: list of container for container in unlimited where container.requests["ephemeral-storage"] is present
     withVolume: list of container for container in running where any volume in diskVolumes where isAmong(container, volume.writers)
-    targetName: item(withRequest + withVolume + running, 0).name otherwise ""
+    target: item(withRequest + withVolume + running, 0)
+    higherBudget: >-
+      if target is absent then []
+      else limitWithRequest(purpose, target, "ephemeral-storage", (target.limits["ephemeral-storage"] + increase) otherwise newLimit)
+    step: >-
+      if needed is present then "raise the budget by what the manifest says its volumes and containers need."
+      else "write less, move large files to a persistent volume, or try a larger budget: the kubelet does not report how much
+      the Pod used." + remarkOnLogs(budget, size(running))
 
     limitTexts: list of container.name + " " + stated(container, "limits", "ephemeral-storage") for container in limited
     andLimits: >-
@@ -116,14 +123,8 @@ rules:
       [message "The Pod used more than its storage budget of {budget}, which comes from the ephemeral-storage limits of its containers"
       + andLimits,
       "It covers all logs and writable layers" + andVolumes + unlimitedNote]
-    fixSteps: >-
-      if needed is present then ["raise the budget by what the manifest says its volumes and containers need."]
-      else ["write less, move large files to a persistent volume, or try a larger budget: the kubelet does not report how much
-      the Pod used." + remarkOnLogs(budget, size(running))]
-    proposals: >-
-      list of propose(purpose, container, "limits", "ephemeral-storage",
-      if isAmong(container, unlimited) then newLimit else orZero(container.limits["ephemeral-storage"]) + increase)
-      for container in running where container.name = targetName
+    fixSteps: '[step] + requestSteps(higherBudget)'
+    proposals: higherBudget
     probes: diskProbes(if needed is absent then diskVolumes else [])
   examples:
   - about: the volume is larger than the budget
@@ -159,6 +160,9 @@ rules:
     limitOrigin: >-
       join(list of " (" + origin(container, "limits", "ephemeral-storage") + ")"
       for container in found where container.limits["ephemeral-storage"] is present, "")
+    changes: >-
+      list of change for container in found
+      for change in limitWithRequest("trial", container, "ephemeral-storage", limit + larger(limit, logBound))
   when: matches(death.words, "Container [^ ]+ exceeded its local ephemeral storage limit.*")
   conclude:
     causeOfDeath: '"container-storage"'
@@ -167,9 +171,8 @@ rules:
       Volumes do not count for this check, and the kubelet does not report how much it was."]
     fixSteps: >-
       ["log less, write files such as those in /tmp to an emptyDir or a persistent volume, or try a higher limit."
-      + remarkOnLogs(limit, 1)]
-    proposals: >-
-      list of propose("trial", container, "limits", "ephemeral-storage", limit + larger(limit, logBound)) for container in found
+      + remarkOnLogs(limit, 1)] + requestSteps(changes)
+    proposals: changes
   examples:
   - about: the new limit leaves room for the logs
     given:
@@ -189,6 +192,17 @@ rules:
         log less, write files such as those in /tmp to an emptyDir or a persistent volume, or try a higher limit. Logs grow to 50Mi for each
         container before rotation deletes any, by default (the kubelet's containerLogMaxSize and containerLogMaxFiles).
       proposals: [{purpose: trial, holder: container app, field: limits.ephemeral-storage, at: '', old: 5Mi, new: 55Mi}]
+  - about: the template has no request, so it gets that of the Pod
+    given:
+      message: 'Container app exceeded its local ephemeral storage limit "5Mi". '
+      resources: {limits: {ephemeral-storage: 5Mi}, requests: {ephemeral-storage: 1Mi}}
+      template: {containers: [{name: app}]}
+    concludes:
+      proposals:
+      - {purpose: trial, holder: container app, field: limits.ephemeral-storage, old: 5Mi, new: 55Mi,
+         at: 'template.spec.containers[0].resources.limits[ephemeral-storage]'}
+      - {purpose: trial, holder: container app, field: requests.ephemeral-storage, old: 1Mi, new: 1Mi,
+         at: 'template.spec.containers[0].resources.requests[ephemeral-storage]'}
   - about: another check
     given: {message: 'Pod ephemeral local storage usage exceeds the total limit of containers 6Mi. '}
     silent: true

@@ -112,7 +112,8 @@ examples of:
         outsidePods: {name: outside Pods, usage: 4194304, parts: [{name: kubelet, usage: 4194304, parts: []}]}
         advice:
         - >-
-          web fills the node. It needs a memory limit below what it uses, or it needs a larger node. A higher request would only have its
+          web fills the node. It needs a memory limit below what it uses
+          (with a request, or Kubernetes copies the limit to it), or it needs a larger node. A higher request would only have its
           neighbours evicted first.
   - about: a soft threshold on disk, with a protected Pod and one within its request
     question: outlook
@@ -361,7 +362,8 @@ examples of:
         outsidePods: {name: outside Pods, usage: 1024, parts: []}
         advice:
         - >-
-          web fills the node. It needs a memory limit below what it uses, or it needs a larger node. A higher request would only have its
+          web fills the node. It needs a memory limit below what it uses
+          (with a request, or Kubernetes copies the limit to it), or it needs a larger node. A higher request would only have its
           neighbours evicted first.
   - about: the usage of a Pod that is not listed is not blamed on the node
     question: outlook
@@ -710,7 +712,8 @@ examples of:
         outsidePods: {name: outside Pods, usage: 100, parts: []}
         advice:
         - >-
-          web fills the node. It needs an ephemeral-storage limit below what it uses, or it needs a larger node. A higher request would only
+          web fills the node. It needs an ephemeral-storage limit below what it uses
+          (with a request, or Kubernetes copies the limit to it), or it needs a larger node. A higher request would only
           have its neighbours evicted first.
   - about: a Pod above its own limit needs no lower one
     question: outlook
@@ -1289,7 +1292,8 @@ examples of:
         advice:
         - 400 bytes are in Pods whose statistics are older or missing. Ask again in a minute.
         - >-
-          web fills the node. It needs a memory limit below what it uses, or it needs a larger node. A higher request would only have
+          web fills the node. It needs a memory limit below what it uses
+          (with a request, or Kubernetes copies the limit to it), or it needs a larger node. A higher request would only have
           its neighbours evicted first.
         - Add memory.available to the kubelet's evictionHard.
   - about: slightly less does not
@@ -1346,7 +1350,8 @@ examples of:
         outsidePods: {name: outside Pods, usage: 51, parts: []}
         advice:
         - >-
-          web fills the node. It needs a memory limit below what it uses, or it needs a larger node. A higher request would only have its
+          web fills the node. It needs a memory limit below what it uses
+          (with a request, or Kubernetes copies the limit to it), or it needs a larger node. A higher request would only have its
           neighbours evicted first.
         - Add memory.available to the kubelet's evictionHard.
       - signal: pid.available
@@ -1556,7 +1561,8 @@ examples of:
         - >-
           Ask again later: by default, a condition outlasts its pressure by five minutes.
         - >-
-          web fills the node. It needs an ephemeral-storage limit below what it uses. A higher request would only have its neighbours
+          web fills the node. It needs an ephemeral-storage limit below what it uses
+          (with a request, or Kubernetes copies the limit to it). A higher request would only have its neighbours
           evicted first.
   - about: without a threshold, half of the capacity has to be available
     question: outlook

@@ -13,6 +13,7 @@ from typing import Any
 
 from podlaw.analysis.fixes.amounts import AmountValues
 from podlaw.analysis.fixes.house_values import is_overruled
+from podlaw.analysis.fixes.implied_requests import find_implied_requests
 from podlaw.analysis.fixes.preferences import FixAdvice
 from podlaw.analysis.fixes.results import NO_ALTERNATIVE, Alternative, Step
 from podlaw.analysis.fixes.risks import ask_for_advice, without_cuts
@@ -40,7 +41,9 @@ def build_alternative(
     trials: Trials, harmless: AmountValues, quota_needs: tuple[str, ...], widenings: tuple[Step, ...] = ()
 ) -> Alternative:
     """Return the alternative that consists of widenings, and harmless changes of the object."""
-    steps = (*widenings, *_describe_as_steps(trials, harmless))
+    # A request that moves with these changes gets a step too, so that it does not change unnoticed.
+    implied = {request: text for request, text in find_implied_requests(trials, harmless).items() if text}
+    steps = (*widenings, *_describe_as_steps(trials, harmless | implied))
     return Alternative(steps, quota_needs=quota_needs, verdict=trials.verdict(harmless))
 
 

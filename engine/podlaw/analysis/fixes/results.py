@@ -66,3 +66,5 @@ class Fix:
     """The house rules that have set or removed the amounts that the rejections are about, each as a sentence."""
     how_to_apply: str = ""
     """What it takes to apply the changes, if they are to a field that is immutable, or to do without them."""
+    request_changes: tuple[str, ...] = ()
+    """The requests that move with the changes although the fix does not write them, each as a sentence."""
