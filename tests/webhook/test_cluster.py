@@ -50,9 +50,9 @@ class TestAnswers:
         assert [line.strip() for line in text.partition("\n\n")[0].splitlines()] == printed.splitlines()
 
     def test_an_update_that_changes_nothing(self, cluster):
-        cluster.warnings(deployment("web"))
-        assert cluster.warnings(deployment("web")) == []  # nothing has changed
-        assert cluster.warnings(deployment("web", "100m")) == []
+        cluster.warnings(deployment("updated"))
+        assert cluster.warnings(deployment("updated")) == []  # nothing has changed
+        assert cluster.warnings(deployment("updated", "100m")) == []
 
     def test_deny(self, cluster):
         ran = cluster.tried(deployment("web", namespace="strict"))
