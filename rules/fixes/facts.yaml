@@ -21,6 +21,7 @@ conclusions:
   # fix-harm.yaml
   isNewLimit: {type: boolean, internal: true, about: Whether the change limits what was unlimited.}
   harm: {type: int64, about: The weight of a change. The search multiplies it by the depth of the cut; 0 is harmless.}
+  copiedFrom: {type: text, internal: true, about: The side whose amount this side gets if it has none.}
   # fix-candidates.yaml
   remedy:
     type: text

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: fix-harm
-version: 0.3.0
+version: 0.4.0
 about: >-
   How much harm a change can do to a container, so that the search for a fix can prefer the least harmful one.
 
@@ -47,6 +47,15 @@ rules:
   - about: a limit of 0 devices means no devices
     given: {change: {side: limits, resource: example.com/gpu, direction: raise, old: 0}}
     silent: true
+
+- name: missing request
+  about: A missing request follows its limit, so a fix that changes the limit has to keep the request, or say that it changes.
+  source: v1.SetDefaults_Pod
+  when: change.side = "requests"
+  conclude: {copiedFrom: '"limits"'}
+  examples:
+  - {given: {change: {side: requests}}, concludes: {copiedFrom: limits}}
+  - {given: {change: {side: limits}}, silent: true}
 
 internal: true
 define:

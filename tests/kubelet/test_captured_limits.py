@@ -1,10 +1,13 @@
 """Forecasts for Pods that a real kubelet did not evict, and for Pods that differ from them in one thing."""
 
+import json
+
 import pytest
 
 from podlaw import api
 from podlaw.manifests.json_path import changed
-from podlaw.v1.policy_pb2 import DECISION_NO, DECISION_UNKNOWN, DECISION_YES
+from podlaw.messages.evaluation import evaluate
+from podlaw.v1.policy_pb2 import DECISION_NO, DECISION_UNKNOWN, DECISION_YES, EvaluateRequest
 from tests.builders import container
 from tests.kubelet.replay import capture
 
@@ -78,6 +81,16 @@ def test_a_pod_is_evicted_if_it_fills_the_node_below_its_limit(policy, left_out,
     state = IMPORT | {"pods": {"items": pods}}
     edits = {(*APP, "resources"): {"requests": {"memory": "1Mi"}, "limits": {"memory": limit}}}
     assert forecast(policy, state, edits, {"memory": "1500Mi"}).on_node.eviction.evicted == expected
+
+
+@pytest.mark.parametrize(("limit", "evicts"), [("128Mi", False), ("600Mi", True)])
+def test_the_report_on_the_other_pods_allows_for_the_kill(policy, limit, evicts):
+    pod = changed(IMPORT["new-pod"], (*APP, "resources", "limits", "memory"), limit)
+    measured = {"summary": IMPORT["summary"], "kubelet_config": IMPORT["kubelet"], "assumed_usage": {"memory": "600Mi"}}
+    pods = [pod for pod in IMPORT["pods"]["items"] if pod["metadata"]["name"] != "gold-crash"]
+    request = EvaluateRequest(pod={"text": json.dumps(pod)}, node=api.node_state(IMPORT["node"], pods, **measured))
+    decisions = [other.eviction.evicted for other in evaluate(request, policy).node_report.pods]
+    assert (DECISION_YES in decisions) == evicts, decisions
 
 
 @pytest.mark.parametrize(("memory", "is_killed"), [("40Mi", False), ("70Mi", True)])

@@ -5,22 +5,19 @@ limit of 1, Kubernetes copies that to the request. So the fix also writes the re
 changes. The verdicts show which requests move, so this also holds for pod-level requests and under house rules.
 """
 
-from typing import Final
-
 from podlaw.analysis.fixes.amounts import AmountPath, AmountValues, direction, is_in_container
 from podlaw.analysis.fixes.trials import Trials
 from podlaw.analysis.fixes.whole_amounts import round_up
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.names import listed
 
-_REQUESTS: Final = "requests"
-_LIMITS: Final = "limits"
-
 
 def find_implied_requests(trials: Trials, changes: AmountValues) -> AmountValues:
     """Return the new value of each request that is not among the changes, but moves with them."""
     resources = dict.fromkeys(amount.resource for amount in changes)
-    lists = [resource_list for resource_list in trials.resource_lists if resource_list.requirement == _REQUESTS]
+    lists = [
+        resource_list for resource_list in trials.resource_lists if trials.rules.copied_from(resource_list.requirement)
+    ]
     requests = [resource_list.amount(resource) for resource in resources for resource_list in lists]
     after = trials.effective_after(changes, [request for request in requests if request not in changes])
     return {request: text for request, text in after.items() if direction(trials.effective(request), text)}
@@ -30,7 +27,7 @@ def keep_requests(trials: Trials, changes: AmountValues) -> AmountValues:
     """Return the changes, and the old value of each request that would follow its limit, if that is admitted."""
     by_resource: dict[str, AmountValues] = {}
     for request in find_implied_requests(trials, changes):
-        limit = request._replace(requirement=_LIMITS)
+        limit = request._replace(requirement=trials.rules.copied_from(request.requirement))
         old = trials.effective(request)
         # A request that equals its limit goes on following it, because the QoS class can depend on that.
         if old and changes.get(limit) and direction(old, trials.effective(limit)):
