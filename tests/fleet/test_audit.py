@@ -540,7 +540,8 @@ def test_two_audits_at_once(podlaw, small_fleet, monkeypatch):
 def test_a_full_disk(podlaw, small_fleet):
     """Without space for its journal, an audit has the same result."""
     command_line = [sys.executable, "-m", "podlaw", "audit", "-f", small_fleet, "-o", "jsonl"]
-    limited = ["sh", "-c", 'ulimit -f 1; exec "$@"', "sh", *command_line]
+    # Under this limit, Python would store truncated bytecode, and later imports would fail.
+    limited = ["sh", "-c", 'export PYTHONDONTWRITEBYTECODE=1; ulimit -f 1; exec "$@"', "sh", *command_line]
     ran = subprocess.run(limited, cwd=ROOT, capture_output=True, text=True, check=False)
     assert ran.stderr == ""
     assert ran.stdout == podlaw(*command_line[3:]).out
