@@ -124,6 +124,39 @@ def test_a_limit_range_without_a_namespace(repository, folder, of_limits, expect
 
 
 @pytest.mark.parametrize(
+    ("of_web", "expected"),
+    [
+        pytest.param(by_flux("shop", patches=[{"patch": "[]"}]), {"default/web"}, id="patches"),
+        pytest.param(by_flux("${TEAM}"), {"default/web"}, id="variable"),
+        pytest.param(by_argo("shop", targetRevision="v1"), {"default/web"}, id="other revision"),
+        pytest.param(by_argo("blog", targetRevision="v1"), set(), id="other namespace"),
+    ],
+)
+def test_a_limit_range_leaves_no_workload_behind(repository, folder, of_web, expected):
+    files = deployed(of_web, by_flux("shop", "limits"), by_flux("shop", "api")) | folder("limits", limit_range())
+    ran = repository(files | folder("web", deployment()) | folder("api", deployment("1Gi", "api")))
+    assert rejected(ran) == expected, ran.out
+    assert "admitted" in words(ran), ran.out
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(("namespace", "expected"), [("shop", {"default/web"}), ("blog", set())])
+def test_a_limit_range_leaves_no_chart_behind(repository, folder, namespace, expected):
+    files = chart(deployment()) | folder("limits", limit_range())
+    for of_web in (by_argo(namespace, helm={"values": "a: 1"}), by_release(targetNamespace=namespace, values={"a": 1})):
+        ran = repository(files | deployed(of_web, by_flux("shop", "limits")))
+        assert rejected(ran) == expected, ran.out
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(("namespace", "expected"), [("shop", {"default/api"}), ("blog", set())])
+def test_no_workload_escapes_a_chart_of_limit_ranges(repository, namespace, expected):
+    files = deployed(by_argo(namespace, helm={"values": "a: 1"}), by_argo("shop", "api")) | chart(limit_range())
+    ran = repository(files | {"api/all.yaml": deployment(name="api")})
+    assert rejected(ran) == expected, ran.out
+
+
+@pytest.mark.parametrize(
     "deployer",
     [
         pytest.param(by_flux("${TEAM}"), id="variable"),

@@ -8,7 +8,7 @@ replace it. A plain file is read once for each namespace. A declared unit keeps 
 from collections import defaultdict
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from itertools import chain
+from itertools import chain, product
 from pathlib import Path
 from typing import Final
 
@@ -16,7 +16,7 @@ from podlaw.manifests.contents import Documents
 from podlaw.manifests.delivery import Delivery, Omission
 from podlaw.manifests.state import is_surrounding
 from podlaw.manifests.subjects import LIMITING, Subject
-from podlaw.repositories.deployed import Deployed, is_other_release
+from podlaw.repositories.deployed import Deployed, is_other_release, moved_subjects
 from podlaw.repositories.files import real
 from podlaw.repositories.gitops import Content
 from podlaw.repositories.gitops_units import list_contents
@@ -56,8 +56,15 @@ class DeliveryReader:
         previous: _Deliveries = {}
         for _ in range(_MAX_NESTING):
             routes = find_routes(deployed)
+            stranded = list(self._find_stranded(written, routes, charts))
             held_back = self._find_held_namespaces(units, contents.values(), routes)
-            chosen = {path: self._choose(contents[path], routes[path], held_back) for path in routes.keys() & contents}
+            held_back |= {route.target.namespace for content, route in stranded if _shares_constraints(content, units)}
+            of_workloads = [route for content, route in stranded if _has_workloads(content)]
+
+            chosen = {}
+            for path in routes.keys() & contents:
+                still_needed_by = of_workloads if self._lends_constraints(contents[path], units) else []
+                chosen[path] = self._choose(contents[path], routes[path], held_back, still_needed_by)
             deliveries = {path: choice for path, choice in chosen.items() if choice != [Delivery()]}
             if deliveries == previous:
                 break
@@ -103,8 +110,13 @@ class DeliveryReader:
 
     # Choosing deliveries
 
-    def _choose(self, content: Content, routes: Sequence[Route], held_back: Container[str]) -> list[Delivery]:
-        """Return one delivery for each namespace. With a route that podlaw cannot follow, the objects also stay."""
+    def _choose(
+        self, content: Content, routes: Sequence[Route], held_back: Container[str], still_needed_by: Sequence[Route]
+    ) -> list[Delivery]:
+        """Return one delivery for each namespace. With a route that podlaw cannot follow, the objects also stay.
+
+        So do constraints, if one of the routes in ``still_needed_by`` may bring a stranded workload under them.
+        """
         selected = [route for route in routes if route.target.omission is not Omission.EVERYTHING]
         if not selected:
             return [_omitting(content, routes)]
@@ -115,6 +127,8 @@ class DeliveryReader:
             namespace = route.target.namespace
             can_move = namespace in certain and namespace not in held_back
             by_namespace[namespace if can_move and self._moves(content, route) else ""].append(route)
+            if any(other.target.namespace == namespace or not other.names_namespace for other in still_needed_by):
+                by_namespace[""].append(route)
 
         deliveries = []
         for namespace, group in sorted(by_namespace.items()):
@@ -141,6 +155,28 @@ class DeliveryReader:
         if is_declared or content.settings.release:
             routes = [route for route in routes if _may_install(route, content)]
         return _omitting(content, routes)
+
+    def _find_stranded(
+        self, written: Deployed, routes: Routes, charts: Container[Path]
+    ) -> Iterator[tuple[Content, Route]]:
+        """Yield the objects that stay in the assumed namespace although a route moves them, with that route."""
+        for path, its_routes in routes.items():
+            selected = [route for route in its_routes if route.target.omission is not Omission.EVERYTHING]
+            followed = {route.target.namespace for route in selected if route.is_certain}
+            if path in charts and len(selected) > 1:  # a chart follows a HelmRelease only if it has no other
+                followed.clear()
+
+            for content, route in product(written.contents.get(path, ()), selected):
+                is_placed = content.settings.release or content.unit.name in self._planner.declared_names
+                if not is_placed and route.target.namespace not in followed:
+                    moved = moved_subjects(content, route.target)
+                    subjects = [item for item in moved if item.namespace == self._assumed_namespace]
+                    yield content._replace(subjects=subjects), route
+
+    def _lends_constraints(self, content: Content, units: Units) -> bool:
+        """Whether other folders get constraints from it that name no namespace."""
+        without_namespace = list(filter(self._may_lack_namespace, content.subjects))
+        return _shares_constraints(content._replace(subjects=without_namespace), units)
 
     def _find_held_namespaces(self, units: Units, contents: Iterable[Content], routes: Routes) -> set[str]:
         """Return the namespaces that nothing moves to, because it would escape a constraint that may go there too.
@@ -209,6 +245,15 @@ def _may_install(route: Route, content: Content) -> bool:
     if route.target.release:
         return not is_other_release(route.top, content, route.target)
     return route.target.namespace in ("", content.settings.namespace or "default")
+
+
+def _has_workloads(content: Content) -> bool:
+    return any(item.kind not in LIMITING for item in content.subjects)
+
+
+def _shares_constraints(content: Content, units: Units) -> bool:
+    has_constraints = any(item.kind in LIMITING for item in content.subjects)
+    return has_constraints and (content.unit is units.plain_unit or _serves_others(content.unit))
 
 
 def _serves_others(unit: Documents) -> bool:
