@@ -173,6 +173,29 @@ def test_default_rejects_nothing_that_goes_elsewhere(repository, folder, deploye
     assert ran.status == 0, ran
 
 
+def on_all_clusters(generator):
+    return {"matrix": {"generators": [generator, {"clusters": {}}]}}
+
+
+@pytest.mark.parametrize(
+    ("generator", "path"),
+    [
+        ({"clusters": {}}, 'apps/web/{{index .metadata.labels "zone"}}'),
+        (on_all_clusters({"git": {"repoURL": URL, "directories": [{"path": "apps/web/*"}]}}), "{{path}}"),
+        (on_all_clusters({"list": {"elements": [{"app": "web"}]}}), "./apps/{{app}}/{{name}}/"),
+        ({"git": {"repoURL": URL, "files": [{"path": "apps/**/config.json"}]}}, "{{.path.path}}"),
+        ({"git": {"repoURL": URL, "revision": "v1", "directories": [{"path": "apps/w*"}]}}, "{{path}}/eu"),
+    ],
+)
+@pytest.mark.parametrize(("namespace", "count"), [("{{team}}", 1), ("default", 2)])
+def test_an_unknown_generator_takes_only_matching_folders_from_default(repository, generator, path, namespace, count):
+    files = deployed(by_set(generator, namespace, path)) | TIGHT_DEFAULT | {"apps/web/eu/config.json": "{}"}
+    ran = repository(files | {"apps/web/eu/all.yaml": deployment(), "apps/tool/eu/all.yaml": deployment("2Gi", "tool")})
+    assert f"{count} rejected" in words(ran), ran.out
+    assert ("default/web" in rejected(ran)) == (namespace == "default"), ran.out
+    assert "admitted" not in words(ran), ran.out
+
+
 @pytest.mark.parametrize("options", [[], ["--changed", "app0.yaml"]])
 def test_default_still_rejects_what_stays_beside_it(repository, folder, options):
     files = deployed(by_argo("shop", targetRevision="v1")) | TIGHT_DEFAULT

@@ -27,11 +27,15 @@ def run_generator(generator: Any, folders: Folders, *, is_go_template: bool) -> 
 
     elements = []
     for path in _list_directories(at(generator, ("git",)), folders):
-        # `{{path}}` is written `{{.path.path}}` in a Go template.
-        parameters = {"path": path, "path.path": path, "path.basename": PurePosixPath(path).name}
         labels = _describe_directory(PurePosixPath(path), is_go_template=is_go_template)
-        elements.append(Element(parameters, _selects(selector, labels)))
+        elements.append(Element(path_parameters(path), _selects(selector, labels)))
     return elements
+
+
+def path_parameters(path: str) -> dict[str, str]:
+    """Return the parameters that a Git generator gives for a folder."""
+    # `{{path}}` is written `{{.path.path}}` in a Go template.
+    return {"path": path, "path.path": path, "path.basename": PurePosixPath(path).name}
 
 
 def _list_directories(git: Any, folders: Folders) -> list[str]:
