@@ -1,13 +1,14 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: injectors
-version: 0.1.1
+version: 0.1.2
 about: >-
   The well-known webhooks that add containers to a Pod. sidecars.yaml and injector-signs.yaml read the table below, so a further injector
   only needs a row there. The rules here are about a placeholder, which is a container that its injector completes.
 for each:
   object: objects where object.uid is empty
   pod: object.templates
-  injector: pod.injectors
+  # A Namespace that is not in the input may turn the injector on.
+  injector: keys of knownInjectors where isInjectedBy(pod, injector) or (namespace is absent and isEligibleFor(pod, injector))
   container: pod.containers + pod.initContainers where isPlaceholder(pod, container, injector)
 
 rules:
@@ -19,6 +20,14 @@ rules:
   - question: placeholders
     given: {podMetadata: {labels: {sidecar.istio.io/inject: "true"}}, podSpec: {containers: [{name: istio-proxy, image: auto}]}}
     warns: ["Istio fills in the amounts that container istio-proxy lacks. To have them checked, set them yourself"]
+  - about: the Namespace is unknown
+    question: placeholders
+    given: {podSpec: {containers: [{name: istio-proxy, image: auto}]}}
+    warns: ["Istio fills in the amounts that container istio-proxy lacks. To have them checked, set them yourself"]
+  - about: the Namespace does not turn Istio on
+    question: placeholders
+    given: {podSpec: {containers: [{name: istio-proxy, image: auto}]}, second: {kind: Namespace}}
+    silent: true
   - about: a gateway
     question: placeholders
     given:

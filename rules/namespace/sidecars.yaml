@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: sidecars
-version: 0.3.1
+version: 0.3.2
 about: Warns if a webhook will add a container that no manifest shows, and its unknown resources can matter.
 
 rules:
@@ -123,8 +123,13 @@ define:
       settings: list of switchValue(pod, injector, name) for name in switchesOf(injector)
       onValues: knownInjectors[injector].onValues
       isOn: any word in settings where (if onValues is empty then word not in ["", "false"] else word in onValues)
+    is: isOn and isEligibleFor(pod, injector)
+  isEligibleFor:
+    about: Whether nothing keeps an injector from changing a Pod, once it is turned on.
+    given: {pod: Template, injector: text}
+    let:
       isSkipped: (knownInjectors[injector].skipsHostNetwork otherwise false) and pod.hostNetworkText = "True"
-    is: isOn and not isSkipped and not isVetoed(pod, injector)
+    is: not isSkipped and not isVetoed(pod, injector)
   isVetoed:
     about: Whether a Pod or its namespace turns an injector off, whatever the other says.
     given: {pod: Template, injector: text}

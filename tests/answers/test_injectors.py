@@ -48,6 +48,7 @@ def run(podlaw, tmp_path):
 
 COMPLETED = {
     "no amounts": (QUOTA, injected(APP, AUTO)),
+    "an unknown Namespace": (QUOTA, injected(APP, AUTO, labels={})),
     "before the application": (QUOTA, injected(AUTO, APP)),
     "a native sidecar": (QUOTA, injected(APP, initContainers=[AUTO | {"restartPolicy": "Always"}])),
     "only requests": (QUOTA, injected(APP, AUTO | {"resources": {"requests": SMALL}})),
@@ -62,7 +63,7 @@ REJECTED = {
     "a gateway": injected(APP, AUTO, annotations=GATEWAY),
     "a real image": injected(APP, AUTO | {"image": "proxyv2:1"}),
     "another name": injected(APP, AUTO | {"name": "proxy"}),
-    "no injection": injected(APP, AUTO, labels={}),
+    "no injection": injected(APP, AUTO, labels={"sidecar.istio.io/inject": "false"}),
     "host network": injected(APP, AUTO, hostNetwork=True),
     "the application lacks amounts": injected(AUTO, container()),
     "a written amount is too large": injected(APP, AUTO | {"resources": {"requests": {"cpu": "11"}}}),
@@ -92,6 +93,13 @@ def test_a_near_miss_is_rejected_beside_a_placeholder(run, command, name):
     placeholder = job(injected(APP, AUTO)) | {"metadata": {"name": "first"}}
     status, text = run(command, QUOTA, placeholder, job(REJECTED[name]))
     assert status == 1, text
+
+
+@pytest.mark.parametrize("command", COMMANDS)
+@pytest.mark.parametrize(("labels", "status"), [({"istio-injection": "enabled"}, 0), ({}, 1)])
+def test_a_known_namespace_decides_about_a_placeholder(run, command, labels, status):
+    namespace = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop", "labels": labels}}
+    assert run(command, namespace, QUOTA, job(injected(APP, AUTO, labels={})))[0] == status
 
 
 def test_a_call_rejects_the_pod_as_it_is_and_says_what_istio_would_do(policy):

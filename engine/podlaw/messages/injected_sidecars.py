@@ -35,6 +35,7 @@ class InjectorSigns:
     uses_host_network: bool = False
     sidecars: list[dict[str, Any]] = field(default_factory=list)
     """The name and image of each container that is named like an injected one."""
+    has_namespace: bool = True
 
 
 @dataclass(slots=True)
@@ -69,15 +70,29 @@ def find_injector_signs(request: Request, policy: Policy) -> InjectorSigns | Non
             keys = keys or _get_injectors(policy, request.kubernetes).keys
             if not keys.isdisjoint(entries):
                 found.setdefault(input_name, {})[name] = {key: entries[key] for key in keys.intersection(entries)}
-    if not found:
-        return None
     pod = inputs["pod"]
+    has_namespace = "namespace" in inputs
+    if not found and (has_namespace or not _has_written_sidecar(pod, policy, request.kubernetes)):
+        return None
     return InjectorSigns(
         found,
         is_stored=bool(text_at(pod, "metadata", "uid")),
         uses_host_network=at(pod, ("spec", "hostNetwork")) is True,
         sidecars=_list_sidecars(pod, _get_injectors(policy, request.kubernetes).sidecar_names),
+        has_namespace=has_namespace,
     )
+
+
+def _has_written_sidecar(pod: Any, policy: Policy, kubernetes: str) -> bool:
+    """Whether one of several containers is named like an injected one. Most calls run this, so it avoids helpers."""
+    try:
+        spec = pod["spec"]
+        containers = spec["containers"] + (spec.get("initContainers") or [])
+        if len(containers) <= 1:
+            return False
+        return not _get_injectors(policy, kubernetes).sidecar_names.isdisjoint([item["name"] for item in containers])
+    except (KeyError, TypeError):  # admission reports a malformed Pod
+        return False
 
 
 def _list_sidecars(pod: Any, names: frozenset[str]) -> list[dict[str, Any]]:
@@ -91,6 +106,8 @@ def _list_sidecars(pod: Any, names: frozenset[str]) -> list[dict[str, Any]]:
 
 def sidecar_warnings(signs: InjectorSigns, request: Request, admission: Verdict, policy: Policy) -> list[pb.Finding]:
     """Return a warning for each container that an admitted Pod will get, if it can matter. Do not change them."""
+    if not signs.metadata:
+        return []
     injectors = _get_injectors(policy, request.kubernetes)
     inputs = {"objects": build_objects(signs, request, admission), "limitRanges": request.inputs.get("limitRanges", [])}
     key = hashlib.sha256(encode_key((request.kubernetes, inputs))).digest()
@@ -126,10 +143,9 @@ def build_objects(signs: InjectorSigns, request: Request, admission: Verdict) ->
         "quotaUsage": dict.fromkeys(quota_keys, "0"),
         "skippedLimitRanges": list(conclusions.get(SKIPPED_RANGES, ())),
     }
-    return [
-        {"kind": "Pod", "metadata": {"uid": "stored" if signs.is_stored else ""}, "templates": [template]},
-        {"kind": "Namespace", "metadata": signs.metadata.get("namespace")},
-    ]
+    pod = {"kind": "Pod", "metadata": {"uid": "stored" if signs.is_stored else ""}, "templates": [template]}
+    namespace = {"kind": "Namespace", "metadata": signs.metadata.get("namespace")}
+    return [pod, namespace] if signs.has_namespace else [pod]
 
 
 def _ask_rule(request: Request, policy: Policy) -> list[pb.Finding]:
