@@ -87,7 +87,7 @@ def _selects(selector: Any, labels: Mapping[str, str]) -> bool:
 
 def _meets(term: Any, labels: Mapping[str, str]) -> bool:
     label = labels.get(text_at(term, "key"))
-    is_listed = label in map(_as_label, items_at(term, "values"))
+    is_listed = label in [_as_label(value) for value in items_at(term, "values")]
     results = {"In": is_listed, "NotIn": not is_listed, "Exists": label is not None, "DoesNotExist": label is None}
     return results.get(text_at(term, "operator"), True)
 
