@@ -2,10 +2,10 @@ ruleset: house-claim-size
 version: 1.0.0
 about: No claim requests more than `maxClaimSize`.
 stage: houseRules
-when: not isExempt(persistentVolumeClaim.namespace, "")
+when: not isExempt(persistentVolumeClaim.metadata.namespace, "")
 let:
-  most: parameters[teamOf(persistentVolumeClaim.namespace)].maxClaimSize
-  size: persistentVolumeClaim.requests["storage"] otherwise 0
+  most: parameters[teamOf(persistentVolumeClaim.metadata.namespace)].maxClaimSize
+  size: persistentVolumeClaim.spec.resources.requests["storage"] otherwise 0
 explain: {resource: '"storage"', at: 'entry("spec.resources.requests", "storage")', observed: size, bound: most, atMost: most}
 rules:
 - name: too large

@@ -2,14 +2,14 @@ ruleset: house-ephemeral-storage
 version: 1.0.0
 about: Every container limits its ephemeral storage to `maxEphemeralStorage`.
 stage: houseRules
-when: not isExempt(pod.namespace, container.image)
+when: not isExempt(pod.metadata.namespace, container.image)
 rules:
 - name: limit
   source: https://github.com/open-policy-agent/gatekeeper-library/tree/master/library/general/ephemeralstoragelimit
   for each: {container: pod.allContainers}
   let:
-    most: parameters[teamOf(pod.namespace)].maxEphemeralStorage
-    limit: container.limits["ephemeral-storage"] otherwise 0
+    most: parameters[teamOf(pod.metadata.namespace)].maxEphemeralStorage
+    limit: container.resources.limits["ephemeral-storage"] otherwise 0
   when: most is present
   explain: {subject: container.name, resource: '"ephemeral-storage"', at: 'entry(container.path + ".resources.limits", "ephemeral-storage")'}
   first:

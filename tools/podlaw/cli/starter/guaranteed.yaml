@@ -2,13 +2,13 @@ ruleset: house-guaranteed
 version: 1.0.0
 about: Every Pod is Guaranteed, or has another of the `qosClasses`.
 stage: houseRules
-when: not isExempt(pod.namespace, "")
+when: not isExempt(pod.metadata.namespace, "")
 rules:
 - name: class not allowed
   source: https://github.com/kyverno/policies/tree/main/other/require-qos-guaranteed
   let:
-    allowed: parameters[teamOf(pod.namespace)].qosClasses
-    whom: if pod.resources is present then "the Pod" else "every container"     # pod-level resources decide alone
+    allowed: parameters[teamOf(pod.metadata.namespace)].qosClasses
+    whom: if pod.spec.resources is present then "the Pod" else "every container"     # pod-level resources decide alone
   when: allowed is not empty and pod.computedClass not in allowed
   deny: 'the Pod is {pod.computedClass}, but must be {join(allowed, " or ")}'
   explain:

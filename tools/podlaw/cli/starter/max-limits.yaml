@@ -3,17 +3,17 @@ version: 1.1.0
 about: Every container has limits of at most `maxLimits`.
 stage: houseRules
 "on": [CREATE, UPDATE/resize]
-when: not isExempt(pod.namespace, container.image)
+when: not isExempt(pod.metadata.namespace, container.image)
 rules:
 - name: exceeded
   source: https://github.com/open-policy-agent/gatekeeper-library/tree/master/library/general/containerlimits
   for each:
     container: pod.allContainers
-    resource: keys of parameters[teamOf(pod.namespace)].maxLimits
+    resource: keys of parameters[teamOf(pod.metadata.namespace)].maxLimits
   let:
-    most: parameters[teamOf(pod.namespace)].maxLimits[resource]
-    own: container.limits[resource] otherwise 0
-    limit: if own != 0 then own else pod.resources.limits[resource] otherwise 0
+    most: parameters[teamOf(pod.metadata.namespace)].maxLimits[resource]
+    own: container.resources.limits[resource] otherwise 0
+    limit: if own != 0 then own else pod.spec.resources.limits[resource] otherwise 0
   explain: {subject: container.name, resource: resource, at: 'entry(container.path + ".resources.limits", resource)'}
   first:
   - when: limit = 0 and not contains(resource, "/")     # 0 means no limit; of a device, it means none

@@ -8,12 +8,12 @@ rules:
   source: https://github.com/open-policy-agent/gatekeeper-library/tree/master/library/general/containerresourceratios
   for each:
     container: pod.allContainers
-    resource: keys of parameters[teamOf(pod.namespace)].maxRatios
+    resource: keys of parameters[teamOf(pod.metadata.namespace)].maxRatios
   let:
-    ratio: parameters[teamOf(pod.namespace)].maxRatios[resource]
-    limit: container.limits[resource]
-    request: container.requests[resource] otherwise 0
-  when: limit is present and amount(limit) > amount(request) * amount(ratio) and not isExempt(pod.namespace, container.image)
+    ratio: parameters[teamOf(pod.metadata.namespace)].maxRatios[resource]
+    limit: container.resources.limits[resource]
+    request: container.resources.requests[resource] otherwise 0
+  when: limit is present and amount(limit) > amount(request) * amount(ratio) and not isExempt(pod.metadata.namespace, container.image)
   deny: 'the {resource} limit of container {container.name} is {limit}, more than {amount(ratio)} times its request of {request}'
   explain:
     subject: container.name
@@ -33,14 +33,15 @@ rules:
     silent: true
 - name: exceeded by the Pod
   source: https://kubernetes.io/docs/tasks/configure-pod-container/assign-pod-level-resources/
-  for each: {resource: "keys of parameters[teamOf(pod.namespace)].maxRatios"}
+  for each: {resource: "keys of parameters[teamOf(pod.metadata.namespace)].maxRatios"}
   let:
-    ratio: parameters[teamOf(pod.namespace)].maxRatios[resource]
+    ratio: parameters[teamOf(pod.metadata.namespace)].maxRatios[resource]
     limit: pod.podLevelLimits[resource]
     request: pod.podLevelRequests[resource] otherwise 0
   when: >-
     limit is present and amount(limit) > amount(request) * amount(ratio)
-    and any container in pod.allContainers where container.limits[resource] is absent and not isExempt(pod.namespace, container.image)
+    and any container in pod.allContainers
+    where container.resources.limits[resource] is absent and not isExempt(pod.metadata.namespace, container.image)
   deny: 'the pod-level {resource} limit is {limit}, more than {amount(ratio)} times the request of {request}'
   explain:
     resource: resource

@@ -6,8 +6,8 @@ rules:
 - name: removed
   source: https://github.com/open-policy-agent/gatekeeper/issues/1386
   for each: {container: pod.allContainers}
-  when: not isExempt(pod.namespace, container.image)
-  remove: container.limits["cpu"]                 # a request that Kubernetes copied from the limit stays
+  when: not isExempt(pod.metadata.namespace, container.image)
+  remove: container.resources.limits["cpu"]                 # a request that Kubernetes copied from the limit stays
   examples:
   - given: {container: {requests: {cpu: 100m}, limits: {cpu: 1, memory: 1Gi}}}
     removes: [container.limits.cpu]
@@ -21,8 +21,8 @@ rules:
     limit: pod.podLevelLimits["cpu"]
   when: >-
     limit is present and pod.effectiveRequests["cpu"] is absent
-    and any container in pod.allContainers where not isExempt(pod.namespace, container.image)
-  fill: pod.resources.requests["cpu"]
+    and any container in pod.allContainers where not isExempt(pod.metadata.namespace, container.image)
+  fill: pod.spec.resources.requests["cpu"]
   with: limit
   examples:
   - given: {container: {}, podLevel: {limits: {cpu: 1}}}
@@ -31,8 +31,8 @@ rules:
     silent: true
 - name: removed from the Pod
   source: https://kubernetes.io/docs/tasks/configure-pod-container/assign-pod-level-resources/
-  when: pod.resources is present and any container in pod.allContainers where not isExempt(pod.namespace, container.image)
-  remove: pod.resources.limits["cpu"]
+  when: pod.spec.resources is present and any container in pod.allContainers where not isExempt(pod.metadata.namespace, container.image)
+  remove: pod.spec.resources.limits["cpu"]
   examples:
   - given: {container: {}, podLevel: {requests: {cpu: 100m}, limits: {cpu: 1}}}
     removes: [pod.resources.limits.cpu]

@@ -8,11 +8,11 @@ rules:
   source: https://github.com/kyverno/policies/tree/main/other/memory-requests-equal-limits
   for each:
     container: pod.allContainers
-    resource: parameters[teamOf(pod.namespace)].requestEqualsLimit
+    resource: parameters[teamOf(pod.metadata.namespace)].requestEqualsLimit
   let:
-    request: container.requests[resource]
-    limit: container.limits[resource]
-  when: request is present and not isExempt(pod.namespace, container.image)
+    request: container.resources.requests[resource]
+    limit: container.resources.limits[resource]
+  when: request is present and not isExempt(pod.metadata.namespace, container.image)
   explain: {subject: container.name, resource: resource, at: 'entry(container.path + ".resources.requests", resource)'}
   first:
   - when: limit is absent
@@ -36,14 +36,14 @@ rules:
     silent: true
 - name: different for the Pod
   source: https://kubernetes.io/docs/tasks/configure-pod-container/assign-pod-level-resources/
-  for each: {resource: "parameters[teamOf(pod.namespace)].requestEqualsLimit"}
+  for each: {resource: "parameters[teamOf(pod.metadata.namespace)].requestEqualsLimit"}
   let:
     request: pod.podLevelRequests[resource]
     limit: pod.podLevelLimits[resource]
   # The pod-level amounts are those of each container that has none of its own.
   when: >-
     request is present and any container in pod.allContainers
-    where container.requests[resource] is absent and not isExempt(pod.namespace, container.image)
+    where container.resources.requests[resource] is absent and not isExempt(pod.metadata.namespace, container.image)
   explain: {resource: resource, at: 'entry("spec.resources.requests", resource)'}
   first:
   - when: limit is absent

@@ -2,7 +2,7 @@ ruleset: house-request-share
 version: 1.0.0
 about: A container that has a limit but no request requests half of the limit, not all of it.
 stage: houseDefaults
-when: not isExempt(pod.namespace, container.image)
+when: not isExempt(pod.metadata.namespace, container.image)
 rules:
 - name: half of the limit
   source: https://github.com/kyverno/kyverno/issues/2695
@@ -12,7 +12,7 @@ rules:
   let:
     limit: container.writtenLimits[resource]      # as the author wrote it, before any default
   when: limit is present and container.writtenRequests[resource] is absent
-  overwrite: container.requests[resource]         # not `fill`: Kubernetes has already copied the limit
+  overwrite: container.resources.requests[resource]         # not `fill`: Kubernetes has already copied the limit
   with: limit / 2
   examples:
   - given: {container: {limits: {cpu: 1, memory: 1Gi}}}

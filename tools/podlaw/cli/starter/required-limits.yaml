@@ -2,17 +2,17 @@ ruleset: house-required-limits
 version: 2.0.0
 about: Every container has limits for the resources in `requiredLimits`.
 stage: houseRules
-when: not isExempt(pod.namespace, container.image)
+when: not isExempt(pod.metadata.namespace, container.image)
 rules:
 - name: missing
   source: https://github.com/open-policy-agent/gatekeeper-library/tree/master/library/general/containerresources
   for each:
     container: pod.allContainers
-    resource: parameters[teamOf(pod.namespace)].requiredLimits
+    resource: parameters[teamOf(pod.metadata.namespace)].requiredLimits
   when: >-
     if resource in ["cpu", "memory"]
-    then (container.limits[resource] otherwise 0) = 0 and (pod.resources.limits[resource] otherwise 0) = 0
-    else container.limits[resource] is absent and pod.resources.limits[resource] is absent
+    then (container.resources.limits[resource] otherwise 0) = 0 and (pod.spec.resources.limits[resource] otherwise 0) = 0
+    else container.resources.limits[resource] is absent and pod.spec.resources.limits[resource] is absent
   deny: 'container {container.name} has no {resource} limit'
   explain: {subject: container.name, resource: resource, at: container.path}
   example tables: {parameters: {otherwise: {requiredLimits: [cpu]}}}

@@ -2,14 +2,14 @@ ruleset: house-required-requests
 version: 1.0.0
 about: Every container requests the resources in `requiredRequests`.
 stage: houseRules
-when: not isExempt(pod.namespace, container.image)
+when: not isExempt(pod.metadata.namespace, container.image)
 rules:
 - name: missing
   source: https://github.com/open-policy-agent/gatekeeper-library/tree/master/library/general/containerresources
   for each:
     container: pod.allContainers
-    resource: parameters[teamOf(pod.namespace)].requiredRequests
-  when: container.requests[resource] is absent and pod.resources.requests[resource] is absent
+    resource: parameters[teamOf(pod.metadata.namespace)].requiredRequests
+  when: container.resources.requests[resource] is absent and pod.spec.resources.requests[resource] is absent
   deny: 'container {container.name} has no {resource} request'
   explain: {subject: container.name, resource: resource, at: container.path}
   example tables:
