@@ -5,7 +5,7 @@ import json
 import pytest
 
 from podlaw.engine.syntax.api_fields import fields_of, read_api_file, type_at
-from tests.builders import claim, container, manifest, pod
+from tests.builders import claim, container, manifest, namespace, pod
 from tests.cluster.api_server import api_server
 from tests.serving import wait_until
 
@@ -14,6 +14,7 @@ pytestmark = pytest.mark.cluster
 STORAGE_CLASS = manifest("StorageClass", "usual", "storage.k8s.io/v1", provisioner="example.com/disk")
 STORAGE_CLASS["metadata"]["annotations"] = {"storageclass.kubernetes.io/is-default-class": "true"}
 IN_CLUSTER = [
+    namespace(),
     STORAGE_CLASS,
     manifest("ServiceAccount", "default", imagePullSecrets=[{"name": "registry"}]),
     manifest("PriorityClass", "usual", "scheduling.k8s.io/v1", value=1, globalDefault=True),

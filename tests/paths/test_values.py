@@ -30,7 +30,7 @@ def test_the_webhook(tmp_path, seconds, is_rejected):
 @pytest.mark.slowest
 def test_one_server_tells_the_objects_apart_and_its_log_replays(podlaw, wishes_folder, tmp_path):
     log = tmp_path / "log.jsonl"
-    options = "--decision-log", log, "--workers", 1
+    options = "--decision-log", log
     with serving(*options, rules=wishes_folder, until="serving") as running, running.channel() as channel:
         stub = rpc.PolicyServiceStub(channel)
         for name, wish in WISHES.items():
