@@ -1,10 +1,25 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: retired-namespace
-version: 0.1.0
-about: Definitions that a release offered, and that no shipped rule needs any more.
+version: 0.2.0
+about: Definitions and tables that a release offered, and that no shipped rule needs any more.
 retired: true
 
 internal: true
+tables:
+  sidecarOf:
+    about: The name of the container that an injector adds.
+    by: [injector]
+    gives: text
+    rows:
+      Istio: istio-proxy
+      Linkerd: linkerd-proxy
+      Kuma: kuma-sidecar
+      Consul: consul-dataplane
+      Vault: vault-agent
+      Dapr: daprd
+      OpenTelemetry: otc-container
+    otherwise: none
+
 define:
   negativeInJob:
     about: The errors for the negative settings of a Job.
@@ -67,3 +82,12 @@ define:
       and not (startsWith(name, "limits.") and chosenPolicy(scaler, container).values = "RequestsOnly")
       and (no most in [chosenPolicy(scaler, container).most] where resource in keys of most
       and amountOf(multipliedBy(most, number), resource) <= allowed))
+  asksForIstio:
+    about: Whether a Pod or its namespace turns Istio's injection on, and neither turns it off.
+    given: {pod: Template}
+    let:
+      inject: setting(pod, "sidecar.istio.io/inject")
+      injection: inherited(pod, "istio-injection")
+      revision: inherited(pod, "istio.io/rev")
+      isAnySet: inject + injection + revision is not empty
+    is: inject != "false" and injection != "disabled" and isAnySet
