@@ -1,8 +1,8 @@
-"""supervise.py RUNNER COMMAND...: runs a stage, and fails if it leaves a process behind, which it then ends.
+"""supervise.py RUNNER COMMAND...: runs a stage. If the stage leaves processes behind, kills them and fails.
 
-Linux makes this process the parent of the stage's orphans, so it finds all of them, and no process of anybody else.
-The stage is also ended when the process RUNNER has ended.
-While the process PODLAW_GUEST_JOB runs, the stage keeps off the first core. Afterwards, it gets all cores.
+Linux makes this process the parent of the stage's orphans, so it finds all of them, and no unrelated process.
+If the process RUNNER exits, the stage is stopped too.
+While the process PODLAW_GUEST_JOB runs, the stage does not use the first core. Afterwards, it gets all cores.
 """
 
 import ctypes
@@ -46,7 +46,7 @@ def spare_a_core(guest_job: str) -> None:
     """Keep this process and its descendants off the first core, until the job that runs the guests has ended."""
     cores = os.sched_getaffinity(0)
     os.sched_setaffinity(0, cores - {min(cores)})
-    os.environ.setdefault("PYTEST_XDIST_AUTO_NUM_WORKERS", str(len(cores)))  # pytest counts them only at its start
+    os.environ.setdefault("PYTEST_XDIST_AUTO_NUM_WORKERS", str(len(cores)))  # pytest counts cores only once
 
     def return_the_core() -> None:
         while Path("/proc", guest_job).exists():
@@ -71,7 +71,7 @@ def wait_for_stage(stage: int, is_interrupted: Callable[[], bool]) -> int:
 
 
 def have_all_ended(seconds: float) -> bool:
-    """Wait for the children, at most so long."""
+    """Wait until all children have exited, or the time is up."""
     deadline = time.monotonic() + seconds
     while True:
         try:
@@ -85,7 +85,7 @@ def have_all_ended(seconds: float) -> bool:
 
 
 def kill_orphans() -> dict[int, str]:
-    """Kill the children, and then theirs; return their commands."""
+    """Kill the children, and then their descendants; return their commands."""
     killed = {}
     while orphans := children():
         for process in orphans:

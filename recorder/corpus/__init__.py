@@ -1,1 +1,1 @@
-"""Records the shipped cases of the whole call, of common statements, and of a real kubelet."""
+"""Records the built-in cases for calls with a node, common statements about Kubernetes, and a real kubelet."""

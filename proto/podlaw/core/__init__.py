@@ -1,1 +1,1 @@
-"""The typed objects of Kubernetes, by version of the API."""
+"""Protobuf messages for Kubernetes objects, with one subpackage for each API version."""

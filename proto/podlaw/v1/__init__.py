@@ -1,1 +1,1 @@
-"""Version 1 of the contract; ``policy_pb2`` and its companions are generated from ``policy.proto``, never edited."""
+"""Version 1 of the gRPC API. The ``policy_pb2`` modules are generated from ``policy.proto``, so do not edit them."""

@@ -1,4 +1,4 @@
-"""The page that ``podlaw ui`` opens, and reports made of the same components.
+"""The web page that ``podlaw ui`` opens, and the HTML reports, which use the same components.
 
 The page consists of plain JavaScript modules, with no build step or dependencies, and contains no policy. ``page.js``
 runs the interactive page, which calls ``EvaluateManifests``, and ``report.js`` runs a saved HTML report. Both draw

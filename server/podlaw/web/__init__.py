@@ -1,1 +1,1 @@
-"""The HTTP side of the server: the same calls as JSON, health and metrics. It needs the extra ``podlaw[web]``."""
+"""Serves the API as JSON over HTTP, with health checks and metrics. It needs the extra ``podlaw[web]``."""

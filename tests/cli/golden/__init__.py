@@ -1,4 +1,4 @@
-"""Golden text, without what an edit of a rule file may change and the answer not."""
+"""Expected outputs of commands, without the details that can change while the answer stays the same."""
 
 import re
 from pathlib import Path

@@ -1,4 +1,4 @@
-"""Compares what podlaw foresees for generated namespaces with what real controllers do.
+"""Compares what podlaw predicts for generated namespaces with what real controllers do.
 
 Each namespace has up to four objects, often a LimitRange, and quotas close to what it needs. The test creates the
 objects, updates each workload, scales it to the maximum of its autoscaler, and updates it again. podlaw is wrong if a

@@ -1,4 +1,4 @@
-"""Answers one question about every Pod of a fleet, and counts the answers: the work behind ``podlaw audit``.
+"""The parts of ``podlaw audit``, which asks one question about many Pods, and counts the answers.
 
 ``_audit`` in :mod:`podlaw.cli.commands.audit` tells the story. The input can be larger than the memory, so it is read
 several times:

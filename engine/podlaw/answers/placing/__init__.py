@@ -1,4 +1,4 @@
-"""Places the Pods of manifests on nodes. :mod:`placement` is the way in.
+"""Checks whether the Pods of manifests fit on the Nodes. Start reading at :mod:`placement`.
 
 Suppose that the files have the Nodes ``a`` and ``b``, a DaemonSet, a Deployment of three replicas, and one Pod of that
 Deployment, which runs on ``a``.

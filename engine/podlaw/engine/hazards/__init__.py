@@ -1,4 +1,4 @@
-"""Finds out from the text of house rules which changes of amounts can make a violation worse: their *hazards*.
+"""Finds the *hazards* of a house rule: the changes to requests and limits that can make a violation worse.
 
 Each term gets its *influences*: the changes that raise or lower its value. Whatever raises the condition of a denial is
 a hazard. This example follows one change, a memory limit that goes up, from the inside of a condition outwards:

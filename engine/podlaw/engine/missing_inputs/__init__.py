@@ -1,4 +1,4 @@
-"""Keeps podlaw from saying yes when an input that was not sent could lead to a no.
+"""Keeps podlaw from admitting an object if an input that was not sent could get it rejected.
 
     when: (namespace.labels["tier"] otherwise "") = "free"
 

@@ -1,1 +1,1 @@
-"""Kubernetes' own objects as typed messages; generated from ``core.proto``, never edited."""
+"""Protobuf messages for Kubernetes objects. The modules are generated from ``core.proto``, so do not edit them."""

@@ -1,4 +1,4 @@
-"""Fills the inputs of profiles like the objects of a cluster.
+"""Adds the fields that objects have in a real cluster to the inputs of the profiles.
 
 A plain input has only the fields that the right answer reads, so it cannot show that a program reads another one.
 Here every field is drawn by itself, in the range of the one that it could be taken for. The answer can change, because

@@ -1,1 +1,1 @@
-"""What ``podlaw audit`` asks and shows."""
+"""Collects the input of ``podlaw audit``, and prints its results."""

@@ -1,1 +1,1 @@
-"""What only the command line does with recorded cases."""
+"""The parts of ``podlaw cases`` that only the command line needs."""

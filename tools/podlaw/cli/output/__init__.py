@@ -1,4 +1,4 @@
-"""What commands print. Start at :mod:`.evaluate_text` for text, and at :mod:`.formats` for all other formats.
+"""Formats the output of commands. Start at :mod:`.evaluate_text` for text, and at :mod:`.formats` for the rest.
 
 Functions named ``*_lines`` produce lines without line ends, and share these parameters:
 
