@@ -4,7 +4,7 @@
 
 Run `make install` in FOLDER first. The checkouts take turns, each with a cache of its own. A time is the median CPU
 time of a command and its children, and the speed-up is the median over the turns. Memory is the peak resident memory
-of a command; for a server, it is the memory in use once it is prepared. If the checkouts print different text, apart
+of a command; for a server, it is the memory in use when the step ends. If the checkouts print different text, apart
 from digests, the difference is shown. It needs Linux.
 """
 
@@ -117,12 +117,12 @@ class Author:
         self.run("rules init my")
         self.edit_rule()
 
-    def run(self, arguments: str, expected_status: int = 0) -> Run:
-        """Run podlaw. A server runs until it is prepared."""
+    def run(self, arguments: str, expected_status: int = 0, until: str = "prepared") -> Run:
+        """Run podlaw. A server runs until it logs the event ``until``."""
         if arguments != SERVE:
             return run([*self._podlaw, *arguments.split()], self._folder, expected_status)
         command = *self._podlaw, SERVE, f"--rules={self._folder / 'my'}", f"--listen={free_address()}", "--workers=1"
-        with running(command, lambda log: '"prepared"' in log) as server:
+        with running(command, lambda log: f'"{until}"' in log) as server:
             return Run(cpu_seconds(server.pid), memory(server.pid))
 
     def change_nothing(self) -> None:
@@ -162,11 +162,12 @@ class Step:
     prepare: Callable[[Author], None]
     arguments: str
     status: int = 0
+    until: str = "prepared"
 
     def take(self, author: Author) -> Run:
         """Make the edit, and run the command."""
         self.prepare(author)
-        return author.run(self.arguments, self.status)
+        return author.run(self.arguments, self.status, self.until)
 
 
 STEPS = (
@@ -182,7 +183,9 @@ STEPS = (
     Step("`evaluate --rules` after an edit, with a fix", Author.edit_rule, PROPOSE_FIX, status=1),
     Step("`rules check` after an edit of a copied file", Author.edit_copy, "rules check copy"),
     Step("`evaluate --rules` after an edit of a copied file", Author.edit_copy, "evaluate -f pod.yaml --rules copy"),
+    Step("first `serve`, until it answers", Author.empty_cache, SERVE, until="serving"),
     Step("first `serve`, until it is prepared", Author.empty_cache, SERVE),
+    Step("`serve` after an edit, until it answers", Author.edit_rule, SERVE, until="serving"),
     Step("`serve` after an edit, until it is prepared", Author.edit_rule, SERVE),
 )
 
