@@ -57,6 +57,9 @@ rules:
 - name: team
   when: pod.name = "owned" and (namespace.annotations["team"] otherwise "") != "shop"
   deny: the team is unknown
+- name: contact
+  when: pod.name = "old"
+  deny: the name is retired, so ask {namespace.annotations["contact"] otherwise "us"}
 - name: probe
   for each: {container: pod.containers}
   when: container.name = "server" and container.probe is absent
@@ -234,6 +237,7 @@ def audit(podlaw, folder, tmp_path):
         ({"pod": annotated(pod(), budget="1Gi")}, 0, "pod.metadata.annotations.budget, which the log has masked"),
         ({"pod": annotated(pod(), heap="1Gi")} | NEEDS_MEMORY, 0, "annotations.heap, which the log has masked"),
         ({"pod": pod(SERVER)}, 0, "securityContext.runAsUser, which the log has masked"),
+        ({"pod": pod(name="old"), "namespace": annotated(namespace(), contact="ann")}, 1, "the name is retired"),
         ({"pod": pod(name="bad")} | CLOSED, 1, "the name is bad"),
         ({"pod": pod(name="owned"), "namespace": annotated(namespace(), team="shop")} | NEEDS_CPU, 1, "cpu"),
         ({"pod": annotated(pod(TWO_CPUS), heap="1Gi")} | MAX_CPU, 1, "limit-range/maximum"),
@@ -247,7 +251,9 @@ def test_an_audit_keeps_only_the_rejections_that_no_mask_causes(audit, policy, i
     assert "the team is unknown" not in report
 
 
-@pytest.mark.parametrize(("key", "status"), [("tier", 1), pytest.param("other", 0, marks=long)])
+@pytest.mark.parametrize(
+    ("key", "status"), [("tier", 1), pytest.param("other", 0, marks=long), pytest.param("contact", 0, marks=long)]
+)
 def test_a_strict_audit_fails_only_for_a_mask_that_a_rule_reads(audit, policy, key, status):
     inputs = {"pod": pod(name="tiered"), "namespace": annotated(namespace(), **{key: "closed"})}
     assert audit(policy, call(inputs), "--strict")[0] == status

@@ -41,8 +41,11 @@ class RuleUses(NamedTuple):
     """The name of the rule's findings."""
 
 
-def find_uses(policy: Policy, minor: str) -> list[RuleUses]:
-    """Return what the house rules read, and what other rules read through a definition that the folder replaces."""
+def find_uses(policy: Policy, minor: str, *, with_wording: bool = True) -> list[RuleUses]:
+    """Return what the house rules read, and what other rules read through a definition that the folder replaces.
+
+    Unless ``with_wording``, a field that only goes into the text of a finding is listed without a need for its value.
+    """
     tree = policy.rules.tree
     if tree.extends and not tree.replacements:
         tree = tree.with_rules(filter(tree.is_house, tree.rules()))
@@ -51,7 +54,7 @@ def find_uses(policy: Policy, minor: str) -> list[RuleUses]:
     found = []
     for rule in lowered.rules:
         reads = ValueReads(lowered.checker.definitions, partial(_is_house_read, tree, rule))
-        reads.visit_rule(rule)
+        reads.visit_rule(rule, with_wording=with_wording)
         operations = rule.rule.on or policy.operations[:1]
         found.append(RuleUses(operations, rule.shape.inputs, rule.reads, reads.uses, name_of(rule)))
     return found
@@ -73,11 +76,19 @@ class ValueReads:
         self._counts = counts
         self._visited: set[tuple[object, ...]] = set()
 
-    def visit_rule(self, rule: CheckedRule) -> None:
+    def visit_rule(self, rule: CheckedRule, *, with_wording: bool = True) -> None:
         """Add the uses in a rule. The values of ``let`` are reached through their variables."""
         texts = {binding.slot: _list_texts(binding.source) for binding in rule.shape.bindings}
-        for term in expressions((rule.shape.bindings, rule.cases), Term):
+        parts = rule.shape.bindings, rule.cases
+        for term in expressions(parts, Term):
             self._visit(term, texts)
+        if with_wording:
+            return
+
+        deciding = ValueReads(self._definitions, self._counts)
+        for term in expressions(parts, Term, without=("message", "explain")):
+            deciding._visit(term, texts)
+        self.uses.update({name: deciding.uses.get(name, Use()) for name in self.uses})
 
     def _visit(self, term: Term, texts: Mapping[str, Keys], needed: Keys = None) -> None:
         """``texts`` has what each variable can be, and ``needed`` the entries that are used of the term's value."""

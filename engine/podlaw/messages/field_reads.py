@@ -32,12 +32,12 @@ def field_reads_message(policy: Policy, minor: str) -> pb.FieldReads:
 
 
 def field_reads_by_rule(policy: Policy, minor: str) -> list[tuple[str, pb.FieldReads]]:
-    """Return the name of each own rule about admission, with the fields that it uses."""
+    """Return the name of each own rule about admission, with the fields that its decision depends on."""
     if not _has_own_rules(policy, minor):
         return []
     declared_fields = list_field_paths(policy.outline.fact_schema)
     reads = []
-    for rule in find_uses(policy, minor):
+    for rule in find_uses(policy, minor, with_wording=False):
         if used := [declared for declared in declared_fields if declared.name in rule.uses]:
             reads.append((rule.finding, pb.FieldReads(fields=_describe_fields(used, [rule], is_about_node=False))))
     return reads
