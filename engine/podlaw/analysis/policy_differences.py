@@ -68,8 +68,8 @@ def result_of(evaluate: Callable[[], Verdict]) -> PolicyResult:
         verdict = evaluate()
     except (EvaluationFault, RequestError, UnsupportedRequest) as error:
         return PolicyResult(NOT_ANSWERED, texts=(("", str(error)),))
-    if undecided := verdict.undecided_checks:
-        return PolicyResult(NOT_ANSWERED, texts=tuple(("", check.summary) for check in undecided))
+    if errors := verdict.undecided_errors(uses_details=True):
+        return PolicyResult(NOT_ANSWERED, texts=tuple(("", text) for text in errors))
 
     texts = _short_texts(verdict)
     return PolicyResult(
