@@ -54,7 +54,7 @@ def _check_set_by_cluster(term: Term, section: str, tree: PolicyTree) -> Iterato
         api_field = f"{tree.path_starts[kind]}.{name}"  # a built-in field can be its own path, as `imagePullPolicy` is
 
     if addition := read_api_file("set-by-cluster.json").get(section, {}).get(api_field):
-        message = f"hint: the cluster can add to `{term.tree}`, so the webhook may see more than your files have"
+        message = f"hint: the cluster can add to `{term.tree}` before the webhook sees it"
         yield term.tree.place.problem(message, addition, written=term.tree)
 
 
