@@ -18,6 +18,12 @@ examples of:
       container: {limits: {ephemeral-storage: 1Gi}}
       pod.spec.volumes: [{name: data, emptyDir: {sizeLimit: 2Gi}}]
     silent: true
+  - about: a limit would replace the default request
+    given: {container: {}, limitRange: {default: {ephemeral-storage: 1Gi}}, volume: {emptyDir: {sizeLimit: 5Gi}}}
+    warns:
+    - >-
+      spec.volumes[0] can never reach its sizeLimit of 5Gi: the kubelet evicts the pod above 1Gi, the total of its
+      ephemeral-storage limits. Raise these limits, or lower the sizeLimit. A limit without a request becomes the request, so set both
   - about: overhead adds to the budget
     given:
       container: {requests: {ephemeral-storage: 0}, limits: {ephemeral-storage: 1Gi}}

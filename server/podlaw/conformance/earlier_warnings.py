@@ -56,6 +56,7 @@ _REWORDINGS: Final = (
         earlier="{rule} uses {any_path}, which a typed {kind} cannot carry: send it as text",
         current="{rule} uses {path}, which a typed {kind} cannot carry: send it as text",
     ),
+    _Rewording(earlier="{warning}", current="{warning}. A limit without a request becomes the request, so set both"),
     # In any release, this advice names a folder and a line, which differ between copies of the same rules.
     _Rewording(earlier="{cause} is undecided: {other_advice}", current="{cause} is undecided: {advice}"),
 )
