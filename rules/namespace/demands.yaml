@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: demands
-version: 0.3.0
+version: 0.3.1
 about: What each object needs of the ResourceQuotas, with all that its controller creates.
 
 # The first four rules note autoscalers and claims. The last one uses these notes to work out the demand of each object.
@@ -139,13 +139,13 @@ tables:
 define:
   # Argo CD's hooks. A step is a phase and a wave, such as "PreSync:0". Argo CD waits for the hooks of one step before it starts the next.
   syncSteps:
-    about: The steps in which Argo CD runs a Job or Pod as a hook. Empty if it is also a Helm hook, or never runs.
+    about: The steps in which Argo CD runs a Job or Pod as a hook. Empty if it is also a Helm hook, never runs, or Flux applies it.
     given: {object: Object}
     let:
       named: split(object.annotations["argocd.argoproj.io/hook"] otherwise "", ",")
       wave: wholeNumberIn(object, "argocd.argoproj.io/sync-wave") otherwise wholeNumberIn(object, "helm.sh/hook-weight") otherwise 0
     is: >-
-      if object.kind not in ["Job", "Pod"] or object.phases is not empty or object.hasRejectedTemplate then []
+      if object.kind not in ["Job", "Pod"] or object.phases is not empty or object.hasRejectedTemplate or object.deployer = "Flux" then []
       else list of message "{phase}:{wave}" for phase in ["PreSync", "Sync", "PostSync", "SyncFail", "PreDelete", "PostDelete"]
       where (any entry in named where phase in split(entry, " "))
   wholeNumberIn:

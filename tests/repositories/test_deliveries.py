@@ -365,6 +365,36 @@ def test_only_hooks_of_one_phase_and_wave_are_added_up(repository, kind, second,
     assert ran.status == status, ran.out
 
 
+def hooks_of_two_phases(kind="Job"):
+    return hook({ARGO_HOOK: "PreSync"}, "a", kind), hook({ARGO_HOOK: "PostSync"}, "b", kind)
+
+
+@pytest.mark.parametrize(("command", "kind"), [("evaluate", "Job"), ("audit", "Job"), ("audit", "Pod")])
+@pytest.mark.parametrize(
+    ("deployers", "namespace", "most", "status"),
+    [
+        ([by_flux("shop")], "shop", "5Gi", 1),
+        ([by_flux("shop")], "shop", "6Gi", 0),
+        ([flux(path="web")], "default", "5Gi", 1),
+        ([by_argo("shop"), by_flux("shop")], "shop", "5Gi", 1),
+        ([by_argo("shop"), by_flux("blog")], "shop", "5Gi", 0),
+    ],
+)
+def test_flux_applies_all_hooks_of_argo_at_once(repository, folder, command, kind, deployers, namespace, most, status):
+    files = deployed(*deployers) | folder("web", *hooks_of_two_phases(kind))
+    ran = repository(files | {"quota.yaml": quota(most, namespace)}, "--strict", command=command)
+    assert ran.status == status, ran.out
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize("units", ["[]", "[{paths: [web], namespace: shop, release: web}]"])
+@pytest.mark.parametrize(("deployer", "status"), [(by_release(), 1), (by_argo("shop", helm={"releaseName": "web"}), 0)])
+def test_flux_installs_all_hooks_of_argo_in_a_chart_at_once(repository, units, deployer, status):
+    files = deployed(deployer) | chart(*hooks_of_two_phases()) | {"podlaw.yaml": f"units: {units}"}
+    ran = repository(files | {"quota.yaml": quota("5Gi", "shop")}, "--strict")
+    assert ran.status == status, ran.out
+
+
 def test_the_largest_phase_runs_beside_the_workloads(repository):
     files = {"a.yaml": hook({ARGO_HOOK: "PreSync"}, "a"), "b.yaml": hook({ARGO_HOOK: "PostSync"}, "b", memory="1Gi")}
     ran = repository(files | {"web.yaml": deployment("3Gi"), "quota.yaml": quota("5Gi")})

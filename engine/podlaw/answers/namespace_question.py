@@ -53,7 +53,10 @@ class NamespaceQuestion(NamedTuple):
             evaluated_template(subject, verdict, self._validate_template(subject, verdict))
             for subject, verdict in member.templates
         ]
-        sent = namespace_object(member.subject.kind, with_stand_in_uid(member.subject), templates)
+        manifest = with_stand_in_uid(member.subject)
+        if member.subject.source:
+            manifest = member.subject.source.delivery.note_deployer(manifest)
+        sent = namespace_object(member.subject.kind, manifest, templates)
         sent.unknown_usage = any(self._has_unknown_usage(answer) for answer in member.answers)
 
         if previous := self.state.previous.get(member.subject.object_key):

@@ -6,6 +6,7 @@ from typing import Any, Final
 
 from podlaw.engine.verdict import PARTIAL_LIMITS
 from podlaw.manifests.decoder import encode
+from podlaw.manifests.delivery import OWN_NOTES
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.state import NAMESPACE, ClusterState
 from podlaw.manifests.subjects import LIMIT_RANGE, POD, QUOTA, Subject
@@ -17,7 +18,7 @@ from podlaw.v1 import policy_pb2 as pb
 AMOUNTS: Final = "quotaAmounts"
 
 _MAX_INT32: Final = 2**31 - 1
-_SENT_FIELDS: Final = ("apiVersion", "metadata", "spec", "status")
+_SENT_FIELDS: Final = ("apiVersion", "metadata", "spec", "status", OWN_NOTES)
 _LAST_APPLIED: Final = "kubectl.kubernetes.io/last-applied-configuration"
 
 

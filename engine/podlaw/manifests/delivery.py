@@ -5,6 +5,9 @@ from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.json_path import changed, text_at
 
+OWN_NOTES: Final = "podlaw"
+"""The field of an object in which podlaw tells the rules what the manifest does not show."""
+
 _ARGO_HOOK: Final = "argocd.argoproj.io/hook"
 _HELM_HOOK: Final = "helm.sh/hook"
 _ARGO_PHASES: Final = frozenset({"PreSync", "Sync", "PostSync", "SyncFail", "PreDelete", "PostDelete"})
@@ -43,6 +46,9 @@ class Omission(Enum):
         return "Skip" in argo_hooks or (bool(helm_hooks) and helm_hooks <= _IGNORED_BY_ARGO)
 
 
+_OF_FLUX: Final = frozenset({Omission.NOTHING, Omission.HELM_TESTS})
+
+
 def _read_hooks(manifest: Any, annotation: str) -> set[str]:
     names = text_at(manifest, "metadata", "annotations", annotation).split(",")
     return {name.strip() for name in names} - {""}
@@ -62,6 +68,14 @@ class Delivery(NamedTuple):
     def omits(self, manifest: Any) -> bool:
         """Whether there are deployers, and none of them applies an object."""
         return bool(self.omissions) and all(omission.covers(manifest) for omission in self.omissions)
+
+    def ignores_hook(self, manifest: Any) -> bool:
+        """Whether an object is a hook of Argo CD, but Flux applies it like any other object."""
+        return bool(self.omissions & _OF_FLUX and _read_hooks(manifest, _ARGO_HOOK))
+
+    def note_deployer(self, manifest: Any) -> Any:
+        """Return an object with a note for the rules about namespaces, if its annotations suggest another deployer."""
+        return {**manifest, OWN_NOTES: {"deployer": "Flux"}} if self.ignores_hook(manifest) else manifest
 
     def move(self, manifest: Any, kind: str) -> Any:
         """Return an object in the namespace that it is deployed to."""

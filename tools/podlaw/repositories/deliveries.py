@@ -235,9 +235,10 @@ class DeliveryReader:
 
 
 def _omitting(content: Content, routes: Iterable[Route]) -> Delivery:
-    """Return a delivery with the omissions of routes; the default one if they leave nothing out."""
+    """Return a delivery with the omissions of routes; the default one if it makes no difference to any object."""
     delivery = Delivery(omissions=frozenset(route.target.omission for route in routes))
-    return delivery if any(delivery.omits(item.value) for item in content.objects) else Delivery()
+    matters = any(delivery.omits(item.value) or delivery.ignores_hook(item.value) for item in content.objects)
+    return delivery if matters else Delivery()
 
 
 def _may_install(route: Route, content: Content) -> bool:

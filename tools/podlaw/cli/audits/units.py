@@ -135,10 +135,11 @@ def _objects_to_export(unit: Documents) -> Iterator[Any]:
 
 
 def _value_to_export(subject: Subject) -> Any:
-    """Return the manifest of an object. The file does not tell that Helm sends it, so it has what Helm stores."""
+    """Return a manifest as Helm stores it, and with a note of its deployer. The file does not tell who sends it."""
     if subject.kind in KINDS_WITH_DATA:
         return without_data(subject.value, subject.kind)
-    return with_zeros(subject.value) if is_sent_by_helm(subject) else subject.value
+    manifest = with_zeros(subject.value) if is_sent_by_helm(subject) else subject.value
+    return subject.source.delivery.note_deployer(manifest) if subject.source else manifest
 
 
 def _audited_objects(unit: Documents) -> Iterator[Subject]:
