@@ -371,7 +371,7 @@ def hooks_of_two_phases(kind="Job"):
 
 @pytest.mark.parametrize(("command", "kind"), [("evaluate", "Job"), ("audit", "Job"), ("audit", "Pod")])
 @pytest.mark.parametrize(
-    ("deployers", "namespace", "most", "status"),
+    "case",
     [
         ([by_flux("shop")], "shop", "5Gi", 1),
         ([by_flux("shop")], "shop", "6Gi", 0),
@@ -380,7 +380,8 @@ def hooks_of_two_phases(kind="Job"):
         ([by_argo("shop"), by_flux("blog")], "shop", "5Gi", 0),
     ],
 )
-def test_flux_applies_all_hooks_of_argo_at_once(repository, folder, command, kind, deployers, namespace, most, status):
+def test_flux_applies_all_hooks_of_argo_at_once(repository, folder, command, kind, case):
+    deployers, namespace, most, status = case
     files = deployed(*deployers) | folder("web", *hooks_of_two_phases(kind))
     ran = repository(files | {"quota.yaml": quota(most, namespace)}, "--strict", command=command)
     assert ran.status == status, ran.out
