@@ -7,6 +7,7 @@ from collections.abc import Container
 from typing import Any, Final
 
 from podlaw.manifests.json_path import at, changed, items_at, text_at
+from podlaw.manifests.names import controller_references
 from podlaw.manifests.pod_groups import has_ended, true_condition
 from podlaw.manifests.subjects import POD, Subject
 
@@ -26,8 +27,7 @@ def is_exported_pod(pod: Any) -> bool:
 
 def is_bound_replica(pod: Any) -> bool:
     """Whether a Pod has a controller, a name and a node. It may then be running, even without a UID."""
-    owners = items_at(pod, "metadata", "ownerReferences")
-    has_controller = any(at(owner, ("controller",)) is True for owner in owners)
+    has_controller = bool(controller_references(pod))
     return has_controller and bool(text_at(pod, "metadata", "name") and text_at(pod, "spec", "nodeName"))
 
 

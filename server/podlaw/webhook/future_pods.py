@@ -7,8 +7,9 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
-from podlaw.manifests.json_path import at, items_at, text_at
+from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.kinds import shipped_kinds
+from podlaw.manifests.names import controller_references
 from podlaw.manifests.pod_groups import has_end_condition
 from podlaw.manifests.subjects import Owner, Subject
 from podlaw.manifests.workloads import subjects_of
@@ -75,7 +76,7 @@ def _is_old_revision(workload: Subject) -> bool:
     """Whether a Deployment, or a custom controller such as a Rollout, keeps this workload only for a rollback."""
     if workload.kind not in _REVISION_KINDS or at(workload.value, ("spec", "replicas")) != 0:
         return False
-    return any(reference.get("controller") for reference in items_at(workload.value, "metadata", "ownerReferences"))
+    return bool(controller_references(workload.value))
 
 
 def _first_pod(workload: Subject) -> Subject:

@@ -9,7 +9,7 @@ from typing import Final
 
 from prometheus_client import Counter
 
-from podlaw.manifests.json_path import at, items_at
+from podlaw.manifests.names import controller_references
 from podlaw.manifests.subjects import POD
 from podlaw.server.calls import Call
 from podlaw.server.log import log_soon
@@ -41,8 +41,7 @@ class DeniedPods:
         """Count the answer to a review if it denies such a Pod."""
         if not answer.denied or review.kind != POD or review.old is not None or review.is_dry_run:
             return
-        references = items_at(review.value, "metadata", "ownerReferences")
-        if not any(at(reference, ("controller",)) is True for reference in references):
+        if not controller_references(review.value):
             return
 
         if len(self._namespaces) < _MAX_NAMESPACES:

@@ -20,7 +20,7 @@ from podlaw.engine.syntax.rule_tree import Example
 from podlaw.engine.syntax.types import QUANTITIES, Type
 from podlaw.engine.syntax.yaml_nodes import plain_value
 from podlaw.engine.values.own_names import resolved, unqualified
-from podlaw.engine.values.wording import closest
+from podlaw.engine.values.wording import closest, is_one_typo_apart
 from podlaw.manifests.kinds import Kinds
 
 _MIN_LETTERS: Final = 4
@@ -260,11 +260,4 @@ def _find_respelling(word: str, known: Collection[str]) -> str:
     if word in known:
         return ""
     candidates = sorted(other for other in known if len(other) >= _MIN_LETTERS)
-    return next((other for other in candidates if _is_one_typo_apart(word.lower(), other.lower())), "")
-
-
-def _is_one_typo_apart(first: str, second: str) -> bool:
-    while first and first[:1] == second[:1]:
-        first, second = first[1:], second[1:]
-    is_swapped = first[:2] == second[:2][::-1] and first[2:] == second[2:]
-    return is_swapped or first[1:] in (second, second[1:]) or first == second[1:]
+    return next((other for other in candidates if is_one_typo_apart(word.lower(), other.lower())), "")

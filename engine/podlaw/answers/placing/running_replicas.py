@@ -8,7 +8,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from fractions import Fraction
 from functools import cache
-from typing import Any, Final, NamedTuple
+from typing import Any, NamedTuple
 
 from podlaw.answers.placing.admitted_template import AdmittedTemplate, admit_like, find_added_containers
 from podlaw.answers.placing.known_nodes import KnownNodes, Node
@@ -22,8 +22,6 @@ from podlaw.manifests.names import workload_name
 from podlaw.manifests.pod_groups import has_ended
 from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import POD, Owner, Subject
-
-_FINISHED: Final = ("Succeeded", "Failed")
 
 _WorkloadKey = tuple[str, str, str]
 """The kind, namespace and name of a workload."""
@@ -136,7 +134,7 @@ def at_current_scale(owner: Owner, running: list[Replica]) -> Owner:
 
 def _runs_on(pod: Any, node: Node) -> bool:
     is_bound = bool(node.name) and bound_node(pod) == node.name
-    return is_bound and text_at(pod, "status", "phase") not in _FINISHED
+    return is_bound and not has_ended(pod)
 
 
 def _is_bound_but_unready(pod: Any) -> bool:

@@ -14,9 +14,10 @@ BYTE_FORMATS: Final[dict[str, Callable[[int, int], int]]] = {
 """How each format of a size divides and rounds; ``bytes`` rounds to the nearest. Fractions would be much slower."""
 
 
-def plural(count: int, noun: str) -> str:
-    """Return a count with its noun: `1 byte`, `2 bytes`."""
-    return f"{count} {noun}" if count == 1 else f"{count} {noun}s"
+def plural(count: int, noun: str, *, separator: str = "") -> str:
+    """Return a count with its noun: `1 byte`, `2 bytes`. With the ``separator`` ",", thousands are grouped."""
+    ending = "" if count == 1 else "s"
+    return f"{count:{separator}} {noun}{ending}"
 
 
 def in_bytes(size: int | Fraction, form: str = "bytes") -> str:
@@ -35,6 +36,14 @@ def in_bytes(size: int | Fraction, form: str = "bytes") -> str:
     whole, tenth = divmod(abs(tenths), 10)
     decimal = f".{tenth}" if tenth else ""
     return f"{sign}{whole}{decimal}{unit}"
+
+
+def is_one_typo_apart(first: str, second: str) -> bool:
+    """Whether at most one letter is wrong, missing or added, or two neighbouring letters are swapped."""
+    while first and second and first[0] == second[0]:
+        first, second = first[1:], second[1:]
+    is_swapped = first[:2] == second[:2][::-1] and first[2:] == second[2:]
+    return is_swapped or first[1:] in (second, second[1:]) or first == second[1:]
 
 
 def closest(word: str, known: Iterable[str], similarity: float) -> str:

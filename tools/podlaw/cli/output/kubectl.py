@@ -9,6 +9,7 @@ from podlaw.answers.answer import Answer
 from podlaw.cli.output.text import quoted
 from podlaw.manifests.json_path import Steps, at, path_text, steps_of, text_at
 from podlaw.manifests.kinds import group_of, shipped_kinds
+from podlaw.manifests.names import controller_references
 from podlaw.manifests.subjects import POD
 
 _UID_LABELS: Final = {"labels": dict.fromkeys(("controller-uid", "batch.kubernetes.io/controller-uid"))}
@@ -25,7 +26,7 @@ def fix_commands(answer: Answer, options: str) -> Iterator[str]:
     if subject.source is not None or subject.kind != POD or workload is None:
         return
     changes = _change_tree(answer)
-    if not changes or _has_controller(workload.value):  # a controller would undo the patch
+    if not changes or controller_references(workload.value):  # a controller would undo the patch
         return
 
     kind = shipped_kinds().find(workload.kind, workload.value)
@@ -52,11 +53,6 @@ def fix_commands(answer: Answer, options: str) -> Iterator[str]:
         guard = {"op": "test", "path": "/metadata/generation", "value": at(workload.value, ("metadata", "generation"))}
         json_patch = [guard, *_to_json_patch(changes, subject.value, path)]
         yield f"kubectl patch {target} --type=json -p {_quote_json(json_patch)}"
-
-
-def _has_controller(workload: Any) -> bool:
-    references = at(workload, ("metadata", "ownerReferences")) or ()
-    return any(reference.get("controller") for reference in references)
 
 
 def _template_path(path: Steps) -> Steps:
