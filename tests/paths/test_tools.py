@@ -55,3 +55,14 @@ def test_try_needs_no_folder(podlaw, tmp_path, expression, shown):
     write(tmp_path, {"pod.json": json.dumps(inputs_with(spec={"securityContext": {"runAsUser": 4711}})["pod"])})
     ran = podlaw("rules", "try", expression, "-f", tmp_path / "pod.json")
     assert shown in ran.out, ran.err
+
+
+def test_an_example_expects_a_value_at_the_path_that_its_rule_fills(podlaw, tmp_path):
+    examples = [{"given": {"container": {}}, "fills": {"container.resources.limits.cpu": cpu}} for cpu in (0.5, 0.6)]
+    effect = {"fill": 'container.resources.limits["cpu"]', "with": "500m"}
+    own = {"name": "own", "for each": {"container": "pod.spec.containers"}, **effect, "examples": examples}
+    folder = house(tmp_path, own)
+    edit(folder / "policy.yaml", "runtimeClassCheck, code: 403", "injection")
+    ran = podlaw("rules", "check", folder)
+    assert "with 0.6, but it is 500m" in ran.out
+    assert "1 problem" in ran.out

@@ -23,7 +23,10 @@ def resolve_path(fact_schema: FactSchema, path: str) -> list[str]:
     """Return the keys and list indexes that a written path stands for. Undeclared steps stay as they are."""
     written = path.split(".")
     if written[0] in fact_schema.shorthands:
-        written = [*fact_schema.shorthands[written[0]], *written[1:]]
+        start, rest = fact_schema.shorthands[written[0]], written[1:]
+        if rest and rest[0] == start[-1] == "resources":  # `container.resources.limits`, as a rule writes it
+            rest = rest[1:]
+        written = [*start, *rest]
     input_name, *remaining = written
     if input_name not in fact_schema.inputs:
         return written
