@@ -31,6 +31,12 @@ ERRORS = {
     "c.imagePullPolicy is present": "write `c.imagePullPolicy is not empty`",
     "c.imagePullPolicy is not present": "write `c.imagePullPolicy is empty`",
     "namespace.metadata.labels is empty": "write `namespace.labels`",
+    "spec.hostPID": "`pod.spec` or `persistentVolumeClaim.spec`",
+    "pod.spec.containers[0].stdin": "write `item(pod.spec.containers, 0)`",
+    'metadata.name = "db"': "`pod.metadata` or `persistentVolumeClaim.metadata`",
+    'pvc.spec.volumeMode = "Block"': "`persistentVolumeClaim`",
+    'claim.spec.volumeMode = "Block"': "`persistentVolumeClaim`",
+    'pod.spec.containers[*].image = "a"': "`any one in pod.spec.containers where ...`",
 }
 HINTS = {
     "pod.spec.tolerations is not empty": "the cluster can add to `pod.spec.tolerations`",
@@ -74,6 +80,46 @@ def test_the_advice_for_memory_per_core(tmp_path, product):
         "wrong"
     ]
     assert rejections(policy, inputs_with({"resources": {"requests": {"cpu": "250m", "memory": "1536Mi"}}})) == []
+
+
+def security(**fields):
+    return {"securityContext": fields}
+
+
+UNCONFINED = security(seccompProfile={"type": "Unconfined"})
+# A condition, the part that the advice replaces, an object that must be rejected, and one that must not.
+MEANINGS = [
+    ("{}", "c.securityContext.allowPrivilegeEscalation", {}, {"c": security(allowPrivilegeEscalation=False)}),
+    ("{}", "pod.spec.automountServiceAccountToken", {}, {"spec": {"automountServiceAccountToken": False}}),
+    ("{}", "hostUsers", {}, {"spec": {"hostUsers": False}}),
+    ("{}", "c.securityContext.privileged", {"c": security(privileged=True)}, {}),
+    ('{} = "Default"', "c.securityContext.procMount", {}, {"c": security(procMount="Unmasked")}),
+    ("not {}", "c.securityContext.runAsNonRoot", {}, {"spec": security(runAsNonRoot=True)}),
+    ("{} = 0", "c.securityContext.runAsUser", {"spec": security(runAsUser=0)}, {"spec": security(runAsUser=1000)}),
+    (
+        '{} = "Unconfined"',
+        "c.securityContext.seccompProfile.type",
+        {"spec": UNCONFINED},
+        {"spec": UNCONFINED, "c": security(seccompProfile={"type": "RuntimeDefault"})},
+    ),
+    ("{} is present", 'c.env["B"]', {"c": {"env": [{"name": "A"}, {"name": "B"}]}}, {"c": {"env": [{"name": "A"}]}}),
+]
+
+
+def test_advice_keeps_the_meaning_that_a_field_has_in_kubernetes(tmp_path):
+    conditions, parts, wrong_objects, right_objects = zip(*MEANINGS, strict=True)
+
+    def house_with(texts):
+        rules = [rule(conditions[number].format(text), f"r{number}") for number, text in enumerate(texts)]
+        rules[parts.index("hostUsers")]["let"] = {"hostUsers": "pod.spec.hostUsers"}
+        return house(tmp_path, *rules)
+
+    advice = [re.search("write `(.*?)`", problem.hint)[1] for problem in problems_in(house_with(parts))]
+    policy = Policy.load(house_with(advice))
+    for number, text in enumerate(advice):
+        assert f"r{number}" in rejections(policy, inputs_with(**wrong_objects[number])), text
+        assert f"r{number}" not in rejections(policy, inputs_with(**right_objects[number])), text
+    assert len(advice) == len(MEANINGS)
 
 
 def follow_advice(folder, problem):

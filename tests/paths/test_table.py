@@ -39,9 +39,10 @@ def test_the_warnings_about_unknown_fields_know_the_same_fields():
     assert set(json.loads(rule["for each"]["name"].partition(" not in ")[2])) == set(fields_of("ResourceRequirements"))
 
 
-def test_the_fields_that_the_cluster_sets_exist():
+@pytest.mark.parametrize("file", ["set-by-cluster.json", "if-absent.json"])
+def test_the_fields_with_hints_exist(file):
     known = {f"{api_type}.{name}" for api_type, fields in list_entries().items() for name in fields}
-    for names in read_api_file("set-by-cluster.json").values():
+    for names in read_api_file(file).values():
         assert set(names) - known == set()
 
 

@@ -1,7 +1,10 @@
 """Hints for a value that has the wrong type, or may be absent."""
 
+import json
+
 from podlaw.engine.checker.errors import article
 from podlaw.engine.checker.terms import Term
+from podlaw.engine.syntax.api_fields import read_api_file
 from podlaw.engine.syntax.expression_tree import Tree
 from podlaw.engine.syntax.types import (
     BOOL,
@@ -51,8 +54,34 @@ _CONVERSIONS = {
 
 
 def suggest_presence_test(term: Term) -> str:
-    """Return what to write for a value that may be absent."""
-    return f"test `{term.tree} is present` first, or write `{term.tree} otherwise {write_empty_value(term.type)}`"
+    """Return what to write for a value that may be absent.
+
+    Leaving out a field does not always switch its feature off. ``rules/api/if-absent.json`` lists the exceptions.
+    """
+    usual_value = read_api_file("if-absent.json").get("acts as", {}).get(_resolve_let(term).tree.api_field)
+    if usual_value is not None:
+        value = json.dumps(usual_value)
+        return f"if it is not set, it normally acts as {value}: write `{term.tree} otherwise {value}`"
+
+    empty = write_empty_value(term.type)
+    if inherited := _find_inherited_path(term):
+        return f"if it is not set, the Pod's value applies: write `{term.tree} otherwise {inherited} otherwise {empty}`"
+    return f"test `{term.tree} is present` first, or write `{term.tree} otherwise {empty}`"
+
+
+def _resolve_let(term: Term) -> Term:
+    return term if term.definition is None else _resolve_let(term.definition)
+
+
+def _find_inherited_path(term: Term) -> str:
+    """Return the path of the Pod's field that applies if a container leaves out this one; "" if there is none."""
+    term = _resolve_let(term)
+    if term.operation != "field" or not term.tree.api_field:
+        return ""
+    if owner := _find_inherited_path(term.parts[0]):
+        _, _, name = term.tree.api_field.partition(".")
+        return f"{owner}.{name}"
+    return str(read_api_file("if-absent.json").get("inherited from", {}).get(term.tree.api_field, ""))
 
 
 def write_empty_value(type_: Type) -> str:

@@ -285,6 +285,9 @@ class _Parser(Cursor):
                 else:
                     result = self.make_node("field", name, (result,), start, named=self.place(name_at))
             elif self.take("["):
+                if self.is_next("*"):
+                    hint = f"name the elements with `for each`, or write `any one in {result} where ...`"
+                    raise self.fail("a path cannot contain `[*]`", hint)
                 keys = self.parse_separated(self.parse_expression)
                 self.expect("]")
                 result = self.make_node("index", "[]", (result, *keys), start)
