@@ -2,10 +2,10 @@
 
 from collections.abc import Iterator
 
-from podlaw.authoring.boundaries import Slot, list_slots
-from podlaw.authoring.rule_changes import RuleChange
-from podlaw.authoring.search_space import build_search_space
-from podlaw.authoring.seeds import list_seeds
+from podlaw.authoring.diff.boundaries import Slot, list_slots
+from podlaw.authoring.diff.rule_changes import RuleChange
+from podlaw.authoring.diff.search_space import build_search_space
+from podlaw.authoring.diff.seeds import list_seeds
 from podlaw.engine.policy import Policy
 from podlaw.engine.verdict import Request
 

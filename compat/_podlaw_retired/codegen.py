@@ -2,7 +2,7 @@
 
 from collections.abc import Mapping
 
-from podlaw.authoring.probes import ObservingCode
+from podlaw.authoring.mutating.probes import ObservingCode
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.codegen.expressions import ExpressionCode
 from podlaw.engine.codegen.module import GeneratedModule

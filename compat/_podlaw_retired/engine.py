@@ -5,10 +5,10 @@ from pathlib import Path
 from typing import Any
 
 from podlaw.analysis import node_report
-from podlaw.authoring.coverage import Coverage
-from podlaw.authoring.coverage import coverage as observed_coverage
-from podlaw.authoring.observer import Observer
-from podlaw.authoring.policy_tests import TestResult, run_tests
+from podlaw.authoring.mutating.coverage import Coverage
+from podlaw.authoring.mutating.coverage import coverage as observed_coverage
+from podlaw.authoring.mutating.observer import Observer
+from podlaw.authoring.testing.policy_tests import TestResult, run_tests
 from podlaw.engine import Policy, inspection
 from podlaw.engine.questions import minor_of
 from podlaw.engine.verdict import Request

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from itertools import count
 from typing import Any, Final
 
-from podlaw.authoring.reducing import reduced
+from podlaw.authoring.diff.reducing import reduced
 from recorder.differential.comparing import Comparison
 from recorder.differential.tally import Case, Found
 

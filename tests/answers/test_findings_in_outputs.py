@@ -5,8 +5,8 @@ import re
 import pytest
 
 from podlaw import api
-from podlaw.authoring.enforcement_points import locate_house_rules
-from podlaw.authoring.lost_findings import finding_hints, unreported_rules
+from podlaw.authoring.hints.enforcement_points import locate_house_rules
+from podlaw.authoring.hints.lost_findings import finding_hints, unreported_rules
 from podlaw.engine import Policy, Request
 from tests.language.things import load, thing
 from tests.places import ROOT

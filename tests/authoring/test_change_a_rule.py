@@ -8,7 +8,7 @@ import textwrap
 
 import pytest
 
-from podlaw.authoring.policy_tests import run_tests
+from podlaw.authoring.testing.policy_tests import run_tests
 from podlaw.engine import Policy
 from tests.edits.edits import NODE, PRESSURE
 from tests.places import ROOT

@@ -4,9 +4,9 @@ import random
 
 import pytest
 
-from podlaw.authoring import example_runner
 from podlaw.authoring.checks import check
-from podlaw.authoring.mutants import mutants
+from podlaw.authoring.mutating.mutants import mutants
+from podlaw.authoring.testing import example_runner
 from podlaw.engine import PolicyError
 from podlaw.engine.cache import Cache
 from podlaw.engine.inspection import policy_of

@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from podlaw.authoring.rule_changes import rule_changes
+from podlaw.authoring.diff.rule_changes import rule_changes
 from podlaw.engine import Policy, Request
 from podlaw.engine.rules import Rules
 from podlaw.engine.syntax.rule_files import rule_files

@@ -4,9 +4,9 @@ from dataclasses import replace
 
 import pytest
 
-from podlaw.authoring import policy_tests
 from podlaw.authoring.checks import check
-from podlaw.authoring.example_runner import example_problems
+from podlaw.authoring.testing import policy_tests
+from podlaw.authoring.testing.example_runner import example_problems
 from podlaw.engine import Policy
 from podlaw.engine.syntax.yaml_nodes import read
 from tests.rule_folders import write

@@ -8,13 +8,13 @@ from jsonschema import Draft7Validator
 from referencing import Registry
 
 from podlaw.authoring.checks import check
+from podlaw.authoring.diff.rule_changes import rule_changes
+from podlaw.authoring.diff.search_space import build_search_space
+from podlaw.authoring.diff.seeds import list_seeds
 from podlaw.authoring.editing.open_folder import OpenFolder
 from podlaw.authoring.editing.suggestions import suggestions
-from podlaw.authoring.example_files import all_examples
-from podlaw.authoring.mutation import Mutation
-from podlaw.authoring.rule_changes import rule_changes
-from podlaw.authoring.search_space import build_search_space
-from podlaw.authoring.seeds import list_seeds
+from podlaw.authoring.mutating.mutation import Mutation
+from podlaw.authoring.testing.example_files import all_examples
 from podlaw.engine import Policy, PolicyError
 from podlaw.engine.syntax.rule_files import rule_files
 from podlaw.engine.version_lock import versions_of

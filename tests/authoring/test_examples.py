@@ -2,8 +2,8 @@
 
 import pytest
 
-from podlaw.authoring.example_inputs import given_inputs, put
-from podlaw.authoring.expectations import describe_difference
+from podlaw.authoring.testing.example_inputs import given_inputs, put
+from podlaw.authoring.testing.expectations import describe_difference
 from podlaw.engine.syntax.yaml_nodes import read
 
 RESOURCES = ("containers", "0", "resources"), {"limits": {"cpu": 1}}

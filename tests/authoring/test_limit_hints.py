@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from podlaw.authoring.limit_hints import limit_hints
+from podlaw.authoring.hints.limit_hints import limit_hints
 from podlaw.engine import Policy, Request
 from tests.builders import container, pod
 from tests.engine.annotated_policy import MANIFEST

@@ -3,8 +3,8 @@
 import pytest
 
 from podlaw.authoring.checks import check
-from podlaw.authoring.coverage import coverage
-from podlaw.authoring.observer import Observer
+from podlaw.authoring.mutating.coverage import coverage
+from podlaw.authoring.mutating.observer import Observer
 from podlaw.engine import Policy
 from tests.rule_folders import write
 

@@ -2,9 +2,9 @@
 
 import pytest
 
-from podlaw.authoring.coverage import coverage
-from podlaw.authoring.mutants import mutants, refused
-from podlaw.authoring.observer import Observer
+from podlaw.authoring.mutating.coverage import coverage
+from podlaw.authoring.mutating.mutants import mutants, refused
+from podlaw.authoring.mutating.observer import Observer
 from podlaw.engine import Policy, Request
 from podlaw.engine.inspection import policy_of
 from podlaw.engine.loader import load as read

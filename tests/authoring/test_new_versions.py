@@ -5,8 +5,8 @@ from xml.etree import ElementTree
 
 import pytest
 
-from podlaw.authoring.mutation import Mutation
-from podlaw.authoring.new_versions import find_last_passing
+from podlaw.authoring.mutating.mutation import Mutation
+from podlaw.authoring.testing.new_versions import find_last_passing
 from podlaw.engine import Policy
 from tests.authoring.outdated_folder import GIVEN, write, write_with_hole
 from tests.rule_folders import edit

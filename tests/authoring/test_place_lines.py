@@ -2,7 +2,7 @@
 
 import pytest
 
-from podlaw.authoring.enforcement_points import enforcement_lines
+from podlaw.authoring.hints.enforcement_points import enforcement_lines
 from podlaw.engine import Policy
 from tests.engine.annotated_policy import MANIFEST
 from tests.rule_folders import write

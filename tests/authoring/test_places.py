@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from podlaw.authoring.enforcement_points import enforcement_lines, ineffective_rules, locate_house_rules
+from podlaw.authoring.hints.enforcement_points import enforcement_lines, ineffective_rules, locate_house_rules
 from podlaw.engine import Policy, Request
 from podlaw.engine.syntax.rule_files import rule_files
 from tests.builders import container, limit_range, pod

@@ -5,8 +5,8 @@ import logging
 
 import pytest
 
-from podlaw.authoring.enforcement_points import enforcement_lines
-from podlaw.authoring.status_reads import status_hints
+from podlaw.authoring.hints.enforcement_points import enforcement_lines
+from podlaw.authoring.hints.status_reads import status_hints
 from podlaw.engine import Policy, Request
 from podlaw.engine.syntax.rule_files import rule_files
 from podlaw.server import contents

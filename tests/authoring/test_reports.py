@@ -4,8 +4,8 @@ import json
 
 import pytest
 
-from podlaw.authoring.policy_tests import run_tests
-from podlaw.authoring.rule_changes import rule_changes
+from podlaw.authoring.diff.rule_changes import rule_changes
+from podlaw.authoring.testing.policy_tests import run_tests
 from podlaw.engine import Policy
 from tests.authoring.compared_policy import write
 from tests.rule_folders import edit

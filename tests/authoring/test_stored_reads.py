@@ -2,7 +2,7 @@
 
 import pytest
 
-from podlaw.authoring.stored_reads import creation_hints
+from podlaw.authoring.hints.stored_reads import creation_hints
 from podlaw.engine import Policy
 
 POLICY = "policy: house\nversion: 1.0.0\nextends: kubernetes-resources\n"

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from podlaw.authoring.policy_tests import run_tests
+from podlaw.authoring.testing.policy_tests import run_tests
 from podlaw.engine import Policy
 from tests.rule_folders import edit, files, write
 

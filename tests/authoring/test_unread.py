@@ -2,7 +2,7 @@
 
 import pytest
 
-from podlaw.authoring import unread
+from podlaw.authoring.testing import unread
 from podlaw.engine.syntax.yaml_nodes import Mapping, read
 
 

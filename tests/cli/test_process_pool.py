@@ -7,7 +7,7 @@ from signal import SIG_IGN, SIGKILL, SIGTERM, raise_signal, signal
 
 import pytest
 
-from podlaw.authoring.mutation import Mutation
+from podlaw.authoring.mutating.mutation import Mutation
 from podlaw.processes import ProcessPool
 from tests.authoring.mutated_policy import rules  # noqa: F401 - a fixture
 

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from podlaw.authoring.policy_tests import run_tests
+from podlaw.authoring.testing.policy_tests import run_tests
 from podlaw.conformance.comparison import differences
 
 CONFLICT = (

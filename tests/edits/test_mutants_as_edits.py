@@ -7,7 +7,7 @@ from itertools import product
 import pytest
 
 from podlaw.analysis.fixes import find_fix
-from podlaw.authoring.mutants import mutants
+from podlaw.authoring.mutating.mutants import mutants
 from podlaw.engine import PolicyError, Request
 from podlaw.engine.compiler import lower_policy
 from podlaw.engine.inspection import policy_of

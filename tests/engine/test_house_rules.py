@@ -4,7 +4,7 @@ import shutil
 
 import pytest
 
-from podlaw.authoring.default_hints import default_hints
+from podlaw.authoring.hints.default_hints import default_hints
 from podlaw.engine import Policy, Request
 from tests.places import ROOT
 from tests.rule_folders import edit, write

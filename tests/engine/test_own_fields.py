@@ -3,7 +3,7 @@
 import pytest
 
 from podlaw.authoring.checks import check
-from podlaw.authoring.policy_tests import run_tests
+from podlaw.authoring.testing.policy_tests import run_tests
 from podlaw.engine import Policy, Request
 from podlaw.engine.policy import shipped_policy
 from tests.language import small

@@ -5,8 +5,8 @@ from dataclasses import replace
 
 import pytest
 
-from podlaw.authoring.parsed_content import content_of
-from podlaw.authoring.variations import of_rule
+from podlaw.authoring.diff.parsed_content import content_of
+from podlaw.authoring.mutating.variations import of_rule
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.loading import packing
 from podlaw.engine.loading.digest_format import published_digest

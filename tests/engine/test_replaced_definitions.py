@@ -5,8 +5,8 @@ from dataclasses import replace
 
 import pytest
 
-from podlaw.authoring.policy_tests import run_tests
-from podlaw.authoring.rule_changes import rule_changes
+from podlaw.authoring.diff.rule_changes import rule_changes
+from podlaw.authoring.testing.policy_tests import run_tests
 from podlaw.authoring.values.hints import value_hints
 from podlaw.engine import Policy, PolicyError, Request
 from podlaw.engine.inspection import house_inputs

@@ -2,8 +2,8 @@
 
 import pytest
 
-from podlaw.authoring import unused
-from podlaw.authoring.mutants import mutants
+from podlaw.authoring.hints import unused
+from podlaw.authoring.mutating.mutants import mutants
 from podlaw.engine import Policy, PolicyError, Request
 from podlaw.engine.loader import load as read
 from podlaw.engine.values.generated_names import NAMES

@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from podlaw.authoring.stale_reasons import stale_reason_hints
+from podlaw.authoring.hints.stale_reasons import stale_reason_hints
 from podlaw.engine import Policy, Request
 from tests.language import small
 from tests.language.things import FACTS, load, thing

@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from podlaw.authoring.checks import check
-from podlaw.authoring.policy_tests import run_tests
+from podlaw.authoring.testing.policy_tests import run_tests
 from podlaw.engine import Policy, Request
 from tests.places import ROOT
 from tests.rule_folders import write

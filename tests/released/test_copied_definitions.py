@@ -4,8 +4,8 @@ import json
 
 import pytest
 
-from podlaw.authoring import unused
-from podlaw.authoring.ineffective_edits import edit_hints
+from podlaw.authoring.hints import unused
+from podlaw.authoring.hints.ineffective_edits import edit_hints
 from podlaw.engine import Policy, Request
 from podlaw.engine.loader import load
 from podlaw.engine.simulations import replaced_names

@@ -2,8 +2,8 @@
 
 import pytest
 
-from podlaw.authoring.node_hints import node_hints
-from podlaw.authoring.path_hints import path_hints
+from podlaw.authoring.hints.node_hints import node_hints
+from podlaw.authoring.hints.path_hints import path_hints
 from podlaw.authoring.values.hints import value_hints
 from podlaw.engine import Policy
 from tests.places import ROOT

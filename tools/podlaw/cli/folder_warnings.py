@@ -58,7 +58,7 @@ def _input_warnings(loaded: "LoadedFolder") -> list[str]:
     if not any(file.path == "facts.yaml" for extension in extensions for file in extension.files):
         return []
 
-    from podlaw.authoring.unused import unsupplied_inputs  # imported late: every command loads this module
+    from podlaw.authoring.hints.unused import unsupplied_inputs  # imported late: every command loads this module
     from podlaw.messages.request import SUPPLIED
 
     problems = unsupplied_inputs(loaded.policy.outline.fact_schema, SUPPLIED)

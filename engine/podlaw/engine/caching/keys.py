@@ -128,7 +128,8 @@ class PolicyKeys:
     def passed_examples(self) -> str:
         """Return the key of the collection of examples that have passed.
 
-        Each is stored as a digest of itself and of all rules that can affect it, from ``authoring/influences.py``.
+        Each is stored as a digest of itself and of all rules that can affect it.
+        ``authoring/testing/influences.py`` finds those rules.
         The caller adds the code that runs examples, with ``Cache.made_by``.
         """
         return f"examples {self.folder}"

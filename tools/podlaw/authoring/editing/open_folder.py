@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Final
 
 from podlaw.authoring.editing.incremental_check import IncrementalCheck
-from podlaw.authoring.example_files import example_file_problems
+from podlaw.authoring.testing.example_files import example_file_problems
 from podlaw.engine.cache import no_garbage
 from podlaw.engine.errors import PolicyError, Problem
 from podlaw.engine.loader import tree_of

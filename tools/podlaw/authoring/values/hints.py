@@ -10,7 +10,7 @@ import re
 from collections.abc import Collection, Iterator
 from typing import Final
 
-from podlaw.authoring.path_reads import path_read_hints
+from podlaw.authoring.hints.path_reads import path_read_hints
 from podlaw.authoring.values.flow import Flow, FlowValue, Uses, WrittenAmount, WrittenText
 from podlaw.authoring.values.sets import ValueSets
 from podlaw.engine.checker.checked_rules import CheckedRule

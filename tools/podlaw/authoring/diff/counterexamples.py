@@ -1,0 +1,209 @@
+"""Finds requests that two policies answer differently because of one change.
+
+The search starts from seeds, which are mostly the examples of the changed rules. It replaces one value at a time,
+then two, by the constants in these rules and the amounts next to them. The clearest find is then made as small as
+possible.
+"""
+
+import math
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from itertools import chain, combinations, islice, product, zip_longest
+from typing import Any, Final
+
+from podlaw.analysis.policy_differences import Difference, PolicyResult, answer, are_alike, difference
+from podlaw.authoring.diff.boundaries import list_slots
+from podlaw.authoring.diff.realistic import realistic
+from podlaw.authoring.diff.reducing import reduced
+from podlaw.authoring.diff.request_values import changed
+from podlaw.authoring.diff.rule_changes import RuleChange
+from podlaw.authoring.diff.search_space import build_search_space
+from podlaw.authoring.diff.seeds import copy_between_resources, lengthen_lists, list_seeds, transplant_elements
+from podlaw.engine.policy import Policy
+from podlaw.engine.verdict import Request
+
+MAX_REQUESTS: Final = 1000
+"""The most requests that one round of the search tries."""
+MAX_ACTING: Final = 20
+"""The most requests with an effect of a changed rule that are varied further."""
+MAX_TRANSPLANTED: Final = 100
+"""The most requests for each way of rearranging the examples."""
+MAX_PREFERRED: Final = 300
+"""How many more requests are tried after the first counter-example, to find a clearer one."""
+
+
+@dataclass(frozen=True, slots=True)
+class Counterexample:
+    """A request that a change answers differently, as small as possible, and how."""
+
+    request: Request
+    difference: Difference
+
+
+@dataclass(frozen=True, slots=True)
+class Searched:
+    """A change of rules with the counter-example, if one was found, and the number of requests tried."""
+
+    change: RuleChange
+    example: Counterexample | None
+    tried: int
+
+
+def counterexamples(old: Policy, new: Policy, changes: Sequence[RuleChange]) -> Iterator[Searched]:
+    """Yield the result of the search for each change that can affect a rule."""
+    all_changed_rules = {rule for change in changes for rule in change.rules}
+    for change in changes:
+        if change.rules:
+            search = _Search(old, new, change, all_changed_rules)
+            example = search.run()
+            yield Searched(change, example, search.tried)
+
+
+class _Search:
+    """The search for a counter-example to one change."""
+
+    def __init__(self, old: Policy, new: Policy, change: RuleChange, all_changed_rules: Collection[str]) -> None:
+        self._old = old
+        self._new = new
+        self._rules = change.rules
+        self._rules_of_other_changes = frozenset(all_changed_rules) - change.rules
+        self._space = build_search_space(old, new, change)
+        self._answers: dict[str, tuple[PolicyResult, PolicyResult]] = {}
+        self._promising: list[Request] = []  # requests on which a changed rule has had an effect
+
+    @property
+    def tried(self) -> int:
+        """The number of different requests that were evaluated."""
+        return len(self._answers)
+
+    def run(self) -> Counterexample | None:
+        """Return a request whose answers differ, reduced to what matters; None if none was found."""
+        seeds, *seeds_of_other_minors = (list(list_seeds(self._space, minor)) for minor in self._new.minors)
+        # The rounds are lazy, so each one sees the promising requests that were found before it.
+        rounds = (
+            self._propose_simple_requests(seeds),
+            chain(*seeds_of_other_minors, self._vary_minor()),
+            _interleave(self._vary_one_value, self._select_at_bounds(chain(*seeds_of_other_minors))),
+            _interleave(self._vary_two_values, chain(self._promising, seeds)),
+        )
+        for requests in rounds:
+            if example := self._find_clearest(requests):
+                return self._minimize(example)
+        return None
+
+    def _find_clearest(self, requests: Iterable[Request]) -> Counterexample | None:
+        """Return the counter-example with the least noise, among as many requests as the limits allow."""
+        clearest = None
+        least_noise = math.inf
+        limit = self.tried + MAX_REQUESTS
+        for request in requests:
+            diff = self._compare(request)
+            if diff is not None and self._rate_noise(diff) < least_noise:
+                clearest = Counterexample(request, diff)
+                least_noise = self._rate_noise(diff)
+                limit = min(limit, self.tried + MAX_PREFERRED)
+            if least_noise == 0 or self.tried >= limit:
+                break
+        return clearest
+
+    def _rate_noise(self, diff: Difference) -> int:
+        """Return how poorly a difference shows the change: 0 if the change alone alters the outcome or the order."""
+        noise = len(self._rules_of_other_changes.intersection(diff.rules))
+        unrelated_findings = (diff.old.findings | diff.new.findings) - self._rules
+        if unrelated_findings:
+            noise += 1
+
+        if self._space.is_ranking:
+            return noise if diff.reordered else noise + 3
+        if not self._mentions_changed_rule(diff.old, diff.new):
+            noise += 1
+        if diff.old.outcome == diff.new.outcome:
+            noise += 1
+        return noise
+
+    def _mentions_changed_rule(self, *results: PolicyResult) -> bool:
+        return any(rule in self._rules for result in results for rule, _ in result.texts)
+
+    def _ask_both(self, request: Request) -> tuple[PolicyResult, PolicyResult]:
+        """Return the old and the new answer; equal requests are evaluated once."""
+        key = repr(request)
+        if key not in self._answers:
+            before = answer(self._old, request)
+            now = answer(self._new, request)
+            self._answers[key] = before, now
+            if len(self._promising) < MAX_ACTING and self._mentions_changed_rule(before, now):
+                self._promising.append(request)
+        return self._answers[key]
+
+    def _compare(self, request: Request) -> Difference | None:
+        """Return how the answers differ, None if they do not or if only other changes are the cause."""
+        before, now = self._ask_both(request)
+        if are_alike(before, now):
+            return None
+
+        diff = difference(self._old, self._new, request, (before, now))
+        if self._rules.isdisjoint(diff.rules) and self._rules_of_other_changes.intersection(diff.rules):
+            return None
+        is_visible = before.outcome != now.outcome or diff.old.texts or diff.new.texts
+        return diff if is_visible else None
+
+    def _minimize(self, example: Counterexample) -> Counterexample:
+        """Shrink the request while it keeps both outcomes and gets no new finding; then make its amounts realistic."""
+        original = example.difference
+
+        def still_differs(inputs: Any) -> bool:
+            diff = self._compare(replace(example.request, inputs=inputs))
+            if diff is None:
+                return False
+            if original.reordered and not diff.reordered:
+                return False
+            return _shows_nothing_new(diff.old, original.old) and _shows_nothing_new(diff.new, original.new)
+
+        smallest_inputs = reduced(example.request.inputs, still_differs, shortens_texts=False)
+        request = replace(example.request, inputs=smallest_inputs)
+        request = realistic(request, self._space.fact_schema.unit_of, lambda other: still_differs(other.inputs))
+        return Counterexample(request, self._compare(request) or original)
+
+    def _propose_simple_requests(self, seeds: list[Request]) -> Iterator[Request]:
+        """Yield the seeds as they are, then rearranged, then with one other value."""
+        yield from seeds
+        yield from islice(transplant_elements(self._space, seeds), MAX_TRANSPLANTED)
+        yield from islice(copy_between_resources(self._space, seeds), MAX_TRANSPLANTED)
+        yield from islice(lengthen_lists(self._space, seeds), MAX_TRANSPLANTED)
+        yield from _interleave(self._vary_one_value, seeds)
+        yield from _interleave(self._vary_one_value, self._promising)
+
+    def _vary_minor(self) -> Iterator[Request]:
+        for minor in self._new.minors[1:]:
+            for request in self._promising.copy():  # the list can grow meanwhile
+                yield replace(request, kubernetes=minor)
+
+    def _select_at_bounds(self, seeds: Iterable[Request]) -> list[Request]:
+        """Return the seeds of the versions at which a branch begins or ends. The default version may never take it."""
+        cases = [case for source in self._space.seed_rules for case in source.rule.cases]
+        bounds = {minor for case in cases for minor in (case.since, case.until)}
+        return [seed for seed in seeds if seed.kubernetes in bounds]
+
+    def _vary_one_value(self, seed: Request) -> Iterator[Request]:
+        for steps, values in list_slots(self._space, seed):
+            for value in values:
+                yield changed(seed, steps, value, self._space.bases)
+
+    def _vary_two_values(self, seed: Request) -> Iterator[Request]:
+        bases = self._space.bases
+        for first_slot, second_slot in combinations(list_slots(self._space, seed), 2):
+            for first, second in product(first_slot.values, second_slot.values):
+                if first is not None and second is not None:
+                    with_first = changed(seed, first_slot.steps, first, bases)
+                    yield changed(with_first, second_slot.steps, second, bases)
+
+
+def _shows_nothing_new(result: PolicyResult, original: PolicyResult) -> bool:
+    return result.outcome == original.outcome and result.findings <= original.findings
+
+
+def _interleave(vary: Callable[[Request], Iterator[Request]], seeds: Iterable[Request]) -> Iterator[Request]:
+    """Yield one variation of each seed, then the next of each."""
+    variations = [vary(seed) for seed in seeds]
+    for batch in zip_longest(*variations):
+        yield from (request for request in batch if request is not None)

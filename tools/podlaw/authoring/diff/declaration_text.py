@@ -1,0 +1,162 @@
+"""Writes declarations as the lines that ``rules diff`` shows.
+
+The lines use the words of rule files, but are not YAML. Each holds one setting or expression, such as
+``when: limit > 2Gi (since 1.35)``, so that a small edit changes a single line.
+"""
+
+from collections.abc import Iterator
+from dataclasses import fields, is_dataclass
+
+from podlaw.authoring.diff.parsed_content import list_compared_fields
+from podlaw.engine.errors import Place
+from podlaw.engine.syntax.effects import Deny, Rank, Take
+from podlaw.engine.syntax.exceptions import WARN
+from podlaw.engine.syntax.expression_tree import Tree
+from podlaw.engine.syntax.facts import Field
+from podlaw.engine.syntax.outline import Stage
+from podlaw.engine.syntax.rule_tree import Case, Definition, Rule, RuleSet, Source
+from podlaw.engine.syntax.tables import Table
+
+
+def format_stage(stage: Stage) -> Iterator[str]:
+    """Yield the lines of a stage."""
+    yield f"code: {stage.code}"
+    yield f"rulesets: {_join_texts(stage.rule_sets)}"
+    yield from _format_options({"of": stage.of, "questions only": stage.for_questions})
+
+
+def format_definition(definition: Definition) -> list[str]:
+    """Return the lines of one version of a definition."""
+    lines = [f"given {name}: {type_}" for name, type_ in definition.given]
+    lines += [f"let {name}: {expression}" for name, expression in definition.lets]
+    lines.append(f"is: {definition.body}")
+    return [_append_versions(line, definition.since, definition.until) for line in lines]
+
+
+def format_table(table: Table) -> Iterator[str]:
+    """Yield the lines of a table, or of one of its columns."""
+    for keys, value in table.rows.items():
+        yield f"{_join_texts(keys)}: {_format_cell(value)}"
+    yield f"otherwise: {_format_cell(table.otherwise)}"
+    yield f"gives: {table.gives}"
+
+
+def _format_cell(value: object) -> str:
+    if isinstance(value, dict):
+        return ", ".join(f"{resource} {amount}" for resource, amount in value.items()) or "none"
+    if isinstance(value, tuple):
+        return f"[{', '.join(value)}]"
+    return str(value)
+
+
+def format_field(field: Field) -> Iterator[str]:
+    """Yield the lines of a field in ``facts.yaml``."""
+    yield f"type: optional {field.type}" if field.optional else f"type: {field.type}"
+    yield f"path: {_join_texts(field.path)}"
+    yield f"reading: {_join_texts(field.reading)}"
+    others = [name for name in list_compared_fields(Field) if name not in ("type", "optional", "path", "reading")]
+    yield from _format_options({name.replace("_", " "): getattr(field, name) for name in others})
+
+
+def format_rule(source: Source) -> Iterator[str]:
+    """Yield the content of a rule, in the words of rule files."""
+    rule_set = source.rule_set
+    rule = source.rule
+    yield f"stage: {source.stage}"
+    yield from _format_settings(rule_set, rule)
+
+    for binding in rule.bindings:
+        where = f" where {binding.where}" if binding.where else ""
+        order = ", last first" if binding.backwards else ""
+        yield f"for each {binding.loop.name}: {binding.loop.source}{where}{order}"
+    for name, expression in rule.lets:
+        yield f"let {name}: {expression}"
+    if rule.when is not None:
+        yield f"when: {rule.when}"
+
+    for case in own_cases(rule):
+        yield from _format_case(case, is_in_warn_mode=rule_set.mode == WARN)
+        for name, expression in (*rule_set.explain, *case.explain):
+            yield f"explain {name}: {expression}"
+    for exception in rule.exceptions:
+        yield f"except: when {exception.when}, until {exception.until}, {exception.owner}: {exception.reason}"
+
+
+def own_cases(rule: Rule) -> tuple[Case[Tree], ...]:
+    """Return the cases that the author of a rule wrote, without those that come from its exceptions."""
+    exception_places = {exception.place for exception in rule.exceptions}
+    return tuple(case for case in rule.cases if case.place not in exception_places)
+
+
+def warns_instead(rule_set: RuleSet, rule: Rule) -> bool:
+    """Whether a rule has a denial that ``mode: warn`` turns into a warning."""
+    return rule_set.mode == WARN and any(isinstance(case.effect, Deny) for case in rule.cases)
+
+
+def _format_settings(rule_set: RuleSet, rule: Rule) -> Iterator[str]:
+    if warns_instead(rule_set, rule):
+        yield f"mode: {WARN}"
+    if rule_set.ends_stage:
+        yield "stop after: this rule set"
+    elif rule_set.stop_after:
+        yield f"stop after: {rule_set.stop_after}"
+    if rule_set.only_if_clean:
+        yield "begin: unless something was denied"
+
+    options = {"on": rule.on, "since": rule.since, "until": rule.until, "with decision": rule.with_decision}
+    yield from _format_options(options)
+
+
+def _format_case(case: Case[Tree], *, is_in_warn_mode: bool) -> Iterator[str]:
+    if case.when is not None:
+        yield _append_versions(f"when: {case.when}", case.since, case.until)
+    elif case.since or case.until:
+        yield _append_versions("otherwise", case.since, case.until)
+
+    effect = case.effect
+    if isinstance(effect, Deny):
+        if not is_in_warn_mode:  # there, every finding is a warning
+            yield f"effect: {effect.kind}"
+        yield f"message: {_join_texts(effect)}"
+    elif isinstance(effect, Rank):
+        yield f"rank: {_join_texts((effect.value, effect.into, effect.ties))}"
+        for direction, key, name, wording in effect.labelled():
+            line = f"by {direction}: {key}"
+            if name:
+                line += f", name: {name}"
+            if wording:
+                line += f", says: {wording}"
+            yield line
+    elif isinstance(effect, Take):
+        yield f"take: {effect.into}, from: {effect.value}, {'but' if effect.but else 'at'}: {effect.paths}"
+    else:
+        yield f"{effect.kind}: {_join_texts(effect)}"
+
+
+def _format_options(options: dict[str, object]) -> Iterator[str]:
+    """Yield a line for each option that is set."""
+    for key, value in options.items():
+        if value is True:
+            yield f"{key}: true"
+        elif value:
+            yield f"{key}: {_join_texts(value)}"
+
+
+def _append_versions(line: str, since: str, until: str) -> str:
+    if since:
+        line += f" (since {since})"
+    if until:
+        line += f" (until {until})"
+    return line
+
+
+def _join_texts(node: object) -> str:
+    """Return the texts and expressions in a part of a rule as its author wrote them, separated by commas."""
+    if isinstance(node, Tree | str):
+        return str(node)
+    if isinstance(node, tuple):
+        return ", ".join(text for text in map(_join_texts, node) if text)
+    if is_dataclass(node) and not isinstance(node, Place):
+        values = tuple(getattr(node, field.name) for field in fields(node) if field.name != "kind")
+        return _join_texts(values)
+    return ""

@@ -1,0 +1,194 @@
+"""Finds what differs between two policies, and which rules each difference can affect.
+
+For example, an author edits a definition that two rules use, and the message of the first rule. That gives two changes.
+The first rule is a change of its own, so the change of the definition lists only the second rule as affected.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
+
+from podlaw.authoring.diff.copied_declarations import describe_edit_caveats, index_declarations, is_as_shipped
+from podlaw.authoring.diff.declarations import Declaration
+from podlaw.engine.checker.dependencies import words_in
+from podlaw.engine.errors import Place
+from podlaw.engine.loading.policy_tree import PolicyTree
+from podlaw.engine.syntax.facts import reached
+from podlaw.engine.syntax.rule_tree import RuleSet
+
+
+@dataclass(frozen=True, slots=True)
+class RuleChange:
+    """A declaration that differs. ``before`` and ``now`` are its lines in the two policies."""
+
+    name: str
+    kind: str
+    """One of "added", "changed", "removed" and "switched off"."""
+    place: Place
+    before: tuple[str, ...]
+    now: tuple[str, ...]
+    rules: frozenset[str]
+    """The rules whose results may change, by the names of their findings."""
+    remark: str = ""
+    """What the lines do not show about a copied file, such as "only in Kubernetes 1.38"."""
+
+
+@dataclass(frozen=True, slots=True)
+class _Difference:
+    """The two versions of a declaration. One is None if only the other policy has it."""
+
+    name: str
+    before: Declaration | None
+    now: Declaration | None
+
+    @property
+    def versions(self) -> list[Declaration]:
+        return [version for version in (self.before, self.now) if version is not None]
+
+    @property
+    def latest(self) -> Declaration:
+        return self.versions[-1]
+
+
+def rule_changes(old: PolicyTree, new: PolicyTree) -> list[RuleChange]:
+    """Return the author's edits in the order of the policies, then outdated copies of files, then changes of order.
+
+    The edits come first because, where several changes could explain an answer, the first is blamed.
+    """
+    edits = []
+    outdated = []
+    for difference in _list_differences(old, new):
+        if file := _find_outdated_file(difference, old, new):
+            outdated.append((file, difference))
+        else:
+            edits.append(difference)
+
+    users = _index_users(old, new, without={edit.name for edit in edits})
+    return [
+        *_describe_edits(edits, users, old, new),
+        *_describe_outdated_files(outdated, users),
+        *_find_reorderings(old, new),
+    ]
+
+
+def _list_differences(old: PolicyTree, new: PolicyTree) -> Iterator[_Difference]:
+    old_declarations = index_declarations(old)
+    new_declarations = index_declarations(new)
+    for name in new_declarations | old_declarations:
+        before = old_declarations.get(name)
+        now = new_declarations.get(name)
+        if before is None or now is None or before.content != now.content:
+            yield _Difference(name, before, now)
+
+
+def _find_outdated_file(difference: _Difference, old: PolicyTree, new: PolicyTree) -> RuleSet | None:
+    """Return the copied file if one policy has a declaration from an earlier release, and the other as shipped."""
+    before, now = difference.before, difference.now
+    if before and before.outdated_file and is_as_shipped(new, difference.name, now):
+        return before.outdated_file
+    if now and now.outdated_file and is_as_shipped(old, difference.name, before):
+        return now.outdated_file
+    return None
+
+
+def _describe_edits(
+    edits: list[_Difference], users: Mapping[str, set[str]], old: PolicyTree, new: PolicyTree
+) -> Iterator[RuleChange]:
+    caveats = describe_edit_caveats(old, new)
+    for edit in edits:
+        yield RuleChange(
+            name=edit.name,
+            kind=_classify(edit, new),
+            place=edit.latest.place,
+            before=edit.before.lines if edit.before else (),
+            now=edit.now.lines if edit.now else (),
+            rules=_find_affected_rules(edit, users),
+            remark=caveats.get(edit.name, ""),
+        )
+
+
+def _classify(edit: _Difference, new: PolicyTree) -> str:
+    if edit.before is None:
+        return "added"
+    if edit.now is not None:
+        return "changed"
+    if any(rule.name == edit.name for rule in new.switched_off):
+        return "switched off"
+    return "removed"
+
+
+def _describe_outdated_files(
+    outdated: list[tuple[RuleSet, _Difference]], users: Mapping[str, set[str]]
+) -> Iterator[RuleChange]:
+    """Yield one change for each file. It stands for all that podlaw has changed since the file was copied."""
+    files = {}
+    affected_rules: dict[str, set[str]] = defaultdict(set)
+    for file, difference in outdated:
+        files[file.name] = file
+        affected_rules[file.name] |= _find_affected_rules(difference, users)
+
+    for name, file in files.items():
+        remark = f"podlaw has changed it since version {file.version} was copied"
+        rules = frozenset(affected_rules[name])
+        yield RuleChange(f"rule set {name}", "changed", file.place, before=(), now=(), rules=rules, remark=remark)
+
+
+def _find_affected_rules(difference: _Difference, users: Mapping[str, set[str]]) -> frozenset[str]:
+    """Return the rule that differs, or the rules that use the declaration that differs."""
+    if difference.latest.is_rule:
+        return frozenset({difference.name})
+
+    if copies := [version for version in difference.versions if version.is_copy]:
+        identifiers = {copy.identifier for copy in copies}  # the users of the original are not affected
+    elif difference.before and difference.now:
+        identifiers = {difference.now.identifier}
+    else:
+        return frozenset()  # rules that do not differ use nothing that only one policy has
+    return frozenset(rule for identifier in identifiers for rule in users.get(identifier, ()))
+
+
+def _index_users(old: PolicyTree, new: PolicyTree, *, without: set[str]) -> Mapping[str, set[str]]:
+    """Return, for each identifier, the rules that use it in either policy, except those in ``without``."""
+    users = defaultdict(set)
+    for rule_name, identifiers in (*_list_used_identifiers(old), *_list_used_identifiers(new)):
+        if rule_name not in without:
+            for identifier in identifiers:
+                users[identifier].add(rule_name)
+    return users
+
+
+def _list_used_identifiers(tree: PolicyTree) -> Iterator[tuple[str, set[str]]]:
+    """Yield the name of each rule with the identifiers that it uses, directly or through definitions."""
+    words_by_definition: dict[str, set[str]] = defaultdict(set)
+    for rule_set in tree.visible_rule_sets:
+        for definition in rule_set.definitions:
+            words_by_definition[definition.name] |= words_in(definition)
+
+    for source in tree.sources():
+        direct_words = words_in(source.rule, source.rule_set.explain)
+        words = reached(direct_words, lambda word: words_by_definition.get(word, ()))
+        yield source.rule.finding(source.rule_set.name), words
+
+
+def _find_reorderings(old: PolicyTree, new: PolicyTree) -> Iterator[RuleChange]:
+    """Yield a change if the stages were reordered, and one for each rule set whose rules were."""
+    old_stages = [stage.name for stage in old.policy.stages]
+    new_stages = [stage.name for stage in new.policy.stages]
+    if change := _compare_order("stages", new.policy.stages[0].place, old_stages, new_stages):
+        yield change
+
+    for name, rule_set in new.rule_sets.items():
+        if name in old.rule_sets:
+            old_rules = [rule.finding(name) for rule in old.rule_sets[name].rules]
+            new_rules = [rule.finding(name) for rule in rule_set.rules]
+            if change := _compare_order(f"rules in {name}", rule_set.place, old_rules, new_rules):
+                yield replace(change, rules=frozenset(change.now))
+
+
+def _compare_order(what: str, place: Place, old_names: list[str], new_names: list[str]) -> RuleChange | None:
+    """Return a change if the names that both lists have are in a different order."""
+    before = tuple(name for name in old_names if name in new_names)
+    now = tuple(name for name in new_names if name in old_names)
+    if before == now:
+        return None
+    return RuleChange(f"order of {what}", "changed", place, before, now, rules=frozenset())

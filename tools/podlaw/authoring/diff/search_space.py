@@ -1,0 +1,184 @@
+"""Collects the names and constants in changed rules, from which the search for a counter-example builds its requests.
+
+Suppose that ``container.limits["memory"] > 2Gi`` becomes ``container.limits["memory"] > 4Gi``. Then the words include
+``limits``, the only map key is ``memory``, and the amounts are 2Gi, 4Gi and a few that are always tried.
+"""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, replace
+from typing import Any, Final
+
+from podlaw.authoring.diff.declaration_text import own_cases
+from podlaw.authoring.diff.request_values import parse_amounts
+from podlaw.authoring.diff.rule_changes import RuleChange
+from podlaw.authoring.testing.example_files import all_examples
+from podlaw.engine.checker.dependencies import words_in
+from podlaw.engine.loading.policy_tree import PolicyTree
+from podlaw.engine.policy import Policy
+from podlaw.engine.syntax.effects import Rank, names_left
+from podlaw.engine.syntax.expression_tree import Tree, expressions
+from podlaw.engine.syntax.facts import FactSchema, reached
+from podlaw.engine.syntax.rule_tree import Definition, Rule, Source
+from podlaw.engine.syntax.tables import Table
+from podlaw.engine.syntax.yaml_nodes import plain_value
+from podlaw.engine.values.quantity import Quantity
+
+_IGNORED_FIELDS: Final = ("examples", "explain", "message")
+"""The fields of a rule that do not decide when it applies."""
+TIME: Final = "time"
+"""The input that exceptions read."""
+_USUAL_AMOUNTS: Final = ("0", "1", "1Gi")
+"""Amounts that are tried for every rule."""
+MAX_FACTOR: Final = 100
+"""The largest constant of a rule that is tried as a ratio, or as the length of a list."""
+
+
+@dataclass(frozen=True, slots=True)
+class SearchSpace:
+    """What is worth trying for one change. It comes from both the old and the new version of the rules."""
+
+    fact_schema: FactSchema
+    operations: Sequence[str]
+    bases: dict[str, Any]
+    """The fields that a new object starts with, such as the name of a container, by the path of the object."""
+    seed_rules: list[Source]
+    """The rules whose examples the search starts from."""
+
+    words: set[str]
+    """The names of the inputs, fields and definitions that the rules use."""
+    differing_words: set[str]
+    """The names and literals that only one version of the rules has."""
+
+    map_keys: list[str]
+    texts: list[str]
+    amounts: set[Quantity]
+    factors: set[Quantity]
+    """The amounts that may be ratios. There are none unless the rules multiply or divide."""
+    expiry_days: list[str]
+    """The days on which the exceptions of the rules end."""
+
+    is_ranking: bool
+    """Whether a rule puts things in order, such as Pods for eviction."""
+    is_counting: bool
+    """Whether a rule counts the elements of a list."""
+
+
+@dataclass(frozen=True, slots=True)
+class _RuleVersion:
+    """The changed rules as one policy has them, with the definitions and tables that they use."""
+
+    seed_rules: list[Source]
+    words: set[str]
+    rule_nodes: list[Tree]
+    definition_nodes: list[Tree]
+    tables: list[Table]
+    is_ranking: bool
+
+
+def build_search_space(old: Policy, new: Policy, change: RuleChange) -> SearchSpace:
+    """Collect the names and constants that the changed rules use in either policy."""
+    now = _read_rules(new.rules.tree, change)
+    before = _read_rules(old.rules.tree, change)
+    nodes = [*now.rule_nodes, *now.definition_nodes, *before.rule_nodes, *before.definition_nodes]
+    tables = now.tables + before.tables
+    seed_rules = now.seed_rules + before.seed_rules
+
+    words = now.words | before.words
+    expiry_days = {exception.until for source in seed_rules for exception in source.rule.exceptions}
+    if expiry_days:
+        words.add(TIME)
+
+    fact_schema = new.rules.tree.fact_schema
+    amounts = _collect_amounts(nodes, tables)
+    has_ratio = any(node.word in ("/", "*") for node in nodes if node.form != "text")
+    return SearchSpace(
+        fact_schema=fact_schema,
+        operations=new.operations,
+        bases={name: plain_value(base) for name, base in fact_schema.bases.items()},
+        seed_rules=seed_rules,
+        words=words,
+        differing_words={node.word for node in now.rule_nodes} ^ {node.word for node in before.rule_nodes},
+        map_keys=_collect_map_keys(nodes, tables, fact_schema),
+        texts=_collect_texts(nodes, tables),
+        amounts=amounts,
+        factors=amounts if has_ratio else set(),
+        expiry_days=sorted(expiry_days),
+        is_ranking=now.is_ranking or before.is_ranking,
+        is_counting=any(node.word == "count" and node.loops for node in nodes),
+    )
+
+
+def _read_rules(tree: PolicyTree, change: RuleChange) -> _RuleVersion:
+    sources = [source for source in tree.sources() if source.rule.finding(source.rule_set.name) in change.rules]
+    rules = tuple(replace(source.rule, cases=own_cases(source.rule)) for source in sources)
+    definitions = {
+        definition.name: definition for rule_set in tree.visible_rule_sets for definition in rule_set.definitions
+    }
+    # The words that the rules use, directly or through definitions.
+    words = reached(words_in(rules), lambda name: words_in(definitions[name]) if name in definitions else ())
+    used_definitions = tuple(definitions[name] for name in words & definitions.keys())
+
+    tables = []
+    for name, table in tree.tables().items():
+        if name in words:
+            tables += [table, *table.columns]
+
+    return _RuleVersion(
+        seed_rules=list(_list_seed_rules(tree, sources)),
+        words=words,
+        rule_nodes=_list_nodes(rules),
+        definition_nodes=_list_nodes(used_definitions),
+        tables=tables,
+        is_ranking=any(isinstance(case.effect, Rank) for rule in rules for case in rule.cases),
+    )
+
+
+def _list_seed_rules(tree: PolicyTree, sources: list[Source]) -> Iterator[Source]:
+    """Yield the changed rules, and those that read their notes or conclusions: a change may only show there."""
+    effects = [case.effect for source in sources for case in own_cases(source.rule)]
+    outputs = {name for effect in effects for name in names_left(effect)}
+    readers = [source for source in tree.sources() if source not in sources and outputs & words_in(source.rule)]
+    for source in sources + readers:
+        with_all_examples = replace(source.rule, examples=all_examples(tree, source.rule))
+        yield replace(source, rule=with_all_examples)
+
+
+def _list_nodes(declarations: tuple[Rule | Definition, ...]) -> list[Tree]:
+    """Return every node in the syntax trees of their expressions."""
+    return [node for expression in expressions(declarations, Tree, _IGNORED_FIELDS) for node in expression.walk()]
+
+
+def _collect_map_keys(nodes: list[Tree], tables: list[Table], fact_schema: FactSchema) -> list[str]:
+    """Return the keys to try in maps: those in brackets, or else all resources; then the resources in tables."""
+    resources = fact_schema.unit_of
+    subscripts = [node.parts[1] for node in nodes if node.form == "index"]
+    keys = [subscript.word for subscript in subscripts if subscript.form == "text"]
+    keys = list(dict.fromkeys(keys or resources))
+    for value in _list_table_values(tables):
+        if isinstance(value, dict | tuple):
+            keys += [name for name in value if name in resources and name not in keys]
+    return keys
+
+
+def _collect_texts(nodes: list[Tree], tables: list[Table]) -> list[str]:
+    """Return the texts outside of messages, then the keys of tables."""
+    operands = [operand for node in nodes if node.form != "message" for operand in node.below()]
+    texts = list(dict.fromkeys(operand.word for operand in operands if operand.form == "text" and operand.word))
+    rows = [row for table in tables for row in table.rows]
+    return texts + [key for row in rows for key in row if key not in texts]
+
+
+def _collect_amounts(nodes: list[Tree], tables: list[Table]) -> set[Quantity]:
+    literals = [node.word for node in nodes if node.form in ("number", "quantity")]
+    for value in _list_table_values(tables):
+        if isinstance(value, dict):
+            literals += map(str, value.values())
+        else:
+            literals.append(str(value))
+    return parse_amounts([*literals, *_USUAL_AMOUNTS])
+
+
+def _list_table_values(tables: list[Table]) -> Iterator[object]:
+    for table in tables:
+        yield from table.rows.values()
+        yield table.otherwise

@@ -1,0 +1,93 @@
+"""Indexes a policy for mutation: which names a mutant may swap, and which rules use a definition or table."""
+
+from collections import defaultdict
+from collections.abc import Mapping
+
+from podlaw.authoring.mutating.variations import Neighbours, trees
+from podlaw.engine.checker.expressions import Checker
+from podlaw.engine.compiler import lower_policy
+from podlaw.engine.errors import Place
+from podlaw.engine.loading.policy_tree import PolicyTree
+from podlaw.engine.syntax.expression_tree import words_of
+from podlaw.engine.syntax.facts import reached
+from podlaw.engine.syntax.types import INT64, QUANTITIES, QUANTITY
+from podlaw.engine.values.own_names import is_generated
+
+AMOUNTS = (QUANTITY, QUANTITIES, INT64)
+
+RuleName = tuple[str, str]
+"""A rule: its rule set and its name."""
+
+
+def neighbours(tree: PolicyTree) -> Neighbours:
+    """Return what a mutant may read in place of each amount, such as ``requests`` for ``limits``.
+
+    These are the fields or definitions of the same type that are declared directly before and after it.
+    """
+    alternatives: dict[tuple[Place, str], tuple[str, ...]] = {}
+    for minor in tree.policy.minors:
+        lowered = lower_policy(tree, minor)
+        adjacent_definitions = _find_adjacent_definitions(tree, lowered.checker)
+        roots = [term for rule in lowered.rules for term in rule.terms()]
+        roots += [definition.body for definition in lowered.checker.definitions.values() if definition is not None]
+
+        for root in roots:
+            for term in root.all():
+                if term.operation in ("field", "target") and term.type in AMOUNTS:
+                    alternatives[term.tree.place, term.tree.written] = _find_adjacent_fields(tree, *term.data)
+                elif term.operation == "apply" and term.type in AMOUNTS:
+                    alternatives[term.tree.place, term.tree.written] = adjacent_definitions.get(term.data, ())
+    return alternatives
+
+
+def _find_adjacent_fields(tree: PolicyTree, kind: str, name: str) -> tuple[str, ...]:
+    """Return the fields of the same type that are declared directly before and after a field."""
+    fields = tree.fact_schema.kinds[kind].fields
+    declared = [field for field in fields.values() if not is_generated(field.name)]
+    of_same_type = [field.name for field in declared if field.type == fields[name].type]
+    return map_to_adjacent(of_same_type).get(name, ())
+
+
+def _find_adjacent_definitions(tree: PolicyTree, checker: Checker) -> dict[str, tuple[str, ...]]:
+    """Return, for each definition, its neighbours in the rule set with the same parameter and result types."""
+    adjacent: dict[str, tuple[str, ...]] = {}
+    for rule_set in tree.rule_sets.values():
+        names_by_signature: dict[object, list[str]] = defaultdict(list)
+        for name in dict.fromkeys(definition.name for definition in rule_set.definitions):
+            checked = checker.definitions.get(name)
+            if checked is not None:
+                names_by_signature[checked.kinds, checked.body.type].append(name)
+        for names in names_by_signature.values():
+            adjacent.update(map_to_adjacent(names))
+    return adjacent
+
+
+def map_to_adjacent(names: list[str]) -> dict[str, tuple[str, ...]]:
+    """Return, for each name, the one before it and the one after it, as far as they exist."""
+    adjacent = {}
+    for index, name in enumerate(names):
+        previous = names[max(index - 1, 0) : index]
+        following = names[index + 1 : index + 2]
+        adjacent[name] = tuple(previous + following)
+    return adjacent
+
+
+def users(tree: PolicyTree) -> Mapping[str, frozenset[RuleName]]:
+    """Return the rules that use each definition or table, directly or through other definitions, in subpolicies too."""
+    words_by_definition: dict[str, set[str]] = defaultdict(set)
+    for rule_set in tree.visible_rule_sets:
+        for definition in rule_set.definitions:
+            words_by_definition[definition.name].update(words_of(definition.trees))
+
+    rules_by_word: dict[str, set[RuleName]] = defaultdict(set)
+    for rule_set in tree.rule_sets.values():
+        for rule in rule_set.rules:
+            for word in reached(words_of(trees(rule)), lambda name: words_by_definition.get(name, ())):
+                rules_by_word[word].add((rule_set.name, rule.name))
+
+    for subpolicy in tree.parts.values():
+        users_in_subpolicy = users(subpolicy)
+        shared_names = {definition.name for rule_set in subpolicy.shared for definition in rule_set.definitions}
+        for name in shared_names:
+            rules_by_word[name].update(users_in_subpolicy.get(name, ()))
+    return {word: frozenset(rules) for word, rules in rules_by_word.items()}

@@ -1,0 +1,308 @@
+"""Mutants of a policy: copies of the rules with one change each. Good tests detect every mutant.
+
+A :class:`Variation` is one changed piece, such as a rule with ``>=`` in place of ``>``. A :class:`Mutant` is that piece
+put back into its rule set, with the rules and Kubernetes versions that it can affect.
+"""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import dataclass, replace
+from typing import NamedTuple, TypeVar
+
+from podlaw.authoring.mutating.cross_references import RuleName, map_to_adjacent, neighbours, users
+from podlaw.authoring.mutating.variations import (
+    Variation,
+    of_definition,
+    of_rule,
+    of_value,
+    splice,
+    with_case,
+)
+from podlaw.engine.checker import reachability
+from podlaw.engine.compiler import lower_policy
+from podlaw.engine.errors import Place, PolicyError
+from podlaw.engine.loading.policy_tree import PolicyTree
+from podlaw.engine.loading.shared_definitions import shared_rule_sets
+from podlaw.engine.syntax.expression_tree import Tree
+from podlaw.engine.syntax.minors import is_empty
+from podlaw.engine.syntax.reader import Reader
+from podlaw.engine.syntax.rule_tree import Case, Definition, Rule, RuleSet
+from podlaw.engine.values.minors import covers, number
+
+LATER = "1.9999"
+"""A minor version later than all others."""
+
+SHARED = "what rules share"
+"""The subject of a change at the top of a rule set, which affects several rules."""
+
+Ranged = TypeVar("Ranged", Rule, Case[Tree], Definition)
+"""Something with a range of Kubernetes versions: ``since`` and ``until``."""
+
+
+@dataclass(frozen=True, slots=True)
+class Mutant:
+    """One change of a policy."""
+
+    key: str
+    """A stable name."""
+    kind: str
+    place: Place
+    change: str
+    subject: str
+    """The changed rule, definition or table."""
+    concerns: frozenset[RuleName]
+    """The affected rules: those whose results may change."""
+    minors: tuple[str, ...]
+    """The minor versions on which they may."""
+    part: str
+    """The folder of the changed subpolicy; "" for the main policy."""
+    rule_set: RuleSet
+    """The rule set after the change."""
+
+    def within(self, whole: PolicyTree) -> PolicyTree:
+        """Return the whole policy, including its subpolicies, with the change."""
+        if self.part:
+            return replace(whole, parts={**whole.parts, self.part: self._apply_to(whole.parts[self.part])})
+        main = self._apply_to(whole)
+        return replace(main, parts={name: _refresh_shared(main, subpolicy) for name, subpolicy in whole.parts.items()})
+
+    def _apply_to(self, tree: PolicyTree) -> PolicyTree:
+        return replace(tree, rule_sets={**tree.rule_sets, self.rule_set.name: self.rule_set})
+
+
+def _refresh_shared(main: PolicyTree, subpolicy: PolicyTree) -> PolicyTree:
+    """Return a subpolicy with the shared definitions of a changed main policy."""
+    shared = shared_rule_sets(Reader(), subpolicy.policy, subpolicy.rule_sets.values(), main.rule_sets.values())
+    return replace(subpolicy, shared=shared)
+
+
+def mutants(whole: PolicyTree) -> list[Mutant]:
+    """Return all mutants of a policy and its subpolicies, but none of a policy that it extends."""
+    own_mutants = []
+    for subpolicy, tree in (("", whole), *whole.parts.items()):
+        for mutant in _Mutator(subpolicy, tree).mutate():
+            if tree.is_own(mutant.place.file):
+                own_mutants.append(mutant)
+    return list(_number_repeated_keys(own_mutants))
+
+
+def _number_repeated_keys(all_mutants: list[Mutant]) -> Iterator[Mutant]:
+    counts: Counter[str] = Counter()
+    for mutant in all_mutants:
+        counts[mutant.key] += 1
+        if counts[mutant.key] == 1:
+            yield mutant
+        else:
+            yield replace(mutant, key=f"{mutant.key} ({counts[mutant.key]})")
+
+
+def refused(mutant: Mutant, whole: PolicyTree) -> bool:
+    """Whether the changed policy has errors and cannot be loaded."""
+    tree = mutant.within(whole)
+    if mutant.part:
+        tree = tree.parts[mutant.part]
+    try:
+        unreachable_by_minor = [lower_policy(tree, minor).reach for minor in tree.policy.minors]
+    except PolicyError:
+        return True
+    return not mutant.part and bool(reachability.in_every(unreachable_by_minor))
+
+
+class _Edit(NamedTuple):
+    """Identifies a change in the text of a file, in whichever rule it ends up."""
+
+    kind: str
+    place: Place
+    change: str
+
+
+class _ListVariation(NamedTuple):
+    """A variation whose ``becomes`` is a tuple of rules, cases or definitions, and the versions that it affects."""
+
+    variation: Variation
+    minors: tuple[str, ...]
+
+
+class _Mutator:
+    """Makes the mutants of one policy or subpolicy."""
+
+    def __init__(self, subpolicy: str, tree: PolicyTree) -> None:
+        self._subpolicy = subpolicy
+        self._tree = tree
+        self._minors = tuple(sorted(tree.policy.minors, key=number))
+        self._neighbours = neighbours(tree)
+        self._users = users(tree)
+
+    def mutate(self) -> Iterator[Mutant]:
+        for rule_set in self._tree.own_rule_sets:
+            yield from self._mutate_rule_structure(rule_set)
+            yield from self._mutate_rule_contents(rule_set)
+            yield from self._mutate_rule_versions(rule_set)
+            yield from self._mutate_definitions(rule_set)
+            yield from self._mutate_tables(rule_set)
+            yield from self._mutate_settings(rule_set)
+
+    def _mutate_rule_structure(self, rule_set: RuleSet) -> Iterator[Mutant]:
+        for index, rule in enumerate(rule_set.rules):
+            affected_rules = frozenset({(rule_set.name, rule.name)})
+            for variation, minors in self._vary_structure(rule):
+                mutated = replace(rule_set, rules=splice(rule_set.rules, index, *variation.becomes))
+                yield self._make_mutant(mutated, variation, rule.name, affected_rules, minors)
+
+    def _vary_structure(self, rule: Rule) -> Iterator[_ListVariation]:
+        """Yield variations that put no rule, one or several in the place of a rule, with the versions they affect."""
+        active_minors = self._find_active_minors(rule)
+        yield _ListVariation(Variation("rule", rule.place, "the rule is left out", ()), active_minors)
+        if len(rule.cases) <= 1:
+            return
+
+        rule_per_case = tuple(replace(rule, cases=(case,)) for case in rule.cases)
+        change = "cases speak, whatever those before them say"
+        yield _ListVariation(Variation("order", rule.place, change, rule_per_case), active_minors)
+
+        for case in rule.cases:
+            for variation, minors in self._shift_bounds((case,), [case]):
+                [shifted_case] = variation.becomes
+                yield _ListVariation(replace(variation, becomes=(with_case(rule, shifted_case),)), minors)
+
+    def _mutate_rule_contents(self, rule_set: RuleSet) -> Iterator[Mutant]:
+        by_rule = {index: of_rule(rule, self._neighbours) for index, rule in enumerate(rule_set.rules)}
+        for variations in _group_by_edit(by_rule):
+            rules = list(rule_set.rules)
+            for index, variation in variations.items():
+                rules[index] = variation.becomes
+            mutated = replace(rule_set, rules=tuple(rules))
+
+            originals = [rule_set.rules[index] for index in variations]
+            affected_rules = frozenset((rule_set.name, rule.name) for rule in originals)
+            subject = originals[0].name if len(affected_rules) == 1 else SHARED
+            first_variation = next(iter(variations.values()))
+            yield self._make_mutant(
+                mutated, first_variation, subject, affected_rules, self._find_active_minors(*originals)
+            )
+
+    def _mutate_rule_versions(self, rule_set: RuleSet) -> Iterator[Mutant]:
+        for name in dict.fromkeys(rule.name for rule in rule_set.rules):
+            versions = [rule for rule in rule_set.rules if rule.name == name]
+            for variation, minors in self._shift_bounds(rule_set.rules, versions):
+                mutated = replace(rule_set, rules=variation.becomes)
+                yield self._make_mutant(mutated, variation, name, frozenset({(rule_set.name, name)}), minors)
+
+    def _mutate_definitions(self, rule_set: RuleSet) -> Iterator[Mutant]:
+        # A definition without users can still appear in `explain`, but no test would notice a change there.
+        names = dict.fromkeys(
+            definition.name for definition in rule_set.definitions if self._users.get(definition.name)
+        )
+        for name in names:
+            yield from self._mutate_definition_contents(rule_set, name)
+
+        for name in names:
+            versions = [definition for definition in rule_set.definitions if definition.name == name]
+            for variation, minors in self._shift_bounds(rule_set.definitions, versions):
+                mutated = replace(rule_set, definitions=variation.becomes)
+                yield self._make_mutant(mutated, variation, name, self._users[name], minors)
+
+    def _mutate_definition_contents(self, rule_set: RuleSet, name: str) -> Iterator[Mutant]:
+        by_version = {
+            index: of_definition(definition, self._neighbours)
+            for index, definition in enumerate(rule_set.definitions)
+            if definition.name == name
+        }
+        for variations in _group_by_edit(by_version):
+            definitions = list(rule_set.definitions)
+            for index, variation in variations.items():
+                definitions[index] = variation.becomes
+            mutated = replace(rule_set, definitions=tuple(definitions))
+
+            minors = self._find_active_minors(*(rule_set.definitions[index] for index in variations))
+            first_variation = next(iter(variations.values()))
+            yield self._make_mutant(mutated, first_variation, name, self._users[name], minors)
+
+    def _mutate_tables(self, rule_set: RuleSet) -> Iterator[Mutant]:
+        for index, table in enumerate(rule_set.tables):
+            affected_rules = self._users.get(table.name, frozenset())
+            for keys, value in table.rows.items():
+                for new_value in of_value(value):
+                    change = f"`{', '.join(keys)}` gives {new_value}, not {value}"
+                    new_table = replace(table, rows={**table.rows, keys: new_value})
+                    variation = Variation("table", table.place, change, new_table)
+                    mutated = replace(rule_set, tables=splice(rule_set.tables, index, new_table))
+                    yield self._make_mutant(mutated, variation, table.name, affected_rules, self._minors)
+
+    def _mutate_settings(self, rule_set: RuleSet) -> Iterator[Mutant]:
+        affected_rules = frozenset((rule_set.name, rule.name) for rule in rule_set.rules)
+        without_setting = {
+            "stop after": replace(rule_set, stop_after=""),
+            "ends stage": replace(rule_set, ends_stage=False),
+            "only if clean": replace(rule_set, only_if_clean=False),
+        }
+        for setting, mutated in without_setting.items():
+            if mutated != rule_set:
+                variation = Variation("setting", rule_set.place, f"`{setting}` is left out", mutated)
+                yield self._make_mutant(mutated, variation, rule_set.name, affected_rules, self._minors)
+
+    def _make_mutant(
+        self,
+        mutated: RuleSet,
+        variation: Variation,
+        subject: str,
+        affected_rules: frozenset[RuleName],
+        minors: tuple[str, ...],
+    ) -> Mutant:
+        return Mutant(
+            key=f"{mutated.name}: {subject}: {variation.change}",
+            kind=variation.kind,
+            place=variation.place,
+            change=variation.change,
+            subject=subject,
+            concerns=affected_rules,
+            minors=minors,
+            part=self._subpolicy,
+            rule_set=mutated,
+        )
+
+    def _find_active_minors(self, *items: Rule | Definition) -> tuple[str, ...]:
+        """Return the minor versions on which at least one of the items applies."""
+        return tuple(minor for minor in self._minors if any(covers(item.since, item.until, minor) for item in items))
+
+    def _shift_bounds(self, items: tuple[Ranged, ...], versions: list[Ranged]) -> Iterator[_ListVariation]:
+        """Yield the items with a ``since`` or ``until`` moved by one minor version, and the version that this affects.
+
+        Only the items in ``versions`` change. If one ends where the next begins, both move together.
+        """
+        bounds = [bound for item in versions for bound in (item.since, item.until) if bound in self._minors]
+        for bound in dict.fromkeys(bounds):
+            first_item = next(item for item in versions if bound in (item.since, item.until))
+            keyword = "since" if first_item.since == bound else "until"
+
+            for new_bound in self._list_adjacent_minors(bound):
+                shifted = tuple(_move_bound(item, bound, new_bound) if item in versions else item for item in items)
+                if any(is_empty(item.since, item.until) for item in shifted):
+                    continue
+                change = f"`{keyword}: {bound}` becomes {'a later minor' if new_bound == LATER else new_bound}"
+                affected_minor = min(bound, new_bound, key=number)
+                yield _ListVariation(Variation("minor", first_item.place, change, shifted), (affected_minor,))
+
+    def _list_adjacent_minors(self, minor: str) -> tuple[str, ...]:
+        return map_to_adjacent([*self._minors, LATER])[minor]
+
+
+def _group_by_edit(variations_by_index: Mapping[int, Iterable[Variation]]) -> Iterable[dict[int, Variation]]:
+    """Return the variations that each edit causes, by the index of their rule or definition.
+
+    An edit at the top of a file changes all the rules that share this text, and one beside ``versions`` all versions.
+    """
+    groups: dict[tuple[_Edit, int], dict[int, Variation]] = defaultdict(dict)
+    for index, variations in variations_by_index.items():
+        repetitions: Counter[_Edit] = Counter()
+        for variation in variations:
+            edit = _Edit(variation.kind, variation.place, variation.change)
+            groups[edit, repetitions[edit]][index] = variation
+            repetitions[edit] += 1
+    return groups.values()
+
+
+def _move_bound(item: Ranged, bound: str, new_bound: str) -> Ranged:
+    since = new_bound if item.since == bound else item.since
+    until = new_bound if item.until == bound else item.until
+    return replace(item, since=since, until=until)

@@ -1,0 +1,97 @@
+"""Runs one example of a rule on one version of Kubernetes."""
+
+from collections.abc import Iterator
+from dataclasses import replace
+
+from podlaw.authoring.testing import unread
+from podlaw.authoring.testing.example_inputs import default_operation, given_inputs
+from podlaw.authoring.testing.example_policies import ExamplePolicies
+from podlaw.authoring.testing.expectations import RuleResult, check_expectation
+from podlaw.engine.errors import EvaluationFault, Problem, RequestError, UnsupportedRequest
+from podlaw.engine.evaluator import CHANGED_RULE_SETS
+from podlaw.engine.loading.policy_tree import PolicyTree
+from podlaw.engine.policy import Policy
+from podlaw.engine.syntax.facts import FactSchema
+from podlaw.engine.syntax.rule_tree import Example, Source
+from podlaw.engine.syntax.yaml_nodes import Mapping as Keys
+from podlaw.engine.syntax.yaml_nodes import plain_value
+from podlaw.engine.verdict import Request
+
+NOT_YOURS = "this is a fault of podlaw, not of the example: please report it"
+
+
+def run_example(
+    policies: ExamplePolicies, tree: PolicyTree, source: Source, example: Example, minor: str
+) -> list[Problem]:
+    """Return the problems of one example, which runs without the defaults of other house rules unless it asks for them.
+
+    :raises PolicyError: if the rules or the tables of the example have errors.
+    """
+
+    def run_without(left_out: list[Source]) -> list[Problem]:
+        policy = policies.of(example, left_out)
+        return list(example_problems(policy, tree.fact_schema, source, example, minor))
+
+    other_defaults = [] if example.with_defaults else policies.other_defaults(source)
+    problems = run_without(other_defaults)
+    if not problems or not other_defaults:
+        return problems
+
+    problems_with_defaults = run_without([])
+    if problems_with_defaults:
+        return problems
+    if not tree.folders:
+        # Up to 0.3.0, examples always ran with the defaults. That must still pass in a folder which 0.3.0 could
+        # load: one that extends no other extension.
+        return []
+    hint = (
+        "it passes with the values that other house rules set: give them in the example, or add `with defaults: true`"
+    )
+    return [replace(problem, hint=hint) for problem in problems]
+
+
+def example_problems(
+    policy: Policy, fact_schema: FactSchema, source: Source, example: Example, minor: str
+) -> Iterator[Problem]:
+    """Evaluate an example with exactly this policy, and yield a problem for each expectation that is not met."""
+    inputs, problem = given_inputs(fact_schema, example.given)
+    if problem is not None:
+        yield problem
+        return
+    if CHANGED_RULE_SETS in fact_schema.inputs:  # an example is about its own rule, whatever else was changed
+        inputs = {CHANGED_RULE_SETS: [], **inputs}
+
+    operation, _, subresource = (example.on or default_operation(source.rule, policy.operations)).partition("/")
+    try:
+        request = Request(inputs, minor, operation, subresource, question=example.question, trace=True)
+        verdict = policy.evaluate(request)
+    except (RequestError, UnsupportedRequest) as error:
+        if not _expects_error(example, error):
+            yield example.place.problem(f"the example cannot be evaluated: {error}")
+        return
+    except EvaluationFault as error:
+        yield example.place.problem(f"the example cannot be evaluated: {error}", NOT_YOURS)
+        return
+
+    is_built_in = not policy.rules.tree.is_house(source.rule)
+    result = RuleResult(fact_schema, source, verdict, pins_spelling=is_built_in)
+    advice = ""
+    for keyword, node in example.expected:
+        if mismatch := check_expectation(result, keyword, plain_value(node)):
+            advice = mismatch.hint or advice  # a later mismatch may have the same cause
+            hint = unread.hint(fact_schema, example.given) or advice or _sidecar_hint(fact_schema, example.given)
+            yield node.place.problem(f"rule `{source.rule.name}` {mismatch.message}", hint)
+
+
+def _expects_error(example: Example, error: Exception) -> bool:
+    """Whether an example lists exactly this error under ``refuses``."""
+    messages = next((plain_value(node) for word, node in example.expected if word == "refuses"), None)
+    if messages is None or not isinstance(error, RequestError):
+        return False
+    return "; ".join(messages) == str(error)
+
+
+def _sidecar_hint(fact_schema: FactSchema, given: Keys) -> str:
+    if given.get("initContainer") is None or "plainInitContainer" not in fact_schema.shorthands:
+        return ""
+    return "`initContainer` is a sidecar; for one that runs to completion, write `plainInitContainer`"

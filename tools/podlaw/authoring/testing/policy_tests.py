@@ -1,0 +1,230 @@
+"""Tests by policy authors: input objects and the expected answer, in files that begin with ``tests:``."""
+
+from collections.abc import Iterator, Mapping
+from dataclasses import dataclass, replace
+from itertools import chain
+from pathlib import Path
+from typing import Any
+
+from podlaw.authoring.testing.equal_amounts import ActualValues
+from podlaw.authoring.testing.example_inputs import given_inputs
+from podlaw.authoring.testing.example_versions import BOTH_KINDS_OF_VERSIONS, needs_later_version
+from podlaw.authoring.testing.expectations import as_texts, describe_difference, same_messages
+from podlaw.authoring.testing.failure_text import describe_rejections, list_messages, quote_all
+from podlaw.authoring.testing.new_versions import advise_closing, advise_range, describe_hole, find_last_passing
+from podlaw.authoring.testing.undecided import list_undecided_checks
+from podlaw.authoring.testing.unknown_names import unknown_conclusion, unknown_inputs, unknown_path
+from podlaw.conformance.earlier_warnings import worded_as_expected
+from podlaw.engine.errors import EvaluationFault, Place, PolicyError, Problem, RequestError, UnsupportedRequest
+from podlaw.engine.house_defaults import ASSUMED
+from podlaw.engine.loading.parsed_files import is_test_file
+from podlaw.engine.policy import Policy
+from podlaw.engine.syntax import schema_errors
+from podlaw.engine.syntax.minors import EMPTY_HINT
+from podlaw.engine.syntax.reader import Reader, nearest
+from podlaw.engine.syntax.rule_files import rule_files, shipped_folder
+from podlaw.engine.syntax.yaml_nodes import Mapping as Keys
+from podlaw.engine.syntax.yaml_nodes import Node, plain_value, read
+from podlaw.engine.values.minors import covers, in_order
+from podlaw.engine.verdict import Request, Verdict
+from podlaw.manifests.kinds import Kinds, kinds_of
+
+
+@dataclass(frozen=True, slots=True)
+class TestResult:
+    """The result of one test on one minor version: its place, and the failure ("" if it passed)."""
+
+    suite: str
+    name: str
+    kubernetes: str
+    file: str
+    line: int
+    failure: str
+    warning: str = ""
+    """Stands in for the failure if the test may be older than this version."""
+
+
+def run_tests(policy: Policy, folder: Path) -> Iterator[TestResult]:
+    """Run each test of a folder or file when its result is needed, on each minor that it is for.
+
+    :raises PolicyError: for test files that cannot be read.
+    """
+    suites = {name: node for name, node in read_folder(folder).items() if is_test_file(node)}
+    problems = [problem for node in suites.values() for problem in schema_errors.problems(node, "tests")]
+    if problems:
+        raise PolicyError(problems)
+    problems = [problem for node in suites.values() for problem in _check_ranges(policy, node)]
+    if problems:
+        raise PolicyError(problems)
+    shipped = shipped_folder()
+    is_built_in = shipped is not None and folder.resolve().is_relative_to(shipped.resolve())
+    return chain.from_iterable(_run_suite(policy, node, is_built_in=is_built_in) for node in suites.values())
+
+
+def read_folder(folder: Path) -> dict[str, Node]:
+    """Read every YAML file of a folder (or one file): its tree by the path relative to the folder.
+
+    :raises PolicyError: with the problems of all files that are not YAML.
+    """
+    trees: dict[str, Node] = {}
+    problems: list[Problem] = []
+    for file in rule_files(folder).files:
+        if not isinstance(file.data, bytes):
+            problems.append(file.data)  # it says why the file could not be read
+            continue
+        tree, syntax_errors = read(file.data, file.name)
+        problems += syntax_errors
+        if tree is not None:
+            trees[file.path] = tree
+    if problems:
+        raise PolicyError(problems)
+    return trees
+
+
+def _read_cases(node: Node) -> Iterator[tuple[Mapping[str, Any], Keys, Place]]:
+    """Yield each test of a file that has passed the schema, with its ``given`` as written and its place."""
+    reader = Reader()
+    for case_node in reader.items(reader.mapping(node).get("cases")):
+        given = reader.mapping(reader.mapping(case_node).get("given"))
+        yield plain_value(case_node), given, case_node.place
+
+
+def _check_ranges(policy: Policy, node: Node) -> Iterator[Problem]:
+    """Yield a problem for each test whose ``since`` and ``until`` have no effect, or keep it from ever running."""
+    for case, given, place in _read_cases(node):
+        if "since" not in case and "until" not in case:
+            continue
+        if "kubernetes" in case:
+            yield place.problem(BOTH_KINDS_OF_VERSIONS, "keep one of them")
+        elif not _choose_minors(_choose_policy(policy, case.get("question")), case, given):
+            yield place.problem("the test runs on no version of Kubernetes", EMPTY_HINT)
+
+
+def _run_suite(policy: Policy, node: Node, *, is_built_in: bool) -> Iterator[TestResult]:
+    """Run the tests of one file, which has passed the schema."""
+    suite_name = plain_value(node)["tests"]
+    for case, given, place in _read_cases(node):
+        tested_policy = _choose_policy(policy, case.get("question"))
+        minors = in_order(_choose_minors(tested_policy, case, given))
+        first_failing = ""
+        for minor in minors:
+            failure = _run_case(tested_policy, kinds_of(policy), case, given, minor, is_built_in=is_built_in)
+            result = TestResult(suite_name, case["name"], minor, place.file, place.line, failure)
+            if failure and not first_failing:
+                first_failing = minor
+            if failure and (last_passing := find_last_passing(policy, first_failing, minors)):
+                if rule := _find_rule_with_hole(tested_policy, case, given, last_passing, minor):
+                    warning = f"{describe_hole(rule, last_passing, first_failing)} ({advise_closing(first_failing)})"
+                else:
+                    warning = f"{failure} ({advise_range(first_failing, 'test')})"
+                result = replace(result, failure="", warning=warning)
+            yield result
+
+
+def _find_rule_with_hole(policy: Policy, case: Mapping[str, Any], given: Keys, passing: str, failing: str) -> str:
+    """Return the house rule that rejects the object of a test on one version, if the other admits it; else ""."""
+    tree = policy.rules.tree
+    inputs, _ = given_inputs(tree.fact_schema, given)
+    try:
+        before = _evaluate(policy, case, inputs, passing)
+        after = _evaluate(policy, case, inputs, failing)
+    except (RequestError, EvaluationFault, UnsupportedRequest):
+        return ""  # the failure of the test names the error
+    if after.is_rejected:
+        return ""
+    rejecting = (finding.rule for finding in before.refusals + before.unreported)
+    return next((rule.rule for rule in rejecting if rule.file and tree.is_added(rule.file)), "")
+
+
+def _choose_policy(policy: Policy, question: str | None) -> Policy:
+    """Return the subpolicy that answers a question, or else the main policy."""
+    for subpolicy in policy.parts.values():
+        if question in subpolicy.outline.questions():
+            return subpolicy
+    return policy
+
+
+def _choose_minors(policy: Policy, case: Mapping[str, Any], given: Keys) -> list[str]:
+    if "kubernetes" in case:
+        return [case["kubernetes"]]
+    since = case.get("since", "")
+    in_range = [minor for minor in policy.minors if covers(since, case.get("until", ""), minor)]
+    return [minor for minor in in_range if minor == since or not needs_later_version(policy.rules.tree, given, minor)]
+
+
+def _run_case(  # noqa: PLR0913 - the test, and where it comes from
+    policy: Policy, kinds: Kinds, case: Mapping[str, Any], given: Keys, minor: str, *, is_built_in: bool
+) -> str:
+    """Return why a test fails on a minor version, "" if it passes."""
+    question = case.get("question", "")
+    known_questions = policy.outline.questions()
+    if question and question not in known_questions:
+        hint = nearest(question, known_questions) or f"known are {', '.join(known_questions)}"
+        return f"there is no question `{question}`: {hint}"
+
+    fact_schema = policy.rules.tree.fact_schema
+    inputs, problem = given_inputs(fact_schema, given)
+    if problem is not None:
+        return problem.message
+    if unknown := list(_find_unknown_names(policy, kinds, case, inputs)):
+        return "; ".join(unknown)
+
+    try:
+        verdict = _evaluate(policy, case, inputs, minor)
+    except (RequestError, EvaluationFault, UnsupportedRequest) as error:
+        return f"cannot be evaluated: {error}"
+    failures = list(_compare_verdict(ActualValues(fact_schema, verdict, pins_spelling=is_built_in), case["expect"]))
+    if "warns" not in case["expect"]:
+        failures += list_undecided_checks(verdict)
+    if failures and verdict.refusals:
+        failures.append(describe_rejections(verdict.refusals))
+    return "; ".join(failures)
+
+
+def _evaluate(policy: Policy, case: Mapping[str, Any], inputs: Mapping[str, Any], minor: str) -> Verdict:
+    operation, _, subresource = case.get("on", policy.operations[0]).partition("/")
+    return policy.evaluate(Request(inputs, minor, operation, subresource, case.get("question", "")))
+
+
+def _find_unknown_names(
+    policy: Policy, kinds: Kinds, case: Mapping[str, Any], inputs: Mapping[str, Any]
+) -> Iterator[str]:
+    tree = policy.rules.tree
+    yield from unknown_inputs(tree.fact_schema, kinds, inputs, case["expect"])
+    for name in case["expect"].get("concludes", {}):
+        if message := unknown_conclusion(tree, case.get("question", ""), name):
+            yield message
+
+
+def _compare_verdict(values: ActualValues, expected: Mapping[str, Any]) -> Iterator[str]:
+    """Yield a sentence for each expectation that a verdict does not meet."""
+    verdict = values.verdict
+    for name, actual in (("allowed", not verdict.is_rejected), ("stage", verdict.stage)):
+        if name in expected and actual != expected[name]:
+            yield f"{name} is {actual!r}, not {expected[name]!r}"
+
+    denials = expected.get("denies")
+    if denials is not None and not same_messages(denials, list_messages(verdict.refusals, denials)):
+        expectation = f"should deny {quote_all(denials)}"
+        yield expectation if verdict.refusals else f"{expectation}, but denied nothing"
+
+    warnings = [warning.summary for warning in verdict.warnings if warning.name != ASSUMED.finding]
+    warnings = worded_as_expected(warnings, expected.get("warns", ()))
+    if "warns" in expected and not same_messages(expected["warns"], warnings):
+        yield f"warns {warnings}, not {expected['warns']}"
+
+    for path, amount in expected.get("values", {}).items():
+        value = values.read_path(path, amount)
+        if value is None and (unknown := unknown_path(values.fact_schema, path)):
+            yield unknown
+        elif value != (None if amount is None else as_texts(amount)):
+            yield f"{path} is {_show(value)}, not {_show(amount)}"
+
+    for name, expected_value in expected.get("concludes", {}).items():
+        value = values.read_conclusion(name, expected_value)
+        if difference := describe_difference(name, expected_value, value):
+            yield difference
+
+
+def _show(value: Any) -> str:
+    return "absent" if value is None else str(value)
