@@ -10,5 +10,5 @@ def record_evaluations(policy, monkeypatch):
         requests.append(request)
         return evaluate(request, *more)
 
-    monkeypatch.setattr(policy, "evaluate", recording)
+    monkeypatch.setitem(vars(policy), "evaluate", recording)  # `setattr` would leave a bound method behind
     return requests

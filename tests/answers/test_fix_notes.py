@@ -74,7 +74,7 @@ def test_no_admission_is_evaluated_twice(policy, monkeypatch):
             asked.append((request.kubernetes, request.inputs["pod"]["spec"]["containers"][0]["resources"]["limits"]))
         return evaluate(request, *rest)
 
-    monkeypatch.setattr(policy, "evaluate", recording)
+    monkeypatch.setitem(vars(policy), "evaluate", recording)  # `setattr` would leave a bound method behind
     response = evaluate_manifests(manifests(kubernetes="1.35", compare_with="1.34", questions=["qos"]), policy)
     assert response.objects[-1].answers
     written = under_wider_range = "1.35", {"memory": "3Gi"}

@@ -84,6 +84,7 @@ def test_our_declarations_of_errors_are_those_of_the_standard(module):
     built = FileDescriptorSet.FromString(run(BUF, "build", PROTO, "--as-file-descriptor-set", "-o", "-").stdout)
     standard = FileDescriptorProto.FromString(module.DESCRIPTOR.serialized_pb)
     (ours,) = (file for file in built.file if file.name == standard.name)
+    standard.options.ClearField("cc_enable_arenas")  # older versions spell out this default
     assert (ours.package, ours.syntax, ours.options) == (standard.package, standard.syntax, standard.options)
     assert list(map(contract, ours.message_type)) == list(map(contract, standard.message_type))
 
