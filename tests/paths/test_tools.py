@@ -66,3 +66,12 @@ def test_an_example_expects_a_value_at_the_path_that_its_rule_fills(podlaw, tmp_
     ran = podlaw("rules", "check", folder)
     assert "with 0.6, but it is 500m" in ran.out
     assert "1 problem" in ran.out
+
+
+@pytest.mark.parametrize(("metadata", "status"), [({}, 1), ({"uid": "1"}, 0)], ids=["written", "scheduled"])
+def test_an_audit_sees_the_node_that_a_manifest_names(podlaw, tmp_path, metadata, status):
+    pod = inputs_with(spec={"nodeName": "a"})["pod"]
+    write(tmp_path, {"pod.json": json.dumps(pod | {"metadata": pod["metadata"] | metadata})})
+    folder = house(tmp_path, rule("pod.spec.nodeName is not empty"))
+    ran = podlaw("audit", "--strict", "-f", tmp_path / "pod.json", "--rules", folder)
+    assert ran.status == status, ran.out + ran.err
