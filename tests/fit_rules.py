@@ -64,8 +64,9 @@ replace:
 
 
 def load_house_rules(folder, rules):
+    """The folder has one name in all tests, so that they share the compiled rules."""
     texts = {
         "policy.yaml": "policy: house\nversion: 1.0.0\nextends: kubernetes-resources\n",
         "batch.yaml": "ruleset: batch\nversion: 1.0.0" + rules,
     }
-    return Policy.load(write(folder, texts))
+    return Policy.load(write(folder / "house", texts))

@@ -14,7 +14,7 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from podlaw.engine.loading.policy_tree import PolicyTree
-from podlaw.engine.loading.shipped_facts import shipped_facts
+from podlaw.engine.loading.shipped_facts import shipped_facts, shipped_locations
 from podlaw.engine.syntax.facts import FactSchema, Field, Kind, reachable
 from podlaw.engine.syntax.field_paths import FieldName, list_field_paths
 from podlaw.engine.syntax.field_types import has_empty_value
@@ -73,7 +73,7 @@ def _find_added_to_copy(schema: FactSchema) -> set[FieldName]:
     added = _list_field_names(schema).difference(*map(_list_field_names, shipped_facts()))
     if not added:
         return added
-    known = {(at.input, at.path, at.field.type) for shipped in shipped_facts() for at in list_field_paths(shipped)}
+    known = shipped_locations()
     renamed = {at.name for at in list_field_paths(schema) if (at.input, at.path, at.field.type) in known}
     return added - renamed
 
