@@ -27,6 +27,8 @@ STAYS = "statement/ephemeral-storage/usage-at-the-budget-stays"
 HAS_VICTIM = "whole-call/1.37-031"
 POSSIBLE_VICTIMS = [{"pod": "shop/other-0", "evicted": pb.DECISION_UNKNOWN}]
 FILES = {"statement": "statements", "whole-call": "whole-call", "admission": "admission-handwritten"}
+ONLY_FOR = "only for"
+"""Among the changes, this key limits the others to requests with exactly these facets."""
 
 
 def one(case):
@@ -58,9 +60,16 @@ def proxy(policy):
     def ask_podlaw(data):
         return evaluate(pb.EvaluateRequest.FromString(data), policy).SerializeToString()
 
-    def handle(data, _context):
+    def handle(data, context):
+        facets = pb.EvaluateRequest.FromString(data).facets[:]
+        own_changes = dict(changes)
+        if own_changes.pop(ONLY_FOR, facets) != facets:
+            return ask_podlaw(data)
+        if "error" in own_changes:
+            context.abort(own_changes["error"], "this facet is not known")
+
         response = pb.EvaluateResponse.FromString(ask_podlaw(data))
-        for path, value in changes.items():
+        for path, value in own_changes.items():
             if response.verdict.HasField("on_node") or ".on_node." not in path:
                 falsify(response, path, value)
         return response.SerializeToString()
@@ -89,7 +98,7 @@ def replay(podlaw, proxy):
 
 
 def appending(*operations):
-    return lambda patch: json.dumps([*json.loads(patch), *operations])
+    return lambda patch: patch and json.dumps([*json.loads(patch), *operations])
 
 
 def assert_noticed(replay, arguments, changes, complaint):
@@ -167,6 +176,33 @@ def test_a_false_field_about_the_node(replay, case, field, value, complaint):
     assert_noticed(replay, one(case), {f"verdict.on_node.{field}": value}, complaint)
 
 
+@pytest.mark.parametrize(
+    ("case", "facets", "field", "value"),
+    [
+        (REJECTED, "decision", "outcome", pb.ADMISSION_ADMITTED),
+        (REJECTED, "decision", "outcome", None),
+        (REJECTED, "decision", "verdict.allowed", True),
+        (REJECTED, "decision", "verdict.findings", None),
+        (INVALID_RANGE, "decision", "outcome", pb.ADMISSION_ADMITTED),
+        (REJECTED, "qosClass", "outcome", pb.ADMISSION_ADMITTED),
+        (REJECTED, "decision, jsonPatch", "outcome", pb.ADMISSION_ADMITTED),
+        (DEFAULTED, "decision, jsonPatch", "verdict.json_patch", None),
+        (DEFAULTED, "decision, object", "verdict.pod.manifest", lambda data: data.replace(b"Mi", b"Gi")),
+        (DEFAULTED, "qosClass", "verdict.conclusions.qos_class", "Guaranteed"),
+        (DEFAULTED, "podRequests", "verdict.conclusions.pod_requests", {"cpu": "7"}),
+        (EVICTED, "onNode", "outcome", pb.ADMISSION_REJECTED),
+        (TOO_LARGE, "onNode", "verdict.on_node.fit.fits", pb.DECISION_YES),
+        (EVICTED, "onNode", "verdict.on_node.eviction.evicted", pb.DECISION_NO),
+        (HAS_VICTIM, "onNode", "verdict.on_node.eviction.victims", None),
+        (HAS_VICTIM, "onNode", "verdict.findings", None),
+        (RANKED, "onNode", "verdict.on_node.ranks.0.rank", 2),
+        (RANKED, "onNode", "verdict.on_node.qos.qos_class", "Guaranteed"),
+    ],
+)
+def test_a_field_that_is_false_only_for_the_facets_of_a_client(replay, case, facets, field, value):
+    assert_noticed(replay, one(case), {ONLY_FOR: facets.split(", "), field: value}, f"with facets [{facets}], ")
+
+
 UNDECIDED = {"outcome": pb.ADMISSION_NOT_CHECKED, "reason": "no user"}
 WITH_FINDING = UNDECIDED | {"verdict.findings": [{"name": NOT_CHECKED, "summary": "no user"}]}
 OPEN_VICTIMS = {"verdict.on_node.eviction.victims": POSSIBLE_VICTIMS, "verdict.on_node.unknown": [{"part": "victims"}]}
@@ -192,6 +228,13 @@ MOVE_AND_BACK = {"op": "move", "from": "/spec", "path": "/a"}, {"op": "move", "f
         ),
         pytest.param(DEFAULTED, UNDECIDED, id="only a reason"),
         pytest.param(DEFAULTED, {"verdict.json_patch": appending(*MOVE_AND_BACK)}, id="an equivalent patch"),
+        pytest.param(
+            DEFAULTED,
+            {ONLY_FOR: ["decision", "jsonPatch"], "verdict.json_patch": appending(*MOVE_AND_BACK)},
+            id="an equivalent patch in a short response",
+        ),
+        pytest.param(DEFAULTED, {ONLY_FOR: ["decision"], "error": grpc.StatusCode.INVALID_ARGUMENT}, id="0.2.0"),
+        pytest.param(DEFAULTED, {ONLY_FOR: ["onNode"], "error": grpc.StatusCode.UNIMPLEMENTED}, id="no such facet"),
         pytest.param("admission/min-nano-request", {}, id="rounded quantity"),
         pytest.param("admission/valid-null-quantity", {}, id="null quantity"),
         pytest.param("admission/huge-10000E-under-max", {}, id="huge quantity"),

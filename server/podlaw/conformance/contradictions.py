@@ -6,17 +6,17 @@ every caller gets the recorded answer. Each check must accept the honest respons
 """
 
 import json
-from collections.abc import Callable, Collection, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from typing import Any, Final
 
 import jsonpatch
+from google.protobuf.field_mask_pb2 import FieldMask
 
-from podlaw.conformance import node_contradictions
+from podlaw.conformance import node_contradictions, short_responses
 from podlaw.conformance.amounts import is_same_amount
 from podlaw.conformance.comparison import differing_paths
-from podlaw.conformance.facets import VALIDATIONS
 from podlaw.conformance.field_selectors import facet_of, overlaps_any
-from podlaw.conformance.own_facets import DEFAULTS, OUTCOME
+from podlaw.conformance.own_facets import DEFAULTS
 from podlaw.conformance.service_calls import Exchange
 from podlaw.engine.values.quantity import QuantityError, from_json
 from podlaw.messages.objects import read
@@ -25,6 +25,7 @@ from podlaw.messages.request import OBJECTS
 from podlaw.messages.typed import UNKNOWN
 from podlaw.v1 import policy_pb2 as pb
 
+_PATCH_PARTS: Final = ("admission.resources", DEFAULTS)
 _ADMISSIONS: Final = {number: name for name, number in pb.Admission.items()}
 _MEANINGS: Final = {
     pb.ADMISSION_ADMITTED: "admits the object",
@@ -37,13 +38,46 @@ def find_contradictions(
     exchanges: Collection[Exchange], facets: Collection[str], selectors: Collection[str]
 ) -> dict[str, str]:
     """Return a sentence for each contradiction in what is compared, with the facet that it concerns."""
-    contradictions = {}
+
+    def compared_facet(parts: Iterable[str]) -> str:
+        compared = (part for part in parts if facet_of(part) in facets and overlaps_any(part, selectors))
+        return facet_of(next(compared, ""))
+
+    # The answer to a question has only one form.
+    exchanges = [exchange for exchange in exchanges if not exchange.request.question]
+    contradictions: dict[str, str] = {}
     for check, parts in _CHECKS.items():
-        compared = [part for part in parts if facet_of(part) in facets and overlaps_any(part, selectors)]
-        for exchange in exchanges:
-            if compared and not exchange.request.question:  # the answer to a question has only one form
-                contradictions |= dict.fromkeys(check(exchange), facet_of(compared[0]))
+        if facet := compared_facet(parts):
+            for exchange in exchanges:
+                contradictions |= dict.fromkeys(check(exchange), facet)
+    if contradictions:  # a long response that contradicts itself is no measure for the short ones
+        return contradictions
+
+    for exchange in exchanges:
+        for sentence, parts in _check_short_responses(exchange):
+            if facet := compared_facet(parts):
+                contradictions[sentence] = facet
     return contradictions
+
+
+def _check_short_responses(exchange: Exchange) -> Iterator[tuple[str, tuple[str, ...]]]:
+    """Yield each contradiction between a short response and the long one, with the parts that it concerns."""
+    for facets, short in short_responses.ask_as_clients(exchange):
+        found = list(short_responses.find_changed_fields(facets, short, exchange.response))
+        if facets in (short_responses.WITH_PATCH, short_responses.WITH_OBJECT):
+            # Two patches can differ and still lead to the same object, so each is applied.
+            fields = ["json_patch"] if facets == short_responses.WITH_PATCH else list(OBJECTS)
+            mixed = _with_verdict_fields(exchange.response, short.verdict, fields)
+            found += [(sentence, _PATCH_PARTS) for sentence in _check_patch(exchange._replace(response=mixed))]
+        for sentence, parts in found:
+            yield f"with facets [{', '.join(facets)}], {sentence}", parts
+
+
+def _with_verdict_fields(response: pb.EvaluateResponse, source: pb.Verdict, fields: list[str]) -> pb.EvaluateResponse:
+    mixed = pb.EvaluateResponse()
+    mixed.CopyFrom(response)
+    FieldMask(paths=fields).MergeMessage(source, mixed.verdict, replace_message_field=True)
+    return mixed
 
 
 def _check_decision(exchange: Exchange) -> Iterator[str]:
@@ -123,8 +157,8 @@ def _is_empty(value: Any) -> bool:
 
 
 _CHECKS: Final[dict[Callable[[Exchange], Iterator[str]], tuple[str, ...]]] = {
-    _check_decision: ("admission.allowed", "onNode.admitted", OUTCOME, *VALIDATIONS),
-    _check_patch: ("admission.resources", DEFAULTS),
+    _check_decision: short_responses.DECISION_PARTS,
+    _check_patch: _PATCH_PARTS,
     node_contradictions.check_eviction: ("onNode.evicted",),
     node_contradictions.check_victims: ("onNode.evicted",),
     node_contradictions.check_qos_class: ("onNode.qosClass",),
