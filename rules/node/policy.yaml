@@ -213,7 +213,7 @@ stages:
 - stage: evicted
   about: Findings about single Pods, once all evictions are known.
   of: nodePods
-  rulesets: [evicted]
+  rulesets: [eviction-doubts, evicted]
 - stage: outlook
   internal: true
   about: What all this means for each Pod.

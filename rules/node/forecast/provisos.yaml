@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: provisos
-version: 0.2.0
+version: 0.2.1
 about: >-
   What the forecast of later-cycles.yaml depends on: why a victim is not certain, how much the cleanup has to free to save a Pod,
   and which of two disks the Pod is assumed to write to.
@@ -34,10 +34,11 @@ rules:
     open: list of place for place in forecast.neighbours where isOpenFor(forecast, place) and place.pod.isVictim
     unmeasured: list of place for place in open where place.pod.statistics is absent
     onTheWay: list of place for place in open where place.pod.position not in forecast.doomed and not forecast.isBlurred
+    mayEndWithKill: isFreedByKill(forecast.gauge.seen.signal)
 
     # The cleanup may save them. The first rescue has the largest amount, so it also saves the others.
     need: first one in rescues where one.isOfVictim and one.signal = forecast.gauge.seen.signal and one.isDue = forecast.gauge.isDue
-    verb: if forecast.isFirm and not isKilledFirst and onTheWay is empty then " goes" else " may go"
+    verb: if forecast.isFirm and not mayEndWithKill and onTheWay is empty then " goes" else " may go"
     ofCleanup: >-
       if need is absent then []
       else [Unknown(part: "victims", input: "summaryAfterReclaim",
@@ -49,6 +50,7 @@ rules:
       + doubtAbout(open, "summary", if forecast.gauge.isDue then "" else "crosses a soft threshold, whose grace period is not over")
       + doubtAbout(unmeasured, "summary", "lacks the statistics of a Pod")
       + doubtAbout(onTheWay, "assumedUsage", "does not say how fast the Pod grows")
+      + doubtAbout(open, "assumedUsage[memory]", if mayEndWithKill then killInWords else "")
   when: open is not empty
   conclude:
     victimDoubts: >-
