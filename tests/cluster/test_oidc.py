@@ -99,6 +99,17 @@ def test_an_authority_of_the_system(gateway, provider, reaches, monkeypatch):
     assert reaches(gateway.kubeconfig(provider.user({AUTHORITY_DATA: None})))
 
 
+@pytest.mark.parametrize("reaches", ["podlaw"], indirect=True)
+@pytest.mark.parametrize("variable", ["REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE"])
+def test_an_authority_for_the_python_client(gateway, provider, reaches, monkeypatch, variable):
+    monkeypatch.delenv("REQUESTS_CA_BUNDLE", raising=False)
+    monkeypatch.setenv(variable, str(gateway.folder / "missing"))
+    assert not reaches(gateway.kubeconfig(provider.user({AUTHORITY_DATA: None})))
+    monkeypatch.setenv(variable, str(gateway.folder / "ca"))
+    assert not reaches(gateway.kubeconfig(provider.user({AUTHORITY_DATA: encoded(certificate("other", "other"))})))
+    assert reaches(gateway.kubeconfig(provider.user({AUTHORITY_DATA: None})))
+
+
 def test_only_the_file_that_defines_the_user_changes(gateway, provider, expired, reaches):
     first = Path(gateway.kubeconfig(name="first", context="other"))
     last = Path(gateway.kubeconfig(provider.user(), name="last"))

@@ -1,10 +1,13 @@
 """Asks an OpenID Connect provider for new tokens, with the same requests as kubectl."""
 
 import json
+import os
+import ssl
 from collections.abc import Mapping
 from contextlib import suppress
 from functools import partial
 from http import HTTPStatus
+from pathlib import Path
 from typing import Any, Final
 from urllib.parse import quote_plus, urlencode, urljoin
 
@@ -38,6 +41,19 @@ def renewal_error(problem: str, remedy: str) -> ClusterError:
     return no_connection(f"the ID token has expired, and {problem}. {remedy}")
 
 
+def _create_tls_context(config: dict[str, str]) -> ssl.SSLContext:
+    """Trust the kubeconfig's certificate authority, or else those of the system and of Kubernetes' Python client."""
+    context = verifying_context(config, _AUTHORITY)
+    bundle = os.environ.get("REQUESTS_CA_BUNDLE") or os.environ.get("CURL_CA_BUNDLE")
+    if bundle and config.keys().isdisjoint((_AUTHORITY, f"{_AUTHORITY}-data")):
+        with suppress(OSError):  # kubectl ignores these variables, so a wrong one must not prevent a login
+            if Path(bundle).is_dir():
+                context.load_verify_locations(capath=bundle)
+            else:
+                context.load_verify_locations(cafile=bundle)
+    return context
+
+
 class IdentityProvider:
     """The provider that the settings of an ``auth-provider`` name. All methods raise :class:`ClusterError`."""
 
@@ -47,7 +63,7 @@ class IdentityProvider:
                 raise renewal_error(f"the kubeconfig has no {key}", "Log in again")
         self._config = config
         self._issuer = read_url(config["idp-issuer-url"], "idp-issuer-url", "https")
-        self._tls = verifying_context(config, _AUTHORITY)
+        self._tls = _create_tls_context(config)
 
     def find_token_endpoint(self) -> str:
         """Return the URL that takes the refresh token."""
