@@ -6,6 +6,7 @@ from pathlib import Path
 
 import pytest
 
+from tests.cluster.fake_cluster import fake_cluster
 from tests.repositories.gitops import FILES, URL, argo, flux, kustomizations, quota
 from tests.repositories.manifests import CHART, deployment, limit_range, words
 
@@ -137,6 +138,40 @@ def test_a_limit_range_leaves_no_workload_behind(repository, folder, of_web, exp
     ran = repository(files | folder("web", deployment()) | folder("api", deployment("1Gi", "api")))
     assert rejected(ran) == expected, ran.out
     assert "admitted" in words(ran), ran.out
+
+
+@pytest.mark.parametrize("patched", [["web"], ["limits"], ["web", "limits"]], ids="+".join)
+@pytest.mark.parametrize(("namespace", "status"), [("shop", 1), ("blog", 0)])
+def test_flux_brings_a_limit_range_from_default_to_a_workload(repository, folder, patched, namespace, status):
+    def deploy(target, path):
+        return by_flux(target, path, patches=[{"patch": "[]"}]) if path in patched else by_flux(target, path)
+
+    files = deployed(deploy("shop", "web"), deploy(namespace, "limits"))
+    ran = repository(files | folder("web", deployment()) | folder("limits", limit_range("1Gi", "default")))
+    assert ran.status == status, ran.out
+
+
+@pytest.mark.parametrize(("namespace", "status"), [("shop", 0), ("default", 1)])
+def test_a_workload_without_a_deployer_stays_in_default(repository, folder, namespace, status):
+    files = deployed(by_flux(namespace, "limits")) | folder("limits", limit_range()) | folder("web", deployment())
+    ran = repository(files)
+    assert ran.status == status, ran.out
+
+
+@pytest.mark.parametrize("deployer", [by_flux, by_argo])
+@pytest.mark.parametrize(("options", "expected"), [(["-n", "staging"], {"staging/web"}), ([], set())])
+def test_the_namespace_option_comes_before_a_deployer(repository, folder, deployer, options, expected):
+    files = deployed(deployer("shop")) | folder("web", deployment()) | {"limits.yaml": limit_range("1Gi", "staging")}
+    ran = repository(files, *options)
+    assert rejected(ran) == expected, ran.out
+
+
+@pytest.mark.parametrize(("options", "namespace"), [(["-n", "staging"], "staging"), ([], "blog")])
+def test_a_deployer_comes_before_the_namespace_of_the_context(repository, tmp_path, options, namespace):
+    files = deployed(by_argo("blog")) | {"web/all.yaml": deployment(), "web/limits.yaml": limit_range()}
+    with fake_cluster(tmp_path) as cluster:
+        ran = repository(files, "--kubeconfig", cluster.kubeconfig, *options, command="why")
+    assert rejected(ran) == {f"{namespace}/web"}, ran
 
 
 @pytest.mark.renderers

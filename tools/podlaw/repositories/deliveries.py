@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Final
 
 from podlaw.manifests.contents import Documents
-from podlaw.manifests.delivery import Delivery, Omission
+from podlaw.manifests.delivery import Delivery
 from podlaw.manifests.state import is_surrounding
 from podlaw.manifests.subjects import LIMITING, Subject
 from podlaw.repositories.deployed import Deployed, is_other_release, moved_subjects
@@ -63,7 +63,7 @@ class DeliveryReader:
 
             chosen = {}
             for path in routes.keys() & contents:
-                still_needed_by = of_workloads if self._lends_constraints(contents[path], units) else []
+                still_needed_by = of_workloads if self._lends_constraints(contents[path], routes[path], units) else []
                 chosen[path] = self._choose(contents[path], routes[path], held_back, still_needed_by)
             deliveries = {path: choice for path, choice in chosen.items() if choice != [Delivery()]}
             if deliveries == previous:
@@ -117,7 +117,7 @@ class DeliveryReader:
 
         So do constraints, if one of the routes in ``still_needed_by`` may bring a stranded workload under them.
         """
-        selected = [route for route in routes if route.target.omission is not Omission.EVERYTHING]
+        selected = [route for route in routes if route.is_selected]
         if not selected:
             return [_omitting(content, routes)]
 
@@ -127,7 +127,7 @@ class DeliveryReader:
             namespace = route.target.namespace
             can_move = namespace in certain and namespace not in held_back
             by_namespace[namespace if can_move and self._moves(content, route) else ""].append(route)
-            if any(other.target.namespace == namespace or not other.names_namespace for other in still_needed_by):
+            if any(map(route.may_meet, still_needed_by)):
                 by_namespace[""].append(route)
 
         deliveries = []
@@ -151,7 +151,7 @@ class DeliveryReader:
     def _choose_omissions(self, content: Content, routes: Sequence[Route]) -> Delivery:
         is_declared = content.unit.name in self._planner.declared_names
         if is_declared:  # the user asks for this unit, whatever a selector says
-            routes = [route for route in routes if route.target.omission is not Omission.EVERYTHING]
+            routes = [route for route in routes if route.is_selected]
         if is_declared or content.settings.release:
             routes = [route for route in routes if _may_install(route, content)]
         return _omitting(content, routes)
@@ -161,7 +161,7 @@ class DeliveryReader:
     ) -> Iterator[tuple[Content, Route]]:
         """Yield the objects that stay in the assumed namespace although a route moves them, with that route."""
         for path, its_routes in routes.items():
-            selected = [route for route in its_routes if route.target.omission is not Omission.EVERYTHING]
+            selected = [route for route in its_routes if route.is_selected]
             followed = {route.target.namespace for route in selected if route.is_certain}
             if path in charts and len(selected) > 1:  # a chart follows a HelmRelease only if it has no other
                 followed.clear()
@@ -173,18 +173,22 @@ class DeliveryReader:
                     subjects = [item for item in moved if item.namespace == self._assumed_namespace]
                     yield content._replace(subjects=subjects), route
 
-    def _lends_constraints(self, content: Content, units: Units) -> bool:
-        """Whether other folders get constraints from it that name no namespace."""
-        without_namespace = list(filter(self._may_lack_namespace, content.subjects))
-        return _shares_constraints(content._replace(subjects=without_namespace), units)
+    def _lends_constraints(self, content: Content, routes: Sequence[Route], units: Units) -> bool:
+        """Whether other folders get constraints from it that its routes can take out of the assumed namespace."""
+        if any(route.target.is_flux for route in routes):
+            movable = [item for item in content.subjects if item.namespace == self._assumed_namespace]
+        else:
+            movable = list(filter(self._may_lack_namespace, content.subjects))
+        return _shares_constraints(content._replace(subjects=movable), units)
 
     def _find_held_namespaces(self, units: Units, contents: Iterable[Content], routes: Routes) -> set[str]:
         """Return the namespaces that nothing moves to, because it would escape a constraint that may go there too.
 
-        Such a constraint names no namespace, and has no certain route.
+        Such a constraint names no namespace, and has no certain route. Nothing moves either if the user passes ``-n``.
         """
         everywhere = {route.target.namespace for route in chain.from_iterable(routes.values())}
-        if self._has_unread_constraints(units):
+        is_chosen = self._reader.namespace and not self._reader.settings.has_context_namespace
+        if is_chosen or self._has_unread_constraints(units):
             return everywhere
 
         contents = list(contents)

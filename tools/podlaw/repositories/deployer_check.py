@@ -40,7 +40,7 @@ _UNAPPLIED: Final = "podlaw does not apply {}: pipe what it deploys to `-f -`"
 _OTHER_RELEASE: Final = (
     "its chart was checked with a different release name, namespace or values: set them in podlaw.yaml"
 )
-_MOVED: Final = "what it deploys was checked in a different namespace: set that of the unit in podlaw.yaml"
+_MOVED: Final = "what it deploys was checked in a different namespace: set the namespace of the unit in podlaw.yaml"
 _NOT_RENDERED: Final = (
     "{} sets directory.recurse, so Argo CD does not render {}, and what it applies instead is not checked. "
     "Remove that setting."
@@ -215,7 +215,7 @@ class DeployerCheck:
             if namespace in self._limited_namespaces or namespace in self._namespaces_gaining_constraints:
                 reason = (
                     "Argo CD or Flux deploys it into a namespace with LimitRanges or quotas: "
-                    "set that of its unit in podlaw.yaml"
+                    "set the namespace of its unit in podlaw.yaml"
                 )
                 unit.state.mark_missing(LIMIT_RANGE, reason, subject.namespace)
 
@@ -223,7 +223,7 @@ class DeployerCheck:
             for namespace in unit.used_namespaces & self._namespaces_gaining_constraints:
                 reason = (
                     "Argo CD or Flux deploys LimitRanges or quotas into its namespace: "
-                    "set that of their unit in podlaw.yaml"
+                    "set the namespace of their unit in podlaw.yaml"
                 )
                 unit.state.mark_missing(LIMIT_RANGE, reason, namespace)
 

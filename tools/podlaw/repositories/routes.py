@@ -32,6 +32,15 @@ class Route(NamedTuple):
         """Whether it gives objects a namespace that has no variable."""
         return bool(re.fullmatch(NAME, self.target.namespace))
 
+    @property
+    def is_selected(self) -> bool:
+        """Whether it deploys anything. The selector of an ApplicationSet can filter it out."""
+        return self.target.omission is not Omission.EVERYTHING
+
+    def may_meet(self, other: "Route") -> bool:
+        """Whether both may lead to the same namespace."""
+        return self.target.namespace == other.target.namespace or not (self.names_namespace and other.names_namespace)
+
 
 Routes = Mapping[Path, Sequence[Route]]
 

@@ -1,31 +1,29 @@
 """Keeps the constraints that are written for ``default`` from rejecting objects that are deployed elsewhere.
 
 If Flux deploys ``web`` to the namespace ``${TEAM}``, podlaw can only read it into ``default``. A LimitRange that names
-``default`` says nothing about it, while one that names no namespace may well go along.
+``default`` says nothing about it, unless Flux moves that too. One that names no namespace may well go along.
 
 If the unit also has workloads that stay in ``default``, the others get a unit such as ``plain files outside default``.
 """
 
 from collections import defaultdict
-from collections.abc import Container, Mapping, Sequence
+from collections.abc import Container, Iterator, Mapping, Sequence
 from copy import copy
 from dataclasses import replace
-from functools import cache, partial
 from itertools import count
-from pathlib import Path
 from typing import Final
 
 from podlaw.manifests.contents import Documents, SharedNamespace
-from podlaw.manifests.delivery import Omission
 from podlaw.manifests.missing_constraints import MissingConstraints
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, ObjectKey, Subject
 from podlaw.repositories.deployed import Deployed, moved_subjects
-from podlaw.repositories.gitops import DeployedFolder
-from podlaw.repositories.routes import Routes, find_routes
+from podlaw.repositories.routes import Route, Routes, find_routes
 from podlaw.repositories.units import Units
 
 _DEFAULT: Final = "default"
-_ELSEWHERE: Final = "Argo CD or Flux deploys it to a namespace other than default: set that of its unit in podlaw.yaml"
+_ELSEWHERE: Final = (
+    "Argo CD or Flux deploys it to a namespace other than default: set the namespace of its unit in podlaw.yaml"
+)
 
 _Exemptions = Mapping[frozenset[str], set[ObjectKey]]
 """The objects that leave ``default``, by the places of the constraints that they leave behind."""
@@ -66,10 +64,10 @@ def _find_exemptions(unit: Documents, all_routes: Routes, deployed: Deployed) ->
     if not written:
         return {}
 
-    find_moved_places = cache(partial(_find_moved_places, deployed))  # many files have one target
+    moved_constraints = list(_find_moves(written, all_routes, deployed))
     exemptions: dict[frozenset[str], set[ObjectKey]] = defaultdict(set)
     for path, its_routes in all_routes.items():
-        routes = [route for route in its_routes if route.target.omission is not Omission.EVERYTHING]
+        routes = [route for route in its_routes if route.is_selected]
         for content in deployed.contents.get(path, ()):
             if content.unit is not unit or content.namespace or not routes:
                 continue
@@ -79,10 +77,8 @@ def _find_exemptions(unit: Documents, all_routes: Routes, deployed: Deployed) ->
             leaving = set.intersection(*keys)
             if not leaving:
                 continue
-            left_behind = written - {item.place for item in moved[0]}
-            for route in routes:
-                left_behind -= find_moved_places(route.top, route.target)
-            if left_behind:
+            going_along = {place for place, route in moved_constraints if any(map(route.may_meet, routes))}
+            if left_behind := written - going_along:
                 exemptions[frozenset(left_behind)] |= leaving
     return exemptions
 
@@ -95,10 +91,14 @@ def _names_default(constraint: Subject) -> bool:
     return constraint.namespace == _DEFAULT and not constraint.has_guessed_namespace
 
 
-def _find_moved_places(deployed: Deployed, top: Path, target: DeployedFolder) -> set[str]:
-    """Return the places of all that a target moves. Flux takes a LimitRange along even if it names ``default``."""
-    contents = deployed.closest_contents(top, target)
-    return {subject.place for content in contents for subject in moved_subjects(content, target)}
+def _find_moves(places: Container[str], all_routes: Routes, deployed: Deployed) -> Iterator[tuple[str, Route]]:
+    """Yield each of these places with each route that moves its object. Flux does so even if it names ``default``."""
+    for path, routes in all_routes.items():
+        for content in deployed.contents.get(path, ()):
+            if subjects := [item for item in content.subjects if item.place in places]:
+                for route in routes:
+                    moved = moved_subjects(content._replace(subjects=subjects), route.target)
+                    yield from ((item.place, route) for item in moved if route.is_selected)
 
 
 def _choose_name(unit: Documents, units: Units) -> str:

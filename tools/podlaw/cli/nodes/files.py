@@ -2,6 +2,7 @@
 
 import argparse
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from typing import Any, Final
 
 from podlaw.answers.outcomes import input_warnings
@@ -74,7 +75,8 @@ class NodeFiles:
 
     def workloads(self, options: argparse.Namespace, namespace: str = "") -> Documents:
         """Read ``--pod`` and ``--limit-ranges`` with the project's settings. A workload without a kind is a Pod."""
-        documents = read(options.pod, namespace, settings_for(options), default_kind=POD)
+        settings = replace(settings_for(options), has_context_namespace=True)
+        documents = read(options.pod, namespace, settings, default_kind=POD)
         write_warnings(input_warnings(documents))
         write_errors(documents.notes)
 
