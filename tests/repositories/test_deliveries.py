@@ -141,7 +141,7 @@ def test_a_limit_range_leaves_no_workload_behind(repository, folder, of_web, exp
 
 
 @pytest.mark.parametrize("patched", [["web"], ["limits"], ["web", "limits"]], ids="+".join)
-@pytest.mark.parametrize(("namespace", "status"), [("shop", 1), ("blog", 0)])
+@pytest.mark.parametrize(("namespace", "status"), [("shop", 1), ("${TEAM}", 1), ("blog", 0)])
 def test_flux_brings_a_limit_range_from_default_to_a_workload(repository, folder, patched, namespace, status):
     def deploy(target, path):
         return by_flux(target, path, patches=[{"patch": "[]"}]) if path in patched else by_flux(target, path)

@@ -58,7 +58,9 @@ class DeliveryReader:
             routes = find_routes(deployed)
             stranded = list(self._find_stranded(written, routes, charts))
             held_back = self._find_held_namespaces(units, contents.values(), routes)
-            held_back |= {route.target.namespace for content, route in stranded if _shares_constraints(content, units)}
+            of_constraints = [route for content, route in stranded if _shares_constraints(content, units)]
+            all_routes = chain.from_iterable(routes.values())
+            held_back |= {route.target.namespace for route in all_routes if any(map(route.may_meet, of_constraints))}
             of_workloads = [route for content, route in stranded if _has_workloads(content)]
 
             chosen = {}
