@@ -114,12 +114,14 @@ def rewritten(node: Any, changes: Callable[[object], dict[str, Any]]) -> Any:
     children = {}
     for name in names:
         old = getattr(node, name)
-        new = rewritten(old, changes)
-        if new is not old:
+        if old and type(old) not in _LEAVES and (new := rewritten(old, changes)) is not old:
             children[name] = new
     copy = replace(node, **children) if children else node
     changed = changes(copy)
     return replace(copy, **changed) if changed else copy
+
+
+_LEAVES = frozenset((str, int, bool, Place))
 
 
 @cache
