@@ -66,6 +66,19 @@ examples of:
     - >-
       the namespace needs 4 cpu, but ResourceQuota q allows 2. Container init has no cpu request of its own: LimitRange sizes adds 4.
       Set what it needs, or raise cpu of quota q to 4
+  - about: it does so even with 1.2Gi, which Kubernetes stores in thousandths of a byte
+    given:
+      hard: {memory: 1Gi}
+      object: {kind: Job}
+      template:
+        copies: 5
+        quotaUsage: {q/memory: 1.2Gi}
+        rejection: quota-limits/exceeded
+        defaults: [{path: "spec.initContainers[0]", container: init, list: requests, resource: memory, amount: 1.2Gi, limitRange: sizes}]
+    warns:
+    - >-
+      the namespace needs 6Gi memory, but ResourceQuota q allows 1Gi. Container init has no memory request of its own: LimitRange sizes
+      adds 1288490188800m. Set what it needs, or raise memory of quota q to 6Gi
   - about: beside 1.2Gi, a default of 1229Mi is just over half of the Pod
     given:
       hard: {memory: 2Gi}

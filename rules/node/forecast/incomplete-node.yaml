@@ -65,6 +65,15 @@ rules:
   - question: outlook
     given: {at: 0s, first: {podlaw: {presence: new}}, settings: {evictionHard: {pid.available: "2"}}, measured: {rlimit: {curproc: 8}}}
     warns: ["the summary has only one of the two figures for pid.available, so podlaw ignores it; use the kubelet's whole /stats/summary"]
+  - about: the free space of a disk, without its capacity
+    question: outlook
+    given:
+      at: 0s
+      first: {podlaw: {presence: new}}
+      settings: {evictionHard: {nodefs.available: "2"}}
+      measured: {fs: {availableBytes: 8}}
+    warns:
+    - the summary has only one of the two figures for nodefs.available, so podlaw ignores it; use the kubelet's whole /stats/summary
   - about: a summary may leave out a whole signal
     question: outlook
     given: {at: 0s, first: {podlaw: {presence: new}}, settings: {evictionHard: {pid.available: "2"}}, measured: {}}

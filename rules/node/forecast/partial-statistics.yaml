@@ -95,6 +95,20 @@ rules:
     - >-
       the node is short of memory, and the statistics of Pod web lack memory.workingSetBytes, so the Pod may be evicted sooner
       than podlaw says; add what is missing
+  - about: only one of two containers has the size of its logs
+    question: outlook
+    given:
+      at: 0s
+      settings: {evictionHard: {nodefs.available: "2"}}
+      measured: {fs: {availableBytes: 1, capacityBytes: 20}}
+      first: {spec: {containers: [{name: app}, {name: proxy}]}}
+      second: {}
+      statistics: {containers: [{name: app, rootfs: {usedBytes: 1}}, {name: proxy, rootfs: {usedBytes: 1}, logs: {usedBytes: 1}}]}
+      secondStatistics: {containers: [{name: app, rootfs: {usedBytes: 9}, logs: {usedBytes: 0}}]}
+    warns:
+    - >-
+      the node is short of ephemeral-storage, and the statistics of Pod web lack usedBytes of container app, so the Pod may be evicted
+      sooner than podlaw says; add what is missing
   - about: without a shortage, the order decides nothing
     question: outlook
     given:
