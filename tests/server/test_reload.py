@@ -4,6 +4,7 @@ import asyncio
 import shutil
 import sys
 from contextlib import asynccontextmanager
+from unittest.mock import AsyncMock
 
 import pytest
 
@@ -14,6 +15,7 @@ from podlaw.messages.evaluation import evaluate
 from podlaw.server.access import Caller
 from podlaw.server.preparation import prepare_expected_calls
 from podlaw.server.process import Server, Settings
+from podlaw.server.worker_handles import LoaderProcess
 from podlaw.v1 import policy_pb2 as pb
 from tests.places import RULES, SMALL_RULES
 from tests.server.on_node import NODE, pod, sent
@@ -110,6 +112,39 @@ def test_a_server_can_keep_the_old_rules_until_the_new_ones_are_prepared(tmp_pat
             (tmp_path / "hold").unlink()
             await until(lambda: server.reloads[True])
             assert await describe(server) != old
+
+    asyncio.run(run())
+
+
+@pytest.mark.parametrize(("meanwhile", "expected_loads"), [("nothing", 1), ("reload", 2), ("edit", 2)])
+def test_an_edit_is_loaded_once_if_a_reload_comes_before_its_report(tmp_path, monkeypatch, meanwhile, expected_loads):
+    reports = []
+    watch = LoaderProcess.watch
+
+    def count_reports(loader, on_prepared, load_again):
+        watch(loader, on_prepared, lambda: reports.append(load_again()))
+
+    monkeypatch.setattr(LoaderProcess, "watch", count_reports)
+
+    async def run():
+        async with held_server(tmp_path, prepares_changes=True) as server:
+            load = AsyncMock(wraps=LoaderProcess.load)
+            monkeypatch.setattr(LoaderProcess, "load", load)
+            server.reload()  # as the page and SIGHUP do
+            await asyncio.sleep(0)  # the new loader starts, and waits for this event loop before it reads the files
+            edit(tmp_path)
+            await until(lambda: reports and (tmp_path / "held").exists())
+
+            if meanwhile == "reload":
+                server.reload()
+            elif meanwhile == "edit":
+                edit(tmp_path)
+                await until(lambda: len(reports) == 2)
+
+            (tmp_path / "hold").unlink()
+            await until(lambda: server.reloads[True] >= expected_loads)
+            assert await describe(server) == Policy.load(tmp_path / "rules").digest
+            assert load.call_count == expected_loads
 
     asyncio.run(run())
 
