@@ -286,3 +286,13 @@ def test_a_signal_waits_until_the_tokens_are_saved(provider, expired):
         provider.on_renewal = process.terminate
         assert process.wait(DEADLINE) == -signal.SIGTERM
     assert saved(expired) == (provider.id_token, f"{PRIVATE}-1")
+
+
+@pytest.mark.parametrize("reaches", ["podlaw"], indirect=True)
+def test_the_authorities_of_certifi(gateway, provider, reaches, monkeypatch):
+    for variable in ("REQUESTS_CA_BUNDLE", "CURL_CA_BUNDLE"):
+        monkeypatch.delenv(variable, raising=False)
+    assert not reaches(gateway.kubeconfig(provider.user({AUTHORITY_DATA: None})))
+    monkeypatch.setattr("certifi.where", lambda: str(gateway.folder / "ca"))
+    assert not reaches(gateway.kubeconfig(provider.user({AUTHORITY_DATA: encoded(certificate("other", "other"))})))
+    assert reaches(gateway.kubeconfig(provider.user({AUTHORITY_DATA: None})))
