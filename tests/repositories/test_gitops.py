@@ -64,7 +64,7 @@ def argo_set(**generator):
             id="unknown source",
         ),
         pytest.param(
-            argo("{{ index .path.segments 1 }}", path="bare"),
+            argo("{{ .path.basename | lower }}", path="bare"),
             "does not apply functions in the",
             id="function in a template",
         ),
