@@ -121,3 +121,29 @@ def test_a_quota_that_rejects_a_service_applies_to_something(repository):
 def test_flagger_runs_a_second_copy_of_a_workload(repository):
     canary = custom("flagger.app/v1beta1", "Canary", targetRef={"kind": "Deployment", "name": "web"})
     assert "? Canary" in words(repository(WEB | canary))
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize("folder", ["policies", "policies/templates"], ids=["kustomization", "chart"])
+def test_the_advice_about_a_rendered_policy_works(repository, folder):
+    rule = {"name": "bounds", "generate": {"apiVersion": "v1", "kind": "LimitRange", "name": "bounds"}}
+    policy = {"apiVersion": "kyverno.io/v1", "kind": "ClusterPolicy", "metadata": {"name": "add"}}
+    files = {f"{folder}/add.yaml": json.dumps(policy | {"spec": {"rules": [rule]}})}
+    files |= {"policies/kustomization.yaml": "resources: [add.yaml]"} if folder == "policies" else {}
+    files |= {"policies/Chart.yaml": CHART} if folder != "policies" else {}
+    files |= {"web.yaml": deployment("1Gi", namespace="shop"), "copy.yaml": limit_range()}
+    arguments = ("--strict", "-f", ".", "copy.yaml")
+
+    advice = "exclude its file by name in podlaw.yaml, and name a copy of them with -f"
+    assert advice in words(repository(files, *arguments))
+    assert advice in words(repository({"podlaw.yaml": "exclude: ['*/a*.yaml']"}, *arguments))
+    ran = repository({"podlaw.yaml": f"exclude: [{folder}/add.yaml]"}, *arguments)
+    assert ran.status == 0, ran
+    assert "1 rejected" in words(repository({"web.yaml": deployment("2Gi", namespace="shop")}, *arguments))
+
+
+@pytest.mark.renderers
+def test_a_kustomization_keeps_an_excluded_limit_range(repository):
+    files = {"limits/kustomization.yaml": "resources: [a.yaml]", "limits/a.yaml": limit_range("1Gi", "shop")}
+    ran = repository(files | {"web.yaml": deployment(namespace="shop"), "podlaw.yaml": "exclude: [limits/a.yaml]"})
+    assert "1 rejected" in words(ran)

@@ -29,7 +29,7 @@ class Notice:
     kind: str = field(default="", compare=False)
     """The kind of the object, if it is an unused constraint or is left out because of its variables."""
     reason: str = field(default="", compare=False)
-    """For a unit that is not rendered, the text without the output of Helm or Kustomize."""
+    """For a chart that is not rendered, the text without the output of Helm."""
     identity: tuple[str, ...] = field(default=(), compare=False)
     """For an object that is not checked, its ``Subject.identity``."""
 

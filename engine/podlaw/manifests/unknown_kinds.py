@@ -56,7 +56,10 @@ def _guess_purpose(subject: Subject, place: Place, kinds: Kinds, written_namespa
     if misspelling:
         reason = "its kind or API version is wrong"
     elif creates_constraints:
-        reason = "its controller seems to create LimitRanges or quotas: exclude it, and name a copy of them with -f"
+        reason = (
+            "its controller seems to create LimitRanges or quotas: "
+            "exclude its file by name in podlaw.yaml, and name a copy of them with -f"
+        )
     elif holds_constraints:
         reason = "it looks like a LimitRange or ResourceQuota, but is not one of apiVersion v1"
     elif subject.kind and api_version and kinds.seems_to_create_pods(subject.kind, subject.value):

@@ -21,11 +21,12 @@ from podlaw.manifests.contents import Documents
 from podlaw.manifests.delivery import Omission
 from podlaw.manifests.documents import Reader
 from podlaw.manifests.json_path import text_at
+from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.notices import NOT_RENDERED, Notice
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, Source, Subject
 from podlaw.progress import logged
 from podlaw.repositories.discovery import Discovery
-from podlaw.repositories.files import Files, mentions, real
+from podlaw.repositories.files import Files, documents_in, mentions, real
 from podlaw.repositories.gitops import Content
 from podlaw.repositories.patches import full_path, patch_files
 from podlaw.repositories.programs import RenderError
@@ -143,12 +144,28 @@ class UnitReader:
                 unit.skipped["Kustomize patch"] += 1
             elif is_rendered and _is_crd(source):
                 unit.skipped[_CRD] += 1
+            elif is_rendered and (kind := self._excluded_policy_kind(source)):
+                unit.skipped[kind] += 1
             else:
                 reader.source(draft.source(source) if draft else source)
 
         unit.name = unit_name
         unit.ignored = self.settings.ignored
         return unit
+
+    def _excluded_policy_kind(self, rendered: Source) -> str:
+        """Return the kind of an object that creates constraints, if the user has excluded its file; else "".
+
+        Helm and Kustomize still read that file, but the user has supplied the constraints in its place.
+        """
+        if not self.settings.excludes_by_name(Path(rendered.label)):
+            return ""
+        kinds = self.settings.kinds or shipped_kinds()
+        for document in documents_in(rendered.data):
+            kind = text_at(document.value, "kind")
+            if kind and kinds.seems_to_create_constraints(kind, document.value):
+                return kind
+        return ""
 
     def read_alone(self, source: Source) -> Documents:
         """Read a file that belongs to no unit, as it is on the disk."""
@@ -245,7 +262,8 @@ class UnitReader:
         kind = "Kustomization" if job.kustomizations else "Chart"
         title = f"{kind} {self._files.label(job.folder)}"
 
-        notice = Notice(title, str(error), self._files.label(job.file), name=NOT_RENDERED, reason=error.reason)
+        short_reason = "" if job.kustomizations else error.reason  # only Kustomize's error says what to correct
+        notice = Notice(title, str(error), self._files.label(job.file), name=NOT_RENDERED, reason=short_reason)
         unit.unchecked.append(notice)
         unit.state.mark_missing(LIMIT_RANGE, f"{title} is not rendered, and may contain LimitRanges or quotas")
         broken_files = list(self._find_broken_files(job, error))
