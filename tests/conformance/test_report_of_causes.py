@@ -87,7 +87,7 @@ def test_the_failures_shown_have_different_inputs(replay):
     cases = [case(f"{name}@{minor}", fails=True, minor=minor, hostname=name) for name in "abc" for minor in MINORS[:3]]
     out = replay(cases, "--show", "2")
     assert [line.split()[0] for line in out.splitlines() if line.endswith(" differs")] == ["a@1.33", "b@1.33"]
-    assert out.count("  this input fails in 2 more cases, for 1.34, 1.35\n") == 2
+    assert "  the same for 1.34: a@1.34\n  the same for 1.35: a@1.35\n" in out
     assert "\nand 3 more cases (--show N shows more)\n" in out
     assert "--show N" not in replay(cases, "--show", "3")
 
@@ -106,3 +106,15 @@ def test_a_long_annotation_is_printed_whole(replay):
     admission = {"allowed": True, "stage": "", "errors": [], "annotation": annotation}
     failing = {"id": "one", "kubernetes": "1.35", "input": {"pod": builders.pod()}, "expect": {"admission": admission}}
     assert f'  admission.annotation: recorded "{annotation}", answered ""\n' in replay([failing])
+
+
+def test_a_case_that_shares_its_input_with_another_is_named(replay):
+    given = {"kubernetes": "1.35", "input": {"pod": builders.pod()}}
+    rejected = {"id": "verdict", "expect": {"admission": {"allowed": False}}} | given
+    guaranteed = {"id": "class", "expect": {"qosClass": "Guaranteed"}} | given
+    out = replay([rejected, guaranteed, guaranteed | {"id": "twin"}])
+    assert ": admission differs\n" in out.partition("\nverdict  [")[2]
+    assert (
+        '  qosClass: recorded "Guaranteed", answered "BestEffort"\n  the same for 1.35: twin\n'
+        in out.partition("\nclass  [")[2]
+    )

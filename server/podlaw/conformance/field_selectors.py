@@ -4,7 +4,7 @@ A *selector* is the name of a facet and some keys below it, joined by dots. A ke
 ``nvidia.com/gpu`` does. In a list, a selector applies to each item.
 """
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from typing import Any, Final
 
 from podlaw.conformance.amounts import Keys, is_amount_list
@@ -40,6 +40,11 @@ def _decides(facet: str, recorded: Any, selector: str) -> bool:
 def overlaps_any(part: str, selectors: Collection[str]) -> bool:
     """Whether a selector names a part of a facet, something around it, or something within it."""
     return any(_is_below(f"{part}.", (selector,)) or _is_below(selector, (part,)) for selector in selectors)
+
+
+def find_compared_facet(parts: Iterable[str], facets: Collection[str], selectors: Collection[str]) -> str:
+    """Return the facet of the first of some parts that a replay compares; "" if it compares none."""
+    return next((facet_of(part) for part in parts if facet_of(part) in facets and overlaps_any(part, selectors)), "")
 
 
 def overlay_selected(path: Keys, selectors: Collection[str], recorded: Any, answered: Any) -> Any:

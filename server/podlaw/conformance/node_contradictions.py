@@ -6,13 +6,13 @@ from typing import Final
 
 from podlaw.conformance.amounts import is_same_amount
 from podlaw.conformance.own_facets import qualified_name
+from podlaw.conformance.response_fields import CAUSES_PRESSURE
 from podlaw.conformance.service_calls import Exchange
 from podlaw.v1 import policy_pb2 as pb
 
 _DECISIONS: Final = {number: name for name, number in pb.Decision.items()}
 _EVICTION: Final = "verdict.on_node.eviction"
 _PRESSURE: Final = "nodePressure"
-_CAUSES_PRESSURE: Final = "later-cycles/causes-pressure"
 
 
 def check_eviction(exchange: Exchange) -> Iterator[str]:
@@ -57,11 +57,11 @@ def check_victims(exchange: Exchange) -> Iterator[str]:
         if victims.get(name) != pb.DECISION_YES:
             yield f"{_EVICTION}.victims does not evict {name}, but node_report does because of the assumed usage"
 
-    has_warning = any(finding.name == _CAUSES_PRESSURE for finding in response.verdict.findings)
+    has_warning = any(finding.name == CAUSES_PRESSURE for finding in response.verdict.findings)
     if pb.DECISION_YES in victims.values() and not has_warning:
-        yield f"verdict.findings lacks {_CAUSES_PRESSURE}, but the Pod has victims"
+        yield f"verdict.findings lacks {CAUSES_PRESSURE}, but the Pod has victims"
     if has_warning and not exchange.request.node.assumed_usage:
-        yield f"verdict.findings has {_CAUSES_PRESSURE}, but no usage is assumed"
+        yield f"verdict.findings has {CAUSES_PRESSURE}, but no usage is assumed"
 
 
 def _find_certain_victims(exchange: Exchange) -> list[str]:

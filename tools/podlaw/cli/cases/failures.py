@@ -1,4 +1,4 @@
-"""Describes the failed cases of a replay: what differs, and how to replay each one alone."""
+"""Describes the failed and the incomplete cases of a replay: what differs, and how to replay each one alone."""
 
 import argparse
 from collections import defaultdict
@@ -11,7 +11,6 @@ from podlaw.cli.connecting import impersonation_flags
 from podlaw.cli.output.text import printable_json, quoted
 from podlaw.conformance.format import FACETS, Case
 from podlaw.conformance.replaying import CaseResult
-from podlaw.engine.values.minors import in_order
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.names import counted
 
@@ -23,13 +22,12 @@ _MAX_ANNOTATION_LENGTH: Final = 4000
 
 
 def failure_lines(failed: list[CaseResult], options: argparse.Namespace) -> Iterator[str]:
-    """Yield the first failures, each input once: most inputs are recorded for several versions."""
-    by_input = defaultdict(list)
+    """Yield the first failures. Most inputs are recorded for several versions, so equal failures are described once."""
+    equal_failures = defaultdict(list)
     for outcome in failed:
-        # An expected failure that passes needs another remedy than a wrong answer.
-        by_input[encode(outcome.case.input), outcome.expected].append(outcome)
+        equal_failures[encode(outcome.case.input), outcome.failure, *failure_details(outcome)].append(outcome)
 
-    shown = list(by_input.values())[: options.show]
+    shown = list(equal_failures.values())[: options.show]
     for first, *repeats in shown:
         yield from _describe_failure(first, repeats, options)
     if hidden := len(failed) - sum(map(len, shown)):
@@ -51,13 +49,33 @@ def failure_details(outcome: CaseResult) -> Iterator[str]:
         yield contradiction[:_MAX_TEXT_LENGTH]
 
 
+def group_by_doubt(outcomes: list[CaseResult]) -> dict[str, list[CaseResult]]:
+    """Return the incomplete cases by the field or call that is in doubt, with the most frequent one first."""
+    by_subject = defaultdict(list)
+    for outcome in outcomes:
+        for subject in outcome.doubts if outcome.is_incomplete else ():
+            by_subject[subject].append(outcome)
+    return dict(sorted(by_subject.items(), key=lambda item: (-len(item[1]), item[0])))
+
+
+def doubt_lines(outcomes: list[CaseResult], options: argparse.Namespace) -> Iterator[str]:
+    """Yield the first fields and calls that make cases incomplete, each with one of those cases."""
+    by_subject = group_by_doubt(outcomes)
+    for subject, incomplete in list(by_subject.items())[: options.show]:
+        example = incomplete[0]
+        yield f"{counted(len(incomplete), 'case')} incomplete: {subject}"
+        yield f"  {example.case.id}: {example.doubts[subject][:_MAX_TEXT_LENGTH]}"
+        yield f"  again: {_replay_command(example.case, options)}"
+    if (hidden := len(by_subject) - options.show) > 0:
+        yield f"and {counted(hidden, 'more cause')} of incomplete cases (--show N shows more)"
+
+
 def _describe_failure(outcome: CaseResult, repeats: list[CaseResult], options: argparse.Namespace) -> Iterator[str]:
     """Yield what differs. An input can fill the screen, so only a case that was asked for by its id shows it."""
     yield f"{outcome.case.id}  [{outcome.case.place}]: {outcome.failure[:_MAX_TEXT_LENGTH]}"
     yield from (f"  {line}" for line in failure_details(outcome))
-    if repeats:
-        minors = ", ".join(in_order({repeat.case.kubernetes for repeat in repeats}))
-        yield f"  this input fails in {counted(len(repeats), 'more case')}, for {minors}"
+    for repeat in repeats:
+        yield f"  the same for {repeat.case.kubernetes}: {repeat.case.id}"
     if options.id:
         yield f"  input: {printable_json(encode(outcome.case.input).decode())}"
     yield f"  again: {_replay_command(outcome.case, options)}"

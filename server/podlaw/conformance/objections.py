@@ -1,0 +1,54 @@
+"""Collects what speaks against a server, and decides in one place what an error of a repeated call means."""
+
+from collections.abc import Callable
+from dataclasses import dataclass, field
+
+from google.rpc import code_pb2
+
+from podlaw.answers.answer import RefusedQuestion
+from podlaw.conformance.call_forms import Form, TimedOutError, WrongBatchError, is_refusal
+from podlaw.engine import EvaluationFault, RequestError, UnsupportedRequest
+
+
+@dataclass(slots=True)
+class Objections:
+    """What is wrong with a server's answers to one case, beyond the differences from the recorded facets."""
+
+    contradictions: dict[str, str] = field(default_factory=dict)
+    """The sentences that fail the case, each with the facet that it concerns."""
+    doubts: dict[str, str] = field(default_factory=dict)
+    """The fields and calls that make the case incomplete, each with a sentence."""
+    lacks: set[str] = field(default_factory=set)
+    """The features that the server rejects openly, and that it can conform without."""
+
+    def __bool__(self) -> bool:
+        """Whether there is any objection."""
+        return bool(self.contradictions or self.doubts or self.lacks)
+
+    def add(self, other: "Objections") -> None:
+        """Take over other objections. For each doubt, the first sentence stays."""
+        self.contradictions |= other.contradictions
+        self.doubts = other.doubts | self.doubts
+        self.lacks |= other.lacks
+
+
+def attempt(check: Callable[[], Objections], form: Form, way: str, facet: str) -> Objections:
+    """Return the objections of a check that calls a server, or those against the error of that call.
+
+    ``way`` completes "a call ...", and ``facet`` is the facet of the case that fails if the server does.
+    """
+    try:
+        return check()
+    except WrongBatchError as error:
+        return Objections(contradictions={f"{way}, {error}": facet})
+    except (EvaluationFault, RefusedQuestion, RequestError, UnsupportedRequest) as error:
+        if is_refusal(error) and form.optional_feature:
+            return Objections(lacks={form.optional_feature})
+        if is_refusal(error) or isinstance(error, TimedOutError):
+            return Objections(doubts={f"calls {form.name or way}": f"a call {way} gets no answer: {error}"})
+        return Objections(contradictions={f"a call {way} ends with {_name_status(error)}: {error}": facet})
+
+
+def _name_status(error: Exception) -> str:
+    names = {number: name for name, number in code_pb2.Code.items()}
+    return names.get(error.status.code, "an error") if isinstance(error, RefusedQuestion) else "an error"

@@ -1,0 +1,353 @@
+"""Servers that never contradict themselves, and yet cannot stand in for podlaw; and a few that can."""
+
+import json
+from copy import deepcopy
+from functools import cache
+from pathlib import Path
+from xml.etree import ElementTree
+
+import jsonpatch
+import pytest
+from google.rpc import code_pb2
+
+from podlaw.cli.cases.remote import ServerTarget
+from podlaw.conformance.format import read_corpus
+from podlaw.conformance.profiles import PROFILES
+from podlaw.conformance.reference import Reference
+from podlaw.engine import Policy
+from podlaw.messages.objects import is_typed
+from podlaw.v1 import policy_pb2 as pb
+from tests.conformance.mock_servers import Honest, error, listening
+from tests.places import CASES, ROOT
+from tests.rule_folders import write
+
+DEFAULTED = "statement/limit-range/nothing-declared-gets-both-defaults"
+STAYS = "statement/ephemeral-storage/usage-at-the-budget-stays"
+REJECTS_ALL = {
+    "policy.yaml": "policy: own\nversion: 1.0.0\nextends: kubernetes-resources\n"
+    "stages: [{stage: own, after: runtimeClassCheck, code: 403}]",
+    "own.yaml": "{ruleset: own, version: 1.0.0, stage: own, rules: [{name: none, when: pod.name != '', deny: no Pod}]}",
+}
+FIRST_CALL = "the manual's first call"
+
+
+@cache
+def shipped(name, prefix, minor="1.35"):
+    def is_chosen(case):
+        return case.kubernetes == minor and case.id.startswith(prefix)
+
+    return [case for case in read_corpus([Path(f"shipped/{name}.jsonl")], is_chosen).cases if is_chosen(case)]
+
+
+def profile(name, minor="1.35"):
+    return shipped("realistic-profiles", f"profile/{name}/", minor)
+
+
+def replay(server, cases, reference=None):
+    """Yield the result of each case, so that a test can stop at the first one that shows a fault."""
+    target = ServerTarget(server, [], reference=reference or Reference(lambda: server.policy))
+    return (target.outcome(case, sorted(case.expect)) for case in cases)
+
+
+def fails_with(server, cases, complaint):
+    return any(complaint in sentence for result in replay(server, cases) for sentence in result.contradictions)
+
+
+def changing(policy, change_request=lambda _: None, change_response=lambda *_: None):
+    class Server(Honest):
+        def ask(self, request):
+            request = pb.EvaluateRequest.FromString(request.SerializeToString())
+            change_request(request)
+            response = super().ask(request)
+            change_response(request, response)
+            return response
+
+    return Server(policy)
+
+
+def rejecting(is_rejected, code=code_pb2.UNIMPLEMENTED):
+    def change_request(request):
+        if is_rejected(request):
+            raise error(code)
+
+    return change_request
+
+
+def patching(*operations):
+    """Apply the same operations to the patch and to the returned Pod, so that the two agree."""
+
+    def change_response(request, response):
+        verdict = response.verdict
+        if response.outcome != pb.ADMISSION_ADMITTED or not request.HasField("pod") or is_typed(request.pod):
+            return
+        if verdict.json_patch:
+            verdict.json_patch = json.dumps([*json.loads(verdict.json_patch), *operations])
+        if form := verdict.pod.WhichOneof("form"):
+            text = json.dumps(jsonpatch.apply_patch(json.loads(getattr(verdict.pod, form)), list(operations)))
+            setattr(verdict.pod, form, text if form == "text" else text.encode())
+
+    return change_response
+
+
+def never_admits(_, response):
+    if response.outcome == pb.ADMISSION_ADMITTED:
+        response.outcome, response.reason = pb.ADMISSION_NOT_CHECKED, "no Namespace was sent"
+
+
+def pods_of(response):
+    return response.verdict.on_node, *(pod for pod in response.node_report.pods if pod.about == "pod")
+
+
+def always_evicts(_, response):
+    for pod in pods_of(response):
+        if pod.eviction.first_cycle == pb.DECISION_NO:
+            pod.eviction.evicted, pod.eviction.check = pb.DECISION_YES, "nodePressure"
+
+
+def never_sure(_, response):
+    for pod in pods_of(response):
+        if pod.eviction.first_cycle:
+            pod.eviction.evicted = pb.DECISION_UNKNOWN
+            pod.unknown.add(part="nodePressure", input="node.summary", reason="is incomplete")
+
+
+def losing_ranges(is_lost):
+    def change_request(request):
+        if any(map(is_lost, request.limit_ranges)):
+            del request.limit_ranges[:]
+
+    return change_request
+
+
+def only_first_item(request):
+    for sent in request.limit_ranges:
+        if b'"kind":"List"' in sent.manifest:
+            sent.manifest = json.dumps(json.loads(sent.manifest)["items"][0]).encode()
+
+
+@pytest.mark.parametrize(
+    ("operation", "complaint"),
+    [
+        ({"op": "remove", "path": "/spec/containers/0/image"}, "spec.containers[0].image in verdict.pod is (absent)"),
+        ({"op": "add", "path": "/spec/containers/0/image", "value": "other"}, 'after verdict.json_patch is "other"'),
+    ],
+)
+def test_a_damaged_pod_fails(policy, operation, complaint):
+    (result,) = replay(changing(policy, change_response=patching(operation)), shipped("statements", DEFAULTED))
+    assert any(complaint in text and "what the request has" in text for text in result.contradictions)
+
+
+@pytest.mark.parametrize(
+    ("operation", "is_incomplete"),
+    [
+        ({"op": "add", "path": "/spec/hostPID", "value": True}, True),
+        ({"op": "add", "path": "/status", "value": {"phase": "Pending"}}, False),
+        ({"op": "add", "path": "/metadata/creationTimestamp", "value": None}, False),
+    ],
+)
+def test_an_added_field_is_a_doubt_if_kubernetes_would_store_it(policy, operation, is_incomplete):
+    (result,) = replay(changing(policy, change_response=patching(operation)), shipped("statements", DEFAULTED))
+    assert (result.agrees, result.is_incomplete) == (True, is_incomplete)
+
+
+def test_a_server_may_drop_a_field_that_kubernetes_does_not_know(policy):
+    (case,) = deepcopy(shipped("statements", DEFAULTED))
+    case.input["pod"]["spec"]["misspelled"] = True
+    dropping = changing(policy, change_response=patching({"op": "remove", "path": "/spec/misspelled"}))
+    (result,) = replay(dropping, [case])
+    assert (result.agrees, result.doubts.keys() - {FIRST_CALL}) == (True, set())
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("change_request", "complaint"),
+    [
+        (losing_ranges(lambda sent: sent.text.startswith("{")), "as text"),
+        (losing_ranges(lambda sent: sent.text.startswith('"')), "as YAML"),
+        (losing_ranges(is_typed), "as typed messages"),
+        (only_first_item, "with Lists"),
+        (rejecting(lambda request: is_typed(request.pod), code_pb2.INTERNAL), "ends with INTERNAL"),
+        (rejecting(lambda request: request.facets == ["decision"], code_pb2.INTERNAL), "ends with INTERNAL"),
+    ],
+)
+def test_a_fault_in_one_form_fails(policy, change_request, complaint):
+    assert fails_with(changing(policy, change_request), profile("limit-range"), complaint)
+
+
+class Reversed(Honest):
+    def ask_batch(self, batch):
+        return pb.BatchEvaluateResponse(results=super().ask_batch(batch).results[::-1])
+
+
+class WithoutErrors(Honest):
+    def ask_batch(self, batch):
+        return pb.BatchEvaluateResponse(results=[one for one in super().ask_batch(batch).results if not one.error.code])
+
+
+class AllOrNothing(Honest):
+    def ask_batch(self, batch):
+        response = super().ask_batch(batch)
+        if any(one.error.code for one in response.results):
+            raise error(code_pb2.INVALID_ARGUMENT)
+        return response
+
+
+class AddsSharedRanges(Honest):
+    def ask_batch(self, batch):
+        for request in batch.requests:
+            request.limit_ranges.extend(batch.limit_ranges)
+        return super().ask_batch(batch)
+
+
+class WithoutBatches(Honest):
+    def ask_batch(self, _):
+        raise error(code_pb2.UNIMPLEMENTED)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("server", "complaint"),
+    [
+        (Reversed, "a valid request gets an error"),
+        (WithoutErrors, "the number of results is 1"),
+        (AllOrNothing, "one invalid request makes the whole batch fail"),
+        (AddsSharedRanges, "but the server's first response has"),
+    ],
+)
+def test_a_fault_in_batches_fails(policy, server, complaint):
+    assert fails_with(server(policy), profile("limit-range"), complaint)
+
+
+def answering_manifests(_, response):
+    if response.verdict.pod.text:
+        response.verdict.pod.manifest = response.verdict.pod.text.encode()
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("name", "changes", "subject"),
+    [
+        ("limit-range", {"change_response": never_admits}, "outcome"),
+        ("limit-range", {"change_response": lambda _, response: response.ClearField("outcome")}, "outcome"),
+        ("limit-range", {"change_response": answering_manifests}, "the returned object"),
+        ("limit-range", {"change_request": rejecting(lambda request: request.pod.text)}, "calls as text"),
+        (
+            "limit-range",
+            {"change_request": rejecting(lambda request: request.control_plane)},
+            "calls with control_plane",
+        ),
+        (
+            "limit-range",
+            {"change_request": rejecting(lambda request: is_typed(request.pod), code_pb2.DEADLINE_EXCEEDED)},
+            "calls as typed messages",
+        ),
+        ("qos", {"change_response": never_admits}, FIRST_CALL),
+        ("eviction", {"change_request": rejecting(lambda request: "decision" in request.facets)}, FIRST_CALL),
+        (
+            "requests",
+            {"change_request": rejecting(lambda request: "onNode" in request.facets)},
+            "calls without a question",
+        ),
+        ("local-storage", {"change_response": never_sure}, "calls without a question"),
+    ],
+)
+def test_doubt_makes_a_case_incomplete_and_fails_none(policy, name, changes, subject):
+    results = list(replay(changing(policy, **changes), profile(name)[:40]))
+    assert all(result.agrees for result in results)
+    assert any(subject in result.doubts for result in results)
+
+
+@pytest.mark.long
+def test_a_server_that_ignores_control_plane_is_right_for_its_default_version_alone(policy):
+    server = changing(policy, lambda request: request.ClearField("control_plane"))
+    assert not any(result.doubts for result in replay(server, profile("qos")[:30]))
+    assert any("calls with control_plane" in result.doubts for result in replay(server, profile("qos", "1.36")))
+
+
+def reversed_ranks(_, response):
+    for rank in (rank for pod in response.node_report.pods for rank in pod.ranks):
+        rank.rank = rank.pod_count + 1 - rank.rank
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("name", "change_response"),
+    [
+        ("local-storage", always_evicts),
+        ("eviction", reversed_ranks),
+        ("requests", lambda _, response: response.verdict.on_node.requests.pop("cpu", None)),
+    ],
+)
+def test_a_profile_of_questions_also_judges_the_main_call(policy, name, change_response):
+    assert fails_with(changing(policy, change_response=change_response), profile(name), "but Kubernetes' recording has")
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("name", [name for name in PROFILES if name != "all"])
+def test_no_profile_rests_on_podlaw_alone(policy, name):
+    def differs_in_what_no_case_records(_, response):
+        response.verdict.code += 1
+        response.node_report.conditions.append("PIDPressure")
+
+    server = changing(policy, change_response=differs_in_what_no_case_records)
+    assert all(result.agrees and not result.doubts for result in replay(server, profile(name)[:20]))
+
+
+@pytest.mark.parametrize("change_response", [always_evicts, never_sure])
+def test_an_eviction_in_a_later_cycle_is_compared_with_podlaw(policy, change_response):
+    (result,) = replay(changing(policy, change_response=change_response), shipped("statements", STAYS))
+    assert result.is_incomplete
+    assert "but podlaw's own answer, which no recording backs, is" in result.doubts["verdict.on_node.eviction.evicted"]
+
+
+def test_own_cases_are_not_compared_with_the_built_in_rules(policy):
+    (case,) = [case for case in read_corpus([CASES / "statements.jsonl"]).cases if case.id == DEFAULTED]
+    house_rule = patching({"op": "add", "path": "/spec/containers/0/image", "value": "mirror/app"})
+    (result,) = replay(changing(policy, rejecting(lambda request: request.pod.text), house_rule), [case])
+    assert (result.agrees, result.doubts) == (True, {})
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("is_broken", [False, True])
+def test_built_in_rules_that_fail_a_case_are_no_measure(policy, tmp_path, is_broken):
+    edited = None if is_broken else Policy.load(write(tmp_path, REJECTS_ALL))
+    (result,) = replay(Honest(policy), shipped("statements", DEFAULTED), Reference(lambda: edited))
+    assert (result.agrees, list(result.doubts)) == (True, ["the comparison with podlaw"])
+
+
+@pytest.fixture
+def report(podlaw):
+    def run(server, *arguments):
+        with listening(server) as address:
+            return podlaw("cases", "replay", *arguments, "--server", address)
+
+    return run
+
+
+def test_the_report_names_the_field_and_a_case(policy, report, tmp_path):
+    server = changing(policy, change_response=never_admits)
+    ran = report(server, "shipped/statements.jsonl", "--id", DEFAULTED, "--junit", tmp_path / "report.xml")
+    assert ran.status == 0
+    assert f"result: incomplete: outcome in 1 case, such as {DEFAULTED}" in ran.out
+    assert ran.out.endswith("1 passed, 0 failed; 1 incomplete among what passed\n")
+
+    page = (ROOT / "docs" / "conformance.md").read_text("utf-8")
+    shown = page.partition("together with one of its cases:\n\n")[2].partition("\n\n")[0]
+    assert "\n".join(line.removeprefix("    ") for line in shown.splitlines()) in ran.out
+
+    test = ElementTree.parse(tmp_path / "report.xml").find(".//testcase")  # noqa: S314 - podlaw wrote it
+    assert test.get("name") == DEFAULTED
+    assert test.find("skipped").get("message") == f"incomplete: outcome, {FIRST_CALL}"
+    assert "but Kubernetes' recording has" in test.find("system-out").text
+
+
+@pytest.mark.long
+def test_a_server_without_batches_and_typed_messages_conforms(policy, report, monkeypatch):
+    monkeypatch.setattr(
+        "podlaw.conformance.format.shipped_files", lambda: {"shipped/profiles.jsonl": CASES / "profiles.jsonl"}
+    )
+    arguments = "shipped", "--profile", "qos", "--kubernetes", "1.35"
+    server = changing(policy, rejecting(lambda request: is_typed(request.pod), code_pb2.INVALID_ARGUMENT))
+    server.ask_batch = WithoutBatches(policy).ask_batch
+    assert "\nlacks: batches, typed messages\nresult: conforms to qos" in report(server, *arguments).out
+    assert "lacks" not in report(Honest(policy), *arguments).out
