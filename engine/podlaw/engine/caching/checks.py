@@ -15,6 +15,8 @@ from typing import TYPE_CHECKING, Final
 
 from podlaw.engine.caching.keys import PolicyKeys
 from podlaw.engine.caching.source import RuleSource
+from podlaw.engine.errors import PolicyError
+from podlaw.engine.syntax.rule_files import RuleFile
 
 if TYPE_CHECKING:
     from podlaw.engine.compiler import SoundPolicy
@@ -27,6 +29,8 @@ class Checks:
     """The checks of one folder. Its methods raise ``PolicyError`` with every problem that they find."""
 
     def __init__(self, source: RuleSource) -> None:
+        self.files: Sequence[RuleFile] = ()
+        """The files that the rules were read from, if any. Hints take into account how they are written."""
         self._source = source
         self._results: dict[str, SoundPolicy] = {}
 
@@ -58,7 +62,12 @@ class Checks:
         cache = self._source.cache
         trees = {MAIN: self._source.tree, **self._source.tree.parts}
         passed_before = {name: cache.read(self._keys_of(name).checked_rules()) or {} for name in names}
-        policies = check_trees([trees[name] for name in names], ChainMap(*passed_before.values()))
+        try:
+            policies = check_trees([trees[name] for name in names], ChainMap(*passed_before.values()))
+        except PolicyError as error:
+            from podlaw.engine.syntax.pasted_hints import with_pastable_hints
+
+            raise PolicyError(with_pastable_hints(error.problems, self.files)) from None
         results = dict(zip(names, policies, strict=True))
 
         for name, policy in results.items():

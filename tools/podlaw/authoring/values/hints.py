@@ -10,6 +10,8 @@ import re
 from collections.abc import Collection, Iterator
 from typing import Final
 
+from podlaw.authoring.hints.ephemeral_containers import ephemeral_container_hints
+from podlaw.authoring.hints.fallbacks import fallback_hints
 from podlaw.authoring.hints.path_reads import path_read_hints
 from podlaw.authoring.values.flow import Flow, FlowValue, Uses, WrittenAmount, WrittenText
 from podlaw.authoring.values.sets import ValueSets
@@ -71,6 +73,10 @@ def hints_in(lowered: Lowered) -> Iterator[Problem]:
     hints = list(path_read_hints(lowered, rules))
     for rule in rules:
         hints += _check_double_braces(rule)
+        hints += ephemeral_container_hints(rule, lowered)
+    definitions = [source for source in lowered.checker.sources.values() if tree.is_added(source.place.file)]
+    written = (*((rule.rule, rule.rule_set.explain) for rule in rules), *definitions)
+    hints += fallback_hints(expressions(written, Tree))
     for uses in all_uses:
         hints += _check_set_members(uses, sets, tree)
         hints += _check_choices(uses)
@@ -216,7 +222,10 @@ def _infer_units(literal: WrittenAmount, measured: FlowValue, sets: ValueSets) -
 
 def _check_double_braces(rule: CheckedRule) -> Iterator[Problem]:
     """Yield a hint for `{{name}}`, which other engines replace by a value."""
-    roots = expressions((rule.rule.cases, rule.rule.lets, rule.rule_set.explain), Tree)
+    # The case of an exception repeats the message of a denial, and adds its `reason`, in which braces are plain text.
+    places_of_exceptions = [exception.place for exception in rule.rule.exceptions]
+    cases = tuple(case for case in rule.rule.cases if case.place not in places_of_exceptions)
+    roots = expressions((cases, rule.rule.lets, rule.rule_set.explain), Tree)
     messages = [node for root in roots for node in root.walk() if node.form == "message"]
     for message in messages:
         plain_texts = [part.word for part in message.parts if part.form == "text"]
