@@ -3,11 +3,13 @@
 import json
 import os
 import random
+from dataclasses import replace
 
 import pytest
 
-from podlaw.engine import PolicyError, Request
+from podlaw.engine import Policy, PolicyError, Request
 from podlaw.engine.codegen import joins
+from podlaw.engine.loading.policy_tree import PolicyTree
 from tests.language.small import load
 from tests.second_opinion.policy import second_opinion
 from tests.second_opinion.random_rules import DEFINITIONS, FACTS, definition, inputs, rules
@@ -85,6 +87,22 @@ def test_random_rules(tmp_path, seeds):
         all_findings += findings
     assert all_valid > MIN_VALID_SHARE * len(seeds) * RULES_PER_POLICY
     assert all_findings > all_valid, "the rules fire too rarely to be compared"
+
+
+def with_variable_checks(monkeypatch):
+    """Make every rule check for variables, as house rules do for a manifest that has some."""
+    monkeypatch.setattr(PolicyTree, "adds_to_kubernetes", lambda *_: True)
+    evaluate = Policy.evaluate
+    monkeypatch.setattr(Policy, "evaluate", lambda self, request: evaluate(self, replace(request, has_variables=True)))
+
+
+@pytest.mark.parametrize(
+    "seeds", [QUICK_SEEDS, pytest.param(LONG_SEEDS[:30], marks=pytest.mark.long)], ids=["few", "many"]
+)
+def test_the_checks_for_variables_change_no_result(tmp_path, monkeypatch, seeds):
+    with_variable_checks(monkeypatch)
+    assert sum(compare_rules(tmp_path, seed)[1] for seed in seeds) > len(seeds)
+    assert sum(compare_definition(tmp_path, seed) for seed in seeds) > 0
 
 
 def compare_definition(folder, seed):

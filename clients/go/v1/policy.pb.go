@@ -558,8 +558,11 @@ type EvaluateRequest struct {
 	// Internal. Whether house rules set and remove no values: the object is judged as it is stored if no mutating webhook
 	// changes it.
 	WithoutHouseValues bool `protobuf:"varint,40,opt,name=without_house_values,json=withoutHouseValues,proto3" json:"without_house_values,omitempty"`
-	unknownFields      protoimpl.UnknownFields
-	sizeCache          protoimpl.SizeCache
+	// Internal. Set for the objects of a manifest, in which a tool such as envsubst has yet to replace texts like ${NAME}.
+	// A house rule that needs such a text is undecided. Default: every text is a value.
+	ManifestVariables *ManifestVariables `protobuf:"bytes,42,opt,name=manifest_variables,json=manifestVariables,proto3" json:"manifest_variables,omitempty"`
+	unknownFields     protoimpl.UnknownFields
+	sizeCache         protoimpl.SizeCache
 }
 
 func (x *EvaluateRequest) Reset() {
@@ -788,6 +791,59 @@ func (x *EvaluateRequest) GetWithoutHouseValues() bool {
 	return false
 }
 
+func (x *EvaluateRequest) GetManifestVariables() *ManifestVariables {
+	if x != nil {
+		return x.ManifestVariables
+	}
+	return nil
+}
+
+// Internal. What the objects of a request do not show about their variables.
+type ManifestVariables struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The names with variables that the sender has replaced by valid ones, by their path, such as "pod.metadata.name".
+	WrittenNames  map[string]string `protobuf:"bytes,1,rep,name=written_names,json=writtenNames,proto3" json:"written_names,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ManifestVariables) Reset() {
+	*x = ManifestVariables{}
+	mi := &file_podlaw_v1_policy_proto_msgTypes[1]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ManifestVariables) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ManifestVariables) ProtoMessage() {}
+
+func (x *ManifestVariables) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_v1_policy_proto_msgTypes[1]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ManifestVariables.ProtoReflect.Descriptor instead.
+func (*ManifestVariables) Descriptor() ([]byte, []int) {
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{1}
+}
+
+func (x *ManifestVariables) GetWrittenNames() map[string]string {
+	if x != nil {
+		return x.WrittenNames
+	}
+	return nil
+}
+
 // Internal. An object of any kind, with the Pods and PVCs that it creates.
 type NamespaceObject struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -805,7 +861,7 @@ type NamespaceObject struct {
 
 func (x *NamespaceObject) Reset() {
 	*x = NamespaceObject{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[1]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[2]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -817,7 +873,7 @@ func (x *NamespaceObject) String() string {
 func (*NamespaceObject) ProtoMessage() {}
 
 func (x *NamespaceObject) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[1]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[2]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -830,7 +886,7 @@ func (x *NamespaceObject) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NamespaceObject.ProtoReflect.Descriptor instead.
 func (*NamespaceObject) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{1}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{2}
 }
 
 func (x *NamespaceObject) GetObject() *KubernetesObject {
@@ -889,7 +945,7 @@ type EvaluatedTemplate struct {
 
 func (x *EvaluatedTemplate) Reset() {
 	*x = EvaluatedTemplate{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[2]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[3]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -901,7 +957,7 @@ func (x *EvaluatedTemplate) String() string {
 func (*EvaluatedTemplate) ProtoMessage() {}
 
 func (x *EvaluatedTemplate) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[2]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[3]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -914,7 +970,7 @@ func (x *EvaluatedTemplate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EvaluatedTemplate.ProtoReflect.Descriptor instead.
 func (*EvaluatedTemplate) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{2}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{3}
 }
 
 func (x *EvaluatedTemplate) GetObject() *KubernetesObject {
@@ -993,7 +1049,7 @@ type User struct {
 
 func (x *User) Reset() {
 	*x = User{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[3]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[4]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1005,7 +1061,7 @@ func (x *User) String() string {
 func (*User) ProtoMessage() {}
 
 func (x *User) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[3]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[4]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1018,7 +1074,7 @@ func (x *User) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use User.ProtoReflect.Descriptor instead.
 func (*User) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{3}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{4}
 }
 
 func (x *User) GetUsername() string {
@@ -1059,7 +1115,7 @@ type KubernetesObject struct {
 
 func (x *KubernetesObject) Reset() {
 	*x = KubernetesObject{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[4]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[5]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1071,7 +1127,7 @@ func (x *KubernetesObject) String() string {
 func (*KubernetesObject) ProtoMessage() {}
 
 func (x *KubernetesObject) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[4]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[5]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1084,7 +1140,7 @@ func (x *KubernetesObject) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use KubernetesObject.ProtoReflect.Descriptor instead.
 func (*KubernetesObject) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{4}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{5}
 }
 
 func (x *KubernetesObject) GetForm() isKubernetesObject_Form {
@@ -1251,7 +1307,7 @@ type NodeState struct {
 
 func (x *NodeState) Reset() {
 	*x = NodeState{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[5]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[6]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1263,7 +1319,7 @@ func (x *NodeState) String() string {
 func (*NodeState) ProtoMessage() {}
 
 func (x *NodeState) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[5]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[6]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1276,7 +1332,7 @@ func (x *NodeState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeState.ProtoReflect.Descriptor instead.
 func (*NodeState) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{5}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{6}
 }
 
 func (x *NodeState) GetNode() *KubernetesObject {
@@ -1398,7 +1454,7 @@ type DiskInfo struct {
 
 func (x *DiskInfo) Reset() {
 	*x = DiskInfo{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[6]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[7]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1410,7 +1466,7 @@ func (x *DiskInfo) String() string {
 func (*DiskInfo) ProtoMessage() {}
 
 func (x *DiskInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[6]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[7]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1423,7 +1479,7 @@ func (x *DiskInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DiskInfo.ProtoReflect.Descriptor instead.
 func (*DiskInfo) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{6}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{7}
 }
 
 func (x *DiskInfo) GetHasDedicatedImageFs() bool {
@@ -1475,7 +1531,7 @@ type EvaluateResponse struct {
 
 func (x *EvaluateResponse) Reset() {
 	*x = EvaluateResponse{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[7]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[8]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1487,7 +1543,7 @@ func (x *EvaluateResponse) String() string {
 func (*EvaluateResponse) ProtoMessage() {}
 
 func (x *EvaluateResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[7]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[8]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1500,7 +1556,7 @@ func (x *EvaluateResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EvaluateResponse.ProtoReflect.Descriptor instead.
 func (*EvaluateResponse) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{7}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{8}
 }
 
 func (x *EvaluateResponse) GetOutcome() Admission {
@@ -1595,7 +1651,7 @@ type BatchEvaluateRequest struct {
 
 func (x *BatchEvaluateRequest) Reset() {
 	*x = BatchEvaluateRequest{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[8]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[9]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1607,7 +1663,7 @@ func (x *BatchEvaluateRequest) String() string {
 func (*BatchEvaluateRequest) ProtoMessage() {}
 
 func (x *BatchEvaluateRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[8]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[9]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1620,7 +1676,7 @@ func (x *BatchEvaluateRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BatchEvaluateRequest.ProtoReflect.Descriptor instead.
 func (*BatchEvaluateRequest) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{8}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{9}
 }
 
 func (x *BatchEvaluateRequest) GetRequests() []*EvaluateRequest {
@@ -1655,7 +1711,7 @@ type BatchEvaluateResponse struct {
 
 func (x *BatchEvaluateResponse) Reset() {
 	*x = BatchEvaluateResponse{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[9]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[10]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1667,7 +1723,7 @@ func (x *BatchEvaluateResponse) String() string {
 func (*BatchEvaluateResponse) ProtoMessage() {}
 
 func (x *BatchEvaluateResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[9]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[10]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1680,7 +1736,7 @@ func (x *BatchEvaluateResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BatchEvaluateResponse.ProtoReflect.Descriptor instead.
 func (*BatchEvaluateResponse) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{9}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{10}
 }
 
 func (x *BatchEvaluateResponse) GetResults() []*BatchResult {
@@ -1706,7 +1762,7 @@ type BatchResult struct {
 
 func (x *BatchResult) Reset() {
 	*x = BatchResult{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[10]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[11]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1718,7 +1774,7 @@ func (x *BatchResult) String() string {
 func (*BatchResult) ProtoMessage() {}
 
 func (x *BatchResult) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[10]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[11]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1731,7 +1787,7 @@ func (x *BatchResult) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use BatchResult.ProtoReflect.Descriptor instead.
 func (*BatchResult) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{10}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{11}
 }
 
 func (x *BatchResult) GetResult() isBatchResult_Result {
@@ -1815,7 +1871,7 @@ type EvaluateManifestsRequest struct {
 
 func (x *EvaluateManifestsRequest) Reset() {
 	*x = EvaluateManifestsRequest{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[11]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[12]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1827,7 +1883,7 @@ func (x *EvaluateManifestsRequest) String() string {
 func (*EvaluateManifestsRequest) ProtoMessage() {}
 
 func (x *EvaluateManifestsRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[11]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[12]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1840,7 +1896,7 @@ func (x *EvaluateManifestsRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EvaluateManifestsRequest.ProtoReflect.Descriptor instead.
 func (*EvaluateManifestsRequest) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{11}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{12}
 }
 
 func (x *EvaluateManifestsRequest) GetFiles() []*ManifestFile {
@@ -1948,7 +2004,7 @@ type ManifestFile struct {
 
 func (x *ManifestFile) Reset() {
 	*x = ManifestFile{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[12]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1960,7 +2016,7 @@ func (x *ManifestFile) String() string {
 func (*ManifestFile) ProtoMessage() {}
 
 func (x *ManifestFile) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[12]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1973,7 +2029,7 @@ func (x *ManifestFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ManifestFile.ProtoReflect.Descriptor instead.
 func (*ManifestFile) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{12}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *ManifestFile) GetName() string {
@@ -2020,7 +2076,7 @@ type EvaluateManifestsResponse struct {
 
 func (x *EvaluateManifestsResponse) Reset() {
 	*x = EvaluateManifestsResponse{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[13]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[14]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2032,7 +2088,7 @@ func (x *EvaluateManifestsResponse) String() string {
 func (*EvaluateManifestsResponse) ProtoMessage() {}
 
 func (x *EvaluateManifestsResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[13]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[14]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2045,7 +2101,7 @@ func (x *EvaluateManifestsResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EvaluateManifestsResponse.ProtoReflect.Descriptor instead.
 func (*EvaluateManifestsResponse) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{13}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{14}
 }
 
 func (x *EvaluateManifestsResponse) GetObjects() []*ObjectAnswer {
@@ -2128,7 +2184,7 @@ type Notice struct {
 
 func (x *Notice) Reset() {
 	*x = Notice{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[14]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2140,7 +2196,7 @@ func (x *Notice) String() string {
 func (*Notice) ProtoMessage() {}
 
 func (x *Notice) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[14]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2153,7 +2209,7 @@ func (x *Notice) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Notice.ProtoReflect.Descriptor instead.
 func (*Notice) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{14}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *Notice) GetTitle() string {
@@ -2221,7 +2277,7 @@ type ObjectAnswer struct {
 
 func (x *ObjectAnswer) Reset() {
 	*x = ObjectAnswer{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[15]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2233,7 +2289,7 @@ func (x *ObjectAnswer) String() string {
 func (*ObjectAnswer) ProtoMessage() {}
 
 func (x *ObjectAnswer) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[15]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2246,7 +2302,7 @@ func (x *ObjectAnswer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectAnswer.ProtoReflect.Descriptor instead.
 func (*ObjectAnswer) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{15}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *ObjectAnswer) GetTitle() string {
@@ -2359,7 +2415,7 @@ type VersionComparison struct {
 
 func (x *VersionComparison) Reset() {
 	*x = VersionComparison{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[16]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2371,7 +2427,7 @@ func (x *VersionComparison) String() string {
 func (*VersionComparison) ProtoMessage() {}
 
 func (x *VersionComparison) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[16]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2384,7 +2440,7 @@ func (x *VersionComparison) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VersionComparison.ProtoReflect.Descriptor instead.
 func (*VersionComparison) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{16}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *VersionComparison) GetKubernetes() string {
@@ -2439,7 +2495,7 @@ type VerdictDifference struct {
 
 func (x *VerdictDifference) Reset() {
 	*x = VerdictDifference{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[17]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2451,7 +2507,7 @@ func (x *VerdictDifference) String() string {
 func (*VerdictDifference) ProtoMessage() {}
 
 func (x *VerdictDifference) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[17]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2464,7 +2520,7 @@ func (x *VerdictDifference) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VerdictDifference.ProtoReflect.Descriptor instead.
 func (*VerdictDifference) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{17}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *VerdictDifference) GetKind() string {
@@ -2510,7 +2566,7 @@ type TextEdit struct {
 
 func (x *TextEdit) Reset() {
 	*x = TextEdit{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[18]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2522,7 +2578,7 @@ func (x *TextEdit) String() string {
 func (*TextEdit) ProtoMessage() {}
 
 func (x *TextEdit) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[18]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2535,7 +2591,7 @@ func (x *TextEdit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TextEdit.ProtoReflect.Descriptor instead.
 func (*TextEdit) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{18}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *TextEdit) GetPlace() *Place {
@@ -2577,7 +2633,7 @@ type Answer struct {
 
 func (x *Answer) Reset() {
 	*x = Answer{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[19]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2589,7 +2645,7 @@ func (x *Answer) String() string {
 func (*Answer) ProtoMessage() {}
 
 func (x *Answer) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[19]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2602,7 +2658,7 @@ func (x *Answer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Answer.ProtoReflect.Descriptor instead.
 func (*Answer) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{19}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *Answer) GetQuestion() string {
@@ -2653,7 +2709,7 @@ type NodeReport struct {
 
 func (x *NodeReport) Reset() {
 	*x = NodeReport{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[20]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2665,7 +2721,7 @@ func (x *NodeReport) String() string {
 func (*NodeReport) ProtoMessage() {}
 
 func (x *NodeReport) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[20]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2678,7 +2734,7 @@ func (x *NodeReport) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeReport.ProtoReflect.Descriptor instead.
 func (*NodeReport) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{20}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *NodeReport) GetName() string {
@@ -2758,7 +2814,7 @@ type Pressure struct {
 
 func (x *Pressure) Reset() {
 	*x = Pressure{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2770,7 +2826,7 @@ func (x *Pressure) String() string {
 func (*Pressure) ProtoMessage() {}
 
 func (x *Pressure) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[21]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2783,7 +2839,7 @@ func (x *Pressure) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Pressure.ProtoReflect.Descriptor instead.
 func (*Pressure) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{21}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *Pressure) GetSignal() string {
@@ -2896,7 +2952,7 @@ type Consumer struct {
 
 func (x *Consumer) Reset() {
 	*x = Consumer{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2908,7 +2964,7 @@ func (x *Consumer) String() string {
 func (*Consumer) ProtoMessage() {}
 
 func (x *Consumer) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[22]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2921,7 +2977,7 @@ func (x *Consumer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Consumer.ProtoReflect.Descriptor instead.
 func (*Consumer) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{22}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *Consumer) GetName() string {
@@ -3008,7 +3064,7 @@ type PodOnNode struct {
 
 func (x *PodOnNode) Reset() {
 	*x = PodOnNode{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3020,7 +3076,7 @@ func (x *PodOnNode) String() string {
 func (*PodOnNode) ProtoMessage() {}
 
 func (x *PodOnNode) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[23]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3033,7 +3089,7 @@ func (x *PodOnNode) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PodOnNode.ProtoReflect.Descriptor instead.
 func (*PodOnNode) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{23}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *PodOnNode) GetObject() *ObjectReference {
@@ -3184,7 +3240,7 @@ type UsageThreshold struct {
 
 func (x *UsageThreshold) Reset() {
 	*x = UsageThreshold{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3196,7 +3252,7 @@ func (x *UsageThreshold) String() string {
 func (*UsageThreshold) ProtoMessage() {}
 
 func (x *UsageThreshold) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[24]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3209,7 +3265,7 @@ func (x *UsageThreshold) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use UsageThreshold.ProtoReflect.Descriptor instead.
 func (*UsageThreshold) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{24}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *UsageThreshold) GetSignal() string {
@@ -3274,7 +3330,7 @@ type Remark struct {
 
 func (x *Remark) Reset() {
 	*x = Remark{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3286,7 +3342,7 @@ func (x *Remark) String() string {
 func (*Remark) ProtoMessage() {}
 
 func (x *Remark) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[25]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3299,7 +3355,7 @@ func (x *Remark) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Remark.ProtoReflect.Descriptor instead.
 func (*Remark) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{25}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *Remark) GetKind() string {
@@ -3347,7 +3403,7 @@ type Unknown struct {
 
 func (x *Unknown) Reset() {
 	*x = Unknown{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3359,7 +3415,7 @@ func (x *Unknown) String() string {
 func (*Unknown) ProtoMessage() {}
 
 func (x *Unknown) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[26]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3372,7 +3428,7 @@ func (x *Unknown) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Unknown.ProtoReflect.Descriptor instead.
 func (*Unknown) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{26}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{27}
 }
 
 func (x *Unknown) GetPart() string {
@@ -3411,7 +3467,7 @@ type QualityOfService struct {
 
 func (x *QualityOfService) Reset() {
 	*x = QualityOfService{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3423,7 +3479,7 @@ func (x *QualityOfService) String() string {
 func (*QualityOfService) ProtoMessage() {}
 
 func (x *QualityOfService) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[27]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3436,7 +3492,7 @@ func (x *QualityOfService) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QualityOfService.ProtoReflect.Descriptor instead.
 func (*QualityOfService) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{27}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{28}
 }
 
 func (x *QualityOfService) GetQosClass() string {
@@ -3478,7 +3534,7 @@ type Fit struct {
 
 func (x *Fit) Reset() {
 	*x = Fit{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3490,7 +3546,7 @@ func (x *Fit) String() string {
 func (*Fit) ProtoMessage() {}
 
 func (x *Fit) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[28]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3503,7 +3559,7 @@ func (x *Fit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Fit.ProtoReflect.Descriptor instead.
 func (*Fit) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{28}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *Fit) GetFits() Decision {
@@ -3553,7 +3609,7 @@ type ResourceFit struct {
 
 func (x *ResourceFit) Reset() {
 	*x = ResourceFit{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3565,7 +3621,7 @@ func (x *ResourceFit) String() string {
 func (*ResourceFit) ProtoMessage() {}
 
 func (x *ResourceFit) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[29]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3578,7 +3634,7 @@ func (x *ResourceFit) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResourceFit.ProtoReflect.Descriptor instead.
 func (*ResourceFit) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{29}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *ResourceFit) GetResource() string {
@@ -3635,7 +3691,7 @@ type ContainerOnNode struct {
 
 func (x *ContainerOnNode) Reset() {
 	*x = ContainerOnNode{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3647,7 +3703,7 @@ func (x *ContainerOnNode) String() string {
 func (*ContainerOnNode) ProtoMessage() {}
 
 func (x *ContainerOnNode) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[30]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3660,7 +3716,7 @@ func (x *ContainerOnNode) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContainerOnNode.ProtoReflect.Descriptor instead.
 func (*ContainerOnNode) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{30}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *ContainerOnNode) GetName() string {
@@ -3727,7 +3783,7 @@ type Cgroup struct {
 
 func (x *Cgroup) Reset() {
 	*x = Cgroup{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3739,7 +3795,7 @@ func (x *Cgroup) String() string {
 func (*Cgroup) ProtoMessage() {}
 
 func (x *Cgroup) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[31]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3752,7 +3808,7 @@ func (x *Cgroup) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Cgroup.ProtoReflect.Descriptor instead.
 func (*Cgroup) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{31}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *Cgroup) GetCpuMax() string {
@@ -3846,7 +3902,7 @@ type LocalStorage struct {
 
 func (x *LocalStorage) Reset() {
 	*x = LocalStorage{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3858,7 +3914,7 @@ func (x *LocalStorage) String() string {
 func (*LocalStorage) ProtoMessage() {}
 
 func (x *LocalStorage) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[32]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3871,7 +3927,7 @@ func (x *LocalStorage) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LocalStorage.ProtoReflect.Descriptor instead.
 func (*LocalStorage) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{32}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *LocalStorage) GetBudget() string {
@@ -3933,7 +3989,7 @@ type StorageTerm struct {
 
 func (x *StorageTerm) Reset() {
 	*x = StorageTerm{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3945,7 +4001,7 @@ func (x *StorageTerm) String() string {
 func (*StorageTerm) ProtoMessage() {}
 
 func (x *StorageTerm) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[33]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3958,7 +4014,7 @@ func (x *StorageTerm) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StorageTerm.ProtoReflect.Descriptor instead.
 func (*StorageTerm) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{33}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *StorageTerm) GetPart() string {
@@ -4008,7 +4064,7 @@ type StorageUse struct {
 
 func (x *StorageUse) Reset() {
 	*x = StorageUse{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4020,7 +4076,7 @@ func (x *StorageUse) String() string {
 func (*StorageUse) ProtoMessage() {}
 
 func (x *StorageUse) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[34]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4033,7 +4089,7 @@ func (x *StorageUse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StorageUse.ProtoReflect.Descriptor instead.
 func (*StorageUse) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{34}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *StorageUse) GetPart() string {
@@ -4094,7 +4150,7 @@ type StorageCheck struct {
 
 func (x *StorageCheck) Reset() {
 	*x = StorageCheck{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4106,7 +4162,7 @@ func (x *StorageCheck) String() string {
 func (*StorageCheck) ProtoMessage() {}
 
 func (x *StorageCheck) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[35]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4119,7 +4175,7 @@ func (x *StorageCheck) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use StorageCheck.ProtoReflect.Descriptor instead.
 func (*StorageCheck) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{35}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *StorageCheck) GetCheck() string {
@@ -4206,7 +4262,7 @@ type Eviction struct {
 
 func (x *Eviction) Reset() {
 	*x = Eviction{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4218,7 +4274,7 @@ func (x *Eviction) String() string {
 func (*Eviction) ProtoMessage() {}
 
 func (x *Eviction) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[36]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4231,7 +4287,7 @@ func (x *Eviction) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Eviction.ProtoReflect.Descriptor instead.
 func (*Eviction) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{36}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *Eviction) GetEvicted() Decision {
@@ -4318,7 +4374,7 @@ type Victim struct {
 
 func (x *Victim) Reset() {
 	*x = Victim{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4330,7 +4386,7 @@ func (x *Victim) String() string {
 func (*Victim) ProtoMessage() {}
 
 func (x *Victim) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[37]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4343,7 +4399,7 @@ func (x *Victim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Victim.ProtoReflect.Descriptor instead.
 func (*Victim) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{37}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *Victim) GetPod() string {
@@ -4392,7 +4448,7 @@ type EvictionRank struct {
 
 func (x *EvictionRank) Reset() {
 	*x = EvictionRank{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4404,7 +4460,7 @@ func (x *EvictionRank) String() string {
 func (*EvictionRank) ProtoMessage() {}
 
 func (x *EvictionRank) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[38]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4417,7 +4473,7 @@ func (x *EvictionRank) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EvictionRank.ProtoReflect.Descriptor instead.
 func (*EvictionRank) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{38}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *EvictionRank) GetSignal() string {
@@ -4514,7 +4570,7 @@ type Orders struct {
 
 func (x *Orders) Reset() {
 	*x = Orders{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4526,7 +4582,7 @@ func (x *Orders) String() string {
 func (*Orders) ProtoMessage() {}
 
 func (x *Orders) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[39]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4539,7 +4595,7 @@ func (x *Orders) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Orders.ProtoReflect.Descriptor instead.
 func (*Orders) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{39}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *Orders) GetTried() int32 {
@@ -4598,7 +4654,7 @@ type Outcome struct {
 
 func (x *Outcome) Reset() {
 	*x = Outcome{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4610,7 +4666,7 @@ func (x *Outcome) String() string {
 func (*Outcome) ProtoMessage() {}
 
 func (x *Outcome) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[40]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4623,7 +4679,7 @@ func (x *Outcome) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Outcome.ProtoReflect.Descriptor instead.
 func (*Outcome) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{40}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *Outcome) GetOrder() []string {
@@ -4762,7 +4818,7 @@ type Verdict struct {
 
 func (x *Verdict) Reset() {
 	*x = Verdict{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4774,7 +4830,7 @@ func (x *Verdict) String() string {
 func (*Verdict) ProtoMessage() {}
 
 func (x *Verdict) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[41]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4787,7 +4843,7 @@ func (x *Verdict) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Verdict.ProtoReflect.Descriptor instead.
 func (*Verdict) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{41}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{42}
 }
 
 // Deprecated: Marked as deprecated in podlaw/v1/policy.proto.
@@ -4969,7 +5025,7 @@ type RuleReference struct {
 
 func (x *RuleReference) Reset() {
 	*x = RuleReference{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4981,7 +5037,7 @@ func (x *RuleReference) String() string {
 func (*RuleReference) ProtoMessage() {}
 
 func (x *RuleReference) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[42]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4994,7 +5050,7 @@ func (x *RuleReference) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleReference.ProtoReflect.Descriptor instead.
 func (*RuleReference) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{42}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *RuleReference) GetRuleset() string {
@@ -5082,7 +5138,7 @@ type Comparison struct {
 
 func (x *Comparison) Reset() {
 	*x = Comparison{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5094,7 +5150,7 @@ func (x *Comparison) String() string {
 func (*Comparison) ProtoMessage() {}
 
 func (x *Comparison) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[43]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5107,7 +5163,7 @@ func (x *Comparison) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Comparison.ProtoReflect.Descriptor instead.
 func (*Comparison) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{43}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *Comparison) GetLeft() string {
@@ -5177,7 +5233,7 @@ type Explanation struct {
 
 func (x *Explanation) Reset() {
 	*x = Explanation{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5189,7 +5245,7 @@ func (x *Explanation) String() string {
 func (*Explanation) ProtoMessage() {}
 
 func (x *Explanation) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[44]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5202,7 +5258,7 @@ func (x *Explanation) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Explanation.ProtoReflect.Descriptor instead.
 func (*Explanation) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{44}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *Explanation) GetLimitRange() string {
@@ -5331,7 +5387,7 @@ type Finding struct {
 
 func (x *Finding) Reset() {
 	*x = Finding{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5343,7 +5399,7 @@ func (x *Finding) String() string {
 func (*Finding) ProtoMessage() {}
 
 func (x *Finding) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[45]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5356,7 +5412,7 @@ func (x *Finding) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Finding.ProtoReflect.Descriptor instead.
 func (*Finding) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{45}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *Finding) GetName() string {
@@ -5497,7 +5553,7 @@ type AlternativeStep struct {
 
 func (x *AlternativeStep) Reset() {
 	*x = AlternativeStep{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5509,7 +5565,7 @@ func (x *AlternativeStep) String() string {
 func (*AlternativeStep) ProtoMessage() {}
 
 func (x *AlternativeStep) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[46]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5522,7 +5578,7 @@ func (x *AlternativeStep) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use AlternativeStep.ProtoReflect.Descriptor instead.
 func (*AlternativeStep) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{46}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *AlternativeStep) GetText() string {
@@ -5575,7 +5631,7 @@ type ObjectReference struct {
 
 func (x *ObjectReference) Reset() {
 	*x = ObjectReference{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5587,7 +5643,7 @@ func (x *ObjectReference) String() string {
 func (*ObjectReference) ProtoMessage() {}
 
 func (x *ObjectReference) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[47]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5600,7 +5656,7 @@ func (x *ObjectReference) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ObjectReference.ProtoReflect.Descriptor instead.
 func (*ObjectReference) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{47}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *ObjectReference) GetKind() string {
@@ -5639,7 +5695,7 @@ type Change struct {
 
 func (x *Change) Reset() {
 	*x = Change{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5651,7 +5707,7 @@ func (x *Change) String() string {
 func (*Change) ProtoMessage() {}
 
 func (x *Change) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[48]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5664,7 +5720,7 @@ func (x *Change) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Change.ProtoReflect.Descriptor instead.
 func (*Change) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{48}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *Change) GetPath() string {
@@ -5703,7 +5759,7 @@ type Place struct {
 
 func (x *Place) Reset() {
 	*x = Place{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5715,7 +5771,7 @@ func (x *Place) String() string {
 func (*Place) ProtoMessage() {}
 
 func (x *Place) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[49]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5728,7 +5784,7 @@ func (x *Place) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Place.ProtoReflect.Descriptor instead.
 func (*Place) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{49}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *Place) GetFile() string {
@@ -5774,7 +5830,7 @@ type Origin struct {
 
 func (x *Origin) Reset() {
 	*x = Origin{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5786,7 +5842,7 @@ func (x *Origin) String() string {
 func (*Origin) ProtoMessage() {}
 
 func (x *Origin) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[50]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5799,7 +5855,7 @@ func (x *Origin) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Origin.ProtoReflect.Descriptor instead.
 func (*Origin) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{50}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *Origin) GetKind() OriginKind {
@@ -5865,7 +5921,7 @@ type Value struct {
 
 func (x *Value) Reset() {
 	*x = Value{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5877,7 +5933,7 @@ func (x *Value) String() string {
 func (*Value) ProtoMessage() {}
 
 func (x *Value) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[51]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5890,7 +5946,7 @@ func (x *Value) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Value.ProtoReflect.Descriptor instead.
 func (*Value) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{51}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *Value) GetPath() string {
@@ -5962,7 +6018,7 @@ type Conclusions struct {
 
 func (x *Conclusions) Reset() {
 	*x = Conclusions{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -5974,7 +6030,7 @@ func (x *Conclusions) String() string {
 func (*Conclusions) ProtoMessage() {}
 
 func (x *Conclusions) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[52]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -5987,7 +6043,7 @@ func (x *Conclusions) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Conclusions.ProtoReflect.Descriptor instead.
 func (*Conclusions) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{52}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *Conclusions) GetQosClass() string {
@@ -6056,7 +6112,7 @@ type OtherConclusion struct {
 
 func (x *OtherConclusion) Reset() {
 	*x = OtherConclusion{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6068,7 +6124,7 @@ func (x *OtherConclusion) String() string {
 func (*OtherConclusion) ProtoMessage() {}
 
 func (x *OtherConclusion) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[53]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6081,7 +6137,7 @@ func (x *OtherConclusion) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use OtherConclusion.ProtoReflect.Descriptor instead.
 func (*OtherConclusion) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{53}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *OtherConclusion) GetText() string {
@@ -6135,7 +6191,7 @@ type Firing struct {
 
 func (x *Firing) Reset() {
 	*x = Firing{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[54]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6147,7 +6203,7 @@ func (x *Firing) String() string {
 func (*Firing) ProtoMessage() {}
 
 func (x *Firing) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[54]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6160,7 +6216,7 @@ func (x *Firing) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Firing.ProtoReflect.Descriptor instead.
 func (*Firing) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{54}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *Firing) GetStage() string {
@@ -6229,7 +6285,7 @@ type Check struct {
 
 func (x *Check) Reset() {
 	*x = Check{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[55]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6241,7 +6297,7 @@ func (x *Check) String() string {
 func (*Check) ProtoMessage() {}
 
 func (x *Check) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[55]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6254,7 +6310,7 @@ func (x *Check) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Check.ProtoReflect.Descriptor instead.
 func (*Check) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{55}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *Check) GetStage() string {
@@ -6298,7 +6354,7 @@ type DescribePolicyRequest struct {
 
 func (x *DescribePolicyRequest) Reset() {
 	*x = DescribePolicyRequest{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[56]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6310,7 +6366,7 @@ func (x *DescribePolicyRequest) String() string {
 func (*DescribePolicyRequest) ProtoMessage() {}
 
 func (x *DescribePolicyRequest) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[56]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6323,7 +6379,7 @@ func (x *DescribePolicyRequest) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribePolicyRequest.ProtoReflect.Descriptor instead.
 func (*DescribePolicyRequest) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{56}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *DescribePolicyRequest) GetPolicy() string {
@@ -6353,7 +6409,7 @@ type DescribePolicyResponse struct {
 
 func (x *DescribePolicyResponse) Reset() {
 	*x = DescribePolicyResponse{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[57]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6365,7 +6421,7 @@ func (x *DescribePolicyResponse) String() string {
 func (*DescribePolicyResponse) ProtoMessage() {}
 
 func (x *DescribePolicyResponse) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[57]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6378,7 +6434,7 @@ func (x *DescribePolicyResponse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DescribePolicyResponse.ProtoReflect.Descriptor instead.
 func (*DescribePolicyResponse) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{57}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *DescribePolicyResponse) GetPolicy() *PolicyDescription {
@@ -6430,7 +6486,7 @@ type PolicyDescription struct {
 
 func (x *PolicyDescription) Reset() {
 	*x = PolicyDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[58]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6442,7 +6498,7 @@ func (x *PolicyDescription) String() string {
 func (*PolicyDescription) ProtoMessage() {}
 
 func (x *PolicyDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[58]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6455,7 +6511,7 @@ func (x *PolicyDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PolicyDescription.ProtoReflect.Descriptor instead.
 func (*PolicyDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{58}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *PolicyDescription) GetVersion() string {
@@ -6554,7 +6610,7 @@ type FieldReads struct {
 
 func (x *FieldReads) Reset() {
 	*x = FieldReads{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[59]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6566,7 +6622,7 @@ func (x *FieldReads) String() string {
 func (*FieldReads) ProtoMessage() {}
 
 func (x *FieldReads) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[59]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6579,7 +6635,7 @@ func (x *FieldReads) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FieldReads.ProtoReflect.Descriptor instead.
 func (*FieldReads) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{59}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *FieldReads) GetFields() []*FieldRead {
@@ -6608,7 +6664,7 @@ type FieldRead struct {
 
 func (x *FieldRead) Reset() {
 	*x = FieldRead{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[60]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6620,7 +6676,7 @@ func (x *FieldRead) String() string {
 func (*FieldRead) ProtoMessage() {}
 
 func (x *FieldRead) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[60]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6633,7 +6689,7 @@ func (x *FieldRead) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FieldRead.ProtoReflect.Descriptor instead.
 func (*FieldRead) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{60}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *FieldRead) GetInput() string {
@@ -6688,7 +6744,7 @@ type FieldUse struct {
 
 func (x *FieldUse) Reset() {
 	*x = FieldUse{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[61]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6700,7 +6756,7 @@ func (x *FieldUse) String() string {
 func (*FieldUse) ProtoMessage() {}
 
 func (x *FieldUse) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[61]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6713,7 +6769,7 @@ func (x *FieldUse) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use FieldUse.ProtoReflect.Descriptor instead.
 func (*FieldUse) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{61}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *FieldUse) GetOperations() []string {
@@ -6758,7 +6814,7 @@ type MinorDescription struct {
 
 func (x *MinorDescription) Reset() {
 	*x = MinorDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[62]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6770,7 +6826,7 @@ func (x *MinorDescription) String() string {
 func (*MinorDescription) ProtoMessage() {}
 
 func (x *MinorDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[62]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6783,7 +6839,7 @@ func (x *MinorDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use MinorDescription.ProtoReflect.Descriptor instead.
 func (*MinorDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{62}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *MinorDescription) GetKubernetes() string {
@@ -6817,7 +6873,7 @@ type QuestionDescription struct {
 
 func (x *QuestionDescription) Reset() {
 	*x = QuestionDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[63]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6829,7 +6885,7 @@ func (x *QuestionDescription) String() string {
 func (*QuestionDescription) ProtoMessage() {}
 
 func (x *QuestionDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[63]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6842,7 +6898,7 @@ func (x *QuestionDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use QuestionDescription.ProtoReflect.Descriptor instead.
 func (*QuestionDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{63}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *QuestionDescription) GetName() string {
@@ -6890,7 +6946,7 @@ type RuleSetDescription struct {
 
 func (x *RuleSetDescription) Reset() {
 	*x = RuleSetDescription{}
-	mi := &file_podlaw_v1_policy_proto_msgTypes[64]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[65]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -6902,7 +6958,7 @@ func (x *RuleSetDescription) String() string {
 func (*RuleSetDescription) ProtoMessage() {}
 
 func (x *RuleSetDescription) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_v1_policy_proto_msgTypes[64]
+	mi := &file_podlaw_v1_policy_proto_msgTypes[65]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -6915,7 +6971,7 @@ func (x *RuleSetDescription) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use RuleSetDescription.ProtoReflect.Descriptor instead.
 func (*RuleSetDescription) Descriptor() ([]byte, []int) {
-	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{64}
+	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{65}
 }
 
 func (x *RuleSetDescription) GetName() string {
@@ -6950,7 +7006,7 @@ var File_podlaw_v1_policy_proto protoreflect.FileDescriptor
 
 const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\n" +
-	"\x16podlaw/v1/policy.proto\x12\tpodlaw.v1\x1a\x17google/rpc/status.proto\x1a\x19podlaw/core/v1/core.proto\"\x86\n" +
+	"\x16podlaw/v1/policy.proto\x12\tpodlaw.v1\x1a\x17google/rpc/status.proto\x1a\x19podlaw/core/v1/core.proto\"\xd3\n" +
 	"\n" +
 	"\x0fEvaluateRequest\x12-\n" +
 	"\x03pod\x18\x01 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x03pod\x12>\n" +
@@ -6985,7 +7041,13 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\n" +
 	"node_count\x18\x18 \x01(\rR\tnodeCount\x12'\n" +
 	"\x0fadvice_verdicts\x18\x19 \x01(\bR\x0eadviceVerdicts\x120\n" +
-	"\x14without_house_values\x18( \x01(\bR\x12withoutHouseValues\"\xdb\x01\n" +
+	"\x14without_house_values\x18( \x01(\bR\x12withoutHouseValues\x12K\n" +
+	"\x12manifest_variables\x18* \x01(\v2\x1c.podlaw.v1.ManifestVariablesR\x11manifestVariables\"\xa9\x01\n" +
+	"\x11ManifestVariables\x12S\n" +
+	"\rwritten_names\x18\x01 \x03(\v2..podlaw.v1.ManifestVariables.WrittenNamesEntryR\fwrittenNames\x1a?\n" +
+	"\x11WrittenNamesEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\xdb\x01\n" +
 	"\x0fNamespaceObject\x123\n" +
 	"\x06object\x18\x01 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x06object\x12:\n" +
 	"\ttemplates\x18\x02 \x03(\v2\x1c.podlaw.v1.EvaluatedTemplateR\ttemplates\x122\n" +
@@ -7648,7 +7710,7 @@ func file_podlaw_v1_policy_proto_rawDescGZIP() []byte {
 }
 
 var file_podlaw_v1_policy_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 85)
+var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 87)
 var file_podlaw_v1_policy_proto_goTypes = []any{
 	(Operation)(0),                    // 0: podlaw.v1.Operation
 	(TraceLevel)(0),                   // 1: podlaw.v1.TraceLevel
@@ -7657,262 +7719,266 @@ var file_podlaw_v1_policy_proto_goTypes = []any{
 	(Severity)(0),                     // 4: podlaw.v1.Severity
 	(OriginKind)(0),                   // 5: podlaw.v1.OriginKind
 	(*EvaluateRequest)(nil),           // 6: podlaw.v1.EvaluateRequest
-	(*NamespaceObject)(nil),           // 7: podlaw.v1.NamespaceObject
-	(*EvaluatedTemplate)(nil),         // 8: podlaw.v1.EvaluatedTemplate
-	(*User)(nil),                      // 9: podlaw.v1.User
-	(*KubernetesObject)(nil),          // 10: podlaw.v1.KubernetesObject
-	(*NodeState)(nil),                 // 11: podlaw.v1.NodeState
-	(*DiskInfo)(nil),                  // 12: podlaw.v1.DiskInfo
-	(*EvaluateResponse)(nil),          // 13: podlaw.v1.EvaluateResponse
-	(*BatchEvaluateRequest)(nil),      // 14: podlaw.v1.BatchEvaluateRequest
-	(*BatchEvaluateResponse)(nil),     // 15: podlaw.v1.BatchEvaluateResponse
-	(*BatchResult)(nil),               // 16: podlaw.v1.BatchResult
-	(*EvaluateManifestsRequest)(nil),  // 17: podlaw.v1.EvaluateManifestsRequest
-	(*ManifestFile)(nil),              // 18: podlaw.v1.ManifestFile
-	(*EvaluateManifestsResponse)(nil), // 19: podlaw.v1.EvaluateManifestsResponse
-	(*Notice)(nil),                    // 20: podlaw.v1.Notice
-	(*ObjectAnswer)(nil),              // 21: podlaw.v1.ObjectAnswer
-	(*VersionComparison)(nil),         // 22: podlaw.v1.VersionComparison
-	(*VerdictDifference)(nil),         // 23: podlaw.v1.VerdictDifference
-	(*TextEdit)(nil),                  // 24: podlaw.v1.TextEdit
-	(*Answer)(nil),                    // 25: podlaw.v1.Answer
-	(*NodeReport)(nil),                // 26: podlaw.v1.NodeReport
-	(*Pressure)(nil),                  // 27: podlaw.v1.Pressure
-	(*Consumer)(nil),                  // 28: podlaw.v1.Consumer
-	(*PodOnNode)(nil),                 // 29: podlaw.v1.PodOnNode
-	(*UsageThreshold)(nil),            // 30: podlaw.v1.UsageThreshold
-	(*Remark)(nil),                    // 31: podlaw.v1.Remark
-	(*Unknown)(nil),                   // 32: podlaw.v1.Unknown
-	(*QualityOfService)(nil),          // 33: podlaw.v1.QualityOfService
-	(*Fit)(nil),                       // 34: podlaw.v1.Fit
-	(*ResourceFit)(nil),               // 35: podlaw.v1.ResourceFit
-	(*ContainerOnNode)(nil),           // 36: podlaw.v1.ContainerOnNode
-	(*Cgroup)(nil),                    // 37: podlaw.v1.Cgroup
-	(*LocalStorage)(nil),              // 38: podlaw.v1.LocalStorage
-	(*StorageTerm)(nil),               // 39: podlaw.v1.StorageTerm
-	(*StorageUse)(nil),                // 40: podlaw.v1.StorageUse
-	(*StorageCheck)(nil),              // 41: podlaw.v1.StorageCheck
-	(*Eviction)(nil),                  // 42: podlaw.v1.Eviction
-	(*Victim)(nil),                    // 43: podlaw.v1.Victim
-	(*EvictionRank)(nil),              // 44: podlaw.v1.EvictionRank
-	(*Orders)(nil),                    // 45: podlaw.v1.Orders
-	(*Outcome)(nil),                   // 46: podlaw.v1.Outcome
-	(*Verdict)(nil),                   // 47: podlaw.v1.Verdict
-	(*RuleReference)(nil),             // 48: podlaw.v1.RuleReference
-	(*Comparison)(nil),                // 49: podlaw.v1.Comparison
-	(*Explanation)(nil),               // 50: podlaw.v1.Explanation
-	(*Finding)(nil),                   // 51: podlaw.v1.Finding
-	(*AlternativeStep)(nil),           // 52: podlaw.v1.AlternativeStep
-	(*ObjectReference)(nil),           // 53: podlaw.v1.ObjectReference
-	(*Change)(nil),                    // 54: podlaw.v1.Change
-	(*Place)(nil),                     // 55: podlaw.v1.Place
-	(*Origin)(nil),                    // 56: podlaw.v1.Origin
-	(*Value)(nil),                     // 57: podlaw.v1.Value
-	(*Conclusions)(nil),               // 58: podlaw.v1.Conclusions
-	(*OtherConclusion)(nil),           // 59: podlaw.v1.OtherConclusion
-	(*Firing)(nil),                    // 60: podlaw.v1.Firing
-	(*Check)(nil),                     // 61: podlaw.v1.Check
-	(*DescribePolicyRequest)(nil),     // 62: podlaw.v1.DescribePolicyRequest
-	(*DescribePolicyResponse)(nil),    // 63: podlaw.v1.DescribePolicyResponse
-	(*PolicyDescription)(nil),         // 64: podlaw.v1.PolicyDescription
-	(*FieldReads)(nil),                // 65: podlaw.v1.FieldReads
-	(*FieldRead)(nil),                 // 66: podlaw.v1.FieldRead
-	(*FieldUse)(nil),                  // 67: podlaw.v1.FieldUse
-	(*MinorDescription)(nil),          // 68: podlaw.v1.MinorDescription
-	(*QuestionDescription)(nil),       // 69: podlaw.v1.QuestionDescription
-	(*RuleSetDescription)(nil),        // 70: podlaw.v1.RuleSetDescription
-	nil,                               // 71: podlaw.v1.EvaluatedTemplate.PodRequestsEntry
-	nil,                               // 72: podlaw.v1.EvaluatedTemplate.PodLimitsEntry
-	nil,                               // 73: podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
-	nil,                               // 74: podlaw.v1.NodeState.AssumedUsageEntry
-	nil,                               // 75: podlaw.v1.NodeState.MemoriesEntry
-	nil,                               // 76: podlaw.v1.EvaluateManifestsResponse.SkippedEntry
-	nil,                               // 77: podlaw.v1.PodOnNode.RequestsEntry
-	nil,                               // 78: podlaw.v1.PodOnNode.LimitsEntry
-	nil,                               // 79: podlaw.v1.PodOnNode.MemoryVolumesEntry
-	nil,                               // 80: podlaw.v1.ContainerOnNode.RequestsEntry
-	nil,                               // 81: podlaw.v1.ContainerOnNode.LimitsEntry
-	nil,                               // 82: podlaw.v1.Eviction.ToReclaimEntry
-	nil,                               // 83: podlaw.v1.Explanation.MoreEntry
-	nil,                               // 84: podlaw.v1.Conclusions.PodRequestsEntry
-	nil,                               // 85: podlaw.v1.Conclusions.PodLimitsEntry
-	nil,                               // 86: podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	nil,                               // 87: podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	nil,                               // 88: podlaw.v1.Conclusions.MoreEntry
-	nil,                               // 89: podlaw.v1.OtherConclusion.EntriesEntry
-	nil,                               // 90: podlaw.v1.Firing.BindingsEntry
-	(*v1.Pod)(nil),                    // 91: podlaw.core.v1.Pod
-	(*v1.PersistentVolumeClaim)(nil),  // 92: podlaw.core.v1.PersistentVolumeClaim
-	(*v1.LimitRange)(nil),             // 93: podlaw.core.v1.LimitRange
-	(*v1.Node)(nil),                   // 94: podlaw.core.v1.Node
-	(*status.Status)(nil),             // 95: google.rpc.Status
+	(*ManifestVariables)(nil),         // 7: podlaw.v1.ManifestVariables
+	(*NamespaceObject)(nil),           // 8: podlaw.v1.NamespaceObject
+	(*EvaluatedTemplate)(nil),         // 9: podlaw.v1.EvaluatedTemplate
+	(*User)(nil),                      // 10: podlaw.v1.User
+	(*KubernetesObject)(nil),          // 11: podlaw.v1.KubernetesObject
+	(*NodeState)(nil),                 // 12: podlaw.v1.NodeState
+	(*DiskInfo)(nil),                  // 13: podlaw.v1.DiskInfo
+	(*EvaluateResponse)(nil),          // 14: podlaw.v1.EvaluateResponse
+	(*BatchEvaluateRequest)(nil),      // 15: podlaw.v1.BatchEvaluateRequest
+	(*BatchEvaluateResponse)(nil),     // 16: podlaw.v1.BatchEvaluateResponse
+	(*BatchResult)(nil),               // 17: podlaw.v1.BatchResult
+	(*EvaluateManifestsRequest)(nil),  // 18: podlaw.v1.EvaluateManifestsRequest
+	(*ManifestFile)(nil),              // 19: podlaw.v1.ManifestFile
+	(*EvaluateManifestsResponse)(nil), // 20: podlaw.v1.EvaluateManifestsResponse
+	(*Notice)(nil),                    // 21: podlaw.v1.Notice
+	(*ObjectAnswer)(nil),              // 22: podlaw.v1.ObjectAnswer
+	(*VersionComparison)(nil),         // 23: podlaw.v1.VersionComparison
+	(*VerdictDifference)(nil),         // 24: podlaw.v1.VerdictDifference
+	(*TextEdit)(nil),                  // 25: podlaw.v1.TextEdit
+	(*Answer)(nil),                    // 26: podlaw.v1.Answer
+	(*NodeReport)(nil),                // 27: podlaw.v1.NodeReport
+	(*Pressure)(nil),                  // 28: podlaw.v1.Pressure
+	(*Consumer)(nil),                  // 29: podlaw.v1.Consumer
+	(*PodOnNode)(nil),                 // 30: podlaw.v1.PodOnNode
+	(*UsageThreshold)(nil),            // 31: podlaw.v1.UsageThreshold
+	(*Remark)(nil),                    // 32: podlaw.v1.Remark
+	(*Unknown)(nil),                   // 33: podlaw.v1.Unknown
+	(*QualityOfService)(nil),          // 34: podlaw.v1.QualityOfService
+	(*Fit)(nil),                       // 35: podlaw.v1.Fit
+	(*ResourceFit)(nil),               // 36: podlaw.v1.ResourceFit
+	(*ContainerOnNode)(nil),           // 37: podlaw.v1.ContainerOnNode
+	(*Cgroup)(nil),                    // 38: podlaw.v1.Cgroup
+	(*LocalStorage)(nil),              // 39: podlaw.v1.LocalStorage
+	(*StorageTerm)(nil),               // 40: podlaw.v1.StorageTerm
+	(*StorageUse)(nil),                // 41: podlaw.v1.StorageUse
+	(*StorageCheck)(nil),              // 42: podlaw.v1.StorageCheck
+	(*Eviction)(nil),                  // 43: podlaw.v1.Eviction
+	(*Victim)(nil),                    // 44: podlaw.v1.Victim
+	(*EvictionRank)(nil),              // 45: podlaw.v1.EvictionRank
+	(*Orders)(nil),                    // 46: podlaw.v1.Orders
+	(*Outcome)(nil),                   // 47: podlaw.v1.Outcome
+	(*Verdict)(nil),                   // 48: podlaw.v1.Verdict
+	(*RuleReference)(nil),             // 49: podlaw.v1.RuleReference
+	(*Comparison)(nil),                // 50: podlaw.v1.Comparison
+	(*Explanation)(nil),               // 51: podlaw.v1.Explanation
+	(*Finding)(nil),                   // 52: podlaw.v1.Finding
+	(*AlternativeStep)(nil),           // 53: podlaw.v1.AlternativeStep
+	(*ObjectReference)(nil),           // 54: podlaw.v1.ObjectReference
+	(*Change)(nil),                    // 55: podlaw.v1.Change
+	(*Place)(nil),                     // 56: podlaw.v1.Place
+	(*Origin)(nil),                    // 57: podlaw.v1.Origin
+	(*Value)(nil),                     // 58: podlaw.v1.Value
+	(*Conclusions)(nil),               // 59: podlaw.v1.Conclusions
+	(*OtherConclusion)(nil),           // 60: podlaw.v1.OtherConclusion
+	(*Firing)(nil),                    // 61: podlaw.v1.Firing
+	(*Check)(nil),                     // 62: podlaw.v1.Check
+	(*DescribePolicyRequest)(nil),     // 63: podlaw.v1.DescribePolicyRequest
+	(*DescribePolicyResponse)(nil),    // 64: podlaw.v1.DescribePolicyResponse
+	(*PolicyDescription)(nil),         // 65: podlaw.v1.PolicyDescription
+	(*FieldReads)(nil),                // 66: podlaw.v1.FieldReads
+	(*FieldRead)(nil),                 // 67: podlaw.v1.FieldRead
+	(*FieldUse)(nil),                  // 68: podlaw.v1.FieldUse
+	(*MinorDescription)(nil),          // 69: podlaw.v1.MinorDescription
+	(*QuestionDescription)(nil),       // 70: podlaw.v1.QuestionDescription
+	(*RuleSetDescription)(nil),        // 71: podlaw.v1.RuleSetDescription
+	nil,                               // 72: podlaw.v1.ManifestVariables.WrittenNamesEntry
+	nil,                               // 73: podlaw.v1.EvaluatedTemplate.PodRequestsEntry
+	nil,                               // 74: podlaw.v1.EvaluatedTemplate.PodLimitsEntry
+	nil,                               // 75: podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
+	nil,                               // 76: podlaw.v1.NodeState.AssumedUsageEntry
+	nil,                               // 77: podlaw.v1.NodeState.MemoriesEntry
+	nil,                               // 78: podlaw.v1.EvaluateManifestsResponse.SkippedEntry
+	nil,                               // 79: podlaw.v1.PodOnNode.RequestsEntry
+	nil,                               // 80: podlaw.v1.PodOnNode.LimitsEntry
+	nil,                               // 81: podlaw.v1.PodOnNode.MemoryVolumesEntry
+	nil,                               // 82: podlaw.v1.ContainerOnNode.RequestsEntry
+	nil,                               // 83: podlaw.v1.ContainerOnNode.LimitsEntry
+	nil,                               // 84: podlaw.v1.Eviction.ToReclaimEntry
+	nil,                               // 85: podlaw.v1.Explanation.MoreEntry
+	nil,                               // 86: podlaw.v1.Conclusions.PodRequestsEntry
+	nil,                               // 87: podlaw.v1.Conclusions.PodLimitsEntry
+	nil,                               // 88: podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	nil,                               // 89: podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	nil,                               // 90: podlaw.v1.Conclusions.MoreEntry
+	nil,                               // 91: podlaw.v1.OtherConclusion.EntriesEntry
+	nil,                               // 92: podlaw.v1.Firing.BindingsEntry
+	(*v1.Pod)(nil),                    // 93: podlaw.core.v1.Pod
+	(*v1.PersistentVolumeClaim)(nil),  // 94: podlaw.core.v1.PersistentVolumeClaim
+	(*v1.LimitRange)(nil),             // 95: podlaw.core.v1.LimitRange
+	(*v1.Node)(nil),                   // 96: podlaw.core.v1.Node
+	(*status.Status)(nil),             // 97: google.rpc.Status
 }
 var file_podlaw_v1_policy_proto_depIdxs = []int32{
-	10,  // 0: podlaw.v1.EvaluateRequest.pod:type_name -> podlaw.v1.KubernetesObject
-	10,  // 1: podlaw.v1.EvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	11,  // 2: podlaw.v1.EvaluateRequest.node:type_name -> podlaw.v1.NodeState
+	11,  // 0: podlaw.v1.EvaluateRequest.pod:type_name -> podlaw.v1.KubernetesObject
+	11,  // 1: podlaw.v1.EvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	12,  // 2: podlaw.v1.EvaluateRequest.node:type_name -> podlaw.v1.NodeState
 	1,   // 3: podlaw.v1.EvaluateRequest.trace:type_name -> podlaw.v1.TraceLevel
-	10,  // 4: podlaw.v1.EvaluateRequest.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
+	11,  // 4: podlaw.v1.EvaluateRequest.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
 	0,   // 5: podlaw.v1.EvaluateRequest.operation:type_name -> podlaw.v1.Operation
-	10,  // 6: podlaw.v1.EvaluateRequest.old_object:type_name -> podlaw.v1.KubernetesObject
-	10,  // 7: podlaw.v1.EvaluateRequest.namespace:type_name -> podlaw.v1.KubernetesObject
-	9,   // 8: podlaw.v1.EvaluateRequest.user:type_name -> podlaw.v1.User
-	10,  // 9: podlaw.v1.EvaluateRequest.owner:type_name -> podlaw.v1.KubernetesObject
-	10,  // 10: podlaw.v1.EvaluateRequest.priority_class:type_name -> podlaw.v1.KubernetesObject
-	10,  // 11: podlaw.v1.EvaluateRequest.runtime_class:type_name -> podlaw.v1.KubernetesObject
-	10,  // 12: podlaw.v1.EvaluateRequest.resource_quotas:type_name -> podlaw.v1.KubernetesObject
-	7,   // 13: podlaw.v1.EvaluateRequest.objects:type_name -> podlaw.v1.NamespaceObject
-	10,  // 14: podlaw.v1.NamespaceObject.object:type_name -> podlaw.v1.KubernetesObject
-	8,   // 15: podlaw.v1.NamespaceObject.templates:type_name -> podlaw.v1.EvaluatedTemplate
-	7,   // 16: podlaw.v1.NamespaceObject.stored:type_name -> podlaw.v1.NamespaceObject
-	10,  // 17: podlaw.v1.EvaluatedTemplate.object:type_name -> podlaw.v1.KubernetesObject
-	71,  // 18: podlaw.v1.EvaluatedTemplate.pod_requests:type_name -> podlaw.v1.EvaluatedTemplate.PodRequestsEntry
-	72,  // 19: podlaw.v1.EvaluatedTemplate.pod_limits:type_name -> podlaw.v1.EvaluatedTemplate.PodLimitsEntry
-	73,  // 20: podlaw.v1.EvaluatedTemplate.quota_usage:type_name -> podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
-	51,  // 21: podlaw.v1.EvaluatedTemplate.errors:type_name -> podlaw.v1.Finding
-	57,  // 22: podlaw.v1.EvaluatedTemplate.defaults:type_name -> podlaw.v1.Value
-	91,  // 23: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
-	92,  // 24: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
-	93,  // 25: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
-	94,  // 26: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
-	10,  // 27: podlaw.v1.NodeState.node:type_name -> podlaw.v1.KubernetesObject
-	10,  // 28: podlaw.v1.NodeState.pods:type_name -> podlaw.v1.KubernetesObject
-	74,  // 29: podlaw.v1.NodeState.assumed_usage:type_name -> podlaw.v1.NodeState.AssumedUsageEntry
-	12,  // 30: podlaw.v1.NodeState.disk_info:type_name -> podlaw.v1.DiskInfo
-	75,  // 31: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
-	2,   // 32: podlaw.v1.EvaluateResponse.outcome:type_name -> podlaw.v1.Admission
-	47,  // 33: podlaw.v1.EvaluateResponse.verdict:type_name -> podlaw.v1.Verdict
-	45,  // 34: podlaw.v1.EvaluateResponse.orders:type_name -> podlaw.v1.Orders
-	25,  // 35: podlaw.v1.EvaluateResponse.answers:type_name -> podlaw.v1.Answer
-	26,  // 36: podlaw.v1.EvaluateResponse.node_report:type_name -> podlaw.v1.NodeReport
-	47,  // 37: podlaw.v1.EvaluateResponse.after_changes:type_name -> podlaw.v1.Verdict
-	47,  // 38: podlaw.v1.EvaluateResponse.without_cuts:type_name -> podlaw.v1.Verdict
-	6,   // 39: podlaw.v1.BatchEvaluateRequest.requests:type_name -> podlaw.v1.EvaluateRequest
-	10,  // 40: podlaw.v1.BatchEvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	16,  // 41: podlaw.v1.BatchEvaluateResponse.results:type_name -> podlaw.v1.BatchResult
-	13,  // 42: podlaw.v1.BatchResult.response:type_name -> podlaw.v1.EvaluateResponse
-	95,  // 43: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
-	18,  // 44: podlaw.v1.EvaluateManifestsRequest.files:type_name -> podlaw.v1.ManifestFile
-	1,   // 45: podlaw.v1.EvaluateManifestsRequest.trace:type_name -> podlaw.v1.TraceLevel
-	11,  // 46: podlaw.v1.EvaluateManifestsRequest.node:type_name -> podlaw.v1.NodeState
-	9,   // 47: podlaw.v1.EvaluateManifestsRequest.user:type_name -> podlaw.v1.User
-	21,  // 48: podlaw.v1.EvaluateManifestsResponse.objects:type_name -> podlaw.v1.ObjectAnswer
-	76,  // 49: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
-	26,  // 50: podlaw.v1.EvaluateManifestsResponse.node_report:type_name -> podlaw.v1.NodeReport
-	2,   // 51: podlaw.v1.EvaluateManifestsResponse.outcome:type_name -> podlaw.v1.Admission
-	20,  // 52: podlaw.v1.EvaluateManifestsResponse.not_checked:type_name -> podlaw.v1.Notice
-	20,  // 53: podlaw.v1.EvaluateManifestsResponse.warnings:type_name -> podlaw.v1.Notice
-	55,  // 54: podlaw.v1.Notice.place:type_name -> podlaw.v1.Place
-	55,  // 55: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
-	47,  // 56: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
-	45,  // 57: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
-	24,  // 58: podlaw.v1.ObjectAnswer.edits:type_name -> podlaw.v1.TextEdit
-	25,  // 59: podlaw.v1.ObjectAnswer.answers:type_name -> podlaw.v1.Answer
-	22,  // 60: podlaw.v1.ObjectAnswer.comparison:type_name -> podlaw.v1.VersionComparison
-	2,   // 61: podlaw.v1.ObjectAnswer.outcome:type_name -> podlaw.v1.Admission
-	23,  // 62: podlaw.v1.VersionComparison.differences:type_name -> podlaw.v1.VerdictDifference
-	48,  // 63: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
-	55,  // 64: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
-	47,  // 65: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
-	29,  // 66: podlaw.v1.NodeReport.pods:type_name -> podlaw.v1.PodOnNode
-	51,  // 67: podlaw.v1.NodeReport.findings:type_name -> podlaw.v1.Finding
-	27,  // 68: podlaw.v1.NodeReport.pressures:type_name -> podlaw.v1.Pressure
-	28,  // 69: podlaw.v1.Pressure.pods:type_name -> podlaw.v1.Consumer
-	28,  // 70: podlaw.v1.Pressure.outside_pods:type_name -> podlaw.v1.Consumer
-	28,  // 71: podlaw.v1.Consumer.parts:type_name -> podlaw.v1.Consumer
-	53,  // 72: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
-	33,  // 73: podlaw.v1.PodOnNode.qos:type_name -> podlaw.v1.QualityOfService
-	77,  // 74: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
-	78,  // 75: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
-	34,  // 76: podlaw.v1.PodOnNode.fit:type_name -> podlaw.v1.Fit
-	37,  // 77: podlaw.v1.PodOnNode.cgroup:type_name -> podlaw.v1.Cgroup
-	36,  // 78: podlaw.v1.PodOnNode.containers:type_name -> podlaw.v1.ContainerOnNode
-	79,  // 79: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
-	38,  // 80: podlaw.v1.PodOnNode.storage:type_name -> podlaw.v1.LocalStorage
-	42,  // 81: podlaw.v1.PodOnNode.eviction:type_name -> podlaw.v1.Eviction
-	44,  // 82: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
-	51,  // 83: podlaw.v1.PodOnNode.findings:type_name -> podlaw.v1.Finding
-	32,  // 84: podlaw.v1.PodOnNode.unknown:type_name -> podlaw.v1.Unknown
-	29,  // 85: podlaw.v1.PodOnNode.after_fix:type_name -> podlaw.v1.PodOnNode
-	31,  // 86: podlaw.v1.PodOnNode.remarks:type_name -> podlaw.v1.Remark
-	30,  // 87: podlaw.v1.PodOnNode.usage_thresholds:type_name -> podlaw.v1.UsageThreshold
-	3,   // 88: podlaw.v1.UsageThreshold.can_be_first:type_name -> podlaw.v1.Decision
-	3,   // 89: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
-	35,  // 90: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
-	37,  // 91: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
-	80,  // 92: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
-	81,  // 93: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
-	39,  // 94: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
-	40,  // 95: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
-	39,  // 96: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
-	41,  // 97: podlaw.v1.LocalStorage.checks:type_name -> podlaw.v1.StorageCheck
-	3,   // 98: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
-	3,   // 99: podlaw.v1.Eviction.first_cycle:type_name -> podlaw.v1.Decision
-	43,  // 100: podlaw.v1.Eviction.victims:type_name -> podlaw.v1.Victim
-	82,  // 101: podlaw.v1.Eviction.to_reclaim:type_name -> podlaw.v1.Eviction.ToReclaimEntry
-	3,   // 102: podlaw.v1.Victim.evicted:type_name -> podlaw.v1.Decision
-	46,  // 103: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
-	51,  // 104: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
-	57,  // 105: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
-	58,  // 106: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
-	51,  // 107: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
-	57,  // 108: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
-	58,  // 109: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
-	10,  // 110: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
-	60,  // 111: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
-	10,  // 112: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
-	10,  // 113: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	61,  // 114: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
-	29,  // 115: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
-	57,  // 116: podlaw.v1.Verdict.removed:type_name -> podlaw.v1.Value
-	83,  // 117: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
-	4,   // 118: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
-	48,  // 119: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
-	50,  // 120: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
-	49,  // 121: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
-	53,  // 122: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
-	54,  // 123: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
-	55,  // 124: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
-	52,  // 125: podlaw.v1.Finding.alternative_steps:type_name -> podlaw.v1.AlternativeStep
-	55,  // 126: podlaw.v1.AlternativeStep.place:type_name -> podlaw.v1.Place
-	5,   // 127: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
-	48,  // 128: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
-	56,  // 129: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
-	55,  // 130: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
-	56,  // 131: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
-	84,  // 132: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
-	85,  // 133: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
-	86,  // 134: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	87,  // 135: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	88,  // 136: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
-	89,  // 137: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
-	48,  // 138: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
-	90,  // 139: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
-	49,  // 140: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
-	48,  // 141: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
-	50,  // 142: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
-	49,  // 143: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
-	64,  // 144: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
-	68,  // 145: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
-	69,  // 146: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
-	70,  // 147: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
-	65,  // 148: podlaw.v1.PolicyDescription.field_reads:type_name -> podlaw.v1.FieldReads
-	66,  // 149: podlaw.v1.FieldReads.fields:type_name -> podlaw.v1.FieldRead
-	67,  // 150: podlaw.v1.FieldRead.uses:type_name -> podlaw.v1.FieldUse
-	59,  // 151: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
-	6,   // 152: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
-	14,  // 153: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
-	17,  // 154: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
-	62,  // 155: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
-	13,  // 156: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
-	15,  // 157: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
-	19,  // 158: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
-	63,  // 159: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
-	156, // [156:160] is the sub-list for method output_type
-	152, // [152:156] is the sub-list for method input_type
-	152, // [152:152] is the sub-list for extension type_name
-	152, // [152:152] is the sub-list for extension extendee
-	0,   // [0:152] is the sub-list for field type_name
+	11,  // 6: podlaw.v1.EvaluateRequest.old_object:type_name -> podlaw.v1.KubernetesObject
+	11,  // 7: podlaw.v1.EvaluateRequest.namespace:type_name -> podlaw.v1.KubernetesObject
+	10,  // 8: podlaw.v1.EvaluateRequest.user:type_name -> podlaw.v1.User
+	11,  // 9: podlaw.v1.EvaluateRequest.owner:type_name -> podlaw.v1.KubernetesObject
+	11,  // 10: podlaw.v1.EvaluateRequest.priority_class:type_name -> podlaw.v1.KubernetesObject
+	11,  // 11: podlaw.v1.EvaluateRequest.runtime_class:type_name -> podlaw.v1.KubernetesObject
+	11,  // 12: podlaw.v1.EvaluateRequest.resource_quotas:type_name -> podlaw.v1.KubernetesObject
+	8,   // 13: podlaw.v1.EvaluateRequest.objects:type_name -> podlaw.v1.NamespaceObject
+	7,   // 14: podlaw.v1.EvaluateRequest.manifest_variables:type_name -> podlaw.v1.ManifestVariables
+	72,  // 15: podlaw.v1.ManifestVariables.written_names:type_name -> podlaw.v1.ManifestVariables.WrittenNamesEntry
+	11,  // 16: podlaw.v1.NamespaceObject.object:type_name -> podlaw.v1.KubernetesObject
+	9,   // 17: podlaw.v1.NamespaceObject.templates:type_name -> podlaw.v1.EvaluatedTemplate
+	8,   // 18: podlaw.v1.NamespaceObject.stored:type_name -> podlaw.v1.NamespaceObject
+	11,  // 19: podlaw.v1.EvaluatedTemplate.object:type_name -> podlaw.v1.KubernetesObject
+	73,  // 20: podlaw.v1.EvaluatedTemplate.pod_requests:type_name -> podlaw.v1.EvaluatedTemplate.PodRequestsEntry
+	74,  // 21: podlaw.v1.EvaluatedTemplate.pod_limits:type_name -> podlaw.v1.EvaluatedTemplate.PodLimitsEntry
+	75,  // 22: podlaw.v1.EvaluatedTemplate.quota_usage:type_name -> podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
+	52,  // 23: podlaw.v1.EvaluatedTemplate.errors:type_name -> podlaw.v1.Finding
+	58,  // 24: podlaw.v1.EvaluatedTemplate.defaults:type_name -> podlaw.v1.Value
+	93,  // 25: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
+	94,  // 26: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
+	95,  // 27: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
+	96,  // 28: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
+	11,  // 29: podlaw.v1.NodeState.node:type_name -> podlaw.v1.KubernetesObject
+	11,  // 30: podlaw.v1.NodeState.pods:type_name -> podlaw.v1.KubernetesObject
+	76,  // 31: podlaw.v1.NodeState.assumed_usage:type_name -> podlaw.v1.NodeState.AssumedUsageEntry
+	13,  // 32: podlaw.v1.NodeState.disk_info:type_name -> podlaw.v1.DiskInfo
+	77,  // 33: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
+	2,   // 34: podlaw.v1.EvaluateResponse.outcome:type_name -> podlaw.v1.Admission
+	48,  // 35: podlaw.v1.EvaluateResponse.verdict:type_name -> podlaw.v1.Verdict
+	46,  // 36: podlaw.v1.EvaluateResponse.orders:type_name -> podlaw.v1.Orders
+	26,  // 37: podlaw.v1.EvaluateResponse.answers:type_name -> podlaw.v1.Answer
+	27,  // 38: podlaw.v1.EvaluateResponse.node_report:type_name -> podlaw.v1.NodeReport
+	48,  // 39: podlaw.v1.EvaluateResponse.after_changes:type_name -> podlaw.v1.Verdict
+	48,  // 40: podlaw.v1.EvaluateResponse.without_cuts:type_name -> podlaw.v1.Verdict
+	6,   // 41: podlaw.v1.BatchEvaluateRequest.requests:type_name -> podlaw.v1.EvaluateRequest
+	11,  // 42: podlaw.v1.BatchEvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	17,  // 43: podlaw.v1.BatchEvaluateResponse.results:type_name -> podlaw.v1.BatchResult
+	14,  // 44: podlaw.v1.BatchResult.response:type_name -> podlaw.v1.EvaluateResponse
+	97,  // 45: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
+	19,  // 46: podlaw.v1.EvaluateManifestsRequest.files:type_name -> podlaw.v1.ManifestFile
+	1,   // 47: podlaw.v1.EvaluateManifestsRequest.trace:type_name -> podlaw.v1.TraceLevel
+	12,  // 48: podlaw.v1.EvaluateManifestsRequest.node:type_name -> podlaw.v1.NodeState
+	10,  // 49: podlaw.v1.EvaluateManifestsRequest.user:type_name -> podlaw.v1.User
+	22,  // 50: podlaw.v1.EvaluateManifestsResponse.objects:type_name -> podlaw.v1.ObjectAnswer
+	78,  // 51: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
+	27,  // 52: podlaw.v1.EvaluateManifestsResponse.node_report:type_name -> podlaw.v1.NodeReport
+	2,   // 53: podlaw.v1.EvaluateManifestsResponse.outcome:type_name -> podlaw.v1.Admission
+	21,  // 54: podlaw.v1.EvaluateManifestsResponse.not_checked:type_name -> podlaw.v1.Notice
+	21,  // 55: podlaw.v1.EvaluateManifestsResponse.warnings:type_name -> podlaw.v1.Notice
+	56,  // 56: podlaw.v1.Notice.place:type_name -> podlaw.v1.Place
+	56,  // 57: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
+	48,  // 58: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
+	46,  // 59: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
+	25,  // 60: podlaw.v1.ObjectAnswer.edits:type_name -> podlaw.v1.TextEdit
+	26,  // 61: podlaw.v1.ObjectAnswer.answers:type_name -> podlaw.v1.Answer
+	23,  // 62: podlaw.v1.ObjectAnswer.comparison:type_name -> podlaw.v1.VersionComparison
+	2,   // 63: podlaw.v1.ObjectAnswer.outcome:type_name -> podlaw.v1.Admission
+	24,  // 64: podlaw.v1.VersionComparison.differences:type_name -> podlaw.v1.VerdictDifference
+	49,  // 65: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
+	56,  // 66: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
+	48,  // 67: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
+	30,  // 68: podlaw.v1.NodeReport.pods:type_name -> podlaw.v1.PodOnNode
+	52,  // 69: podlaw.v1.NodeReport.findings:type_name -> podlaw.v1.Finding
+	28,  // 70: podlaw.v1.NodeReport.pressures:type_name -> podlaw.v1.Pressure
+	29,  // 71: podlaw.v1.Pressure.pods:type_name -> podlaw.v1.Consumer
+	29,  // 72: podlaw.v1.Pressure.outside_pods:type_name -> podlaw.v1.Consumer
+	29,  // 73: podlaw.v1.Consumer.parts:type_name -> podlaw.v1.Consumer
+	54,  // 74: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
+	34,  // 75: podlaw.v1.PodOnNode.qos:type_name -> podlaw.v1.QualityOfService
+	79,  // 76: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
+	80,  // 77: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
+	35,  // 78: podlaw.v1.PodOnNode.fit:type_name -> podlaw.v1.Fit
+	38,  // 79: podlaw.v1.PodOnNode.cgroup:type_name -> podlaw.v1.Cgroup
+	37,  // 80: podlaw.v1.PodOnNode.containers:type_name -> podlaw.v1.ContainerOnNode
+	81,  // 81: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
+	39,  // 82: podlaw.v1.PodOnNode.storage:type_name -> podlaw.v1.LocalStorage
+	43,  // 83: podlaw.v1.PodOnNode.eviction:type_name -> podlaw.v1.Eviction
+	45,  // 84: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
+	52,  // 85: podlaw.v1.PodOnNode.findings:type_name -> podlaw.v1.Finding
+	33,  // 86: podlaw.v1.PodOnNode.unknown:type_name -> podlaw.v1.Unknown
+	30,  // 87: podlaw.v1.PodOnNode.after_fix:type_name -> podlaw.v1.PodOnNode
+	32,  // 88: podlaw.v1.PodOnNode.remarks:type_name -> podlaw.v1.Remark
+	31,  // 89: podlaw.v1.PodOnNode.usage_thresholds:type_name -> podlaw.v1.UsageThreshold
+	3,   // 90: podlaw.v1.UsageThreshold.can_be_first:type_name -> podlaw.v1.Decision
+	3,   // 91: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
+	36,  // 92: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
+	38,  // 93: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
+	82,  // 94: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
+	83,  // 95: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
+	40,  // 96: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
+	41,  // 97: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
+	40,  // 98: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
+	42,  // 99: podlaw.v1.LocalStorage.checks:type_name -> podlaw.v1.StorageCheck
+	3,   // 100: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
+	3,   // 101: podlaw.v1.Eviction.first_cycle:type_name -> podlaw.v1.Decision
+	44,  // 102: podlaw.v1.Eviction.victims:type_name -> podlaw.v1.Victim
+	84,  // 103: podlaw.v1.Eviction.to_reclaim:type_name -> podlaw.v1.Eviction.ToReclaimEntry
+	3,   // 104: podlaw.v1.Victim.evicted:type_name -> podlaw.v1.Decision
+	47,  // 105: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
+	52,  // 106: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
+	58,  // 107: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
+	59,  // 108: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
+	52,  // 109: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
+	58,  // 110: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
+	59,  // 111: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
+	11,  // 112: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
+	61,  // 113: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
+	11,  // 114: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
+	11,  // 115: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	62,  // 116: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
+	30,  // 117: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
+	58,  // 118: podlaw.v1.Verdict.removed:type_name -> podlaw.v1.Value
+	85,  // 119: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
+	4,   // 120: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
+	49,  // 121: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
+	51,  // 122: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
+	50,  // 123: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
+	54,  // 124: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
+	55,  // 125: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
+	56,  // 126: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
+	53,  // 127: podlaw.v1.Finding.alternative_steps:type_name -> podlaw.v1.AlternativeStep
+	56,  // 128: podlaw.v1.AlternativeStep.place:type_name -> podlaw.v1.Place
+	5,   // 129: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
+	49,  // 130: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
+	57,  // 131: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
+	56,  // 132: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
+	57,  // 133: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
+	86,  // 134: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
+	87,  // 135: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
+	88,  // 136: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	89,  // 137: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	90,  // 138: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
+	91,  // 139: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
+	49,  // 140: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
+	92,  // 141: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
+	50,  // 142: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
+	49,  // 143: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
+	51,  // 144: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
+	50,  // 145: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
+	65,  // 146: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
+	69,  // 147: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
+	70,  // 148: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
+	71,  // 149: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
+	66,  // 150: podlaw.v1.PolicyDescription.field_reads:type_name -> podlaw.v1.FieldReads
+	67,  // 151: podlaw.v1.FieldReads.fields:type_name -> podlaw.v1.FieldRead
+	68,  // 152: podlaw.v1.FieldRead.uses:type_name -> podlaw.v1.FieldUse
+	60,  // 153: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
+	6,   // 154: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
+	15,  // 155: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
+	18,  // 156: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
+	63,  // 157: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
+	14,  // 158: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
+	16,  // 159: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
+	20,  // 160: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
+	64,  // 161: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
+	158, // [158:162] is the sub-list for method output_type
+	154, // [154:158] is the sub-list for method input_type
+	154, // [154:154] is the sub-list for extension type_name
+	154, // [154:154] is the sub-list for extension extendee
+	0,   // [0:154] is the sub-list for field type_name
 }
 
 func init() { file_podlaw_v1_policy_proto_init() }
@@ -7920,7 +7986,7 @@ func file_podlaw_v1_policy_proto_init() {
 	if File_podlaw_v1_policy_proto != nil {
 		return
 	}
-	file_podlaw_v1_policy_proto_msgTypes[4].OneofWrappers = []any{
+	file_podlaw_v1_policy_proto_msgTypes[5].OneofWrappers = []any{
 		(*KubernetesObject_Manifest)(nil),
 		(*KubernetesObject_Text)(nil),
 		(*KubernetesObject_Pod)(nil),
@@ -7928,24 +7994,24 @@ func file_podlaw_v1_policy_proto_init() {
 		(*KubernetesObject_LimitRange)(nil),
 		(*KubernetesObject_Node)(nil),
 	}
-	file_podlaw_v1_policy_proto_msgTypes[7].OneofWrappers = []any{}
-	file_podlaw_v1_policy_proto_msgTypes[10].OneofWrappers = []any{
+	file_podlaw_v1_policy_proto_msgTypes[8].OneofWrappers = []any{}
+	file_podlaw_v1_policy_proto_msgTypes[11].OneofWrappers = []any{
 		(*BatchResult_Response)(nil),
 		(*BatchResult_Error)(nil),
 	}
-	file_podlaw_v1_policy_proto_msgTypes[21].OneofWrappers = []any{}
-	file_podlaw_v1_policy_proto_msgTypes[24].OneofWrappers = []any{}
+	file_podlaw_v1_policy_proto_msgTypes[22].OneofWrappers = []any{}
 	file_podlaw_v1_policy_proto_msgTypes[25].OneofWrappers = []any{}
-	file_podlaw_v1_policy_proto_msgTypes[30].OneofWrappers = []any{}
+	file_podlaw_v1_policy_proto_msgTypes[26].OneofWrappers = []any{}
 	file_podlaw_v1_policy_proto_msgTypes[31].OneofWrappers = []any{}
-	file_podlaw_v1_policy_proto_msgTypes[38].OneofWrappers = []any{}
+	file_podlaw_v1_policy_proto_msgTypes[32].OneofWrappers = []any{}
+	file_podlaw_v1_policy_proto_msgTypes[39].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_podlaw_v1_policy_proto_rawDesc), len(file_podlaw_v1_policy_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   85,
+			NumMessages:   87,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -15,7 +15,8 @@ from podlaw.answers.trimmed_pods import with_stand_in_uid
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import LIMITING, Subject
-from podlaw.messages.request_builder import request_with
+from podlaw.manifests.variable_marks import SIGN_OF_VARIABLE
+from podlaw.messages.request_builder import request_for
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -40,13 +41,15 @@ class NamespaceQuestion(NamedTuple):
         """Return the verdict on the result of :meth:`build_objects`, or raise :class:`RefusedQuestion`."""
         request = namespace_request(self.state, self.namespace, self._with_unknown_usage(objects), self.kubernetes)
         request.node_count = self.node_count
+        if SIGN_OF_VARIABLE.search(request.SerializeToString()):
+            request.manifest_variables.SetInParent()
         if any(member.autoscaler_target for member in self.members):
             request.ClearField("facets")  # older copies of the rules know no facet for resized Pods
         return self.ask(request).verdict
 
     def admit(self, subject: Subject) -> pb.Verdict | None:
         """Return the verdict of admission on a Pod or claim; None if the request has errors."""
-        return self._try_admission(self.state.inputs_for_creation(subject))
+        return self._try_admission(subject, self.state.inputs_for_creation(subject))
 
     def _build_object(self, member: Member) -> pb.NamespaceObject:
         templates = [
@@ -95,12 +98,14 @@ class NamespaceQuestion(NamedTuple):
         if not verdict.conclusions.annotation:  # LimitRanger annotates each Pod that gets a default
             return verdict
         empty_cluster = ClusterState()
-        return self._try_admission(empty_cluster.inputs_for_creation(subject), facets=["annotation"])
+        return self._try_admission(subject, empty_cluster.inputs_for_creation(subject), facets=["annotation"])
 
-    def _try_admission(self, inputs: Mapping[str, Any], facets: Sequence[str] = ()) -> pb.Verdict | None:
+    def _try_admission(
+        self, subject: Subject, inputs: Mapping[str, Any], facets: Sequence[str] = ()
+    ) -> pb.Verdict | None:
         options = pb.EvaluateRequest(kubernetes=self.kubernetes, facets=facets)
         try:
-            return self.ask(request_with(inputs, options)).verdict
+            return self.ask(request_for(subject, inputs, options)).verdict
         except RefusedQuestion:
             return None
 

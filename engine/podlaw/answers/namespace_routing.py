@@ -15,7 +15,7 @@ from podlaw.answers.ignoring import is_ignored
 from podlaw.answers.namespace_findings import parse_request_path
 from podlaw.answers.namespace_members import Member, MemberIndex
 from podlaw.answers.namespace_question import NamespaceQuestion
-from podlaw.engine.verdict import is_undecided_check
+from podlaw.engine.verdict import UNDECIDED_RULE, UNKNOWN_VARIABLE, is_undecided_check
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA
 from podlaw.messages.undecided import is_about_unreadable_field
 from podlaw.v1 import policy_pb2 as pb
@@ -55,12 +55,16 @@ def _suitability(member: Member) -> tuple[bool, ...]:
 
 def report_finding(finding: pb.Finding, member: Member, ignored: Mapping[str, str]) -> None:
     """Add a finding to a member. One that says "not checked" sets its ``why_not_checked`` instead."""
-    if is_about_unreadable_field(finding):  # the reader knows the object, but not its position in the request
+    explanation = finding.explanation.more
+    is_about_variable = UNKNOWN_VARIABLE in explanation
+    if is_about_unreadable_field(finding) or is_about_variable:
+        # The reader knows the object, but not its position in the request.
         finding.summary = finding.summary.removeprefix(f"{finding.root}.")
 
-    is_undecided = is_undecided_check(finding.explanation.more)
+    is_undecided = is_undecided_check(explanation)
     member.has_undecided_check |= is_undecided
-    if not is_undecided and _NOT_CHECKED not in finding.explanation.more:
+    is_undecided |= is_about_variable and UNDECIDED_RULE in explanation  # but a variable is no error
+    if not is_undecided and _NOT_CHECKED not in explanation:
         member.add_finding(finding)
     elif is_undecided or not is_ignored(finding.name, ignored):  # no setting hides an undecided check
         member.why_not_checked = member.why_not_checked or finding.summary

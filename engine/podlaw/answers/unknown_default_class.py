@@ -20,7 +20,7 @@ from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.state import ClusterState
 from podlaw.messages.outcome import rejections_among
-from podlaw.messages.request_builder import request_with
+from podlaw.messages.request_builder import request_for
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -86,7 +86,7 @@ def _ask_with_class(answer: Answer, name: str, state: ClusterState, ask: Ask) ->
     claim = replace(answer.subject, value=changed(answer.subject.value, ("spec", CLASSES[STORAGE_CLASS].field), name))
     options = pb.EvaluateRequest(kubernetes=answer.verdict.kubernetes if answer.verdict else "")
     try:
-        verdict = ask(request_with(state.inputs_for(claim), options)).verdict
+        verdict = ask(request_for(claim, state.inputs_for(claim), options)).verdict
     except RefusedQuestion:  # a malformed quota of another unit, whose own answer has the error
         return answer
     return replace(answer, subject=claim, verdict=verdict)

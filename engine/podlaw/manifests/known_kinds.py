@@ -22,6 +22,7 @@ from podlaw.manifests.missing_constraints import MissingConstraints, misspelt_co
 from podlaw.manifests.misspellings import API_VERSION, DUPLICATE_OBJECT, Misspelling, misspellings
 from podlaw.manifests.read_results import Place, ReadResult
 from podlaw.manifests.state import ClusterState
+from podlaw.manifests.stored_pods import is_exported_pod
 from podlaw.manifests.subjects import KINDS, LIMITING, Subject
 from podlaw.manifests.undecodable import wrong_types_in_templates
 from podlaw.manifests.variables import HAS_VARIABLES, known_part
@@ -92,7 +93,8 @@ class KnownKindReader:
         subjects = []
         unchecked = []
         unknown_usage = []
-        for created in subjects_of(subject, self._kinds):
+        is_from_cluster = self._place.source.is_live or is_exported_pod(subject.value)
+        for created in subjects_of(replace(subject, may_have_variables=not is_from_cluster), self._kinds):
             known, can_be_evaluated = known_part(created, self._kinds.variable_roles)
             if can_be_evaluated:
                 subjects.append(known)

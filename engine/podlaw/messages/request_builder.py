@@ -5,7 +5,9 @@ from datetime import UTC, datetime
 from typing import Any, Final
 
 from podlaw.manifests.decoder import encode
-from podlaw.manifests.state import OBJECT_INPUTS
+from podlaw.manifests.state import OBJECT_INPUTS, written_names_in_inputs
+from podlaw.manifests.subjects import Subject
+from podlaw.manifests.variable_marks import SIGN_OF_VARIABLE, mark_variables
 from podlaw.v1 import policy_pb2 as pb
 
 _FIELDS: Final = {field.json_name: field.name for field in pb.EvaluateRequest.DESCRIPTOR.fields}
@@ -45,6 +47,18 @@ def request_with(inputs: Mapping[str, Any], options: pb.EvaluateRequest) -> pb.E
     # For a Pod or claim, there are other orders to try only if it has several LimitRanges.
     if _KIND_BY_INPUT.keys() & inputs.keys():
         request.orders = options.orders and len(request.limit_ranges) > 1
+    return request
+
+
+def request_for(subject: Subject, inputs: Mapping[str, Any], options: pb.EvaluateRequest) -> pb.EvaluateRequest:
+    """Like :func:`request_with`, for the inputs of a subject. If they have variables, the request says so."""
+    request = request_with(inputs, options)
+    if not subject.may_have_variables:
+        return request
+    written_names = written_names_in_inputs(subject.kind, subject.written_names)
+    needs_search = written_names or SIGN_OF_VARIABLE.search(request.SerializeToString())
+    if needs_search and mark_variables(inputs, written_names):
+        request.manifest_variables.CopyFrom(pb.ManifestVariables(written_names=written_names))
     return request
 
 

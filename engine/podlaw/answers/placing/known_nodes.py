@@ -22,7 +22,7 @@ from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import POD, Subject
 from podlaw.messages.facets import NODE_REPORT
 from podlaw.messages.objects import read
-from podlaw.messages.request_builder import request_with
+from podlaw.messages.request_builder import request_for
 from podlaw.v1 import policy_pb2 as pb
 
 _STATISTICS: Final = "node.summary.pods"
@@ -153,7 +153,7 @@ class NodeCollector:
         if not _is_stored(subject) and answer.verdict is not None:
             verdict = answer.verdict
             if not verdict.pod.manifest:  # the caller's facets left the Pod out
-                verdict = self._ask(request_with(inputs, self._settings)).verdict
+                verdict = self._ask(request_for(subject, inputs, self._settings)).verdict
             pod = changed(decode(verdict.pod.manifest), ("status",), None)  # the API server drops that of a new Pod
             if bound_node(subject.value):
                 pod = _undo_house_rules(pod, subject, verdict)

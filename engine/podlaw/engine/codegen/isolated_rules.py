@@ -22,29 +22,31 @@ other one cannot be read. ``holds_for_any`` goes on after such a value, so the C
     not holds_for_any((lambda: not a, lambda: not b), operator.call)
 """
 
+from collections.abc import Iterable
 from dataclasses import replace
 
-from podlaw.engine.checker.checked_rules import CheckedRule
+from podlaw.engine.checker.checked_rules import CheckedLet, CheckedRule, list_effect_terms
 from podlaw.engine.checker.terms import Term, conjuncts
 from podlaw.engine.codegen.expressions import ExpressionCode
 from podlaw.engine.codegen.writer import format_call, format_tuple
 from podlaw.engine.syntax.effects import Fill
+from podlaw.engine.syntax.rule_tree import Case
 
 
-def format_isolated_rule(rule: CheckedRule, number: int, row_maker: str, code: ExpressionCode) -> str:
-    """Return the code of the ``IsolatedRule`` for a rule, given its number in the pass and its ordinary function."""
+def format_isolated_rule(rule: CheckedRule, number: int, row_maker: str | None, code: ExpressionCode) -> str:
+    """Return the code of the ``IsolatedRule`` for a rule, given its number in the pass and its ordinary function.
+
+    A rule that checks for variables has no such function.
+    """
     variables = {binding.slot: f"t0[{index}]" for index, binding in enumerate(rule.shape.bindings)}
-    code = replace(code, variables=variables)
-    for let in rule.lets:  # a named value is computed only where it is used
-        helper = code.module.add_helper(f"    return {code.of(let.term)}")
-        code = replace(code, variables={**code.variables, let.slot: format_call(helper.name, helper.parameters)})
+    code = with_lazy_lets(replace(code, variables=variables), rule.lets)
 
     loops = []
     for binding in rule.shape.bindings:
         source = code.of(binding.source)
         if binding.backwards:
             source = f"reversed({source})"
-        loops.append(f"(lambda e, t0: {source}, lambda e, t0: {_format_condition(binding.where, code)})")
+        loops.append(f"(lambda e, t0: {source}, lambda e, t0: {format_condition(binding.where, code)})")
     cases = [
         f"({case.number}, lambda e, t0: {_format_case(rule, index, code)})" for index, case in enumerate(rule.cases)
     ]
@@ -55,8 +57,27 @@ def format_isolated_rule(rule: CheckedRule, number: int, row_maker: str, code: E
     )
 
     is_detail = bool(rule.shape.section)
-    arguments = str(number), row_maker, format_tuple(loops), format_tuple(cases), "{" + targets + "}", str(is_detail)
-    return f"IsolatedRule({', '.join(arguments)})"
+    arguments = [number, row_maker, format_tuple(loops), format_tuple(cases), "{" + targets + "}", is_detail]
+    if row_maker is None:
+        values = (f"{case.number}: lambda e, t0: {_format_effect_values(case, code)}" for case in rule.cases)
+        arguments.append("{" + ", ".join(values) + "}")
+    return f"IsolatedRule({', '.join(map(str, arguments))})"
+
+
+def with_lazy_lets(code: ExpressionCode, lets: Iterable[CheckedLet]) -> ExpressionCode:
+    """Return a generator whose code computes each named value only where it is used."""
+    for let in lets:
+        helper = code.module.add_helper(f"    return {code.of(let.term)}")
+        code = replace(code, variables={**code.variables, let.slot: format_call(helper.name, helper.parameters)})
+    return code
+
+
+def _format_effect_values(case: Case[Term], code: ExpressionCode) -> str:
+    """Return the code of the values that a case sets or passes on. A message is not among them."""
+    terms: list[Term] = []
+    for term in list_effect_terms(case):
+        terms += term.parts if term.operation == "target" else (term,)
+    return format_tuple(map(code.of, terms))
 
 
 def _format_case(rule: CheckedRule, index: int, code: ExpressionCode) -> str:
@@ -73,13 +94,13 @@ def _format_case(rule: CheckedRule, index: int, code: ExpressionCode) -> str:
     tests are rewritten but keep the original trees, so its conditions stay as they are.
     """
     parts = conjuncts(rule.cases[index].when)
-    tests = [_format_condition(part, code) for part in parts]
+    tests = [format_condition(part, code) for part in parts]
     if not rule.rule.exceptions or rule.missing_inputs:
         return _format_all(tests)
 
     own_trees = [part.tree for part in parts]
     for earlier in rule.cases[:index]:
-        extra_tests = [_format_condition(part, code) for part in conjuncts(earlier.when) if part.tree not in own_trees]
+        extra_tests = [format_condition(part, code) for part in conjuncts(earlier.when) if part.tree not in own_trees]
         tests.append(f"(not {_format_all(extra_tests)})")
     return _format_all(tests)
 
@@ -94,20 +115,26 @@ def _format_all(tests: list[str]) -> str:
     return f"(not {_format_any(failures)})"
 
 
-def _format_condition(term: Term | None, code: ExpressionCode) -> str:
+def has_own_logic(term: Term) -> bool:
+    """Whether a condition can have a result although that of one of its parts is unknown."""
+    if term.operation == "quantifier":
+        return term.data in ("any", "every", "no") and not any(loop.running for loop in term.loops)
+    return term.operation in ("not", "and", "or")
+
+
+def format_condition(term: Term | None, code: ExpressionCode) -> str:
     """Return the code of a condition, in which `and`, `or`, `any`, `every` and `no` go on after an unreadable value."""
     if term is None:
         return "True"
+    if not has_own_logic(term):
+        return code.of(term)
     if term.operation == "not":
-        return f"(not {_format_condition(term.parts[0], code)})"
+        return f"(not {format_condition(term.parts[0], code)})"
     if term.operation in ("and", "or"):
-        tests = [_format_condition(part, code) for part in term.parts]
+        tests = [format_condition(part, code) for part in term.parts]
         return _format_all(tests) if term.operation == "and" else _format_any(tests)
 
-    is_quantified = term.operation == "quantifier" and term.data in ("any", "every", "no")
-    if not is_quantified or any(loop.running for loop in term.loops):
-        return code.of(term)
-    test = _format_condition(term.where, code)
+    test = format_condition(term.where, code)
     if term.data == "every":
         test = f"not {test}"  # `every` holds if no element fails
     for loop in reversed(term.loops):

@@ -26,6 +26,7 @@ from podlaw.engine.values.generated_names import NAMES
 from podlaw.engine.values.quantity import Quantity
 
 _VARIABLE = re.compile(r"(?<![\w.])[tv]\d+\b")
+_LAMBDA_PARAMETER = re.compile(r"lambda (v\d+):")
 
 
 class Strategy(Enum):
@@ -54,6 +55,7 @@ class GeneratedModule:
     """Hands out names, and collects what the module must define for them."""
 
     def __init__(self, schema: FactSchema, tables: Mapping[str, Table], *, as_given: bool) -> None:
+        self.kinds = schema.kinds
         self.tables = tables
         self.as_given = as_given
         """Whether objects are used without rounding, so that reading an amount back from its text changes nothing."""
@@ -108,7 +110,7 @@ class GeneratedModule:
     def add_helper(self, body: str, assigned: Collection[str] = ()) -> Helper:
         """Add a function, unless an equal one exists. Each variable that is not ``assigned`` in it is a parameter."""
         # The code is searched, because a term does not tell which of its values the caller has computed already.
-        parameters = sorted(set(_VARIABLE.findall(body)).difference(assigned))
+        parameters = sorted(set(_VARIABLE.findall(body)).difference(assigned, _LAMBDA_PARAMETER.findall(body)))
         signature = ", ".join(("e", *parameters))
         name = self.helpers.setdefault(f"({signature}):\n{body}", f"part{len(self.helpers)}")
         return Helper(name, parameters)

@@ -9,6 +9,7 @@ from dataclasses import dataclass, replace
 
 from podlaw.engine.runtime.effects import Effects, PendingDenial
 from podlaw.engine.syntax.facts import FactSchema
+from podlaw.engine.values.variable_texts import VariableText
 from podlaw.engine.verdict import UNDECIDED_DEFAULTS, Finding
 
 
@@ -33,12 +34,20 @@ class Influence:
 
 
 def mark_doubtful(effects: Effects, influences: Mapping[str, Influence]) -> list[PendingDenial]:
-    """Return the denials. One that an undecided rule may prevent names that rule, in its summary and explanation."""
+    """Return the denials. One that an undecided rule may prevent names that rule, in its summary and explanation.
+
+    If that rule is undecided because of a variable, nothing is wrong with the manifest, so the denial is left out.
+    """
     undecided_rules = sorted({case.action.reference.finding for case in effects.undecided_cases} & influences.keys())
+    awaiting_variables = {
+        case.action.reference.finding for case in effects.undecided_cases if isinstance(case.cause, VariableText)
+    }
     marked = []
     for denial in effects.denials:
         finding = denial.finding
         if causes := [rule for rule in undecided_rules if influences[rule].reaches(finding, effects.fact_schema)]:
+            if not awaiting_variables.isdisjoint(causes):
+                continue
             summary = f"{finding.summary}; the undecided rule {causes[0]} may prevent this"
             explanation = {**finding.explanation, UNDECIDED_DEFAULTS: ", ".join(causes)}
             finding = replace(finding, summary=summary, explanation=explanation)

@@ -13,6 +13,7 @@ from podlaw.engine.runtime.facts import FactRecord
 from podlaw.engine.runtime.field_readers import absent_value, field_reader
 from podlaw.engine.runtime.read_errors import ReadErrors
 from podlaw.engine.syntax.facts import Field
+from podlaw.engine.values.variable_texts import VariableText, find_variable_text, follow_path
 
 
 class _OwnFieldErrors(ReadErrors):
@@ -30,6 +31,14 @@ def read_own_field(record: FactRecord, declared: Field, errors: ReadErrors, read
     if own_errors.invalid:
         setattr(record, record.attributes[declared.name], absent_value(declared))
         record.mark_unreadable(declared.name, own_errors.violations[0])
+
+
+def find_variable_in_field(record: FactRecord, name: str) -> VariableText | None:
+    """Return the variable that makes a field unreadable, as in ``containerPort: ${PORT}``, if there is one."""
+    if name not in (record.unreadable or ()):
+        return None
+    steps = next(steps for attribute, _, steps in record.written_at if attribute == record.attributes[name])
+    return find_variable_text(follow_path(record.source, steps))
 
 
 def has_unchanged_amounts(record: FactRecord, declared: Field, written: Any) -> bool:

@@ -1,10 +1,12 @@
 """Collects the errors that are found while a request is read into facts."""
 
+from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from podlaw.engine.errors import FieldViolation
 from podlaw.engine.runtime.facts import FactRecord, Steps, format_steps
+from podlaw.engine.values.variable_texts import VariableText, list_variable_texts
 
 
 class RefusedQuantity(NamedTuple):
@@ -43,6 +45,15 @@ class ReadErrors:
     oversized: tuple[OversizedField, ...] = ()
     steps: dict[FactRecord, Steps] | None = None
     """The steps to each fact within its object, once one is read field by field."""
+    variables: tuple[VariableText, ...] = ()
+    """The variables that take the place of a built-in field that is no text. Such a field stays empty."""
+
+    def excuse_variables(self, inputs: Mapping[str, Any]) -> None:
+        """Take back the errors about texts with variables, which can become a value of any type."""
+        invalid_paths = {error.field for error in self.invalid}
+        self.variables = tuple(text for text in list_variable_texts(inputs) if text.at in invalid_paths)
+        excused_paths = {text.at for text in self.variables}
+        self.invalid = {error: None for error in self.invalid if error.field not in excused_paths}
 
     @property
     def violations(self) -> list[FieldViolation]:

@@ -6,10 +6,12 @@
 Such a rule shares its rows with no other, so the others always run. It is matched as usual, unless it meets a value
 that cannot be read. Then its rows are decided one by one: ``LOG_LEVEL=debug`` fails the first test whatever its size
 is, and only ``CACHE_SIZE=large`` is undecided.
+
+For a manifest with variables, every house rule is decided one row at a time; see ``codegen/variable_checks.py``.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import partial
 from typing import Any, Final
 
@@ -20,7 +22,9 @@ from podlaw.engine.runtime.context import Environment
 from podlaw.engine.runtime.effect_handlers import HANDLERS
 from podlaw.engine.runtime.effects import Effects, UndecidedCase
 from podlaw.engine.runtime.finding_effects import record_passed_check
-from podlaw.engine.values.unreadable import UNKNOWN_RESULT, UnreadableField, readable_fact
+from podlaw.engine.runtime.own_fields import find_variable_in_field
+from podlaw.engine.values.unreadable import UNKNOWN_RESULT, Undecided, UnreadableField, readable_fact
+from podlaw.engine.values.variable_texts import UnknownText, VariableText
 
 SETTING_EFFECTS: Final = frozenset(("fill", "copy", "overwrite", "remove"))
 
@@ -33,7 +37,8 @@ class IsolatedRule:
     """A rule with its ``number`` in the pass; ``codegen/isolated_rules.py`` writes its functions."""
 
     number: int
-    make_rows: Callable[..., None]
+    make_rows: Callable[..., None] | None
+    """Its ordinary function. A rule that checks for variables has none."""
     loops: tuple[tuple[_Source, _Condition], ...]
     """The list and the `where` of each loop."""
     cases: tuple[tuple[int, _Condition], ...]
@@ -42,6 +47,8 @@ class IsolatedRule:
     """For each case that sets a value, the fact that it changes and, for a resource list, the key."""
     is_detail: bool
     """Whether the decision can do without the rule."""
+    values: Mapping[int, _Source] = field(default_factory=dict)
+    """In a rule that checks for variables, the values that each case sets or passes on."""
 
     def add_steps(self, environment: Environment, steps_of: Any, agenda: list[Any]) -> None:
         """Put the steps of the rule on the agenda of its pass, as a generated function for rows does.
@@ -49,17 +56,27 @@ class IsolatedRule:
         ``passes.py`` explains steps and the agenda, and ``steps_of`` is its :class:`Steps`.
         """
         steps: list[Any] = []
-        try:
-            self.make_rows(environment, steps_of, steps)
-        except UnreadableField as first_error:
-            steps = []  # start again, and decide each row by itself
-            for facts, row_error in self._list_rows(environment, (), None):
-                for case, error in self._find_possible_cases(environment, facts, row_error):
-                    run = steps_of.cases[self.number, case]
-                    cause = error if isinstance(error, UnreadableField) else first_error
-                    apply = partial(self._leave_undecided, cause) if error else HANDLERS[run.action.kind]
-                    steps.append((self.number, apply, run, facts))
+        if self.make_rows is None:
+            steps = list(self._decide_rows(environment, steps_of, None))
+        else:
+            try:
+                self.make_rows(environment, steps_of, steps)
+            except UnreadableField as first_error:
+                steps = list(self._decide_rows(environment, steps_of, first_error))
         agenda += [(order, partial(self._try_effect, apply), run, facts) for order, apply, run, facts in steps]
+
+    def _decide_rows(self, environment: Environment, steps_of: Any, first_error: Undecided | None) -> Iterator[Any]:
+        """Decide each row by itself, and yield the steps."""
+        for facts, row_error in self._list_rows(environment, (), None):
+            for case, error in self._find_possible_cases(environment, facts, row_error):
+                run = steps_of.cases[self.number, case]
+                cause = error if isinstance(error, Undecided) else first_error
+                if error is None:
+                    yield self.number, HANDLERS[run.action.kind], run, facts
+                elif cause is None:
+                    raise error  # no unknown value explains it
+                else:
+                    yield self.number, partial(self._leave_undecided, cause), run, facts
 
     def _list_rows(
         self, environment: Environment, facts: Facts, error: Exception | None
@@ -98,23 +115,25 @@ class IsolatedRule:
     def _try_effect(self, apply: Callable[..., None], effects: Effects, run: CaseRun, facts: Facts) -> None:
         """Apply an effect, unless its message, value or target is unreadable."""
         try:
+            if self.values and apply is HANDLERS[run.action.kind]:
+                self.values[run.action.reference.case](effects.environment, facts)  # only these check for variables
             if apply in (set_amount, remove_amount):
                 target, *_ = self.targets[run.action.reference.case](effects.environment, facts)
                 readable_fact(target, run.action.within or run.action.field, needs_value=False)
             apply(effects, run, facts)
-        except UnreadableField as error:
+        except Undecided as error:
             if apply is not record_passed_check:  # the check has passed, and only the trace lacks its details
                 self._leave_undecided(error, effects, run, facts)
 
-    def _leave_undecided(self, cause: UnreadableField, effects: Effects, run: CaseRun, facts: Facts) -> None:
+    def _leave_undecided(self, error: Undecided, effects: Effects, run: CaseRun, facts: Facts) -> None:
         action = run.action
         if action.missing_inputs:  # a doubt matches wherever it could
             HANDLERS[action.kind](effects, run, facts)
         elif action.kind not in SETTING_EFFECTS or self._may_set_value(effects, run, facts):
-            root = cause.fact.root
-            is_known = any(case.action is action and case.fact.root == root for case in effects.undecided_cases)
+            new = UndecidedCase(action, _find_cause(error), self.is_detail)
+            is_known = any(case.action is action and case.root == new.root for case in effects.undecided_cases)
             if not is_known:  # one row for each object is enough to name the cause
-                effects.undecided_cases += (UndecidedCase(action, cause.fact, cause.name, self.is_detail),)
+                effects.undecided_cases += (new,)
 
     def _may_set_value(self, effects: Effects, run: CaseRun, facts: Facts) -> bool:
         """Whether a case would change its target. A default does not if the target has a value already."""
@@ -131,6 +150,14 @@ class IsolatedRule:
             return True
         key = keys[0] if keys else None
         return find_target(effects, action, target, key).get() is None
+
+
+def _find_cause(error: Undecided) -> UnreadableField | VariableText:
+    """Return why a rule is undecided. A variable in place of a number or a list also makes its field unreadable."""
+    if isinstance(error, UnknownText):
+        return error.text
+    assert isinstance(error, UnreadableField)  # noqa: S101 - there are no other subclasses
+    return find_variable_in_field(error.fact, error.name) or error
 
 
 def _test(condition: _Condition, environment: Environment, facts: Facts) -> tuple[bool, Exception | None]:

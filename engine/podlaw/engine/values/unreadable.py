@@ -4,7 +4,11 @@ from collections.abc import Callable, Iterable
 from typing import Any, Final
 
 
-class UnreadableField(Exception):
+class Undecided(Exception):
+    """A rule needs a value that is not known."""
+
+
+class UnreadableField(Undecided):
     """A rule reads the field ``name`` of a ``fact``, which is unreadable or missing."""
 
     def __init__(self, fact: Any, name: str) -> None:
@@ -13,7 +17,7 @@ class UnreadableField(Exception):
         self.name = name
 
 
-UNKNOWN_RESULT: Final = UnreadableField, IndexError, AttributeError, TypeError
+UNKNOWN_RESULT: Final = Undecided, IndexError, AttributeError, TypeError
 """What a test raises if its result is unknown.
 
 The last three come from a test that runs after an unknown one: it may use an element of an unreadable list, or a value
