@@ -74,7 +74,8 @@ def test_a_second_cluster_without_the_limits(repository, clusters, written):
     given |= {"limits/kustomization.yaml": "resources: [a.yaml]", "limits/a.yaml": minimum(namespace="shop")}
     ran, files = changed(repository, given | {"apps.yaml": yaml.dump_all(applications)})
     assert list(files) == written
-    assert ("base in cluster us would change too" in words(ran)) == (not written), ran.out
+    assert ("(base in cluster us) would change too" in words(ran)) == (not written), ran.out
+    assert "a patch in base" not in words(ran)
 
 
 def test_a_checksum_is_no_other_use(repository):

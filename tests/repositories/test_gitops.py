@@ -52,7 +52,9 @@ def argo_set(**generator):
         pytest.param(flux(targetNamespace="shop"), "", id="Flux"),
         pytest.param(flux(targetNamespace="other"), "", id="Flux with another namespace"),
         pytest.param(flux(targetNamespace="${TEAM}"), "a different namespace", id="Flux with a variable"),
-        pytest.param(flux(patches=[{"patch": "[]"}]), "patches", id="Flux with patches"),
+        pytest.param(
+            flux(patchesJson6902=[{"patch": []}]), "does not apply patchesJson6902", id="Flux with old patches"
+        ),
         pytest.param(
             flux(sourceRef={"kind": "OCIRepository", "name": "own"}),
             "not a GitRepository of the input",
@@ -198,16 +200,17 @@ def test_another_application_of_a_chart_takes_no_verdict_from_its_release(reposi
 
 
 @pytest.mark.renderers
-@pytest.mark.parametrize(("target", "is_open"), [("shop", True), ("other", False)])
-def test_limits_that_are_deployed_from_a_base_leave_their_namespace_open(repository, target, is_open):
+@pytest.mark.parametrize(("target", "status"), [("shop", 1), ("other", 0)])
+def test_limits_that_flux_deploys_from_a_base(repository, target, status):
     files = {
         "limits/kustomization.yaml": "resources: [a.yaml]",
         "limits/a.yaml": limit_range(),
         "tools/kustomization.yaml": "namespace: tools\nresources: [../limits]",
         "app.yaml": json.dumps(flux(path="./limits", targetNamespace=target)),
     }
-    text = words(repository(FILES | files))
-    assert ("deploys LimitRanges or quotas into its namespace" in text) == is_open, text
+    ran = repository(FILES | files | {"bare/web.yaml": deployment("1Gi", "bare")}, "--strict")
+    assert "not checked:" not in words(ran)
+    assert ran.status == status, ran
 
 
 @pytest.mark.renderers

@@ -12,6 +12,7 @@ from podlaw.fixing.files import WritableFiles
 from podlaw.fixing.guard import FixGuard, Objection
 from podlaw.fixing.origins import copy_around
 from podlaw.fixing.proposals import Proposal, files_of
+from podlaw.manifests.documents import KUSTOMIZATIONS
 from podlaw.repositories.charts import CHART
 from podlaw.repositories.drafts import Draft, DraftJob
 from podlaw.repositories.files import Files
@@ -81,8 +82,11 @@ class Homes:
         job = jobs[0]
 
         if job.file.name != CHART:
-            is_base = any(reader.file != job.file for reader in self._draft.readers_of([job.file]))
-            return "" if is_base else f"a patch in {self._files.label(job.file)}"
+            readers = self._draft.readers_of([job.file])
+            is_base = any(reader.file != job.file for reader in readers)
+            # A kustomization has a unit for each namespace or cluster, and a patch would reach all of these.
+            has_copies = job.file.name in KUSTOMIZATIONS and any(reader.unit_name != unit for reader in readers)
+            return "" if is_base or has_copies else f"a patch in {self._files.label(job.file)}"
         if not job.values:
             return f"a new value or values file beside {self._files.label(job.file.with_name('values.yaml'))}"
 

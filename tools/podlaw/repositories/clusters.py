@@ -1,12 +1,12 @@
 """Tells the destination clusters of Argo CD and Flux apart."""
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from itertools import product
 from pathlib import Path
 from typing import Final
 
 from podlaw.manifests.contents import Documents
-from podlaw.manifests.subjects import Source
+from podlaw.manifests.subjects import Source, Subject
 from podlaw.repositories.files import real
 
 LOCAL: Final = "in-cluster"
@@ -20,6 +20,11 @@ def cluster_name(name_or_server: str) -> str:
     if text in _LOCAL_SERVERS:
         return LOCAL
     return "" if "{{" in text or "$" in text else text
+
+
+def describe_constraint(constraint: Subject) -> tuple[str, str, str]:
+    """Return a key that is equal if two clusters get the same LimitRange or quota, even from different files."""
+    return constraint.kind, constraint.name, str(constraint.value.get("spec"))
 
 
 def are_apart(unit: Documents, other: Documents) -> bool:
@@ -40,12 +45,14 @@ def split_by_cluster(
     outer_names: dict[str, dict[str, None]],
     destinations: Mapping[Path, set[str]],
     plain_name: str,
+    are_alike: Callable[[frozenset[str]], bool],
 ) -> dict[str, frozenset[str]]:
     """Move plain files into a new unit for each cluster that they are deployed to; return the clusters by unit.
 
     ``destinations`` has the clusters of each file, and ``plain_name`` names the unit of the files that belong to no
     other. Two arguments are changed in place: ``groups``, the files of each unit, and ``outer_names``, the ordered set
-    of units whose constraints it inherits. A new unit inherits from the one that its files came from.
+    of units whose constraints it inherits. A new unit inherits from the one that its files came from. ``are_alike``
+    tells whether clusters give the same answers.
     """
     if not destinations:
         return {}
@@ -54,9 +61,9 @@ def split_by_cluster(
     for name, sources in list(groups.items()):
         routes = [(source, _clusters_of(source, destinations)) for source in sources]
 
-        # A separate folder stays whole if all its files go to the same clusters.
+        # A separate folder stays whole if all its files go to the same clusters, and one check serves for all.
         distinct = {clusters for _, clusters in routes if clusters}
-        if name != plain_name and len(distinct) == 1:
+        if name != plain_name and len(distinct) == 1 and all(map(are_alike, distinct)):
             clusters_by_unit[name] = distinct.pop()
             continue
 

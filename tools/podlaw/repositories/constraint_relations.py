@@ -66,8 +66,8 @@ def judge_relation(unit: Documents, definition: ConstraintDefinition, index: Uni
         return Relation.APART
     if _is_sharing_barred(unit, owner, index):
         return Relation.UNKNOWN
-    if is_deployed_together and unit.clusters <= owner.clusters:  # else there are only clues for its other clusters
-        return Relation.CERTAIN
+    if is_deployed_together and unit.clusters <= index.clusters_with(definition.constraint):
+        return Relation.CERTAIN  # otherwise, there are only clues for its other clusters
     return Relation.UNKNOWN if clues.cast_doubt() else Relation.LIKELY
 
 

@@ -12,6 +12,7 @@ namespace then do not count as admitted.
 """
 
 from podlaw.manifests.contents import Documents, SharedNamespace
+from podlaw.repositories.clusters import are_apart
 from podlaw.repositories.neighbours import Neighbours
 from podlaw.repositories.planning import Planner
 from podlaw.repositories.shared_constraints import SharedConstraints
@@ -49,10 +50,12 @@ def _inherit_constraints(units: Units) -> None:
         unit.name: SharedConstraints(unit, unit.state.objects, unit.errors, unit.missing_constraints)
         for unit in units.plain
     }
+    units_by_name = {unit.name: unit for unit in units.plain}
     for unit in units.plain:
         outer_names = units.outer_names.get(unit.split_from or unit.name, ())
         for name in (unit.split_from, *outer_names):
-            if name in shared:  # a folder without files of its own is not a unit
+            # A folder without files of its own is not a unit.
+            if name in shared and not are_apart(unit, units_by_name[name]):
                 shared[name].apply_to(unit)
 
 

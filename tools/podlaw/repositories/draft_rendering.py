@@ -55,6 +55,8 @@ class DraftRenderer(Renderer):
 
     def _register(self, job: RenderJob, result: Result) -> None:
         """Tell the draft what a job reads, so that the users of an edited file can be found."""
+        if job.flux:  # Flux's build replaces the kustomization of that name
+            self._draft.jobs.pop(JobKey(job.settings.name, job.kustomizations[0].file), None)
         self._draft.jobs[JobKey(job.settings.name, job.file)] = DraftJob(
             unit_name=job.settings.name,
             file=job.file,
@@ -73,7 +75,7 @@ class DraftRenderer(Renderer):
         if self._draft.files:
             inputs = with_link_targets(self.inputs(job))
             edits = [(file, data) for file, data in self._draft.files.items() if is_within(file, inputs)]
-        return RenderingKey(job.file, job.settings, frozenset(edits))
+        return RenderingKey(job.file, (job.path, job.settings), frozenset(edits))
 
     def _render_copies(self, jobs: Sequence[RenderJob]) -> Iterator[Result]:
         copies = _Copies(self._files.is_relative, root=real(tempfile.mkdtemp(dir=self._draft.folder)))
@@ -139,6 +141,10 @@ class _Copies(Files):
 def _redirect_job(job: RenderJob, copies: _Copies, discovery: Discovery) -> RenderJob:
     """Return a job that reads the copies instead of the originals."""
     folder = copies.of(job.folder)
+    if job.flux:
+        flux = job.flux._replace(top=copies.of(job.flux.top))
+        extended = discovery.kustomizations.as_flux_builds(folder, flux.components)
+        return RenderJob(folder, job.settings, extended, flux=flux)
     values = tuple(str(copies.of(real(name))) for name in job.settings.values)
     kustomizations = discovery.kustomizations.closure([folder]) if job.kustomizations else ()
     return RenderJob(folder, replace(job.settings, values=values), kustomizations)

@@ -8,6 +8,8 @@ from typing import Final
 
 _SYNONYMS: Final = {"development": "dev", "stage": "staging", "production": "prod"}
 ENVIRONMENTS: Final = frozenset({"dev", "qa", "uat", "staging", "prod"})
+FOR_ALL: Final = frozenset({"all", "base", "common", "default", "global", "shared"})
+"""The names of folders that are no environment or cluster, even beside one that is."""
 _ENVIRONMENT: Final = re.compile(rf"(?<!non-|pre-)\b(?:{'|'.join([*ENVIRONMENTS, *_SYNONYMS])})\b")
 _SYNONYM: Final = re.compile(rf"(?<![a-z])(?:{'|'.join(_SYNONYMS)})(?![a-z])")
 _BETWEEN_WORDS: Final = re.compile(r"(?<!\bnon|\bpre)-")

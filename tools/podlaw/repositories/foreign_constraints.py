@@ -14,15 +14,12 @@ the paths of all workloads and constraints in one namespace.
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
-from typing import Final, NamedTuple
+from typing import NamedTuple
 
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.subjects import ObjectKey
-from podlaw.repositories.folder_names import split_path
+from podlaw.repositories.folder_names import FOR_ALL, split_path
 from podlaw.repositories.namespace_paths import NamespacePaths, Workload
-
-_FOR_ALL: Final = {"all", "base", "common", "default", "global", "shared"}
-"""The names of folders that are no environment, even beside one with the same workload."""
 
 _Variants = dict[str, Documents]
 """Units with the same workload, by the one name in which their folders differ, such as ``eu`` and ``us``."""
@@ -130,5 +127,5 @@ def _folder_patterns(folder: str) -> Iterator[tuple[str, str]]:
     """Yield a folder with each name left open, and that name: ``web/eu`` gives ``:any/eu`` and ``web/:any``."""
     names = split_path(folder)
     for position, name in enumerate(names):
-        if name not in _FOR_ALL:
+        if name not in FOR_ALL:
             yield "/".join([*names[:position], ":any", *names[position + 1 :]]), name

@@ -5,17 +5,18 @@ A *deployer* is an object such as an Application or a HelmRelease. If an Applica
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
 from dataclasses import replace
 from itertools import chain
 from pathlib import Path
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING
 
 from podlaw.manifests.contents import SharedNamespace
 from podlaw.manifests.subjects import Source, Subject
 from podlaw.repositories.files import real
 from podlaw.repositories.gitops import Content, is_deployer
-from podlaw.repositories.helm_releases import Release, explain_doubts, is_helm_release, mark_as_checked
+from podlaw.repositories.helm_releases import Release, explain_doubts, find_releases, is_helm_release, mark_as_checked
+from podlaw.repositories.plain_units import PlainFiles
 from podlaw.repositories.planning import Planner
 from podlaw.repositories.settings import UnitSettings
 from podlaw.repositories.units import PLAIN, UnitReader, Units
@@ -24,24 +25,53 @@ if TYPE_CHECKING:
     from podlaw.repositories.deployed import Deployed
 
 
-class Destinations(NamedTuple):
-    """The clusters that Argo CD and Flux deploy to."""
+def assign_clusters(
+    units: Units, planner: Planner, reader: UnitReader, plain: PlainFiles
+) -> tuple[Units, dict[Path, set[str]]]:
+    """Set ``unit.clusters``, and divide the units whose clusters differ. Also return those of each plain file."""
+    deployed = find_deployments(units, planner, reader)
+    if deployed is None:
+        return units, {}
+    from podlaw.repositories.cluster_units import ClusterContents, copy_for_clusters
 
-    clusters: set[str]
-    clusters_by_plain_file: dict[Path, set[str]]
-
-
-def assign_clusters(units: Units, planner: Planner, reader: UnitReader) -> Destinations:
-    """Set ``unit.clusters``, and return all clusters that something is deployed to."""
-    all_clusters = set()
+    destinations = list(deployed.destinations())
     clusters_by_file: dict[Path, set[str]] = defaultdict(set)
+    for content, cluster in destinations:
+        content.unit.clusters |= {cluster}
+        if content.path.is_file():
+            clusters_by_file[content.path].add(cluster)
+    if len({cluster for _, cluster in destinations}) <= 1:
+        return units, clusters_by_file
+
+    contents = ClusterContents(destinations)
+    units = copy_for_clusters(units, contents, reader, planner.declared_names)
+    if clusters_by_file:
+        plain_units = plain.read_units(clusters_by_file, contents.are_alike)
+        units = plain_units._replace(plans=units.plans, rendered=units.rendered)
+    if deployed.flux_clusters.names:
+        _assign_clusters_of_releases(units, reader)
+    return units, clusters_by_file
+
+
+def _assign_clusters_of_releases(units: Units, reader: UnitReader) -> None:
+    """Give a chart the clusters of the HelmReleases that install it as it was rendered."""
+    releases = find_releases(units.all)
+    for rendering in reader.renderings_of(units):
+        installing = [item for item in releases.get(rendering.path, ()) if item.matches(rendering.settings)]
+        if all(release.unit.clusters for release in installing):
+            rendering.unit.clusters = rendering.unit.clusters.union(*(item.unit.clusters for item in installing))
+
+
+def note_doubts(
+    units: Units, planner: Planner, reader: UnitReader, common_places: Container[str], movable_places: Container[str]
+) -> None:
+    """Note which other constraints the workloads may get. A deployer may have moved those at ``movable_places``."""
     if deployed := find_deployments(units, planner, reader):
-        for content, cluster in deployed.destinations():
-            all_clusters.add(cluster)
-            content.unit.clusters |= {cluster}
-            if content.path.is_file():
-                clusters_by_file[content.path].add(cluster)
-    return Destinations(all_clusters, clusters_by_file)
+        from podlaw.repositories.deployment_doubts import ClusterDoubts, note_moved_constraints
+
+        complete_names = {entry.name for entry in planner.declared_layouts if entry.is_complete}
+        ClusterDoubts(deployed, common_places, planner.declared_names).note(complete_names)
+        note_moved_constraints(deployed, movable_places, planner.declared_names)
 
 
 def record_argo_folders(units: Units, planner: Planner, reader: UnitReader) -> None:
@@ -61,7 +91,7 @@ def check_deployers(
     if deployed := find_deployments(units, planner, reader):
         from podlaw.repositories.deployer_check import DeployerCheck
 
-        DeployerCheck(deployed, reader.failed).mark_units()
+        DeployerCheck(deployed, reader).mark_units()
     for release, rendering in releases:
         mark_as_checked(release, rendering, shared, units.all, reader.rendered_from)
     explain_doubts(units.all, reader.renderings_of(units), reader.rendered_from, planner.declared_names)

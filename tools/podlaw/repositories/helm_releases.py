@@ -17,7 +17,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
-from podlaw.manifests.contents import Documents, DoubtfulConstraint, SharedNamespace
+from podlaw.manifests.contents import Documents, DoubtfulConstraints, SharedNamespace
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.kinds import group_of
 from podlaw.manifests.subjects import LIMITING, Subject
@@ -60,6 +60,7 @@ def find_releases(units: Sequence[Documents]) -> dict[Path, list[Release]]:
     objects = [subject for unit in units for subject in unit.state.objects]
     deployers = list(filter(is_deployer, objects))
     repositories = find_git_repositories(objects)
+    applied_overlays = {"", *(unit.flux_overlay for unit in units)}
 
     releases: dict[Path, list[Release]] = {}
     for unit in units:
@@ -69,7 +70,7 @@ def find_releases(units: Sequence[Documents]) -> dict[Path, list[Release]]:
             if charts and all(is_other_repository(checkout_root, chart.url) for chart in charts):
                 continue
             is_known = charts and all(_can_reproduce(chart, checkout_root) for chart in charts)
-            target = charts[0] if is_known and not _may_be_changed(subject, deployers) else None
+            target = charts[0] if is_known and not _may_be_changed(subject, deployers, applied_overlays) else None
             folder = real(checkout_root / text_at(_chart_of(subject), "chart").lstrip("/"))
             namespaces = [name for name, users in unit.state.unknown_users.items() if subject in users]
             releases.setdefault(folder, []).append(Release(subject, unit, target, namespaces))
@@ -143,10 +144,11 @@ def explain_doubts(
             for doubtful in guess_environment(path, release.target.namespace, units, folders).doubtful:
                 if doubtful.owner.name not in declared_names and not are_apart(doubtful.owner, release.unit):
                     reason = _describe_doubt(release.subject, release.target, doubtful)
-                    _note_doubt(release, rendering, DoubtfulConstraint(doubtful.constraint, reason))
+                    doubt = DoubtfulConstraints(doubtful.constraint.namespace, reason, added=[doubtful.constraint])
+                    _note_doubt(release, rendering, doubt)
 
 
-def _note_doubt(release: Release, rendering: Content, doubt: DoubtfulConstraint) -> None:
+def _note_doubt(release: Release, rendering: Content, doubt: DoubtfulConstraints) -> None:
     if release.matches(rendering.settings):
         rendering.unit.doubtful_constraints.append(doubt)
     release.unit.unchecked = [
@@ -243,13 +245,15 @@ def _can_reproduce(chart: DeployedFolder, checkout_root: Path) -> bool:
     return is_checkout_of(checkout_root, chart.url, chart.revision)
 
 
-def _may_be_changed(release: Subject, deployers: Iterable[Subject]) -> bool:
+def _may_be_changed(release: Subject, deployers: Iterable[Subject], applied_overlays: Container[str]) -> bool:
     """Whether a deployer may patch a HelmRelease, or put it and thereby its Pods into another namespace."""
     # Only the settings of the deployers matter here, so their GitRepositories and folder patterns are not looked up.
     folders: list[DeployedFolder] = []
     for deployer in deployers:
         folders += targets(deployer, repositories={}, folders=lambda _url, _revision, _pattern: [])
-    if any(folder.is_flux and folder.unapplied for folder in folders):
+    if any(
+        folder.is_flux and (folder.unapplied or folder.overlay.digest not in applied_overlays) for folder in folders
+    ):
         return True
     if text_at(release.value, "spec", "targetNamespace"):
         return False

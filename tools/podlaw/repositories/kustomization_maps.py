@@ -18,6 +18,7 @@ from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.positions import FieldPath
 from podlaw.manifests.subjects import FieldInFile, Source
 from podlaw.repositories.files import Files, documents_in, real
+from podlaw.repositories.flux_overlays import FluxBuild
 from podlaw.repositories.kustomizations import PATCH_LISTS, Kustomization
 from podlaw.repositories.overlays import Overlays
 from podlaw.repositories.source_maps import (
@@ -87,8 +88,9 @@ class KustomizationMap(SourceMap):
     object, and ``file`` the resource that it comes from.
     """
 
-    def __init__(self, files: Files, kustomizations: Sequence[Kustomization]) -> None:
+    def __init__(self, files: Files, kustomizations: Sequence[Kustomization], flux: FluxBuild | None = None) -> None:
         super().__init__(files)
+        self._flux = flux
         self._kustomizations = kustomizations
 
     def sources(self, output: bytes, folder: Path) -> Iterator[Source]:
@@ -110,7 +112,7 @@ class KustomizationMap(SourceMap):
         name = text_at(origin, "path") or text_at(origin, "configuredIn")
         if name and not text_at(origin, "repo"):
             file = real(folder / name)
-            if file.is_file():
+            if file.is_file() and not file.is_relative_to(folder):
                 return file
         return self._kustomizations[0].file
 
@@ -226,13 +228,19 @@ class KustomizationMap(SourceMap):
     @cached_property
     def _patches(self) -> list[_Patch]:
         """All patches; those that apply last come first."""
-        patches: list[_Patch] = []
+        patches = list(self._read_flux_patches())[::-1]
         for kustomization in self._kustomizations:
             for key in reversed(PATCH_LISTS):
                 entries = list(enumerate(items_at(kustomization.fields, key.casefold())))
                 for index, entry in reversed(entries):
                     patches += reversed(self._read_patches(kustomization.file, entry, (0, key, index)))
         return patches
+
+    def _read_flux_patches(self) -> Iterator[_Patch]:
+        for entry, written in self._flux.patches if self._flux else ():
+            for document in documents_in(entry["patch"].encode(errors="replace")):
+                kind, name = _target_of(entry, document.value)
+                yield _Patch(document.value, kind, name, written.file, written.path, self._kustomizations[0].file)
 
     def _read_patches(self, kustomization: Path, entry: Any, path: FieldPath) -> list[_Patch]:
         """Return the patches of one entry in a kustomization, which names a file or holds them inline."""

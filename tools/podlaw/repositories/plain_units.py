@@ -13,7 +13,7 @@ choice of environment is left, as in ``-f limits/dev``.
 """
 
 from collections import defaultdict
-from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from itertools import chain
 from pathlib import Path
 
@@ -45,10 +45,13 @@ class PlainFiles:
         self.deliveries: Mapping[Path, Sequence[Delivery]] = {}
         """How Argo CD and Flux deploy the files. Each is read once for each of its deliveries."""
 
-    def read_units(self, destinations: Mapping[Path, set[str]]) -> Units:
+    def read_units(
+        self, destinations: Mapping[Path, set[str]], are_alike: Callable[[frozenset[str]], bool] = lambda _: True
+    ) -> Units:
         """Return the unit ``plain files``, then one for each separate folder or cluster.
 
-        ``destinations`` has the clusters that each file is deployed to, if there are several.
+        ``destinations`` has the clusters that each file is deployed to, if there are several, and ``are_alike`` tells
+        whether clusters give the same answers.
         """
         sources = self._collect_sources()
         pooled = self._reader.read(sources, PLAIN)
@@ -57,7 +60,7 @@ class PlainFiles:
             return Units([pooled], outer_names={}, plans=[], rendered=[])
 
         groups, outer_names = _group_by_folder([*sources, *self._follow_links(separate)], separate)
-        clusters = split_by_cluster(groups, outer_names, destinations, PLAIN)
+        clusters = split_by_cluster(groups, outer_names, destinations, PLAIN, are_alike)
 
         units = {name: self._reader.read(group, name) for name, group in logged(groups.items(), len(groups), "read")}
         for name, unit_clusters in clusters.items():

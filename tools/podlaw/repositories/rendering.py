@@ -15,6 +15,7 @@ from podlaw.repositories.charts import CHART, is_subchart, render_chart, require
 from podlaw.repositories.checkout import working_tree
 from podlaw.repositories.discovery import Discovery
 from podlaw.repositories.files import real
+from podlaw.repositories.flux_overlays import FluxBuild
 from podlaw.repositories.kustomizations import Kustomization, build
 from podlaw.repositories.programs import RenderError, Runner
 from podlaw.repositories.settings import UnitSettings
@@ -31,6 +32,12 @@ class RenderJob(NamedTuple):
     settings: UnitSettings
     kustomizations: Sequence[Kustomization]
     delivery: Delivery = Delivery()
+    flux: FluxBuild | None = None
+
+    @property
+    def path(self) -> Path:
+        """What deployers lead to: its folder, or a path that stands for one way in which Flux builds that."""
+        return self.flux.overlay.path_in(self.folder) if self.flux else self.folder
 
     @property
     def has_chart(self) -> bool:
@@ -40,6 +47,8 @@ class RenderJob(NamedTuple):
     @property
     def file(self) -> Path:
         """The file that defines the rendering."""
+        if self.flux:
+            return self.flux.file
         return self.kustomizations[0].file if self.kustomizations else self.folder / CHART
 
 
@@ -76,7 +85,7 @@ class Renderer:
     def inputs(self, job: RenderJob) -> list[Path]:
         """Return the files and folders that a job reads."""
         if job.kustomizations:
-            return [path for kustomization in job.kustomizations for path in kustomization.paths]
+            return [job.file, *(path for kustomization in job.kustomizations for path in kustomization.paths)]
         return [*with_local_dependencies(job.folder, self._files), *map(real, job.settings.values)]
 
     def render(self, jobs: Sequence[RenderJob]) -> Generator[list[Source] | RenderError, None, None]:
@@ -114,8 +123,8 @@ class Renderer:
         require_inside([chart for kustomization in job.kustomizations for chart in kustomization.charts], roots)
         if not runner.allow_remote and self._has_repository(job.folder):
             require_inside([real(kustomization.file) for kustomization in job.kustomizations], roots)
-        output = build(job.kustomizations, runner, roots, self._capabilities)
-        return list(KustomizationMap(self._files, job.kustomizations).sources(output, runner.folder))
+        output = build(job.kustomizations, runner, roots, self._capabilities, job.flux)
+        return list(KustomizationMap(self._files, job.kustomizations, job.flux).sources(output, runner.folder))
 
     def _run_helm(self, job: RenderJob, runner: Runner, roots: Sequence[Path]) -> list[Source]:
         from podlaw.repositories.chart_maps import ChartMap

@@ -1,12 +1,13 @@
 """Looks up which units use a namespace, who defines its constraints, and which units are variants of each other."""
 
 from collections import Counter, defaultdict
-from collections.abc import Container, Sequence
+from collections.abc import Container, Hashable, Sequence
 from functools import cache
 from typing import NamedTuple
 
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.subjects import LIMITING, ObjectKey, Subject
+from podlaw.repositories.clusters import describe_constraint
 from podlaw.repositories.folder_names import without_synonyms
 from podlaw.repositories.settings import UnitSettings
 from podlaw.repositories.tenants import Tenant, tenant_of
@@ -65,12 +66,14 @@ class UnitIndex:
                 self.units_by_namespace[namespace][unit.name] = unit
 
         self.definitions: dict[str, list[ConstraintDefinition]] = defaultdict(list)
+        self._clusters_by_constraint: dict[Hashable, set[str]] = defaultdict(set)
         for owner in (*units, *undeployed):
             has_named_owner = owner is not plain_unit and owner.name in self.units
             for subject in owner.subjects:
                 if subject.kind in LIMITING and subject.place not in common_places:
                     definition = ConstraintDefinition(subject, owner, has_named_owner)
                     self.definitions[subject.namespace].append(definition)
+                    self._clusters_by_constraint[subject.namespace, describe_constraint(subject)] |= owner.clusters
 
         self._unambiguous_clusters = _find_unambiguous_clusters(units)
         self.tenant = cache(self._make_tenant)
@@ -79,6 +82,10 @@ class UnitIndex:
     def share_cluster(self, unit: Documents, owner: Documents) -> bool:
         """Whether Argo CD or Flux certainly deploys both to one cluster."""
         return not unit.clusters.isdisjoint(self._unambiguous_clusters.get(id(owner), ()))
+
+    def clusters_with(self, constraint: Subject) -> set[str]:
+        """Return the clusters that get a constraint, or an equal one from another unit."""
+        return self._clusters_by_constraint[constraint.namespace, describe_constraint(constraint)]
 
     def defines_constraints(self, unit: Documents, namespace: str) -> bool:
         """Whether a unit, or the one that it was split from, owns constraints in a namespace."""

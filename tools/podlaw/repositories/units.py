@@ -10,7 +10,8 @@ A folder that does not render stops nothing. Its unit gets a notice, and counts 
 which are LimitRanges and ResourceQuotas.
 """
 
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections import defaultdict
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping, Sequence
 from contextlib import closing
 from dataclasses import replace
 from itertools import chain
@@ -25,7 +26,7 @@ from podlaw.manifests.kinds import shipped_kinds
 from podlaw.manifests.notices import NOT_RENDERED, Notice
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, Source, Subject
 from podlaw.progress import logged
-from podlaw.repositories.discovery import Discovery
+from podlaw.repositories.discovery import Discovery, is_chart
 from podlaw.repositories.files import Files, documents_in, mentions, real
 from podlaw.repositories.gitops import Content
 from podlaw.repositories.patches import full_path, patch_files
@@ -94,6 +95,16 @@ class Units(NamedTuple):
         """Return a copy with further rendered units."""
         return self._replace(rendered=[*self.rendered, *units])
 
+    def with_successors(
+        self, changes: Iterable[tuple[UnitPlan, list[UnitPlan]]], rendered: Iterable[Documents]
+    ) -> "Units":
+        """Return a copy with new plans in the places of old ones. ``rendered`` has the results of the new plans."""
+        successors = {old.name: new for old, new in changes}
+        plans = [new for plan in self.plans for new in successors.get(plan.name, [plan])]
+        results = {unit.name: unit for unit in self.rendered if unit.name not in successors}
+        results |= {unit.name: unit for unit in rendered}
+        return self._replace(plans=plans, rendered=[results[plan.name] for plan in plans if plan.name in results])
+
     def without(self, plan: UnitPlan) -> "Units":
         """Return a copy without a plan and its result."""
         return self._replace(
@@ -123,6 +134,10 @@ class UnitReader:
         """The chart or overlay that has produced each source, whatever the name of its unit."""
         self.failed: set[Path] = set()
         """The folders that do not render."""
+        self.failed_builds: dict[Path, RenderError] = {}
+        """Why folders do not render as Flux builds them, by the paths of these jobs."""
+        self.unpatched_deployers: dict[tuple[Path, str], list[Subject]] = defaultdict(list)
+        """The deployers before any Flux Kustomization has patched them, by file and name."""
         self.deployed_by_argo: set[Path] = set()
         """The folders that an Application names. Argo CD only renders a chart with Helm, and applies it itself."""
         self.installed_by_flux: set[Path] = set()
@@ -185,14 +200,26 @@ class UnitReader:
                         self._outputs[key] = next(results)
                 yield self._read_results(plan, [self._outputs[key] for key in keys])
 
+    def try_builds(self, jobs: Sequence[RenderJob]) -> Container[Path]:
+        """Render folders as Flux builds them, and return the paths of the jobs that fail. These get no unit."""
+        new_jobs = [job for job in jobs if self._key_of(job) not in self._outputs]
+        for job, result in zip(new_jobs, self._renderer.render(new_jobs), strict=True):
+            self._outputs[self._key_of(job)] = result
+            if isinstance(result, RenderError):
+                self.failed_builds[job.path] = result
+        return self.failed_builds
+
     def _key_of(self, job: RenderJob) -> tuple[Path, UnitSettings | None]:
         """Return what an output depends on. Kustomize takes no settings, but a draft must see the job of each unit."""
-        return job.file, (None if job.kustomizations and self.settings.draft is None else job.settings)
+        return (job.path if job.flux else job.file), (
+            None if job.kustomizations and self.settings.draft is None else job.settings
+        )
 
     def files_behind(self, subject: Subject) -> Iterator[Path]:
         """Yield the file of an object, and the kustomizations, patches and values that can change it."""
         yield real(subject.file)
         if job := self._jobs_by_source.get(subject.source):
+            yield job.file
             if not job.kustomizations:
                 yield from self._renderer.inputs(job)
             for kustomization in job.kustomizations:
@@ -243,7 +270,10 @@ class UnitReader:
     def _note_success(self, job: RenderJob, rendered: set[Source], unit: Documents) -> None:
         subjects = [subject for subject in unit.subjects if subject.source in rendered]
         objects = [subject for subject in unit.state.objects if subject.source in rendered]
-        self._renderings.append(Content(job.folder, subjects, unit, job.settings, objects, job.delivery))
+        content = Content(job.path, subjects, unit, job.settings, objects, job.delivery, is_chart(job.path))
+        self._renderings.append(content)
+        if job.flux:
+            unit.flux_overlay = job.flux.overlay.digest
         self._jobs_by_source.update(dict.fromkeys(rendered, job))
 
         folder = self._files.label(job.folder)

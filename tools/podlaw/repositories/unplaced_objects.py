@@ -16,8 +16,9 @@ from typing import Final
 from podlaw.manifests.contents import Documents, SharedNamespace
 from podlaw.manifests.missing_constraints import MissingConstraints
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, ObjectKey, Subject
-from podlaw.repositories.deployed import Deployed, moved_subjects
+from podlaw.repositories.deployed import Deployed
 from podlaw.repositories.routes import Route, Routes, find_routes
+from podlaw.repositories.target_namespaces import moved_subjects
 from podlaw.repositories.units import Units
 
 _DEFAULT: Final = "default"
