@@ -151,13 +151,19 @@ class _Clues:
     def _may_be_only_for_owner(self) -> bool:
         """Whether the owner has workloads of its own, and may be in the namespace of the unit only by chance."""
         owner_has_workloads = self._owner.name in self._index.units_by_namespace[self._namespace]
-        if not self._has_named_owner or not owner_has_workloads:
+        if not self._has_named_owner or not owner_has_workloads or self._is_plain_file_of_all_clusters():
             return False
 
         unit, owner = self._tenant(self._unit), self._tenant(self._owner)
         if unit.files & owner.files:  # both have the namespace from a common base
             return True
         return self._namespace == _DEFAULT_NAMESPACE and not _offers_quota(owner, unit)
+
+    def _is_plain_file_of_all_clusters(self) -> bool:
+        """Whether the constraint has an owner only because the plain files are divided by cluster."""
+        source = self._constraint.source
+        clusters = self._index.clusters_with(self._constraint)
+        return source is not None and not source.origin and len(clusters) > 1 and clusters == self._index.all_clusters
 
     def _is_independent(self) -> bool:
         """Whether the unit brings its own constraints, or the owner is a chart that could be installed anywhere."""

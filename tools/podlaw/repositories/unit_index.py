@@ -54,6 +54,7 @@ class UnitIndex:
         self.plain_unit = plain_unit
         self.units = {unit.name: unit for unit in units}
         self.normalized_names = set(map(without_synonyms, self.units))
+        self.all_clusters = {cluster for unit in units for cluster in unit.clusters}
         self.common_places = common_places
         self.declared_names = {entry.name for entry in declared}
         self.fully_declared_names = {entry.name for entry in declared if entry.is_complete}
