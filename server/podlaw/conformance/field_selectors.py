@@ -39,6 +39,8 @@ def _decides(facet: str, recorded: Any, selector: str) -> bool:
 
 def overlaps_any(part: str, selectors: Collection[str]) -> bool:
     """Whether a selector names a part of a facet, something around it, or something within it."""
+    if facet_of(part) in selectors:
+        return True
     return any(_is_below(f"{part}.", (selector,)) or _is_below(selector, (part,)) for selector in selectors)
 
 
