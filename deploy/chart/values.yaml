@@ -61,6 +61,7 @@ service:
     requests: {cpu: 500m, memory: 512Mi}
     limits: {memory: 1Gi}
   decisionLog: false # to standard output
+  # With --tls-cert and --tls-key, the probes and the PodMonitor use HTTPS.
   extraArgs: []
 
 priorityClass:

@@ -82,6 +82,25 @@ def test_the_settings_that_providers_need():
         assert not {"runAsUser", "runAsGroup"} & pod["spec"]["containers"][0]["securityContext"].keys()
 
 
+@pytest.mark.parametrize(
+    ("arguments", "probe_scheme", "scrape_scheme"),
+    [
+        (["--tls-cert=/tls/tls.crt", "--tls-key=/tls/tls.key"], "HTTPS", "https"),
+        (["--tls-key", "/tls/tls.key", "--tls-cert", "/tls/tls.crt"], "HTTPS", "https"),
+        (["--also-rules=/no--tls-cert"], None, None),
+        ([], None, None),
+    ],
+)
+def test_probes_and_prometheus_use_https_if_the_service_has_tls(arguments, probe_scheme, scrape_scheme):
+    objects = rendered(service={"extraArgs": arguments}, alerts={"enabled": True})
+    (container,) = pod_specs(objects)[0]["containers"]
+    assert container["readinessProbe"]["httpGet"].get("scheme") == probe_scheme
+    assert container["livenessProbe"]["httpGet"].get("scheme") == probe_scheme
+    (monitor,) = of_kind(objects, "PodMonitor")
+    schemes = {endpoint["port"]: endpoint.get("scheme") for endpoint in monitor["spec"]["podMetricsEndpoints"]}
+    assert schemes == {"http": scrape_scheme, "https": "https"}
+
+
 def test_rule_files_arrive_unchanged_and_a_change_replaces_the_pods():
     objects = rendered(rules={"files": FILES})
     (config_map,) = of_kind(objects, "ConfigMap")

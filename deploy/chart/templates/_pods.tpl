@@ -88,6 +88,15 @@ securityContext:
   seccompProfile: {type: RuntimeDefault}
 {{- end }}
 
+{{/* "true" if the service has a certificate, so that its HTTP port speaks only HTTPS; otherwise empty. */}}
+{{- define "podlaw.serviceHasTLS" -}}
+{{- $hasTLS := "" }}
+{{- range .Values.service.extraArgs }}
+{{- if hasPrefix "--tls-" . }}{{ $hasTLS = "true" }}{{ end }}
+{{- end }}
+{{- $hasTLS }}
+{{- end }}
+
 {{/* Takes the root and the value of the label `app`. */}}
 {{- define "podlaw.disruptionBudget" -}}
 apiVersion: policy/v1

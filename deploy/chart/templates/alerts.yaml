@@ -21,6 +21,10 @@ spec:
   podTargetLabels: [app]
   podMetricsEndpoints:
   - port: http
+    {{- if include "podlaw.serviceHasTLS" . }}
+    scheme: https
+    tlsConfig: {insecureSkipVerify: true} # Prometheus calls the Pod's address, which the certificate does not name
+    {{- end }}
   - port: https
     scheme: https
     tlsConfig: {insecureSkipVerify: true} # the alert about an expired certificate needs metrics, too
