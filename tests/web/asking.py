@@ -48,11 +48,12 @@ def call(
     return _ask(_connection(url, trusted), "POST", path, body, {"content-type": f"application/{encoding}"} | named)
 
 
-def provide(url: str, keys: object) -> Any:
+def provide(url: str, keys: object, query: str = "") -> Any:
     """Ask as Gatekeeper asks an external data provider."""
     version = "externaldata.gatekeeper.sh/v1beta1"
     body = json.dumps({"apiVersion": version, "kind": "ProviderRequest", "request": {"keys": keys}}).encode()
-    answer = _ask(_connection(url, None), "POST", "/gatekeeper", body, {"content-type": "application/json"}).json
+    headers = {"content-type": "application/json"}
+    answer = _ask(_connection(url, None), "POST", f"/gatekeeper{query}", body, headers).json
     assert (answer["apiVersion"], answer["kind"]) == (version, "ProviderResponse")
     return answer["response"]
 

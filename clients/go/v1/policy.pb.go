@@ -496,7 +496,7 @@ type EvaluateRequest struct {
 	Kubernetes string `protobuf:"bytes,3,opt,name=kubernetes,proto3" json:"kubernetes,omitempty"`
 	// The version of the API server and the scheduler, such as the gitVersion from /version. The kubelet's version then
 	// comes from the Node. For a real cluster, set this field instead of `kubernetes`; setting both is an error. Servers
-	// before 0.9.0 do not support it.
+	// before 0.9.0 do not support it. Default, unless you set `kubernetes`: the server's option --control-plane.
 	ControlPlane string `protobuf:"bytes,41,opt,name=control_plane,json=controlPlane,proto3" json:"control_plane,omitempty"`
 	// If the rules do not cover your Kubernetes version, use the nearest one instead of returning an error. The verdict
 	// then names the version that was used, and has the warning "kubernetes/nearest-version".
@@ -555,8 +555,8 @@ type EvaluateRequest struct {
 	NodeCount uint32 `protobuf:"varint,24,opt,name=node_count,json=nodeCount,proto3" json:"node_count,omitempty"`
 	// Internal. With advice: whether to return the verdicts on the changed object, too (after_changes, without_cuts).
 	AdviceVerdicts bool `protobuf:"varint,25,opt,name=advice_verdicts,json=adviceVerdicts,proto3" json:"advice_verdicts,omitempty"`
-	// Internal. Whether house rules set and remove no values: the object is judged as it is stored if no mutating webhook
-	// changes it.
+	// Whether to evaluate the object without the values that house rules set or remove. Set this if you validate an
+	// object, and will not apply these changes to it.
 	WithoutHouseValues bool `protobuf:"varint,40,opt,name=without_house_values,json=withoutHouseValues,proto3" json:"without_house_values,omitempty"`
 	// Internal. Set for the objects of a manifest, in which a tool such as envsubst has yet to replace texts like ${NAME}.
 	// A house rule that needs such a text is undecided. Default: every text is a value.

@@ -1,5 +1,11 @@
-"""An external data provider for Gatekeeper: each key is an ``EvaluateRequest`` as JSON, and its value the response."""
+"""An external data provider for Gatekeeper: each key is an ``EvaluateRequest`` as JSON, and its value the response.
 
+Gatekeeper sends no deadline, and no headers of the user's choice. So the provider's URL can name a deadline for all
+keys together, as in ``/gatekeeper?timeoutMs=1900``.
+"""
+
+import re
+import time
 from collections import deque
 from typing import Annotated, Any, Final, Literal
 
@@ -17,6 +23,7 @@ from podlaw.server.calls import MAX_REQUEST_BYTES, REQUEST_ID_KEY, Calls, reques
 from podlaw.web.policy import peer_name
 
 MAX_KEYS: Final = 32
+_MILLISECONDS: Final = re.compile("[1-9][0-9]{0,8}")
 _JSON: Final = "application/json"
 _KEY_ERRORS: Final = (code_pb2.INVALID_ARGUMENT, code_pb2.UNIMPLEMENTED)
 """Gatekeeper caches the error of a key, so a temporary one must be a system error."""
@@ -53,13 +60,19 @@ async def _evaluate_keys(request: Request, calls: Calls) -> dict[str, Any]:
     keys: deque[str] = deque()
     items: list[dict[str, Any]] = []
 
+    timeout = request.query_params.get("timeoutMs")
+    if timeout is not None and not _MILLISECONDS.fullmatch(timeout):
+        return {"systemError": "timeoutMs in the provider's URL is not a number of milliseconds: write timeoutMs=1900"}
+    deadline = None if timeout is None else time.monotonic() + int(timeout) / 1000
+
     async def receive() -> bytes:
         if not items:
             keys.extend(await _read_keys(request))
         return Json(keys[0].encode())
 
     while keys or not items:  # before the first call, the keys are not known yet
-        answer = await calls.answer("Evaluate", caller, request_id, None, receive)
+        seconds = None if deadline is None else deadline - time.monotonic()
+        answer = await calls.answer("Evaluate", caller, request_id, seconds, receive)
         status = status_pb2.Status.FromString(answer.status)
         if not answer.status:
             items.append({"key": keys.popleft(), "value": msgspec.Raw(answer.data)})
