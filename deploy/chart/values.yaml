@@ -52,6 +52,8 @@ webhook:
 
 service:
   enabled: true
+  # The Kubernetes version of your API server, in quotes, such as "1.37". It applies to calls that name no version.
+  controlPlane: ""
   # Who may call, as the `from` of a NetworkPolicy. By default, the Pods in the namespace of the release.
   callers:
   - podSelector: {}

@@ -55,7 +55,8 @@ def test_the_chart_passes_helm_lint_and_podlaw(podlaw, monkeypatch):
 
 def test_podlaw_knows_all_arguments():
     webhook = {"defaultMode": "deny", "ignoreLooserLabels": True, "decisionLog": True, "extraArgs": ["--waiting=7"]}
-    objects = rendered(rules={"configMap": "ours"}, webhook=webhook, service={"decisionLog": True})
+    service = {"decisionLog": True, "controlPlane": "v1.37.2-gke.100"}
+    objects = rendered(rules={"configMap": "ours"}, webhook=webhook, service=service)
     service, webhook = (parser().parse_args(spec["containers"][0]["args"]) for spec in pod_specs(objects))
     for options, spec in zip((service, webhook), pod_specs(objects), strict=True):
         assert options.locked
@@ -65,6 +66,7 @@ def test_podlaw_knows_all_arguments():
     assert webhook.default_mode == "deny"
     assert webhook.ignore_looser_labels is True
     assert webhook.waiting == 7
+    assert service.control_plane == "v1.37.2-gke.100"
 
 
 def test_the_settings_that_providers_need():
@@ -119,6 +121,8 @@ def test_rule_files_arrive_unchanged_and_a_change_replaces_the_pods():
         ({"webhook": {"port": 443}}, "webhook/port"),
         ({"webhook": {"port": 10250, "hostNetwork": True}}, "kubelet"),
         ({"podLabels": {"app": "mine"}}, "'app'"),  # the Deployments select by it
+        ({"service": {"controlPlane": 1.40}}, "controlPlane"),  # without quotes, it would become 1.4
+        ({"service": {"controlPlane": "latest"}}, "controlPlane"),
         ({"service": {"callers": []}}, "callers"),  # a NetworkPolicy with an empty `from` admits everybody
         ({"rules": {"files": {"policy": {"yaml": ""}}}}, "files/policy"),  # from --set-file without a backslash
         ({"rules": {"files": FILES | {"../a.yaml": ""}}}, "../a.yaml"),
