@@ -218,6 +218,33 @@ def test_a_fault_in_batches_fails(policy, server, complaint):
     assert fails_with(server(policy), profile("limit-range"), complaint)
 
 
+class BehindGateway(Honest):
+    def ask_batch(self, _):
+        raise error(code_pb2.PERMISSION_DENIED)
+
+
+class WithEmptyBatches(Honest):
+    def ask_batch(self, batch):
+        return pb.BatchEvaluateResponse(results=[{"error": {"code": code_pb2.UNIMPLEMENTED}} for _ in batch.requests])
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("server", [WithoutBatches, BehindGateway, WithEmptyBatches])
+def test_each_open_rejection_of_batches_is_only_a_lack(policy, server):
+    results = list(replay(server(policy), profile("requests")[:40]))
+    assert all(result.agrees and not result.doubts for result in results)
+    assert {feature for result in results for feature in result.lacks} == {"batches"}
+
+
+@pytest.mark.long
+def test_a_server_may_always_return_the_time(policy):
+    def set_time(request, response):
+        response.time = "" if request.time else "2026-12-24T18:00:00Z"
+
+    results = replay(changing(policy, change_response=set_time), profile("requests")[:40])
+    assert all(result.agrees and not result.doubts for result in results)
+
+
 def answering_manifests(_, response):
     if response.verdict.pod.text:
         response.verdict.pod.manifest = response.verdict.pod.text.encode()

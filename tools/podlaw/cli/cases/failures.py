@@ -74,8 +74,12 @@ def _describe_failure(outcome: CaseResult, repeats: list[CaseResult], options: a
     """Yield what differs. An input can fill the screen, so only a case that was asked for by its id shows it."""
     yield f"{outcome.case.id}  [{outcome.case.place}]: {outcome.failure[:_MAX_TEXT_LENGTH]}"
     yield from (f"  {line}" for line in failure_details(outcome))
-    for repeat in repeats:
+    # A decision log can have the same call thousands of times.
+    named = [repeat for repeat in repeats if not repeat.case.is_logged]
+    for repeat in named:
         yield f"  the same for {repeat.case.kubernetes}: {repeat.case.id}"
+    if logged := len(repeats) - len(named):
+        yield f"  the same in {counted(logged, 'more logged call')}"
     if options.id:
         yield f"  input: {printable_json(encode(outcome.case.input).decode())}"
     yield f"  again: {_replay_command(outcome.case, options)}"
