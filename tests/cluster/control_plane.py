@@ -27,7 +27,7 @@ KEEP_STATUS = "tests.podlaw/keep-status"
 
 _CONTROLLERS = (
     "cronjob,daemonset,deployment,garbagecollector,horizontalpodautoscaling,job,namespace,pvc-protection,replicaset,"
-    "replicationcontroller,resourcequota,root-ca-cert-publisher,serviceaccount,statefulset"
+    "replicationcontroller,resourceclaim-controller,resourcequota,root-ca-cert-publisher,serviceaccount,statefulset"
 )
 _READY = {
     "phase": "Running",
