@@ -11,7 +11,7 @@ jobs:
     runs-on: ubuntu-24.04
     container:
       image: debian:12 # the guest of the kubelet is made of its packages
-      options: --init --privileged # the stages image, ray and admission-controllers create namespaces
+      options: --init --privileged # the stages image, ray and engines create namespaces
       volumes: [/var/lib/containers] # podman cannot keep its layers on those of Docker
     timeout-minutes: 180
     strategy:
@@ -20,7 +20,7 @@ jobs:
         stage: [
           static, kubelet-newest, clients, ray, browser-all, image, repositories, comparison-all, wheel-all,
           python-3.12, python-3.13, python-3.14, kubelet, cluster-newest, cluster-all, long-all,
-          python-3.11-all, python-3.15-all, search, admission-controllers,
+          python-3.11-all, python-3.15-all, search, engines,
         ]
     steps:
     - run: |

@@ -1,6 +1,6 @@
 """The recipes of clients/README.md give the decisions of podlaw's own webhook, in the real Kyverno and Gatekeeper.
 
-`make test-admission-controllers` runs this file, in a network namespace that has only loopback.
+`make test-engines` runs this file, in a network namespace that has only loopback.
 """
 
 import json
@@ -103,7 +103,7 @@ def decided(send):
 @pytest.fixture(scope="module")
 def cluster(tmp_path_factory):
     interfaces = [name for _, name in socket.if_nameindex()]
-    assert interfaces == ["lo"], "Gatekeeper listens on all addresses: run `make test-admission-controllers`"
+    assert interfaces == ["lo"], "Gatekeeper listens on all addresses: run `make test-engines`"
 
     folder = tmp_path_factory.mktemp("cluster")
     with api_server(folder, "--authorization-mode=RBAC", "--advertise-address=127.0.0.1") as api, connect(api) as own:
