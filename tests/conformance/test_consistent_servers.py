@@ -1,6 +1,7 @@
 """Servers that never contradict themselves, and yet cannot stand in for podlaw; and a few that can."""
 
 import json
+import re
 from copy import deepcopy
 from functools import cache
 from pathlib import Path
@@ -28,7 +29,7 @@ REJECTS_ALL = {
     "stages: [{stage: own, after: runtimeClassCheck, code: 403}]",
     "own.yaml": "{ruleset: own, version: 1.0.0, stage: own, rules: [{name: none, when: pod.name != '', deny: no Pod}]}",
 }
-FIRST_CALL = "the manual's first call"
+FIRST_CALL = "the first call of docs/service.md"
 
 
 @cache
@@ -119,6 +120,11 @@ def losing_ranges(is_lost):
     return change_request
 
 
+def dropping_numbers(request):
+    if request.pod.manifest:
+        request.pod.manifest = re.sub(rb'"cpu":[\d.]+', b'"cpu":"0"', request.pod.manifest)
+
+
 def only_first_item(request):
     for sent in request.limit_ranges:
         if b'"kind":"List"' in sent.manifest:
@@ -153,9 +159,9 @@ def test_an_added_field_is_a_doubt_if_kubernetes_would_store_it(policy, operatio
 def test_a_server_may_drop_a_field_that_kubernetes_does_not_know(policy):
     (case,) = deepcopy(shipped("statements", DEFAULTED))
     case.input["pod"]["spec"]["misspelled"] = True
-    dropping = changing(policy, change_response=patching({"op": "remove", "path": "/spec/misspelled"}))
-    (result,) = replay(dropping, [case])
-    assert (result.agrees, result.doubts.keys() - {FIRST_CALL}) == (True, set())
+    operations = {"op": "add", "path": "/spec/misspelled", "value": True}, {"op": "remove", "path": "/spec/misspelled"}
+    (result,) = replay(changing(policy, change_response=patching(*operations)), [case])
+    assert (result.agrees, result.doubts) == (True, {})
 
 
 @pytest.mark.long
@@ -165,7 +171,8 @@ def test_a_server_may_drop_a_field_that_kubernetes_does_not_know(policy):
         (losing_ranges(lambda sent: sent.text.startswith("{")), "as text"),
         (losing_ranges(lambda sent: sent.text.startswith('"')), "as YAML"),
         (losing_ranges(is_typed), "as typed messages"),
-        (only_first_item, "with Lists"),
+        (only_first_item, "in Lists"),
+        (dropping_numbers, "using numbers as quantities"),
         (rejecting(lambda request: is_typed(request.pod), code_pb2.INTERNAL), "ends with INTERNAL"),
         (rejecting(lambda request: request.facets == ["decision"], code_pb2.INTERNAL), "ends with INTERNAL"),
     ],
@@ -238,11 +245,12 @@ def test_each_open_rejection_of_batches_is_only_a_lack(policy, server):
 
 @pytest.mark.long
 def test_a_server_may_always_return_the_time(policy):
-    def set_time(request, response):
-        response.time = "" if request.time else "2026-12-24T18:00:00Z"
+    def set_time(_, response):
+        response.time = "2026-12-24T18:00:00Z"
 
-    results = replay(changing(policy, change_response=set_time), profile("requests")[:40])
-    assert all(result.agrees and not result.doubts for result in results)
+    server = changing(policy, lambda request: request.ClearField("time"), set_time)
+    for result in replay(server, profile("eviction")[:30]):
+        assert (result.unanswered, result.contradictions, result.doubts) == ({}, {}, {})
 
 
 def answering_manifests(_, response):
@@ -261,12 +269,17 @@ def answering_manifests(_, response):
         (
             "limit-range",
             {"change_request": rejecting(lambda request: request.control_plane)},
-            "calls with control_plane",
+            "calls using control_plane",
         ),
         (
             "limit-range",
             {"change_request": rejecting(lambda request: is_typed(request.pod), code_pb2.DEADLINE_EXCEEDED)},
             "calls as typed messages",
+        ),
+        (
+            "limit-range",
+            {"change_response": lambda _, response: response.DiscardUnknownFields()},
+            "the returned object",
         ),
         ("qos", {"change_response": never_admits}, FIRST_CALL),
         ("eviction", {"change_request": rejecting(lambda request: "decision" in request.facets)}, FIRST_CALL),
@@ -279,7 +292,7 @@ def answering_manifests(_, response):
     ],
 )
 def test_doubt_makes_a_case_incomplete_and_fails_none(policy, name, changes, subject):
-    results = list(replay(changing(policy, **changes), profile(name)[:40]))
+    results = list(replay(changing(policy, **changes), profile(name)[:60]))
     assert all(result.agrees for result in results)
     assert any(subject in result.doubts for result in results)
 
@@ -288,7 +301,7 @@ def test_doubt_makes_a_case_incomplete_and_fails_none(policy, name, changes, sub
 def test_a_server_that_ignores_control_plane_is_right_for_its_default_version_alone(policy):
     server = changing(policy, lambda request: request.ClearField("control_plane"))
     assert not any(result.doubts for result in replay(server, profile("qos")[:30]))
-    assert any("calls with control_plane" in result.doubts for result in replay(server, profile("qos", "1.36")))
+    assert any("calls using control_plane" in result.doubts for result in replay(server, profile("qos", "1.36")))
 
 
 def reversed_ranks(_, response):
@@ -325,6 +338,57 @@ def test_an_eviction_in_a_later_cycle_is_compared_with_podlaw(policy, change_res
     (result,) = replay(changing(policy, change_response=change_response), shipped("statements", STAYS))
     assert result.is_incomplete
     assert "but podlaw's own answer, which no recording backs, is" in result.doubts["verdict.on_node.eviction.evicted"]
+
+
+def ignoring_spec_of_node(request):
+    if request.node.node.manifest:
+        request.node.node.manifest = json.dumps(json.loads(request.node.node.manifest) | {"spec": {}}).encode()
+
+
+def ignoring_configz(request):
+    if request.node.kubelet_config.startswith('{"kubeletconfig"'):
+        request.node.ClearField("kubelet_config")
+
+
+def victims_without_namespace(_, response):
+    for victim in response.verdict.on_node.eviction.victims:
+        victim.pod = victim.pod.partition("/")[2]
+
+
+def no_assumed_thresholds(_, response):
+    for pod in pods_of(response):
+        if pod.eviction.has_assumed_thresholds:
+            pod.eviction.has_assumed_thresholds = False
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("changes", "complaint"),
+    [
+        ({"change_request": ignoring_spec_of_node}, 'on a cordoned Node, verdict.on_node.fit.fits is "DECISION_YES"'),
+        ({"change_request": ignoring_configz}, "using /configz"),
+        ({"change_response": victims_without_namespace}, "as assumed_usage, verdict.on_node.eviction.victims"),
+        ({"change_response": no_assumed_thresholds}, "has_assumed_thresholds is false"),
+    ],
+)
+def test_a_situation_that_no_case_records_is_compared_with_podlaw(policy, changes, complaint):
+    results = replay(changing(policy, **changes), shipped("whole-call", "whole-call/"))
+    assert any(complaint in sentence for result in results for sentence in result.doubts.values())
+
+
+class ClassBeforeDefaults(Honest):
+    def ask(self, request):
+        response = super().ask(request)
+        if response.verdict.conclusions.qos_class:
+            alone = pb.EvaluateRequest(pod=request.pod, kubernetes="1.35")
+            response.verdict.conclusions.qos_class = super().ask(alone).verdict.conclusions.qos_class
+        return response
+
+
+@pytest.mark.long
+def test_the_class_must_follow_the_defaults(policy):
+    results = replay(ClassBeforeDefaults(policy), profile("limit-range"))
+    assert any("for the returned Pod without" in sentence for result in results for sentence in result.doubts.values())
 
 
 def test_own_cases_are_not_compared_with_the_built_in_rules(policy):
