@@ -304,6 +304,13 @@ def test_a_server_that_ignores_control_plane_is_right_for_its_default_version_al
     assert any("calls using control_plane" in result.doubts for result in replay(server, profile("qos", "1.36")))
 
 
+@pytest.mark.long
+def test_a_batch_that_is_more_definite_than_a_doubtful_call_is_no_failure(policy):
+    server = changing(policy, change_response=never_admits)
+    server.ask_batch = Honest(policy).ask_batch
+    assert all(result.agrees for result in replay(server, profile("limit-range")[:20]))
+
+
 def reversed_ranks(_, response):
     for rank in (rank for pod in response.node_report.pods for rank in pod.ranks):
         rank.rank = rank.pod_count + 1 - rank.rank

@@ -9,7 +9,7 @@ from google.protobuf.message import Message
 
 from podlaw.conformance.amounts import is_same_amount
 from podlaw.conformance.comparison import Difference, differing_paths, in_recorded_order
-from podlaw.engine.syntax.api_fields import fields_of, type_at
+from podlaw.engine.inspection import without_unknown_fields
 from podlaw.engine.values.quantity import QuantityError, from_json
 from podlaw.messages.objects import read
 from podlaw.messages.request import OBJECTS
@@ -53,16 +53,9 @@ def stored_part(value: Any, field: str) -> Any:
     """Return an object without the fields that the API server would discard, such as misspelled ones."""
     if not isinstance(value, dict):
         return value
-    return _known_fields({key: inner for key, inner in value.items() if key not in _DISCARDED}, OBJECTS[field][1])
-
-
-def _known_fields(value: Any, api_type: str) -> Any:
-    if isinstance(value, list):
-        return [_known_fields(item, api_type) for item in value]
-    known = fields_of(api_type)
-    if not isinstance(value, dict) or not known:
-        return value
-    return {key: _known_fields(inner, type_at(api_type, [key])) for key, inner in value.items() if key in known}
+    return without_unknown_fields(
+        {key: inner for key, inner in value.items() if key not in _DISCARDED}, OBJECTS[field][1]
+    )
 
 
 def written_like(expected: Any, answered: Any) -> Any:
