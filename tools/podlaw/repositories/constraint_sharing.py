@@ -11,7 +11,10 @@ A constraint that may apply to a unit, but that it has not got, is marked as mis
 namespace then do not count as admitted.
 """
 
+from functools import cache
+
 from podlaw.manifests.contents import Documents, SharedNamespace
+from podlaw.manifests.state import is_surrounding
 from podlaw.repositories.clusters import are_apart
 from podlaw.repositories.neighbours import Neighbours
 from podlaw.repositories.planning import Planner
@@ -30,6 +33,7 @@ def share_constraints(
     _inherit_constraints(units)
     for unit in units.all:
         common.apply_to(unit)
+    _share_surroundings_of_plain_folders(units)
 
     # Constraints in files that no kustomization uses, or that do not render, may still be in the cluster.
     unused_files = note_unused_files(units, planner, reader)
@@ -57,6 +61,26 @@ def _inherit_constraints(units: Units) -> None:
             # A folder without files of its own is not a unit.
             if name in shared and not are_apart(unit, units_by_name[name]):
                 shared[name].apply_to(unit)
+
+
+def _share_surroundings_of_plain_folders(units: Units) -> None:
+    """Let the plain files of a cluster share their Namespaces and classes, even if Flux's patches divide them."""
+    jobs = [job for job in units.jobs if job.flux and not job.kustomizations[0].file.exists()]
+    names = {job.settings.name for job in jobs}
+    built = [unit for unit in units.rendered if unit.name in names]
+    if not built:
+        return
+
+    @cache
+    def collect(clusters: frozenset[str], *, with_plain: bool) -> SharedConstraints:
+        candidates = [*built, *units.plain] if with_plain else built
+        owners = [unit for unit in candidates if clusters <= unit.clusters or unit is units.plain_unit]
+        objects = (subject for unit in owners for subject in unit.state.objects if is_surrounding(subject))
+        return SharedConstraints(units.plain_unit, objects, errors=(), all_missing=())
+
+    for unit in (*units.plain, *built):
+        if unit.clusters or unit is units.plain_unit:
+            collect(unit.clusters, with_plain=unit.name in names).apply_to(unit)
 
 
 def _find_incomplete_units(units: Units, planner: Planner) -> list[Documents]:

@@ -81,7 +81,9 @@ def write_kustomization(build: FluxBuild, folder: Path, fields: dict[str, Any], 
     _link_entries(original, copy, except_for=KUSTOMIZATIONS)
 
     patches = [*items_at(fields, "patches"), *(patch.entry for patch in build.patches)]
-    (copy / KUSTOMIZATIONS[0]).write_bytes(encode(fields | {"patches": patches}))
+    file = copy / KUSTOMIZATIONS[0]
+    file.unlink(missing_ok=True)  # where case does not matter, it may be the link to a `Kustomization.yaml`
+    file.write_bytes(encode(fields | {"patches": patches}))
     return copy
 
 

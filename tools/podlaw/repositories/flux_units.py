@@ -84,7 +84,8 @@ class FluxUnits:
                 builds[path].deployers.append(deployer)
             elif self._needs_build(target, deployed.list_target(top, target), known):
                 flux = describe_build(deployer, top)
-                if kustomizations := self._planner.discovery.kustomizations.as_flux_builds(folder, flux.components):
+                all_kustomizations, excludes = self._planner.discovery.kustomizations, self._reader.settings.excludes
+                if kustomizations := all_kustomizations.as_flux_builds(folder, flux.components, excludes):
                     name = f"{self._planner.files.label(folder)} via {deployer.name}"
                     settings = UnitSettings(name, namespace=self._reader.namespace)
                     builds[path] = _Build(RenderJob(folder, settings, kustomizations, flux=flux), [deployer])

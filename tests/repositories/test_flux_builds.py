@@ -1,0 +1,130 @@
+"""What a folder keeps when podlaw builds it as Flux does, and what stays in doubt when podlaw cannot."""
+
+from pathlib import Path
+
+import pytest
+
+from tests.repositories.flux_judge.layouts import bounds, deployment, dump, flux_kustomization, json_patch
+from tests.repositories.manifests import CHART, words
+from tests.repositories.test_flux import COMPONENT, LIMITS, QUOTA, cluster, deploy, outcomes, sized, web
+
+NO_ORIGIN = {".git/config": ""}
+"""Nothing then shows that Flux deploys from this checkout, so podlaw applies no patches."""
+HARMLESS = [json_patch("Deployment", "web", "/spec/replicas", 1)]
+OUTSIDE = {
+    "../outside/kustomization.yaml": "resources: [a.yaml]",
+    "../outside/a.yaml": dump(deployment("a", "a", "7Gi")),
+}
+
+
+@pytest.mark.renderers
+def test_a_path_that_leaves_the_repository_does_not_lead_into_the_temporary_folder(repository):
+    files = cluster("flux", deploy("web", components=["../../flux/part"])) | OUTSIDE
+    files |= {"web/kustomization.yaml": "resources: [../base]", "base/kustomization.yaml": "resources: [all.yaml]"}
+    files |= {
+        "base/all.yaml": dump(web()),
+        "part/kustomization.yaml": dump(COMPONENT | {"resources": ["../../outside"]}),
+    }
+    assert "7Gi" not in repository(files, "-o", "json").out
+    assert "outside of the repository" in words(repository({}))
+
+
+@pytest.mark.renderers
+def test_a_path_is_shortened_before_its_links_are_followed(repository):
+    files = OUTSIDE | {"deep/down/a.txt": "", "deep/part/kustomization.yaml": "resources: [all.yaml]"}
+    files |= {"deep/part/all.yaml": dump(web()), "web/kustomization.yaml": "resources: [link/../part]"}
+    repository(files | {"web/part/kustomization.yaml": "resources: [../../../outside]"})
+    Path("web/link").symlink_to("../deep/down")
+    assert "7Gi" not in repository({}, "-o", "json").out
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(("pattern", "status"), [("web/old", 0), ("big.yaml", 0), ("other.yaml", 1)])
+def test_an_excluded_file_of_a_plain_folder_stays_excluded(repository, pattern, status):
+    files = cluster("flux", "limits", deploy("web", **sized("1Gi"))) | {"limits/all.yaml": dump(LIMITS)}
+    files |= {"web/all.yaml": dump(web()), "web/old/big.yaml": dump(deployment("big", "shop", "3Gi"))}
+    assert repository(files | {"podlaw.yaml": f"exclude: [{pattern}]"}).status == status
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize("patched", ["web", "classes"])
+@pytest.mark.parametrize(("other_cluster", "expected"), [(False, "rejected"), (True, "not checked")])
+def test_plain_folders_share_their_classes_although_one_is_patched(repository, patched, other_cluster, expected):
+    runtime = {"apiVersion": "node.k8s.io/v1", "kind": "RuntimeClass", "metadata": {"name": "kata"}, "handler": "kata"}
+    workload = web("1Gi")
+    workload["spec"]["template"]["spec"]["runtimeClassName"] = "kata"
+    first, second = (deploy(name, patches=HARMLESS if name == patched else []) for name in ("web", "classes"))
+    files = cluster("eu", first) | cluster("us", second) if other_cluster else cluster("eu", first, second)
+    files["classes/all.yaml"] = dump(runtime | {"overhead": {"podFixed": {"memory": "8Gi"}}})
+    assert outcomes(repository, files | {"web/all.yaml": dump(workload, QUOTA)}) == [expected]
+
+
+@pytest.mark.parametrize(
+    ("kind", "workload", "expected"),
+    [
+        ("LimitRange", web("1Gi"), "not checked"),
+        ("LimitRange", web("2Gi"), "rejected"),
+        ("LimitRange", web("1Gi", "blog"), "admitted"),
+        ("ConfigMap", web("1Gi"), "admitted"),
+    ],
+)
+def test_an_unapplied_patch_of_a_limit_range(repository, kind, workload, expected):
+    limits = deploy("limits", patches=[json_patch(kind, "bounds", "/spec/limits", bounds("512Mi"))])
+    files = (
+        cluster("flux", "web", limits) | NO_ORIGIN | {"limits/all.yaml": dump(LIMITS), "web/all.yaml": dump(workload)}
+    )
+    assert outcomes(repository, files) == [expected]
+
+
+def merge_patch(spec):
+    return {"patch": dump(flux_kustomization("web", "") | {"spec": spec})}
+
+
+@pytest.mark.parametrize(
+    ("patch", "expected"),
+    [
+        (json_patch("Kustomization", "web", "/spec/targetNamespace", "shop"), "not checked"),
+        (json_patch("Kustomization", ".*", "/spec/patches/-", sized("3Gi")["patches"][0]), "not checked"),
+        (merge_patch({"targetNamespace": "shop"}), "not checked"),
+        (merge_patch(sized("3Gi")), "not checked"),
+        (json_patch("Kustomization", "other", "/spec/targetNamespace", "shop"), "admitted"),
+        (json_patch("Kustomization", "web", "/spec/timeout", "5m"), "admitted"),
+        (merge_patch({"patches": [json_patch("HelmRelease", ".*", "/spec/timeout", "5m")]}), "admitted"),
+    ],
+)
+def test_an_unapplied_patch_of_a_child(repository, patch, expected):
+    files = cluster("flux", "limits", deploy("children", patches=[patch])) | NO_ORIGIN
+    files |= {"children/all.yaml": dump(deploy("web")), "web/all.yaml": dump(web(namespace="blog"))}
+    assert outcomes(repository, files | {"limits/all.yaml": dump(LIMITS)}) == [expected]
+
+
+@pytest.mark.parametrize(
+    ("path", "memory", "expected"),
+    [
+        ("limits/${SIZE}", "2Gi", "not checked"),
+        ("limits/${SIZE}", "1Gi", "admitted"),
+        ("apps/${APP}", "2Gi", "admitted"),
+    ],
+)
+def test_a_path_with_a_variable_may_lead_to_the_limit_range_of_another_cluster(repository, path, memory, expected):
+    files = cluster("clusters/eu", "limits/small") | cluster("clusters/us", "web", flux_kustomization("more", path))
+    files |= {"limits/small/all.yaml": dump(LIMITS), "web/all.yaml": dump(web(memory))}
+    assert outcomes(repository, files) == [expected]
+    declared = outcomes(repository, {"podlaw.yaml": "units: [{paths: [web, limits/small]}]"})
+    assert declared == ["rejected" if memory == "2Gi" else "admitted"]
+
+
+@pytest.mark.parametrize("obstacle", ["chart", "link"])
+@pytest.mark.parametrize(("memory", "expected"), [("2Gi", "not checked"), ("1Gi", "admitted")])
+def test_a_folder_that_cannot_be_listed_may_have_the_limit_range_of_another_cluster(
+    repository, obstacle, memory, expected
+):
+    limits = "infra/limits" if obstacle == "chart" else "limits"
+    files = cluster("clusters/eu", limits) | cluster("clusters/us", "web", "infra")
+    files |= {f"{limits}/all.yaml": dump(LIMITS), "web/all.yaml": dump(web(memory))}
+    if obstacle == "chart":
+        files["infra/tool/Chart.yaml"] = CHART
+    else:
+        Path("infra").mkdir()
+        Path("infra/limits").symlink_to("../limits")
+    assert outcomes(repository, files, "--no-render") == [expected]
