@@ -143,7 +143,9 @@ class PathFinder(Checker):
         are_loop_variables = all(part.operation == "variable" and not part.definition for part in (left, right))
         if not are_loop_variables:  # `a != b` tells two elements of one list apart
             message = f"`{left.tree}` cannot be compared as a whole"
-            self._found[tree.place, tree.written] = _Mistake(message, "compare its fields")
+            negation = "not " if tree.word == "=" else ""
+            hint = f"write `{negation}differs({left.tree}, {right.tree}, [])`, or compare its fields"
+            self._found[tree.place, tree.written] = _Mistake(message, hint)
         return term
 
 
