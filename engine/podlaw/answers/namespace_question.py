@@ -41,7 +41,8 @@ class NamespaceQuestion(NamedTuple):
         """Return the verdict on the result of :meth:`build_objects`, or raise :class:`RefusedQuestion`."""
         request = namespace_request(self.state, self.namespace, self._with_unknown_usage(objects), self.kubernetes)
         request.node_count = self.node_count
-        if SIGN_OF_VARIABLE.search(request.SerializeToString()):
+        has_manifests = any(member.subject.source and not member.subject.source.is_live for member in self.members)
+        if has_manifests and SIGN_OF_VARIABLE in request.SerializeToString():
             request.manifest_variables.SetInParent()
         if any(member.autoscaler_target for member in self.members):
             request.ClearField("facets")  # older copies of the rules know no facet for resized Pods

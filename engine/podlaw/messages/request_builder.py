@@ -56,7 +56,7 @@ def request_for(subject: Subject, inputs: Mapping[str, Any], options: pb.Evaluat
     if not subject.may_have_variables:
         return request
     written_names = written_names_in_inputs(subject.kind, subject.written_names)
-    needs_search = written_names or SIGN_OF_VARIABLE.search(request.SerializeToString())
+    needs_search = written_names or SIGN_OF_VARIABLE in request.SerializeToString()
     if needs_search and mark_variables(inputs, written_names):
         request.manifest_variables.CopyFrom(pb.ManifestVariables(written_names=written_names))
     return request

@@ -20,11 +20,12 @@ from podlaw.manifests.json_path import at, steps_of, text_at
 from podlaw.manifests.kinds import Kinds, shipped_kinds
 from podlaw.manifests.notices import Notice
 from podlaw.manifests.state import ClusterState, Previous, is_surrounding
+from podlaw.manifests.stored_pods import is_exported_pod
 from podlaw.manifests.subjects import LIMITING, POD, QUOTA, Subject
 from podlaw.manifests.variables import known_part
 from podlaw.manifests.workloads import subjects_of
 from podlaw.messages.fix_notes import drop_how_to_apply
-from podlaw.messages.request_builder import request_with
+from podlaw.messages.request_builder import request_for
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -52,7 +53,7 @@ def merge_with_stored(unit: Documents, inventory: Inventory, kinds: Kinds) -> No
 
         # The new subjects all take the position of the first old one. They lose amounts that depend on variables.
         replacements |= {position: [] for position in positions}
-        for subject in subjects_of(merged, kinds):
+        for subject in subjects_of(replace(merged, may_have_variables=not is_exported_pod(manifest.value)), kinds):
             replacements[positions[0]].append(known_part(subject, kinds.variable_roles).subject)
 
     unit.subjects = [new for position, old in enumerate(unit.subjects) for new in replacements.get(position, [old])]
@@ -157,7 +158,7 @@ def as_update(answer: Answer, unit: Documents, ask: Ask) -> tuple[Answer, list[s
 def _update_request(subject: Subject, previous: Previous, state: ClusterState, kubernetes: str) -> pb.EvaluateRequest:
     settings = pb.EvaluateRequest(kubernetes=kubernetes, operation=pb.OPERATION_UPDATE, advice=True)
     settings.old_object.manifest = encode(previous.value)
-    request = request_with(state.inputs_for(replace(subject, may_exist=False)), settings)
+    request = request_for(subject, state.inputs_for(replace(subject, may_exist=False)), settings)
     if is_unchanged(subject, state):
         request.ClearField("limit_ranges")  # kubectl sends nothing that they could reject
     return request

@@ -40,7 +40,7 @@ def deny(effects: Effects, run: CaseRun, facts: Facts) -> None:
     if stop_after in action.bindings:
         group = facts[action.bindings.index(stop_after)]
     for finding in findings:
-        effects.denials.append(PendingDenial(finding, action.rule_set, group, subject))
+        effects.denials.append(PendingDenial(finding, action.rule_set, group, subject, facts))
     if effects.tracing:
         effects.record_firing(action, facts, comparisons)
 

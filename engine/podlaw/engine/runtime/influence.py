@@ -2,15 +2,24 @@
 
 Suppose that a rule would set a memory request, but cannot read the annotation with its size. A quota then rejects the
 Pod for lacking that request, which is in doubt. A rejection of its CPU limit, or of its name, is certain.
+
+If the rule is undecided because of a variable, nothing is wrong with the manifest, so a rejection that its default can
+prevent is left out. A trial that applies the default shows which those are. If the default's value is unknown too, they
+are the rejections about the same container, or about the whole Pod.
 """
 
-from collections.abc import Mapping
+import re
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
+from typing import Final
 
 from podlaw.engine.runtime.effects import Effects, PendingDenial
+from podlaw.engine.runtime.facts import FactRecord
 from podlaw.engine.syntax.facts import FactSchema
-from podlaw.engine.values.variable_texts import VariableText
 from podlaw.engine.verdict import UNDECIDED_DEFAULTS, Finding
+
+_ELEMENT: Final = re.compile(r"[\w.]+\[\d+\]")
+"""The start of a path that leads into an element of a list, such as ``spec.containers[0]``."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -34,22 +43,62 @@ class Influence:
 
 
 def mark_doubtful(effects: Effects, influences: Mapping[str, Influence]) -> list[PendingDenial]:
-    """Return the denials. One that an undecided rule may prevent names that rule, in its summary and explanation.
-
-    If that rule is undecided because of a variable, nothing is wrong with the manifest, so the denial is left out.
-    """
+    """Return the denials. One that an undecided rule may prevent names that rule, in its summary and explanation."""
     undecided_rules = sorted({case.action.reference.finding for case in effects.undecided_cases} & influences.keys())
-    awaiting_variables = {
-        case.action.reference.finding for case in effects.undecided_cases if isinstance(case.cause, VariableText)
-    }
     marked = []
     for denial in effects.denials:
         finding = denial.finding
         if causes := [rule for rule in undecided_rules if influences[rule].reaches(finding, effects.fact_schema)]:
-            if not awaiting_variables.isdisjoint(causes):
-                continue
             summary = f"{finding.summary}; the undecided rule {causes[0]} may prevent this"
             explanation = {**finding.explanation, UNDECIDED_DEFAULTS: ", ".join(causes)}
             finding = replace(finding, summary=summary, explanation=explanation)
         marked.append(replace(denial, finding=finding))
     return marked
+
+
+def drop_preventable(
+    effects: Effects, influences: Mapping[str, Influence], run_trial: Callable[[], Effects]
+) -> list[PendingDenial]:
+    """Return the denials without those that a variable can prevent. ``run_trial`` applies the undecided defaults."""
+    is_in_doubt = [any(_list_causes(denial, effects, influences)) for denial in effects.denials]
+    if not any(is_in_doubt):
+        return effects.denials
+
+    trial = run_trial()
+    lasting = {
+        _identify(denial)
+        for denial in trial.denials
+        if not any(target is None or _is_about(denial, target) for _, target in _list_causes(denial, trial, influences))
+    }
+    return [
+        denial
+        for denial, needs_proof in zip(effects.denials, is_in_doubt, strict=True)
+        if not needs_proof or _identify(denial) in lasting
+    ]
+
+
+def _list_causes(
+    denial: PendingDenial, effects: Effects, influences: Mapping[str, Influence]
+) -> Iterator[tuple[str, FactRecord | None]]:
+    """Yield the rules that wait for a variable and reach a denial, each with the fact that it would change."""
+    for rule, target in effects.undecided_targets:
+        if rule in influences and influences[rule].reaches(denial.finding, effects.fact_schema):
+            yield rule, target
+
+
+def _is_about(denial: PendingDenial, target: FactRecord) -> bool:
+    """Whether a denial is about a fact or its whole object, rather than about another part of that object."""
+    paths = [fact.path for fact in denial.row if isinstance(fact, FactRecord) and fact.root == target.root]
+    if element := _ELEMENT.match(denial.finding.explanation.get("at") or denial.finding.field):
+        paths.append(element[0])
+    parts = [f"{path}." for path in paths if path]
+    if not parts or not target.path:
+        return True
+    return any(part.startswith(f"{target.path}.") or f"{target.path}.".startswith(part) for part in parts)
+
+
+def _identify(denial: PendingDenial) -> tuple[object, ...]:
+    """Return what two runs have in common if they reject for the same reason. The amounts may differ."""
+    row = ((fact.root, fact.path) if isinstance(fact, FactRecord) else repr(fact) for fact in denial.row)
+    finding = denial.finding
+    return finding.name, finding.rule.case, finding.field, finding.explanation.get("resource"), *row

@@ -52,8 +52,8 @@ class ReadErrors:
         """Take back the errors about texts with variables, which can become a value of any type."""
         invalid_paths = {error.field for error in self.invalid}
         self.variables = tuple(text for text in list_variable_texts(inputs) if text.at in invalid_paths)
-        excused_paths = {text.at for text in self.variables}
-        self.invalid = {error: None for error in self.invalid if error.field not in excused_paths}
+        excused = tuple(f"{text.at}." for text in self.variables)  # the fields within one are invalid too
+        self.invalid = {error: None for error in self.invalid if not f"{error.field}.".startswith(excused)}
 
     @property
     def violations(self) -> list[FieldViolation]:

@@ -11,6 +11,7 @@ For a manifest with variables, every house rule is decided one row at a time; se
 """
 
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, field
 from functools import partial
 from typing import Any, Final
@@ -21,15 +22,21 @@ from podlaw.engine.runtime.amount_effects import remove_amount, set_amount
 from podlaw.engine.runtime.context import Environment
 from podlaw.engine.runtime.effect_handlers import HANDLERS
 from podlaw.engine.runtime.effects import Effects, UndecidedCase
+from podlaw.engine.runtime.facts import FactRecord
 from podlaw.engine.runtime.finding_effects import record_passed_check
 from podlaw.engine.runtime.own_fields import find_variable_in_field
+from podlaw.engine.values.row_choices import RowChoices
 from podlaw.engine.values.unreadable import UNKNOWN_RESULT, Undecided, UnreadableField, readable_fact
 from podlaw.engine.values.variable_texts import UnknownText, VariableText
 
 SETTING_EFFECTS: Final = frozenset(("fill", "copy", "overwrite", "remove"))
+_MAX_CHOICES: Final = 256
+"""How many combinations of a table's rows one rule tries."""
 
 _Condition = Callable[[Environment, Facts], bool]
 _Source = Callable[[Environment, Facts], Iterable[Any]]
+_Match = tuple[int, Facts, Exception | None]
+"""The number of a case, a row to which it may apply, and the reason if that is not certain."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,26 +64,49 @@ class IsolatedRule:
         """
         steps: list[Any] = []
         if self.make_rows is None:
-            steps = list(self._decide_rows(environment, steps_of, None))
+            steps = list(self._build_steps(self._match_for_all_choices(environment), steps_of, None))
         else:
             try:
                 self.make_rows(environment, steps_of, steps)
             except UnreadableField as first_error:
-                steps = list(self._decide_rows(environment, steps_of, first_error))
+                steps = list(self._build_steps(self._match_rows(environment), steps_of, first_error))
         agenda += [(order, partial(self._try_effect, apply), run, facts) for order, apply, run, facts in steps]
 
-    def _decide_rows(self, environment: Environment, steps_of: Any, first_error: Undecided | None) -> Iterator[Any]:
-        """Decide each row by itself, and yield the steps."""
+    def _build_steps(self, matches: Iterable[_Match], steps_of: Any, first_error: Undecided | None) -> Iterator[Any]:
+        """Yield the step for each match."""
+        for case, facts, error in matches:
+            run = steps_of.cases[self.number, case]
+            cause = error if isinstance(error, Undecided) else first_error
+            if error is None:
+                yield self.number, HANDLERS[run.action.kind], run, facts
+            elif cause is None:
+                raise error  # no unknown value explains it
+            else:
+                yield self.number, partial(self._leave_undecided, cause), run, facts
+
+    def _match_rows(self, environment: Environment) -> Iterator[_Match]:
+        """Decide each row by itself."""
         for facts, row_error in self._list_rows(environment, (), None):
             for case, error in self._find_possible_cases(environment, facts, row_error):
-                run = steps_of.cases[self.number, case]
-                cause = error if isinstance(error, Undecided) else first_error
-                if error is None:
-                    yield self.number, HANDLERS[run.action.kind], run, facts
-                elif cause is None:
-                    raise error  # no unknown value explains it
-                else:
-                    yield self.number, partial(self._leave_undecided, cause), run, facts
+                yield case, facts, error
+
+    def _match_for_all_choices(self, environment: Environment) -> Iterable[_Match]:
+        """Decide the rows once for each value that a table can give for a key with a variable."""
+        choices = environment.row_choices = RowChoices()
+        rows_before = environment.rows_before
+        runs: list[list[_Match]] = []
+        has_more = True
+        while has_more and len(runs) < _MAX_CHOICES:
+            environment.rows_before = rows_before
+            runs.append(list(self._match_rows(environment)))
+            has_more = choices.advance()
+        environment.row_choices = None
+
+        if choices.cause is None:
+            return runs[0]
+        if has_more:  # without choices, such a lookup is unknown
+            return self._match_rows(environment)
+        return _merge_matches(runs, UnknownText(choices.cause))
 
     def _list_rows(
         self, environment: Environment, facts: Facts, error: Exception | None
@@ -131,9 +161,29 @@ class IsolatedRule:
             HANDLERS[action.kind](effects, run, facts)
         elif action.kind not in SETTING_EFFECTS or self._may_set_value(effects, run, facts):
             new = UndecidedCase(action, _find_cause(error), self.is_detail)
+            if action.kind in SETTING_EFFECTS and isinstance(new.cause, VariableText):
+                if effects.applies_undecided and self._apply_if_known(effects, run, facts):
+                    return
+                effects.undecided_targets += ((action.reference.finding, self._find_owner(effects, run, facts)),)
             is_known = any(case.action is action and case.root == new.root for case in effects.undecided_cases)
             if not is_known:  # one row for each object is enough to name the cause
                 effects.undecided_cases += (new,)
+
+    def _apply_if_known(self, effects: Effects, run: CaseRun, facts: Facts) -> bool:
+        """Apply a case whatever its condition is; return False if its value or target is unknown too."""
+        with suppress(*UNKNOWN_RESULT):
+            if None not in self.values[run.action.reference.case](effects.environment, facts):
+                HANDLERS[run.action.kind](effects, run, facts)
+                return True
+        return False
+
+    def _find_owner(self, effects: Effects, run: CaseRun, facts: Facts) -> FactRecord | None:
+        """Return the fact that a case would change; None if that is unknown."""
+        try:
+            owner: FactRecord | None = next(iter(self.targets[run.action.reference.case](effects.environment, facts)))
+        except UNKNOWN_RESULT:
+            return None
+        return owner
 
     def _may_set_value(self, effects: Effects, run: CaseRun, facts: Facts) -> bool:
         """Whether a case would change its target. A default does not if the target has a value already."""
@@ -150,6 +200,21 @@ class IsolatedRule:
             return True
         key = keys[0] if keys else None
         return find_target(effects, action, target, key).get() is None
+
+
+def _merge_matches(runs: list[list[_Match]], unknown_row: UnknownText) -> Iterator[_Match]:
+    """Yield the matches of several runs. One is certain only if it is so in each of them."""
+    matches: dict[tuple[Any, ...], _Match] = {}
+    certain_in: dict[tuple[Any, ...], set[int]] = {}
+    for number, run in enumerate(runs):
+        for case, facts, error in run:
+            key = case, *(fact if isinstance(fact, FactRecord) else repr(fact) for fact in facts)
+            matches.setdefault(key, (case, facts, error))
+            if error is None:
+                certain_in.setdefault(key, set()).add(number)
+    for key, (case, facts, error) in matches.items():
+        is_certain = len(certain_in.get(key, ())) == len(runs)
+        yield case, facts, error if is_certain or isinstance(error, Undecided) else unknown_row
 
 
 def _find_cause(error: Undecided) -> UnreadableField | VariableText:
