@@ -1,7 +1,8 @@
 ruleset: house-required-limits
-version: 2.0.0
+version: 3.0.0
 about: Every container has limits for the resources in `requiredLimits`.
 stage: houseRules
+"on": [CREATE, UPDATE/resize]
 when: not isExempt(pod.metadata.namespace, container.image)
 rules:
 - name: missing
@@ -9,10 +10,12 @@ rules:
   for each:
     container: pod.allContainers
     resource: parameters[teamOf(pod.metadata.namespace)].requiredLimits
+  # A resize cannot remove a limit, but it can set one to 0.
   when: >-
     if resource in ["cpu", "memory"]
     then (container.resources.limits[resource] otherwise 0) = 0 and (pod.spec.resources.limits[resource] otherwise 0) = 0
-    else container.resources.limits[resource] is absent and pod.spec.resources.limits[resource] is absent
+    and (operation = "CREATE" or container.resources.limits[resource] is present or pod.spec.resources.limits[resource] is present)
+    else operation = "CREATE" and container.resources.limits[resource] is absent and pod.spec.resources.limits[resource] is absent
   deny: 'container {container.name} has no {resource} limit'
   explain: {subject: container.name, resource: resource, at: container.path}
   example tables: {parameters: {otherwise: {requiredLimits: [cpu]}}}
@@ -32,3 +35,11 @@ rules:
   - about: For cpu and memory, 0 means no limit.
     given: {container: {limits: {cpu: 0}}, podLevel: {limits: {cpu: 0}}}
     denies: [container app has no cpu limit]
+  - about: A resize cannot get around it.
+    "on": UPDATE/resize
+    given: {container: {requests: {cpu: 0, memory: 1Gi}, limits: {cpu: 0}}, oldContainer: {requests: {cpu: 0, memory: 1Gi}, limits: {cpu: 1}}}
+    denies: [container app has no cpu limit]
+  - about: A Pod that never had the limit can still be resized.
+    "on": UPDATE/resize
+    given: {container: {requests: {cpu: 2}}, oldContainer: {requests: {cpu: 1}}}
+    silent: true
