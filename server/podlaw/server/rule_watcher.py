@@ -2,19 +2,27 @@
 
 The loader reads each folder once, builds the rules from that reading, and reports its state to the server's watcher.
 So a file that changes during a load causes another load, even if it changes back to what it was before.
+
+The watcher shares its process with the code that accepts calls. So once a folder has settled, a look compares only
+the sizes and times of its files, and reads them again if those differ.
 """
 
 import asyncio
-from collections.abc import Hashable, Sequence
+import os
+import time
+from collections.abc import Hashable, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
 from typing import Final, NamedTuple
 
 from podlaw.engine import PolicyError, Problem
-from podlaw.engine.syntax.rule_files import LOCK_FILE, RuleFiles, rule_files
+from podlaw.engine.syntax.rule_files import LOCK_FILE, RuleFiles, paths_behind, rule_files
 
 LOOK_SECONDS: Final = 2.0
 """How often a server compares its rules with their files, by default."""
+
+_RECENT_NANOSECONDS = 3_000_000_000
+"""Some file systems round times to two seconds, so a file that is this new can change again and keep its time."""
 
 
 class FolderState(NamedTuple):
@@ -65,23 +73,68 @@ def _read_lock_file(folder: Path) -> bytes | None:
         raise PolicyError([Problem(str(file), 1, 1, message, "make it readable")]) from None
 
 
+class _Stamp(NamedTuple):
+    """What changes when a file is written or replaced, or a folder gets other entries."""
+
+    changed: int
+    modified: int
+    size: int
+    inode: int
+    device: int
+
+
+class Look(NamedTuple):
+    """The state of a folder, and the stamps that its paths had just after the reading."""
+
+    state: FolderState
+    stamps: Mapping[str, _Stamp | None]
+    is_settled: bool = False
+    """Whether the state holds for as long as the stamps stay the same."""
+
+
+def _stamp(path: str) -> _Stamp | None:
+    try:
+        status = os.stat(path)  # noqa: PTH116 - Path is slower
+    except OSError:
+        return None
+    return _Stamp(status.st_ctime_ns, status.st_mtime_ns, status.st_size, status.st_ino, status.st_dev)
+
+
+def look_again(last: Look) -> Look:
+    """Read a folder, unless it has settled and its stamps are still the same."""
+    if last.is_settled and all(_stamp(path) == stamp for path, stamp in last.stamps.items()):
+        return last
+
+    old_enough = time.time_ns() - _RECENT_NANOSECONDS
+    reading = read_folder(last.state.folder, last.state.locked)
+    state, files = reading.state, reading.files
+    if isinstance(files, Exception) or any(isinstance(file.data, Problem) for file in (*files.base, *files.files)):
+        return Look(state, {})  # an error can end although no file changes
+
+    stamps = {path: _stamp(path) for path in (*paths_behind(files), str(state.folder / LOCK_FILE))}
+    # Stamps belong to a reading only if they were the same before and after it.
+    is_unchanged = (state, stamps) == (last.state, last.stamps)
+    return Look(state, stamps, is_unchanged and all(stamp.changed < old_enough for stamp in stamps.values() if stamp))
+
+
 class RuleWatcher:
     """Compares folders with the states that it knows."""
 
     def __init__(self, states: Sequence[FolderState] = ()) -> None:
-        self._known = self._last_seen = list(states)
+        self.note_load(states)
         self._look_requested = asyncio.Event()
 
     def note_load(self, states: Sequence[FolderState]) -> None:
         """Compare the folders from now on with what a load has read, whether or not that load succeeds."""
-        self._known = self._last_seen = list(states)
+        self._known = list(states)
+        self._last_looks = [Look(state, {}) for state in states]
 
     def has_changed(self) -> bool:
         """Look at the folders, and return True once for each change.
 
         A change counts when the files have stayed the same since the look before: then it is complete.
         """
-        return self._compare(self._read_states())
+        return self._compare(self._look())
 
     def look_now(self) -> None:
         """Make :meth:`wait_for_change` take its next look at once."""
@@ -96,15 +149,16 @@ class RuleWatcher:
             self._look_requested.clear()
 
             # Only the reading is in the thread, which goes on after a cancellation, and so must change nothing.
-            if self._compare(await asyncio.to_thread(self._read_states)):
+            if self._compare(await asyncio.to_thread(self._look)):
                 return
 
-    def _read_states(self) -> list[FolderState]:
-        return [read_folder(state.folder, state.locked).state for state in self._known]
+    def _look(self) -> list[Look]:
+        return [look_again(last) for last in self._last_looks]
 
-    def _compare(self, states: list[FolderState]) -> bool:
-        is_complete = states == self._last_seen
-        self._last_seen = states
+    def _compare(self, looks: list[Look]) -> bool:
+        states = [look.state for look in looks]
+        is_complete = states == [look.state for look in self._last_looks]
+        self._last_looks = looks
         if not is_complete or states == self._known:
             return False
         self._known = states
