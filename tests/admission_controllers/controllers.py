@@ -108,6 +108,7 @@ def kyverno(folder, cluster, allowed_urls):
         f"--serverIP=127.0.0.1:{port}",
         "--webhookServerHost=127.0.0.1",
         f"--webhookServerPort={port}",
+        "--tlsKeyAlgorithm=ECDSA",  # RSA keys can take minutes on a busy machine
         "--disableMetrics",
         "--metricsHost=127.0.0.1",
         "--controllerRuntimeMetricsAddress=0",
