@@ -32,7 +32,7 @@ def environment_rows(question: Question, units: Iterable[Documents]) -> Iterator
         cluster = unit.name if unit.name in question.versions else ""  # plain files alone form no units
         version = side.kubernetes or question.versions.get(cluster, "")
         answers = evaluate(_select_unassigned(applied), version)
-        for answer in with_environment_warnings(answers, applied, evaluate):
+        for answer in with_environment_warnings(answers, applied, evaluate, ask):
             if any(answer.why_not_checked == doubt.reason for doubt in unit.doubtful_constraints):
                 yield RemarkRow(RowKind.NOT_CHECKED, in_cluster(answer.subject.title, cluster), answer.why_not_checked)
             for finding in answer.findings:
