@@ -16,7 +16,7 @@ from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.positions import FieldPath
-from podlaw.manifests.subjects import FieldInFile, Source
+from podlaw.manifests.subjects import LIMIT_RANGE, FieldInFile, Source
 from podlaw.repositories.files import Files, documents_in, real
 from podlaw.repositories.flux_overlays import FluxBuild
 from podlaw.repositories.kustomizations import PATCH_LISTS, Kustomization
@@ -120,6 +120,8 @@ class KustomizationMap(SourceMap):
         """Return the place that a finding points at."""
         field = path[1:]
         in_patch = self._trace_to_patch(file, text, field) if field else None
+        if not in_patch and (maximum := _maximum_behind(field, text)):
+            in_patch = self._trace_to_patch(file, text, maximum)
         if in_patch:
             return self._location(in_patch)
 
@@ -262,6 +264,17 @@ class KustomizationMap(SourceMap):
             else:
                 patches.append(_Patch(document.value, kind, name, kustomization, path, kustomization))
         return patches
+
+
+def _maximum_behind(field: FieldPath, text: bytes) -> FieldPath:
+    """Return the maximum of a resource for which a LimitRange lacks the amount at a field; else ().
+
+    Such an amount must be added where the maximum is set. In a base, it could exceed the maximum of other deployments.
+    """
+    match field:
+        case ("spec", "limits", item, _, resource) if kind_of(text) == LIMIT_RANGE:
+            return ("spec", "limits", item, "max", resource) if at(decode_object(text), field) is None else ()
+    return ()
 
 
 def _target_of(entry: Any, patch: Any) -> tuple[str, str]:
