@@ -2,10 +2,11 @@
 
 import io
 import re
+from pathlib import Path
 
 import pytest
 
-from tests.repositories.flux_judge.layouts import dump, git_repository, json_patch
+from tests.repositories.flux_judge.layouts import MEMORY_PATH, dump, git_repository, json_patch
 from tests.repositories.manifests import words
 from tests.repositories.test_flux import LIMITS, cluster, deploy, sized, web
 
@@ -36,3 +37,20 @@ def test_a_piped_kustomization_is_not_sent_back_to_the_pipe(repository, monkeypa
     assert "If you piped `flux build --recursive`" in report, report
     assert "pipe what it deploys" not in report
     assert "If you piped" not in words(repository({}, "-f", "flux"))
+
+
+@pytest.mark.long
+@pytest.mark.renderers
+def test_a_fix_says_that_a_patch_sets_the_amount(repository):
+    files = cluster("flux", "web") | {"web/all.yaml": dump(web("1Gi"))}
+    files["flux/apps.yaml"] += f"""\
+  patches:
+  - target: {{kind: Deployment}}
+    patch: |
+      - op: replace
+        path: {MEMORY_PATH}/limits/memory
+        value: 1gi
+"""
+    report = words(repository(files, "--fix"))
+    assert "the patch that sets the amount (spec.patches[0]) in Kustomization flux-system/web" in report, report
+    assert Path("flux/apps.yaml").read_text() == files["flux/apps.yaml"]

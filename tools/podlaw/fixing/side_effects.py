@@ -120,6 +120,9 @@ def changed_dependent(effect: RunDifference, before: Run, after: Run) -> Depende
     key, path = effect
     subject = before.objects.get(key) or after.objects[key]
     name = in_unit(subject.title, "" if key.unit == PLAIN else key.unit)
+    if path[:2] == ("spec", "patches") and path[3:] == ("patch",):  # of a Flux Kustomization
+        patch = f"the patch that sets the amount ({path_text(path[:3])})"
+        return Dependent(f"{patch} in {name}", Impact.OTHER_FIELD_CHANGED)
     if path and _RESOURCES not in path:
         return Dependent(f"{path_text(path[-2:])} of {name}", Impact.OTHER_FIELD_CHANGED)
     return Dependent(name, Impact.CHANGED)
