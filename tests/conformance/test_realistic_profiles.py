@@ -1,23 +1,16 @@
 """The realistic cases of the profiles pass programs that follow the page, and fail those that read anything else."""
 
 import json
-import shutil
-import sys
-from contextlib import closing
-from pathlib import Path
 
 import pytest
 
 from podlaw.conformance.profiles import PROFILES
-from podlaw.conformance.program import Program
+from tests.conformance.planted_bugs import PROGRAMS, failures, plant
 from tests.places import CASES, ROOT
 from tests.recorded import recorded
+from tests.versions import MINORS
 
 pytestmark = pytest.mark.long
-
-ADMISSION = "node", ROOT / "examples" / "profiles.js"
-KUBELET = sys.executable, Path(__file__).with_name("node_program.py")
-PROGRAMS = {"limit-range": ADMISSION, "qos": ADMISSION, "local-storage": KUBELET, "eviction": KUBELET}
 
 RANGES = "ranges = limitRanges"
 NO_AMOUNT = "!pairs.flat().some(Boolean)"
@@ -49,19 +42,7 @@ def cases():
     return recorded([CASES / "realistic-profiles.jsonl"], 1)
 
 
-def failures(profile, file, cases):
-    """Return the first result that differs in each version."""
-    interpreter, found = PROGRAMS[profile][0], {}
-    if not shutil.which(interpreter):
-        pytest.skip("needs Node.js")
-    with closing(Program([interpreter, str(file)], 60)) as running:
-        for case in filter(PROFILES[profile].facets_of, cases):
-            if case.kubernetes not in found and not (result := running.outcome(case, sorted(case.expect))).agrees:
-                found[case.kubernetes] = result
-    return found
-
-
-@pytest.mark.parametrize("profile", PROGRAMS)
+@pytest.mark.parametrize("profile", ["limit-range", "qos", "local-storage", "eviction"])
 def test_a_program_that_follows_the_page_conforms(cases, profile):
     found = failures(profile, PROGRAMS[profile][1], [*recorded([CASES / "profiles.jsonl"], 1), *cases])
     assert [result.case.id for result in found.values()] == []
@@ -70,10 +51,7 @@ def test_a_program_that_follows_the_page_conforms(cases, profile):
 @pytest.mark.parametrize("bug", BUGS)
 def test_a_planted_bug_fails_in_every_version(cases, tmp_path, bug):
     profile, right, wrong = BUGS[bug]
-    file = PROGRAMS[profile][1]
-    assert file.read_text().count(right) == 1
-    (tmp_path / file.name).write_text(file.read_text().replace(right, wrong.replace("@", right)))
-    found = failures(profile, tmp_path / file.name, cases)
+    found = failures(profile, plant(profile, right, wrong, tmp_path), cases)
     assert found.keys() == {case.kubernetes for case in cases}
     assert all(result.differing for result in found.values()), "the program must answer wrongly, not crash"
 
@@ -81,18 +59,21 @@ def test_a_planted_bug_fails_in_every_version(cases, tmp_path, bug):
 @pytest.mark.parametrize(
     ("profile", "right", "wrong"),
     [
-        pytest.param("eviction", ' or "gitRepo" in volume', "", id="a gitRepo does not count"),
         pytest.param("eviction", 'terms if minor >= "1.38"', "terms if False", id="pod-level resources hide requests"),
         pytest.param("local-storage", '== "Memory"', "is False", id="a volume in memory is checked"),
     ],
 )
 def test_a_planted_bug_fails_from_1_38_on(tmp_path, profile, right, wrong):
-    file = PROGRAMS[profile][1]
-    assert file.read_text().count(right) == 1
-    (tmp_path / file.name).write_text(file.read_text().replace(right, wrong))
-    found = failures(profile, tmp_path / file.name, recorded([CASES / "profiles.jsonl"], 1))
+    found = failures(profile, plant(profile, right, wrong, tmp_path), recorded([CASES / "profiles.jsonl"], 1))
     assert min(found) == "1.38"
     assert found["1.38"].differing, "the program must answer wrongly, not crash"
+
+
+def test_a_git_repo_counts_in_every_version(tmp_path):
+    file = plant("eviction", ' or "gitRepo" in volume', "", tmp_path)
+    found = failures("eviction", file, recorded([CASES / "profiles.jsonl"], 1))
+    assert sorted(found) == MINORS
+    assert all("/disks/git-repo@" in result.case.id for result in found.values())
 
 
 def paths(value, path=""):

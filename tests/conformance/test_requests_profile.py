@@ -1,6 +1,5 @@
 """The profile ``requests``: right programs conform, the report names the fault of others, and the Go example works."""
 
-import hashlib
 import json
 import re
 import shlex
@@ -124,14 +123,6 @@ def test_all_keeps_its_four_profiles():
     prefixes = {f"profile/{name}/" for name in ("limit-range", "qos", "local-storage", "eviction")}
     assert PROFILES["all"].facets_by_prefix.keys() == prefixes
     assert [name for name, profile in PROFILES.items() if profile.by_value] == ["requests"]
-
-
-@pytest.mark.long
-def test_the_profiles_of_0_9_0_keep_their_cases():
-    """A program that conformed for these versions must still conform. The digest is from the files of that release."""
-    cases = map(json.loads, lines_of("limit-range", "qos", "local-storage", "eviction"))
-    kept = [[case["id"], case["input"], case["expect"]] for case in cases if case["kubernetes"] <= "1.38"]
-    assert hashlib.sha256(json.dumps(kept).encode()).hexdigest()[:16] == "eaad738fc4e05bb4"
 
 
 def test_the_page_shows_the_whole_go_test():

@@ -34,7 +34,8 @@ def is_ordinary(kubernetes: Kubernetes, given: Object) -> bool:
     return is_valid and all(detail.startswith("must be less than or equal to ") for detail in details)
 
 
-def _item(kind: str = "Container", ratio: str = "", **lists: str) -> Object:
+def item_of(kind: str = "Container", ratio: str = "", **lists: str) -> Object:
+    """Return an item of a LimitRange; ``ratio`` stands for ``maxLimitRequestRatio``."""
     found = amounts(**lists, maxLimitRequestRatio=ratio)
     return {"type": kind, **{name: values for name, values in found.items() if values}}
 
@@ -51,7 +52,7 @@ def drawn_item(draw: Draw, kind: str, ladders: Ladders = LADDERS) -> Object:
                 lists[name] += f" {resource}={ladder[rung_of[name]]}"
         if draw.chance(0.25):
             lists["ratio"] += f" {resource}={draw.choice(('1', '1.5', '2', '4', '10'))}"
-    return _item(kind, **lists)
+    return item_of(kind, **lists)
 
 
 def under(subject: Object, *ranges: Object | list[Object]) -> Object:
@@ -75,7 +76,7 @@ def claim(size: str) -> Object:
 
 
 def _defaults() -> Iterator[Named]:
-    both = _item(**_DEFAULTS)
+    both = item_of(**_DEFAULTS)
     yield "no-limit-range", under(pod_of("cpu=100m / memory=1Gi", "", "init: / cpu=1"))
     yield "every-kind-of-container", under(pod_of("", "cpu=200m", "init:", "sidecar: / memory=1Gi"), both)
     yield "written-values-stay", under(pod_of("cpu=1 memory=1Gi / cpu=2 memory=2Gi"), both)
@@ -83,19 +84,19 @@ def _defaults() -> Iterator[Named]:
     yield "zero-is-a-value", under(pod_of("cpu=0 memory=0 / memory=0"), both)
     yield "request-at-the-default-limit", under(pod_of("cpu=500m"), both)
     yield "request-above-the-default-limit", under(pod_of("", "cpu=501m memory=1Gi", "init: cpu=1"), both)
-    yield "max-becomes-both-defaults", under(pod_of(), _item(max="cpu=2", min="cpu=100m"))
-    yield "default-becomes-default-request", under(pod_of(), _item(default="cpu=1", max="cpu=2", min="cpu=100m"))
-    yield "min-becomes-default-request", under(pod_of(), _item(min="memory=64Mi"))
-    yield "default-request-alone", under(pod_of(), _item(defaultRequest="cpu=200m", min="cpu=100m"))
-    yield "default-request-below-max", under(pod_of(), _item(defaultRequest="cpu=200m", max="cpu=2"))
-    storage = _item(default="ephemeral-storage=2Gi memory=1Gi", defaultRequest="ephemeral-storage=1Gi cpu=100m")
+    yield "max-becomes-both-defaults", under(pod_of(), item_of(max="cpu=2", min="cpu=100m"))
+    yield "default-becomes-default-request", under(pod_of(), item_of(default="cpu=1", max="cpu=2", min="cpu=100m"))
+    yield "min-becomes-default-request", under(pod_of(), item_of(min="memory=64Mi"))
+    yield "default-request-alone", under(pod_of(), item_of(defaultRequest="cpu=200m", min="cpu=100m"))
+    yield "default-request-below-max", under(pod_of(), item_of(defaultRequest="cpu=200m", max="cpu=2"))
+    storage = item_of(default="ephemeral-storage=2Gi memory=1Gi", defaultRequest="ephemeral-storage=1Gi cpu=100m")
     yield "ephemeral-storage", under(pod_of(), storage)
-    yield "pod-items-set-none", under(pod_of(), _item("Pod", min="cpu=100m", max="memory=1Gi"))
+    yield "pod-items-set-none", under(pod_of(), item_of("Pod", min="cpu=100m", max="memory=1Gi"))
 
 
 def _bounds() -> Iterator[Named]:
     bounds = {"min": "cpu=100m memory=64Mi", "max": "cpu=2 memory=1Gi"}
-    each, whole = _item(**bounds), _item("Pod", **bounds)
+    each, whole = item_of(**bounds), item_of("Pod", **bounds)
     for scope, item in (("container", each), ("pod", whole)):
         yield f"{scope}-at-both", under(pod_of("cpu=100m memory=64Mi / cpu=2 memory=1Gi"), item)
         yield f"{scope}-below-min", under(pod_of("cpu=99m memory=63Mi / cpu=1 memory=63Mi"), item)
@@ -104,7 +105,7 @@ def _bounds() -> Iterator[Named]:
     yield "one-byte-above-max", under(pod_of("/ memory=1073741825"), each)
     yield "one-byte-below-min", under(pod_of("memory=67108863"), each)
     yield "request-of-zero", under(pod_of("cpu=0"), each)
-    yield "limit-of-zero", under(pod_of("/ cpu=0"), _item(max="cpu=1"))
+    yield "limit-of-zero", under(pod_of("/ cpu=0"), item_of(max="cpu=1"))
     yield "init-containers-and-sidecars", under(pod_of("", "init: / cpu=3", "sidecar: cpu=10m"), each)
     yield "equal-errors-of-two-containers", under(pod_of("/ cpu=3", "/ cpu=3"), each)
     yield "container-items-ignore-the-sum", under(pod_of("/ cpu=2", "/ cpu=2"), each)
@@ -112,36 +113,36 @@ def _bounds() -> Iterator[Named]:
     yield "pod-without-limits", under(pod_of("cpu=1 memory=128Mi"), whole)
     yield "pod-limit-below-min", under(pod_of("/ cpu=99m memory=64Mi", "cpu=1"), whole)
     yield "pod-request-above-max", under(pod_of("/ cpu=1 memory=64Mi", "cpu=1001m"), whole)
-    yield "ephemeral-storage", under(pod_of("/ ephemeral-storage=3Gi"), _item(max="ephemeral-storage=2Gi"))
+    yield "ephemeral-storage", under(pod_of("/ ephemeral-storage=3Gi"), item_of(max="ephemeral-storage=2Gi"))
     yield "validation-comes-first", under(pod_of("cpu=4 / cpu=3"), each)
 
 
 def _ratios() -> Iterator[Named]:
-    each, whole = _item(ratio="cpu=4"), _item("Pod", ratio="cpu=4")
+    each, whole = item_of(ratio="cpu=4"), item_of("Pod", ratio="cpu=4")
     yield "at-the-bound", under(pod_of("cpu=250m / cpu=1"), each)
     yield "just-above", under(pod_of("cpu=250m / cpu=1001m"), each)
-    yield "above-by-less-than-a-thousandth", under(pod_of("memory=4Gi / memory=8193Mi"), _item(ratio="memory=2"))
-    yield "one-byte-above", under(pod_of("memory=1Gi / memory=2147483649"), _item(ratio="memory=2"))
+    yield "above-by-less-than-a-thousandth", under(pod_of("memory=4Gi / memory=8193Mi"), item_of(ratio="memory=2"))
+    yield "one-byte-above", under(pod_of("memory=1Gi / memory=2147483649"), item_of(ratio="memory=2"))
     yield "one-thousandth-is-not-zero", under(pod_of("/ cpu=1m"), each)
     yield "no-request", under(pod_of(), each)
     yield "request-of-zero", under(pod_of("cpu=0 / cpu=1"), each)
     yield "no-limit", under(pod_of("cpu=100m"), each)
     yield "limit-of-zero", under(pod_of("cpu=100m", "/ cpu=0"), whole)
-    yield "fraction-at-the-bound", under(pod_of("memory=1Gi / memory=1536Mi"), _item(ratio="memory=1.5"))
-    yield "fraction-above", under(pod_of("cpu=300m / cpu=500m"), _item(ratio="cpu=1.5"))
-    yield "float-rounding-rejects-the-bound", under(pod_of("cpu=100m / cpu=403m"), _item(ratio="cpu=4.03"))
-    yield "of-a-default-limit", under(pod_of("cpu=100m"), _item(ratio="cpu=4", default="cpu=500m"))
+    yield "fraction-at-the-bound", under(pod_of("memory=1Gi / memory=1536Mi"), item_of(ratio="memory=1.5"))
+    yield "fraction-above", under(pod_of("cpu=300m / cpu=500m"), item_of(ratio="cpu=1.5"))
+    yield "float-rounding-rejects-the-bound", under(pod_of("cpu=100m / cpu=403m"), item_of(ratio="cpu=4.03"))
+    yield "of-a-default-limit", under(pod_of("cpu=100m"), item_of(ratio="cpu=4", default="cpu=500m"))
     yield "of-init-containers", under(pod_of("/ cpu=1", "init: cpu=100m / cpu=1", "sidecar: cpu=200m / cpu=1"), each)
     yield "of-the-sum-within", under(pod_of("cpu=100m / cpu=1", "/ cpu=1"), whole)
     yield "of-the-sum-above", under(pod_of("cpu=100m / cpu=1", "cpu=200m / cpu=400m"), whole)
-    all_three = _item(min="cpu=100m", max="cpu=1", ratio="cpu=4")
+    all_three = item_of(min="cpu=100m", max="cpu=1", ratio="cpu=4")
     yield "with-both-bounds", under(pod_of("cpu=50m / cpu=2"), all_three)
 
 
 def _totals() -> Iterator[Named]:
     small, medium, large = (f"cpu={n}00m memory={n}00Mi / cpu={n} memory={n}Gi" for n in (1, 2, 7))
     # Every Pod misses both bounds, so the messages show its totals.
-    tight = _item("Pod", min="cpu=990m memory=990Mi", max="cpu=990m memory=990Mi")
+    tight = item_of("Pod", min="cpu=990m memory=990Mi", max="cpu=990m memory=990Mi")
     for name, containers in (
         ("containers-add-up", (small, medium)),
         ("largest-init-container", (small, f"init: {large}", f"init: {medium}")),
@@ -153,7 +154,7 @@ def _totals() -> Iterator[Named]:
         ("only-init-container-has-amounts", ("", f"init: {medium}")),
     ):
         yield name, under(pod_of(*containers), tight)
-    yield "defaults-count", under(pod_of("", ""), [tight, _item(**_DEFAULTS)])
+    yield "defaults-count", under(pod_of("", ""), [tight, item_of(**_DEFAULTS)])
     yield "overhead-does-not-count", under(pod_of(small, overhead={"cpu": "250m", "memory": "120Mi"}), tight)
     pod_level = resources("cpu=500m memory=600Mi / cpu=3 memory=4Gi")
     yield "pod-level-resources-replace-them", under(pod_of(small, resources=pod_level), tight)
@@ -161,11 +162,11 @@ def _totals() -> Iterator[Named]:
 
 def _sums() -> Iterator[Named]:
     """Totals exactly at a bound. In floating point, 0.1 + 0.2 is above 0.3, and 0.3 + 0.6 is below 0.9."""
-    at_most = _item("Pod", max="cpu=300m")
+    at_most = item_of("Pod", max="cpu=300m")
     yield "limits-exactly-at-max", under(pod_of("cpu=50m / cpu=100m", "cpu=50m / cpu=200m"), at_most)
     yield "requests-exactly-at-max", under(pod_of("cpu=100m / cpu=250m", "cpu=200m"), at_most)
 
-    at_least = _item("Pod", min="cpu=900m")
+    at_least = item_of("Pod", min="cpu=900m")
     yield "requests-exactly-at-min", under(pod_of("cpu=300m", "cpu=600m"), at_least)
     yield "limits-exactly-at-min", under(pod_of("/ cpu=300m", "/ cpu=600m", "cpu=1"), at_least)
 
@@ -188,7 +189,7 @@ def _mixed() -> Iterator[Named]:
         ("request-above-max", {"max": "ephemeral-storage=2Gi"}),
         ("limit-above-max", {"max": "ephemeral-storage=1Gi"}),
     ):
-        yield f"storage-beside-pod-level-{name}", under(storage, _item("Pod", **bounds))
+        yield f"storage-beside-pod-level-{name}", under(storage, item_of("Pod", **bounds))
 
     # For one resource, the request of 1Gi is the Pod's, and the limit of 512Mi that of its containers.
     memory = pod_of("memory=128Mi / memory=512Mi", "", resources=pod_level)
@@ -201,30 +202,31 @@ def _mixed() -> Iterator[Named]:
         ("limit-above-max", {"max": "memory=256Mi"}),
         ("within-ratio", {"ratio": "memory=2"}),
     ):
-        yield f"memory-without-pod-level-limit-{name}", under(memory, _item("Pod", **bounds))
+        yield f"memory-without-pod-level-limit-{name}", under(memory, item_of("Pod", **bounds))
 
 
 def _several() -> Iterator[Named]:
-    low, high = _item(default="cpu=200m"), _item(**_DEFAULTS)
+    low, high = item_of(default="cpu=200m"), item_of(**_DEFAULTS)
     yield "first-default-wins", under(pod_of(), high, low)
     yield "last-to-set-a-value-writes-the-annotation", under(pod_of(), low, high)
-    yield "default-limit-is-not-the-request", under(pod_of(), _item(defaultRequest="cpu=50m"), low)
-    yield "defaults-of-two-conflict", under(pod_of(), _item(defaultRequest="cpu=1"), low)
-    yield "later-default-meets-earlier-bound", under(pod_of(), _item(ratio="cpu=5"), high)
-    yield "every-bound-applies", under(pod_of("/ cpu=2"), _item(max="cpu=4"), _item(max="cpu=1"))
-    yield "first-rejection-ends-the-check", under(pod_of("/ cpu=3"), _item(max="cpu=2"), _item(max="cpu=1"))
-    yield "all-items-of-one-report", under(pod_of("/ cpu=3"), [_item(max="cpu=1"), _item("Pod", max="cpu=2")])
+    yield "default-limit-is-not-the-request", under(pod_of(), item_of(defaultRequest="cpu=50m"), low)
+    yield "defaults-of-two-conflict", under(pod_of(), item_of(defaultRequest="cpu=1"), low)
+    yield "later-default-meets-earlier-bound", under(pod_of(), item_of(ratio="cpu=5"), high)
+    yield "every-bound-applies", under(pod_of("/ cpu=2"), item_of(max="cpu=4"), item_of(max="cpu=1"))
+    yield "third-bound-applies", under(pod_of("/ cpu=2"), *(item_of(max=f"cpu={cores}") for cores in (4, 3, 1)))
+    yield "first-rejection-ends-the-check", under(pod_of("/ cpu=3"), item_of(max="cpu=2"), item_of(max="cpu=1"))
+    yield "all-items-of-one-report", under(pod_of("/ cpu=3"), [item_of(max="cpu=1"), item_of("Pod", max="cpu=2")])
 
 
 def _quantities() -> Iterator[Named]:
     spelled = pod_of("cpu=0.5 memory=0.5Gi / cpu=2000m memory=2048Mi", "cpu=1.5 memory=1000M / cpu=10 memory=1500M")
     yield "canonical-form", under(spelled)
     yield "bytes", under(pod_of("memory=1048576 / memory=2000000", "memory=1024Ki / memory=1.5Gi"))
-    yield "kilo-and-tera", under(pod_of("memory=64000k / memory=1T"), _item(max="memory=999G"))
-    yield "in-messages", under(pod_of("/ cpu=2.5 memory=2048Mi"), _item(max="cpu=2000m memory=1.5Gi"))
-    yield "mega-is-less-than-mebi", under(pod_of("memory=128M"), _item(min="memory=128Mi"))
-    yield "equal-in-other-units", under(pod_of("cpu=1000m memory=1024Mi / cpu=1 memory=1Gi"), _item(max="memory=1Gi"))
-    whole = _item("Pod", max="memory=500Mi")
+    yield "kilo-and-tera", under(pod_of("memory=64000k / memory=1T"), item_of(max="memory=999G"))
+    yield "in-messages", under(pod_of("/ cpu=2.5 memory=2048Mi"), item_of(max="cpu=2000m memory=1.5Gi"))
+    yield "mega-is-less-than-mebi", under(pod_of("memory=128M"), item_of(min="memory=128Mi"))
+    yield "equal-in-other-units", under(pod_of("cpu=1000m memory=1024Mi / cpu=1 memory=1Gi"), item_of(max="memory=1Gi"))
+    whole = item_of("Pod", max="memory=500Mi")
     yield "sum-in-a-larger-unit", under(pod_of("/ memory=512Mi", "/ memory=512Mi"), whole)
     yield "sum-of-decimal-and-binary", under(pod_of("/ memory=500M", "/ memory=125Mi"), whole)
     yield "sum-without-a-suffix", under(pod_of("/ memory=1Gi", "/ memory=1M"), whole)
@@ -232,24 +234,24 @@ def _quantities() -> Iterator[Named]:
 
 
 def _claims() -> Iterator[Named]:
-    bounds = _item(CLAIM, min="storage=1Gi", max="storage=1Ti")
+    bounds = item_of(CLAIM, min="storage=1Gi", max="storage=1Ti")
     for name, size in (("at-min", "1Gi"), ("below-min", "1G"), ("at-max", "1024Gi"), ("above-max", "1025Gi")):
         yield name, under(claim(size), bounds)
-    yield "min-alone", under(claim("500Mi"), _item(CLAIM, min="storage=1Gi"))
-    others = [_item(max="cpu=1"), _item("Pod", min="cpu=1")]
-    yield "other-items-do-not-apply", under(claim("5Gi"), [*others, _item(CLAIM, min="storage=1Gi")])
+    yield "min-alone", under(claim("500Mi"), item_of(CLAIM, min="storage=1Gi"))
+    others = [item_of(max="cpu=1"), item_of("Pod", min="cpu=1")]
+    yield "other-items-do-not-apply", under(claim("5Gi"), [*others, item_of(CLAIM, min="storage=1Gi")])
     yield "their-items-do-not-apply-to-pods", under(pod_of(), bounds)
-    smaller = (_item(CLAIM, max=f"storage={size}") for size in ("10Gi", "2Gi", "1Gi"))
+    smaller = (item_of(CLAIM, max=f"storage={size}") for size in ("10Gi", "2Gi", "1Gi"))
     yield "first-rejection-ends-the-check", under(claim("5Gi"), *smaller)
 
 
 def _surprises() -> Iterator[Named]:
     """Yield cases that refute common beliefs. They follow the same specification as all other cases."""
-    defaults = _item(**_DEFAULTS)
+    defaults = item_of(**_DEFAULTS)
     yield "limit-below-the-default-request", under(pod_of("/ cpu=50m memory=64Mi"), defaults)
     yield "defaults-raise-no-value", under(pod_of("cpu=10m memory=16Mi / cpu=20m memory=32Mi"), defaults)
-    yield "lone-max-is-also-the-request", under(pod_of("", "init:"), _item(max="memory=768Mi"))
-    sizes = _item(CLAIM, min="storage=1Gi", default="storage=5Gi", defaultRequest="storage=2Gi")
+    yield "lone-max-is-also-the-request", under(pod_of("", "init:"), item_of(max="memory=768Mi"))
+    sizes = item_of(CLAIM, min="storage=1Gi", default="storage=5Gi", defaultRequest="storage=2Gi")
     yield "claim-gets-no-default-size", under(claim("500Mi"), sizes)
-    yield "ratio-needs-its-own-request", under(pod_of("cpu=1 / cpu=1"), _item(ratio="memory=2"))
-    yield "pod-max-gives-no-limit", under(pod_of("/ memory=256Mi", ""), _item("Pod", max="memory=1Gi"))
+    yield "ratio-needs-its-own-request", under(pod_of("cpu=1 / cpu=1"), item_of(ratio="memory=2"))
+    yield "pod-max-gives-no-limit", under(pod_of("/ memory=256Mi", ""), item_of("Pod", max="memory=1Gi"))

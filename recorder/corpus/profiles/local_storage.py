@@ -61,6 +61,8 @@ def _volumes() -> Iterator[Named]:
     yield "no-size", _using(unsized, volumes={"scratch": GI, "tiny": 2})
     three = pod_of(volumes=[_volume(name, sizeLimit="1Gi") for name in ("within", "tmp", "cache")])
     yield "first-of-the-spec", _using(three, volumes={"cache": 3 * GI, "tmp": 2 * GI, "within": MI})
+    sizes = {"first": MI, "second": MI, "third": MI, "fourth": MI, "last": 2 * GI}
+    yield "last-of-many", _using(pod_of(volumes=[_volume(name, sizeLimit="1Gi") for name in sizes]), volumes=sizes)
     limited = pod_of(_limit("1Gi"), volumes=[_volume(sizeLimit="1Gi")])
     yield "come-before-the-pod", _using(limited, layers={"app": 2 * GI}, volumes={"scratch": 2 * GI})
 

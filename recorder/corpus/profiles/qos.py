@@ -39,6 +39,7 @@ _OF_CONTAINERS: Final = {
     "init-container-without": (_EQUAL, "init:"),
     "sidecar-below-its-limit": (_EQUAL, f"sidecar: {_LOWER}"),
     "small-init-container-below-its-limit": ("/ cpu=2 memory=2Gi", f"init: {_LOWER}"),
+    "last-of-many-below-its-limit": (_EQUAL, _EQUAL, _EQUAL, f"init: {_EQUAL}", f"sidecar: {_LOWER}"),
     "only-init-container-has-amounts": ("", f"init: {_EQUAL}"),
 }
 
@@ -56,9 +57,11 @@ _OF_PODS: Final = {
     "requests-of-containers-reach-the-limits": (f"/ {_BOTH}", "cpu=500m memory=1Gi", "sidecar: cpu=500m"),
     "limits-of-containers-count-as-requests": (f"/ {_BOTH}", "/ cpu=500m"),
     "init-container-reaches-the-limits": (f"/ {_BOTH}", "cpu=100m", "sidecar: cpu=250m", "init: cpu=750m"),
+    "init-containers-do-not-add-up": (f"/ {_BOTH}", "cpu=100m", "init: cpu=500m", "init: cpu=1"),
     "sidecar-reaches-the-limits": (f"/ {_BOTH}", "cpu=250m", "sidecar: cpu=750m", "init: cpu=100m"),
     "requests-only": (_BOTH, ""),
     "one-request-only": ("cpu=1", _EQUAL),
+    "one-request-above-nothing": ("cpu=1", ""),
     "one-limit-only": ("/ cpu=1", "/ memory=1Gi"),
     "request-of-zero": ("cpu=0", "memory=64Mi"),
     "limit-of-zero": ("/ cpu=0", "memory=64Mi"),

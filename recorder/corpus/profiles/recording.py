@@ -1,19 +1,27 @@
-"""Records the cases of the profiles: the written inputs in every version, and other random ones in each."""
+"""Records the cases of the profiles.
 
-from collections.abc import Callable, Iterator
+Every version gets the same inputs, so that a mistake is found whichever version a program is tested for. The base
+version chooses the random ones. An input differs only where a version rejects it, or stores or measures it differently.
+"""
+
+from collections.abc import Callable, Iterable, Iterator
+from contextlib import closing, contextmanager
 from dataclasses import dataclass, replace
-from itertools import count, islice
+from functools import cache, partial
+from itertools import chain, count, islice
 from typing import Final
 
 from podlaw.conformance.profiles import PROFILES
-from recorder.chain import Kubernetes
+from recorder.chain import Kubernetes, ask
 from recorder.corpus.profiles import eviction, limit_range, local_storage, qos, requests
+from recorder.corpus.profiles.arithmetic import admission, kubelet
 from recorder.corpus.profiles.pods import Named
 from recorder.corpus.profiles.realistic import combinations
 from recorder.corpus.profiles.realistic.inputs import realistic
 from recorder.corpus.profiles.realistic.specs import AMOUNTS, DEVICES
 from recorder.differential.draw import Draw, Object
-from recorder.differential.recorders import RecorderError
+from recorder.differential.recorders import RecorderError, Recorders, build
+from recorder.record import BASE
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,6 +45,13 @@ _INPUTS: Final = {
     "eviction": Inputs(eviction.written, eviction.drawn, eviction.is_ordinary, 5),
     "requests": Inputs(requests.written, requests.drawn, requests.is_ordinary, 10, requests.with_defaults),
 }
+_ARITHMETIC: Final = {
+    "limit-range": admission.limit_range,
+    "qos": admission.qos,
+    "local-storage": kubelet.local_storage,
+    "eviction": kubelet.eviction,
+    "requests": admission.requests,
+}
 _REALISTIC: Final = {
     "limit-range": (combinations.limit_range, 60, [*AMOUNTS]),
     "qos": (combinations.qos, 35, ["ephemeral-storage", *DEVICES]),
@@ -45,13 +60,6 @@ _REALISTIC: Final = {
     "requests": (combinations.requests, 25, [*AMOUNTS, *DEVICES]),
 }
 """By profile: its further random inputs, their number in each version, and the resources that containers can gain."""
-
-_FIRST_VERSION: Final = {
-    "disks/git-repo": "1.38",
-    "disks/request-beside-pod-level-resources": "1.38",
-    "ratios/one-byte-above": "1.38",
-}
-"""Inputs that came later. Earlier versions keep their cases, so that programs which conform for them still do."""
 
 _ATTEMPTS: Final = 200
 
@@ -62,24 +70,22 @@ def cases(minor: str, kubernetes: Kubernetes) -> Iterator[Object]:
     :raises RecorderError: if a written input needs more than its profile specifies.
     """
     for profile, inputs in _INPUTS.items():
-        for name, given in _plain(profile, inputs, kubernetes, minor):
+        arithmetic = ((f"arithmetic/{name}", given) for name, given in _ARITHMETIC[profile]())
+        for name, given in (*_plain(profile, kubernetes), *_complete(inputs, kubernetes, arithmetic)):
             yield _case(profile, name, given, kubernetes, minor)
 
 
 def realistic_cases(minor: str, kubernetes: Kubernetes) -> Iterator[Object]:
-    """Yield the realistic cases of one version: each plain input, and further random ones, filled in its own way.
+    """Yield the realistic cases of one version: the plain inputs, and further random ones, each filled in its own way.
+
+    The inputs about arithmetic are left out, because filling them would move the amounts that they are about.
 
     :raises RecorderError: if an input does not stay within its profile.
     """
-    for profile, (combined, per_version, resources) in _REALISTIC.items():
-        inputs, seed = _INPUTS[profile], f"{profile}/{minor}"
-        further = _drawn(replace(inputs, drawn=combined, per_version=per_version), kubernetes, seed, "random-combined")
-        for name, plain in (*_plain(profile, inputs, kubernetes, minor), *further):
-            draws = (Draw(f"{seed}/{name}/{attempt}") for attempt in range(_ATTEMPTS))
-            filled = (realistic(plain, resources, draw, kubernetes, minor) for draw in draws)
-            given = next((one for one in filled if inputs.is_ordinary(kubernetes, one)), None)
-            if given is None:
-                raise RecorderError(f"{seed}/{name} is outside its profile once it is filled")
+    for profile in _REALISTIC:
+        first_attempts = _find_attempts_of_base(profile)
+        for name, plain in _list_unfilled(profile, kubernetes):
+            _, given = _fill(profile, (name, plain), kubernetes, minor, first_attempts[name])
             yield _case(profile, f"realistic/{name}", given, kubernetes, minor)
 
 
@@ -91,20 +97,68 @@ def _case(profile: str, name: str, given: Object, kubernetes: Kubernetes, minor:
     return {"id": f"{prefix}{name}@{minor}", "kubernetes": minor, "input": given, "expect": expect}
 
 
-def _plain(profile: str, inputs: Inputs, kubernetes: Kubernetes, minor: str) -> list[Named]:
-    (prefix,) = PROFILES[profile].facets_by_prefix
-    return [*_written(inputs, kubernetes, minor), *_drawn(inputs, kubernetes, prefix + minor, "random")]
+def _plain(profile: str, kubernetes: Kubernetes) -> list[Named]:
+    inputs, (prefix,) = _INPUTS[profile], PROFILES[profile].facets_by_prefix
+    return [*_complete(inputs, kubernetes, inputs.written()), *_draw(inputs, kubernetes, prefix + BASE, "random")]
 
 
-def _written(inputs: Inputs, kubernetes: Kubernetes, minor: str) -> list[Named]:
-    of_version = ((name, given) for name, given in inputs.written() if minor >= _FIRST_VERSION.get(name, minor))
-    written = [(name, inputs.completed(kubernetes, given)) for name, given in of_version]
-    if outside := [name for name, given in written if not inputs.is_ordinary(kubernetes, given)]:
+def _list_unfilled(profile: str, kubernetes: Kubernetes) -> list[Named]:
+    combined, number, _ = _REALISTIC[profile]
+    further = replace(_INPUTS[profile], drawn=combined, per_version=number)
+    return [*_plain(profile, kubernetes), *_draw(further, kubernetes, f"{profile}/{BASE}", "random-combined")]
+
+
+def _complete(inputs: Inputs, kubernetes: Kubernetes, written: Iterable[Named]) -> list[Named]:
+    completed = [(name, inputs.completed(kubernetes, given)) for name, given in written]
+    if outside := [name for name, given in completed if not inputs.is_ordinary(kubernetes, given)]:
         raise RecorderError(f"these inputs are outside their profile: {', '.join(outside)}")
-    return written
+    return completed
 
 
-def _drawn(inputs: Inputs, kubernetes: Kubernetes, seed: str, name: str) -> list[Named]:
-    drawn = (inputs.completed(kubernetes, inputs.drawn(Draw(f"{seed}/{number}"))) for number in count())
-    ordinary = (given for given in drawn if inputs.is_ordinary(kubernetes, given))
-    return [(f"{name}-{number:02}", given) for number, given in enumerate(islice(ordinary, inputs.per_version))]
+def _draw(inputs: Inputs, kubernetes: Kubernetes, seed: str, name: str) -> list[Named]:
+    """Return the random inputs of the base version, with a substitute for each that this version cannot use."""
+    drawn = []
+    for number, chosen in enumerate(_find_seeds_of_base(inputs, seed)):
+        substitutes = (f"{chosen}/{attempt}" for attempt in count())
+        _, given = next(_draw_ordinary(inputs, kubernetes, chain([chosen], substitutes)))
+        drawn.append((f"{name}-{number:02}", given))
+    return drawn
+
+
+def _draw_ordinary(inputs: Inputs, kubernetes: Kubernetes, seeds: Iterable[str]) -> Iterator[Named]:
+    """Yield the seeds whose inputs stay within the profile, each with its input."""
+    for seed in seeds:
+        given = inputs.completed(kubernetes, inputs.drawn(Draw(seed)))
+        if inputs.is_ordinary(kubernetes, given):
+            yield seed, given
+
+
+def _fill(profile: str, unfilled: Named, kubernetes: Kubernetes, minor: str, first_attempt: int) -> tuple[int, Object]:
+    """Return the number of the first attempt that keeps a filled input within its profile, and that input."""
+    name, plain = unfilled
+    _, _, resources = _REALISTIC[profile]
+    for attempt in range(first_attempt, _ATTEMPTS):
+        given = realistic(plain, resources, Draw(f"{profile}/{BASE}/{name}/{attempt}"), kubernetes, minor)
+        if _INPUTS[profile].is_ordinary(kubernetes, given):
+            return attempt, given
+    raise RecorderError(f"{profile}/{name} is outside its profile in {minor} once it is filled")
+
+
+@cache
+def _find_seeds_of_base(inputs: Inputs, seed: str) -> list[str]:
+    with _ask_base() as base:
+        ordinary = _draw_ordinary(inputs, base, (f"{seed}/{number}" for number in count()))
+        return [chosen for chosen, _ in islice(ordinary, inputs.per_version)]
+
+
+@cache
+def _find_attempts_of_base(profile: str) -> dict[str, int]:
+    with _ask_base() as base:
+        unfilled = _list_unfilled(profile, base)
+        return {name: _fill(profile, (name, plain), base, BASE, first_attempt=0)[0] for name, plain in unfilled}
+
+
+@contextmanager
+def _ask_base() -> Iterator[Kubernetes]:
+    with closing(Recorders(build([BASE]))) as recorders:
+        yield partial(ask, recorders, BASE)

@@ -90,15 +90,15 @@ def written() -> Iterator[Named]:
     for name, containers in _OF_CONTAINERS.items():
         yield name, of_cluster(pod_of(*containers))
     for name, (overhead, *others) in _WITH_OVERHEAD.items():
-        yield f"overhead/{name}", of_cluster(pod_of(*others, **_sandboxed(overhead)))
+        yield f"overhead/{name}", of_cluster(pod_of(*others, **sandboxed(overhead)))
     for name, (pod_level, *others) in _OF_PODS.items():
         yield f"pod-level/{name}", of_cluster(pod_of(*others, resources=resources(pod_level)))
-    yield "pod-level/get-the-overhead", of_cluster(pod_of("cpu=1", resources=resources("cpu=2"), **_sandboxed()))
+    yield "pod-level/get-the-overhead", of_cluster(pod_of("cpu=1", resources=resources("cpu=2"), **sandboxed()))
 
 
 def drawn(draw: Draw) -> Object:
     """Return a random input, still without its defaults."""
-    spec = _sandboxed() if draw.chance(0.4) else {}
+    spec = sandboxed() if draw.chance(0.4) else {}
     if draw.chance(0.3):
         spec["resources"] = resources(drawn_resources(draw, POD_LADDERS, 0.6))
     return of_cluster(pod_of(*drawn_containers(draw, LADDERS, 0.7), **spec))
@@ -122,7 +122,8 @@ def is_ordinary(kubernetes: Kubernetes, given: Object) -> bool:
     return _stored(kubernetes, created) == created
 
 
-def _sandboxed(overhead: str = _SANDBOX) -> Object:
+def sandboxed(overhead: str = _SANDBOX) -> Object:
+    """Return the fields of a spec for a Pod with an overhead."""
     return {"runtimeClassName": "kata", **amounts(overhead=overhead)}
 
 

@@ -100,8 +100,8 @@ def fill(pod: Object, resources: Sequence[str], draw: Draw, minor: str) -> None:
         container.update(_some(_OF_CONTAINERS, draw))
         if keeps_running(container, spec):
             container.update(_some(_OF_LASTING_CONTAINERS, draw))
-        elif minor >= "1.35" and draw.chance(0.3):
-            container["restartPolicy"] = draw.choice(("Never", "OnFailure"))
+        elif draw.chance(0.3):
+            container.update(_restart_policy(draw, minor))
         for volume in draw.some(spec.get("volumes", ()), 2):
             mount = {"name": volume["name"], "mountPath": f"/{volume['name']}", "readOnly": draw.chance(0.3)}
             container.setdefault("volumeMounts", []).append(mount)
@@ -119,6 +119,12 @@ def schedule(pod: Object, draw: Draw) -> None:
     for container in containers_of(spec):
         if limits := container["resources"].get("limits"):
             container["resources"]["requests"] = limits | container["resources"].get("requests", {})
+
+
+def _restart_policy(draw: Draw, minor: str) -> Object:
+    """Return the field for an init container. Versions that reject it draw too, so that later draws are the same."""
+    field = {"restartPolicy": draw.choice(("Never", "OnFailure"))}
+    return field if minor >= "1.35" else {}
 
 
 def _some(fields: dict[str, Sequence[object]], draw: Draw) -> Object:
