@@ -287,9 +287,9 @@ def compiled_questions(monkeypatch):
     """The question of each module that is compiled; "" for admission."""
     questions, compile_policy = [], compiler.compile_policy
 
-    def record(tree, minor, question, operation):
+    def record(tree, minor, question, operation, **options):
         questions.append(question.name if question else "")
-        return compile_policy(tree, minor, question, operation)
+        return compile_policy(tree, minor, question, operation, **options)
 
     monkeypatch.setattr(compiler, "compile_policy", record)
     return questions

@@ -7,8 +7,8 @@ from pathlib import Path
 import pytest
 
 from tests.repositories.flux_judge.layouts import MEMORY_PATH, dump, git_repository, json_patch
+from tests.repositories.flux_repositories import LIMITS, cluster, deploy, sized, web
 from tests.repositories.manifests import words
-from tests.repositories.test_flux import LIMITS, cluster, deploy, sized, web
 
 
 @pytest.mark.renderers

@@ -5,8 +5,8 @@ from pathlib import Path
 import pytest
 
 from tests.repositories.flux_judge.layouts import bounds, deployment, dump, flux_kustomization, json_patch
+from tests.repositories.flux_repositories import COMPONENT, LIMITS, QUOTA, cluster, deploy, outcomes, sized, web
 from tests.repositories.manifests import CHART, words
-from tests.repositories.test_flux import COMPONENT, LIMITS, QUOTA, cluster, deploy, outcomes, sized, web
 
 NO_ORIGIN = {".git/config": ""}
 """Nothing then shows that Flux deploys from this checkout, so podlaw applies no patches."""

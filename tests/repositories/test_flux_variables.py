@@ -3,8 +3,8 @@
 import pytest
 
 from tests.repositories.flux_judge.layouts import bounds, dump, manifest
+from tests.repositories.flux_repositories import cluster, outcomes, web
 from tests.repositories.manifests import words
-from tests.repositories.test_flux import cluster, outcomes, web
 
 pytestmark = pytest.mark.renderers
 

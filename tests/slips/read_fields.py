@@ -37,7 +37,7 @@ _NOT_WRITTEN = (
     *("metadata.creationTimestamp", "metadata.deletionTimestamp"),
     # These are in custom resources, or in objects that only a cluster sends.
     *("spec.targetRef", "spec.sourceRef", "spec.matchConstraints"),
-    *("spec.chart", "spec.postRenderers", "spec.targetNamespace"),
+    *("spec.chart", "spec.postRenderers", "spec.targetNamespace", "spec.patches", "spec.components"),
     # Kubernetes has no such fields. Their facts are declared for another place, where it has them.
     *("spec.metrics.resource.container", "spec.strategy.rollingUpdate.partition", "spec.resourceClaims.kind"),
 )

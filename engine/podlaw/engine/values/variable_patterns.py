@@ -24,7 +24,7 @@ _ALPHABET: Final = [chr(code) for code in range(128) if chr(code) != "\n"] + ["\
 _TOKEN: Final = re.compile(
     r"""(?P<open>\((?:\?:|\?P?<\w+>)?) | (?P<close>\)) | (?P<bar>\|) | (?P<position>[$^]|\\[AzbB])
       | (?P<repeat>[*+?]|\{(?P<least>0|[1-9][0-9]{0,7})(?P<comma>,(?P<most>0|[1-9][0-9]{0,7})?)?\})\??
-      | (?P<character>\[\^?+\]?+(?:\[:\^?[a-z]+:\]|\\.|[^\]\\])*+\]|\\.|.)""",
+      | (?P<character>\[\^?+\]?+(?>(?:\[:\^?[a-z]+:\]|\\.|[^\]\\])*)\]|\\.|.)""",
     re.VERBOSE | re.DOTALL,
 )
 _COUNTS: Final = {"*": (0, None), "+": (1, None), "?": (0, 1)}
