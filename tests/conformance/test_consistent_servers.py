@@ -12,6 +12,7 @@ import pytest
 from google.rpc import code_pb2
 
 from podlaw.cli.cases.remote import ServerTarget
+from podlaw.conformance.call_forms import Form
 from podlaw.conformance.format import read_corpus
 from podlaw.conformance.profiles import PROFILES
 from podlaw.conformance.reference import Reference
@@ -179,6 +180,20 @@ def test_a_server_may_drop_a_field_that_kubernetes_does_not_know(policy):
 )
 def test_a_fault_in_one_form_fails(policy, change_request, complaint):
     assert fails_with(changing(policy, change_request), profile("limit-range"), complaint)
+
+
+@pytest.mark.parametrize("has_error", [False, True])
+def test_a_form_that_changes_the_answer_excuses_a_difference_but_no_error(policy, monkeypatch, has_error):
+    def send(request, service):
+        del request.limit_ranges[:]
+        request.user.username = "lossy"
+        return service.evaluate(request)
+
+    monkeypatch.setattr("podlaw.conformance.cross_checks.FORMS", [Form("lossy", send, may_change_answer=True)])
+    server = changing(policy, rejecting(lambda request: has_error and request.HasField("user"), code_pb2.INTERNAL))
+    (result,) = replay(server, shipped("statements", DEFAULTED))
+    assert (result.agrees, result.doubts) == (not has_error, {})
+    assert all("ends with INTERNAL" in sentence for sentence in result.contradictions)
 
 
 class Reversed(Honest):

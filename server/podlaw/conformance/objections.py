@@ -20,6 +20,8 @@ class Objections:
     """The fields and calls that make the case incomplete, each with a sentence."""
     lacks: set[str] = field(default_factory=set)
     """The features that the server rejects openly, and that it can conform without."""
+    errors: dict[str, str] = field(default_factory=dict)
+    """Those of the contradictions that are about an error of the server, and not about an answer."""
 
     def __bool__(self) -> bool:
         """Whether there is any objection."""
@@ -30,6 +32,11 @@ class Objections:
         self.contradictions |= other.contradictions
         self.doubts = other.doubts | self.doubts
         self.lacks |= other.lacks
+        self.errors |= other.errors
+
+    def without_answers(self) -> "Objections":
+        """Return the objections that hold whatever the right answer is."""
+        return Objections(contradictions=dict(self.errors), lacks=set(self.lacks), errors=dict(self.errors))
 
 
 def attempt(check: Callable[[], Objections], form: Form, way: str, facet: str) -> Objections:
@@ -40,13 +47,14 @@ def attempt(check: Callable[[], Objections], form: Form, way: str, facet: str) -
     try:
         return check()
     except WrongBatchError as error:
-        return Objections(contradictions={f"{way}, {error}": facet})
+        errors = {f"{way}, {error}": facet}
     except (EvaluationFault, RefusedQuestion, RequestError, UnsupportedRequest) as error:
         if is_refusal(error) and form.optional_feature:
             return Objections(lacks={form.optional_feature})
         if is_refusal(error) or isinstance(error, TimedOutError):
             return Objections(doubts={f"calls {form.name or way}": f"a call {way} gets no answer: {error}"})
-        return Objections(contradictions={f"a call {way} ends with {_name_status(error)}: {error}": facet})
+        errors = {f"a call {way} ends with {_name_status(error)}: {error}": facet}
+    return Objections(contradictions=dict(errors), errors=errors)
 
 
 def _name_status(error: Exception) -> str:

@@ -39,32 +39,33 @@ class Reference:
 
     def compare(self, case: Case, check: Callable[[Service], Objections]) -> Objections:
         """Return the objections of a check that takes its expected values from podlaw, if podlaw can be trusted."""
-        objections = self._run(check)
-        if objections is None or (objections and not self._passes(case)):
-            return Objections(doubts=dict(_NO_REFERENCE))
-        return objections
+        objections = self._run(case, check)
+        return Objections(doubts=dict(_NO_REFERENCE)) if objections is None else objections
 
     def discount(
         self, case: Case, form: Form, objections: Objections, check: Callable[[Service], Objections]
     ) -> Objections:
-        """Return a server's objections from a check, or none if the form changes podlaw's own answer to the case."""
+        """Return a server's objections from a check. If the form changes podlaw's own answer, no answer is judged."""
         if not objections or not form.may_change_answer:
             return objections
-        own = self._run(check)
-        if own is None or (own and not self._passes(case)):
-            return Objections(doubts=dict(_NO_REFERENCE))
-        return Objections() if own else objections
+        own = self._run(case, check)
+        if own is not None and not own:
+            return objections
+        remaining = objections.without_answers()
+        if own is None:
+            remaining.doubts |= _NO_REFERENCE
+        return remaining
 
-    def _run(self, check: Callable[[Service], Objections]) -> Objections | None:
+    def _run(self, case: Case, check: Callable[[Service], Objections]) -> Objections | None:
+        """Return the objections of a check that calls podlaw; None if they may be due to a fault of its rules."""
         if self._policy is None:
             return None
         try:
-            return check(Service(local_call(self._policy), _reject_batch))
+            objections = check(Service(local_call(self._policy), _reject_batch))
         except (EvaluationFault, PolicyError, RequestError, UnsupportedRequest):
             return None
-
-    def _passes(self, case: Case) -> bool:
-        return self._policy is not None and replay_on_service(case, sorted(case.expect), self._policy).agrees
+        is_trusted = not objections or replay_on_service(case, sorted(case.expect), self._policy).agrees
+        return objections if is_trusted else None
 
 
 def _reject_batch(_: pb.BatchEvaluateRequest) -> pb.BatchEvaluateResponse:

@@ -19,6 +19,11 @@ _UNUSED_TAG: Final = bytes.fromhex("fa7f")
 """Begins a string in the field 2047, which no message of Kubernetes has."""
 
 
+def encode_unknown_field(text: str) -> bytes:
+    """Return the bytes of a field that no message has, with a short text as its value."""
+    return _UNUSED_TAG + bytes([len(text)]) + text.encode()  # protobuf's tag, length and content
+
+
 def restore_typed_objects(message: pb.EvaluateRequest, input_names: Iterable[str]) -> None:
     """Replace the manifests of the named inputs with typed messages, in place."""
     for name in input_names:
@@ -45,5 +50,5 @@ def _with_unknown_fields(value: Any, key: str = "") -> Any:
     if isinstance(value, list):
         return [_with_unknown_fields(item) for item in value]
     if isinstance(value, str) and key.startswith(typed.UNKNOWN) and has_mask(value):
-        return (_UNUSED_TAG + bytes([len(value)]) + value.encode()).hex()  # protobuf's tag, length and content
+        return encode_unknown_field(value).hex()
     return value
