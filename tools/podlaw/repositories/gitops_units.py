@@ -13,11 +13,12 @@ from typing import TYPE_CHECKING
 
 from podlaw.manifests.contents import SharedNamespace
 from podlaw.manifests.subjects import Source, Subject
-from podlaw.repositories.files import real
-from podlaw.repositories.gitops import Content, is_deployer
+from podlaw.repositories.files import mentions, real
+from podlaw.repositories.gitops import DEPLOYER_GROUPS, Content, is_deployer
 from podlaw.repositories.helm_releases import Release, explain_doubts, find_releases, is_helm_release, mark_as_checked
 from podlaw.repositories.plain_units import PlainFiles
 from podlaw.repositories.planning import Planner
+from podlaw.repositories.rendering import RenderJob
 from podlaw.repositories.settings import UnitSettings
 from podlaw.repositories.units import PLAIN, UnitReader, Units
 
@@ -70,8 +71,14 @@ def note_doubts(
         from podlaw.repositories.deployment_doubts import ClusterDoubts, note_moved_constraints
 
         complete_names = {entry.name for entry in planner.declared_layouts if entry.is_complete}
-        ClusterDoubts(deployed, common_places, planner.declared_names).note(complete_names)
+        unrendered = {job.folder for job in units.jobs if job.folder in reader.failed and _may_have_deployers(job)}
+        ClusterDoubts(deployed, common_places, planner.declared_names, unrendered).note(complete_names)
         note_moved_constraints(deployed, movable_places, planner.declared_names)
+
+
+def _may_have_deployers(job: RenderJob) -> bool:
+    files = (file for kustomization in job.kustomizations for file in kustomization.resources)
+    return any(mentions(file, DEPLOYER_GROUPS) for file in files)
 
 
 def record_argo_folders(units: Units, planner: Planner, reader: UnitReader) -> None:
