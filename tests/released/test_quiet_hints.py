@@ -11,6 +11,8 @@ from tests.places import ROOT
 MANIFESTS = sorted([*ROOT.glob("examples/*/policy.yaml"), *ROOT.glob("tests/released/*/**/policy.yaml")])
 INVENTED_FIELDS = {"steps", "memorySteps", "profiles", "containerGroups"}
 """Two folders declare these to try out types. No Pod has them, so their hints are right."""
+LINES_WITH_HINTS = {"tests/released/ce46cd4/own-rules": [20, 53]}
+"""These lines read fields that the cluster adds to. The folder's own release gives the same hints."""
 
 
 @pytest.mark.long
@@ -18,4 +20,5 @@ INVENTED_FIELDS = {"steps", "memorySteps", "profiles", "containerGroups"}
 def test_a_sound_folder_gets_no_hint(folder):
     policy = Policy.load(ROOT / folder)
     assert {hint.written for hint in path_hints(policy)} <= INVENTED_FIELDS
-    assert [*node_hints(policy), *value_hints(policy.rules.tree)] == []
+    hints = [*node_hints(policy), *value_hints(policy.rules.tree)]
+    assert sorted(hint.line for hint in hints) == LINES_WITH_HINTS.get(folder, []), hints
