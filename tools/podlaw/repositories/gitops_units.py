@@ -71,7 +71,8 @@ def note_doubts(
         from podlaw.repositories.deployment_doubts import ClusterDoubts, note_moved_constraints
 
         complete_names = {entry.name for entry in planner.declared_layouts if entry.is_complete}
-        unrendered = {job.folder for job in units.jobs if job.folder in reader.failed and _may_have_deployers(job)}
+        failed = (job for job in units.jobs if job.folder in reader.failed and _may_have_deployers(job))
+        unrendered = next((planner.files.label(job.folder) for job in failed), "")
         ClusterDoubts(deployed, common_places, planner.declared_names, unrendered).note(complete_names)
         note_moved_constraints(deployed, movable_places, planner.declared_names)
 
