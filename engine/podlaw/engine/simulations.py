@@ -29,7 +29,10 @@ Digests = dict[str, str]
 
 
 class Provenance(NamedTuple):
-    """Whether a folder is a copy of the current release, and which rule sets of its release it changes or removes."""
+    """Whether a folder is a copy of the current release, and which rule sets of its release it changes or removes.
+
+    Rule sets that only warn are not compared.
+    """
 
     is_current: bool = False
     changed: tuple[str, ...] = ()
