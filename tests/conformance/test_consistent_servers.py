@@ -25,6 +25,7 @@ from tests.rule_folders import write
 
 DEFAULTED = "statement/limit-range/nothing-declared-gets-both-defaults"
 STAYS = "statement/ephemeral-storage/usage-at-the-budget-stays"
+DISKS = "profile/eviction/realistic/disks/"
 REJECTS_ALL = {
     "policy.yaml": "policy: own\nversion: 1.0.0\nextends: kubernetes-resources\n"
     "stages: [{stage: own, after: runtimeClassCheck, code: 403}]",
@@ -396,6 +397,17 @@ def no_assumed_thresholds(_, response):
 def test_a_situation_that_no_case_records_is_compared_with_podlaw(policy, changes, complaint):
     results = replay(changing(policy, **changes), shipped("whole-call", "whole-call/"))
     assert any(complaint in sentence for result in results for sentence in result.doubts.values())
+
+
+@pytest.mark.long
+def test_a_ranking_that_differs_only_for_typed_pods_is_a_doubt(policy):
+    def losing_volumes(request):  # as the typed messages of releases before 0.5.0 do
+        for sent in filter(is_typed, request.node.pods):
+            sent.pod.spec.ClearField("volumes")
+
+    results = list(replay(changing(policy, losing_volumes), shipped("realistic-profiles", DISKS)))
+    assert all(result.agrees for result in results)
+    assert any("as typed messages, ranking" in sentence for result in results for sentence in result.doubts.values())
 
 
 class ClassBeforeDefaults(Honest):
