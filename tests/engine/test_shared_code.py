@@ -2,6 +2,7 @@
 
 import marshal
 import zlib
+from unittest.mock import Mock
 
 import pytest
 
@@ -53,11 +54,11 @@ def cache(tmp_path_factory):
 
 @pytest.mark.slowest
 def test_shared_code_equals_fresh_code(cache, monkeypatch):
-    house, compiled, original = ROOT / "examples" / "house", [], compiler.compile_policy
+    house, compile_policy = ROOT / "examples" / "house", Mock(wraps=compiler.compile_policy)
     fresh = compile_all(house, Cache())
-    monkeypatch.setattr(compiler, "compile_policy", lambda *given: compiled.append(given) or original(*given))
+    monkeypatch.setattr(compiler, "compile_policy", compile_policy)
     assert compile_all(house, cache) == fresh
-    assert 0 < len(compiled) < len(fresh) / 5
+    assert 0 < compile_policy.call_count < len(fresh) / 5
 
 
 @pytest.mark.parametrize(
