@@ -34,7 +34,19 @@ def test_the_kustomizations_are_those_of_the_chart():
 
 @pytest.mark.parametrize(
     "release",
-    ["3e3239d", "fccbed1", "686086d", "b11175a", "9dc072c", "f83348a", "3daa048", "b2c11c0", "a879e1d", "ce46cd4"],
+    [
+        "3e3239d",
+        "fccbed1",
+        "686086d",
+        "b11175a",
+        "9dc072c",
+        "f83348a",
+        "3daa048",
+        "b2c11c0",
+        "a879e1d",
+        "ce46cd4",
+        "1dffe8e",
+    ],
 )
 def test_the_values_of_a_release_are_still_the_defaults(release):
     released = yaml.safe_load((ROOT / "tests/released" / release / "chart-values.yaml").read_bytes())

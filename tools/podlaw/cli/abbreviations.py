@@ -99,6 +99,8 @@ _ADDED_IN_0_7: Final = {"check": "renew-lock"}
 
 _ADDED_IN_0_10: Final = {"replay": "by-value"}
 
+_ADDED_IN_0_14: Final = {"serve": "control-plane"}
+
 
 def expanded(command: str, arguments: Iterable[str]) -> Iterator[str]:
     """Yield the arguments of a command, with each prefix of exactly one released option written in full."""
@@ -111,6 +113,7 @@ def expanded(command: str, arguments: Iterable[str]) -> Iterator[str]:
         _ADDED_IN_0_5,
         _ADDED_IN_0_7,
         _ADDED_IN_0_10,
+        _ADDED_IN_0_14,
     ):
         options_by_release.append([f"--{name}" for name in table.get(command, "").split()])
 
