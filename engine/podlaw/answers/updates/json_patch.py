@@ -4,10 +4,10 @@ import json
 import re
 from typing import Any, Final
 
+from podlaw.answers.updates import as_written
 from podlaw.manifests.json_path import at, changed, steps_of
 from podlaw.messages.topics import is_from_house_rule
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.webhook import as_written
 
 _LEFT_TO_KUBERNETES: Final = ("/status", "/metadata/annotations")
 """The paths that the webhook never patches."""
