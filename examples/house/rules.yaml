@@ -16,14 +16,10 @@ rules:
     denies: [container app has no memory limit]
   - {given: {container: {}, namespace: {metadata: {labels: {memory-limits: optional}}}}, silent: true}
 - name: large memory limit
-  "on": [CREATE, UPDATE/resize]
   when: limit is present and limit > 8Gi and pod.priorityClassName != "memory-heavy"
   deny: 'container {container.name} has a memory limit of {limit}: more than 8Gi needs the PriorityClass memory-heavy'
   examples:
   - given: {container: {limits: {memory: 9Gi}}}
-    denies: ["container app has a memory limit of 9Gi: more than 8Gi needs the PriorityClass memory-heavy"]
-  - "on": UPDATE/resize
-    given: {container: {limits: {memory: 9Gi}}, oldContainer: {limits: {memory: 8Gi}}}
     denies: ["container app has a memory limit of 9Gi: more than 8Gi needs the PriorityClass memory-heavy"]
   - {given: {container: {limits: {memory: 8Gi}}}, silent: true}
   - {given: {container: {limits: {memory: 9Gi}}, pod.spec: {priorityClassName: memory-heavy}}, silent: true}

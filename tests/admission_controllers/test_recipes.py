@@ -231,12 +231,13 @@ class Decisions:
             ("small", "8Gi", ADMITTED),
             ("small", "64Gi", "has a memory limit of 64Gi"),
             ("too-large", "64Gi", "has a memory limit of 64Gi"),
-            ("too-large", "9Gi", "has a memory limit of 9Gi"),
+            ("too-large", "9Gi", ADMITTED),
             ("too-large", "8Gi", ADMITTED),
             ("latest", "2Gi", ADMITTED),
         ],
     )
     def test_a_resize(self, client, name, memory, expected):
+        """The rule about memory limits has no `on`."""
         assert expected in decided(lambda: client.resize(name, memory))
 
     @pytest.mark.parametrize(

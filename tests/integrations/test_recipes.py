@@ -33,8 +33,8 @@ UNLIMITED = pod(container()) | {"metadata": {"name": "unlimited", "namespace": "
 """Only the label of its Namespace lets this Pod pass the house rules."""
 CRITICAL = UNLIMITED | {"metadata": UNLIMITED["metadata"] | {"labels": {"critical": "yes"}}}
 """It lacks a memory request. A house default would set one, but no recipe applies that."""
-SMALL, MEDIUM, HUGE = (
-    pod(container(requests={"memory": size}, limits={"memory": size})) for size in ("1Gi", "2Gi", "64Gi")
+SMALL, MEDIUM, LARGE, HUGE = (
+    pod(container(requests={"memory": size}, limits={"memory": size})) for size in ("1Gi", "2Gi", "9Gi", "64Gi")
 )
 DEBUG = SMALL | {"metadata": SMALL["metadata"] | {"labels": {"debug": "yes"}}}
 
@@ -85,6 +85,7 @@ def assert_checks_resizes_and_users(messages):
     """``messages`` returns why a recipe rejects the request of an AdmissionReview."""
     assert "has a memory limit of 64Gi" in messages(update(SMALL, HUGE, subResource="resize"))[0]
     assert messages(update(SMALL, MEDIUM, subResource="resize")) == []
+    assert messages(update(HUGE, LARGE, subResource="resize")) == []  # it still breaks the rule, but by less
     assert messages(update(SMALL, HUGE)) == []  # the API server itself rejects this
     assert messages(request(DEBUG)) == []
     assert messages(request(DEBUG, username="other")) == ["only operators may have a debug Pod"]

@@ -478,7 +478,8 @@ type EvaluateRequest struct {
 	// PVC, podlaw validates the LimitRanges themselves.
 	LimitRanges []*KubernetesObject `protobuf:"bytes,2,rep,name=limit_ranges,json=limitRanges,proto3" json:"limit_ranges,omitempty"`
 	// The node on which the Pod is to run. The result is in Verdict.on_node. If you send a Pod and a node, always include
-	// the facet "onNode". Otherwise the response covers every Pod on the node, and is much larger and slower.
+	// the facet "onNode" or "wholeVerdict". Otherwise the response covers every Pod on the node, and is much larger and
+	// slower.
 	Node *NodeState `protobuf:"bytes,15,opt,name=node,proto3" json:"node,omitempty"`
 	// The parts of the response that you want besides the outcome.
 	// "decision" is the fastest. It returns the rejections that Kubernetes reports, but no digest and few warnings: it
@@ -486,6 +487,7 @@ type EvaluateRequest struct {
 	// it only with "jsonPatch" and "object".
 	// "qosClass" returns all findings and Conclusions.qos_class.
 	// "onNode" returns all findings and Verdict.on_node, even without a node.
+	// "wholeVerdict" returns the whole verdict, and nothing about the other Pods on the node.
 	// "nodeReport" returns EvaluateResponse.node_report, which covers every Pod on the node.
 	// "values" adds the origin of each request and limit, "object" adds the whole Pod, and "jsonPatch" adds its changes.
 	// Default: the whole verdict, but Verdict.on_node only if you send a node.
@@ -519,6 +521,11 @@ type EvaluateRequest struct {
 	// For an update, the existing object. It must have the same kind and form as the new one, and `operation` must be
 	// OPERATION_UPDATE. Only a request about a Pod or PVC can set this field.
 	OldObject *KubernetesObject `protobuf:"bytes,8,opt,name=old_object,json=oldObject,proto3" json:"old_object,omitempty"`
+	// For an update: whether to also apply the house rules for new objects, as podlaw's webhook does. They reject the
+	// update if it adds a violation or makes one worse. If they change the outcome, the verdict has no digest and no
+	// advice. This field has no effect on other operations, or with a question. Servers before 0.15.0 reject it in JSON,
+	// and ignore it in protobuf.
+	CheckAsNew bool `protobuf:"varint,43,opt,name=check_as_new,json=checkAsNew,proto3" json:"check_as_new,omitempty"`
 	// The Namespace.
 	Namespace *KubernetesObject `protobuf:"bytes,16,opt,name=namespace,proto3" json:"namespace,omitempty"`
 	// The time of the request in RFC 3339, such as "2026-12-24T18:00:00Z". Default: now, see EvaluateResponse.time.
@@ -691,6 +698,13 @@ func (x *EvaluateRequest) GetOldObject() *KubernetesObject {
 		return x.OldObject
 	}
 	return nil
+}
+
+func (x *EvaluateRequest) GetCheckAsNew() bool {
+	if x != nil {
+		return x.CheckAsNew
+	}
+	return false
 }
 
 func (x *EvaluateRequest) GetNamespace() *KubernetesObject {
@@ -7006,7 +7020,7 @@ var File_podlaw_v1_policy_proto protoreflect.FileDescriptor
 
 const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\n" +
-	"\x16podlaw/v1/policy.proto\x12\tpodlaw.v1\x1a\x17google/rpc/status.proto\x1a\x19podlaw/core/v1/core.proto\"\xd3\n" +
+	"\x16podlaw/v1/policy.proto\x12\tpodlaw.v1\x1a\x17google/rpc/status.proto\x1a\x19podlaw/core/v1/core.proto\"\xf5\n" +
 	"\n" +
 	"\x0fEvaluateRequest\x12-\n" +
 	"\x03pod\x18\x01 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x03pod\x12>\n" +
@@ -7026,7 +7040,9 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\toperation\x18\x04 \x01(\x0e2\x14.podlaw.v1.OperationR\toperation\x12 \n" +
 	"\vsubresource\x18\x05 \x01(\tR\vsubresource\x12:\n" +
 	"\n" +
-	"old_object\x18\b \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\toldObject\x129\n" +
+	"old_object\x18\b \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\toldObject\x12 \n" +
+	"\fcheck_as_new\x18+ \x01(\bR\n" +
+	"checkAsNew\x129\n" +
 	"\tnamespace\x18\x10 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\tnamespace\x12\x12\n" +
 	"\x04time\x18\x11 \x01(\tR\x04time\x12#\n" +
 	"\x04user\x18\x12 \x01(\v2\x0f.podlaw.v1.UserR\x04user\x121\n" +

@@ -30,6 +30,10 @@ _OTHER_ADMISSION_INPUTS: Final = frozenset({"limitRanges", "resourceQuotas", "ti
 _OPERATIONS: Final = {"CREATE": pb.OPERATION_CREATE, "UPDATE": pb.OPERATION_UPDATE, "BIND": pb.OPERATION_BIND}
 
 
+class CheckAsNewRequest(Request):
+    """A request whose message sets ``check_as_new``. The service takes that step, so the engine has no such field."""
+
+
 def request_message(request: Request) -> pb.EvaluateRequest:
     """Return the message for a request; objects are sent as JSON manifests.
 
@@ -53,6 +57,7 @@ def _build_message(request: Request) -> pb.EvaluateRequest:
         subresource=request.subresource,
         question=request.question,
         without_house_values=request.without_house_values,
+        check_as_new=isinstance(request, CheckAsNewRequest),
         limit_ranges=_objects(request, "limitRanges"),
         resource_quotas=_objects(request, "resourceQuotas"),
         time=request.inputs.get("time", ""),
