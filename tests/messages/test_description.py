@@ -14,4 +14,6 @@ def test_internal_questions_and_facets_are_marked(policy):
         assert not marks[name]
     internal = set(description.internal_facets)
     assert {"isDrastic", "arrival", "outlooks"} <= internal <= set(description.facets)
-    assert internal.isdisjoint({"onNode", "values", "qosClass", "ranking", "nodeConditions", "quotaRoom"})
+    assert internal.isdisjoint(
+        {"onNode", "wholeVerdict", "values", "qosClass", "ranking", "nodeConditions", "quotaRoom"}
+    )
