@@ -17,7 +17,7 @@ from podlaw.conformance.format import read_corpus
 from podlaw.conformance.profiles import PROFILES
 from podlaw.conformance.reference import Reference
 from podlaw.engine import Policy
-from podlaw.messages.objects import is_typed
+from podlaw.messages.objects import is_typed, read
 from podlaw.v1 import policy_pb2 as pb
 from tests.conformance.mock_servers import Honest, error, listening
 from tests.places import CASES, ROOT
@@ -32,6 +32,7 @@ REJECTS_ALL = {
     "own.yaml": "{ruleset: own, version: 1.0.0, stage: own, rules: [{name: none, when: pod.name != '', deny: no Pod}]}",
 }
 FIRST_CALL = "the first call of docs/service.md"
+OBJECT_FORM = "the form of the returned object"
 
 
 @cache
@@ -280,7 +281,7 @@ def answering_manifests(_, response):
     [
         ("limit-range", {"change_response": never_admits}, "outcome"),
         ("limit-range", {"change_response": lambda _, response: response.ClearField("outcome")}, "outcome"),
-        ("limit-range", {"change_response": answering_manifests}, "the returned object"),
+        ("limit-range", {"change_response": answering_manifests}, OBJECT_FORM),
         ("limit-range", {"change_request": rejecting(lambda request: request.pod.text)}, "calls as text"),
         (
             "limit-range",
@@ -295,7 +296,7 @@ def answering_manifests(_, response):
         (
             "limit-range",
             {"change_response": lambda _, response: response.DiscardUnknownFields()},
-            "the returned object",
+            OBJECT_FORM,
         ),
         ("qos", {"change_response": never_admits}, FIRST_CALL),
         ("eviction", {"change_request": rejecting(lambda request: "decision" in request.facets)}, FIRST_CALL),
@@ -343,6 +344,190 @@ def reversed_ranks(_, response):
 )
 def test_a_profile_of_questions_also_judges_the_main_call(policy, name, change_response):
     assert fails_with(changing(policy, change_response=change_response), profile(name), "but Kubernetes' recording has")
+
+
+@pytest.mark.parametrize(
+    ("renumber", "complaint"),
+    [
+        pytest.param(lambda rank: rank - 1, "(rank 0 instead of 1)", id="from 0"),
+        pytest.param(lambda rank: 2 * rank - 1, "(rank 3 instead of 2)", id="with gaps"),
+    ],
+)
+def test_ranks_in_the_right_order_must_also_count_from_1(policy, renumber, complaint):
+    def change_response(_, response):
+        for pod in response.node_report.pods:
+            for rank in pod.ranks:
+                rank.rank = renumber(rank.rank)
+
+    assert fails_with(changing(policy, change_response=change_response), profile("eviction"), complaint)
+
+
+def asks_for_pod_requests(request):
+    return request.facets == ["podRequests"]
+
+
+def test_the_facet_pod_requests_must_include_the_overhead(policy):
+    def drop_overhead(request):
+        if asks_for_pod_requests(request):
+            pod = json.loads(request.pod.manifest)
+            pod["spec"].pop("overhead", None)
+            request.pod.manifest = json.dumps(pod).encode()
+
+    complaint = "for verdict.conclusions.pod_requests with facets [podRequests], podRequests."
+    assert fails_with(changing(policy, drop_overhead), shipped("profiles", "profile/requests/"), complaint)
+
+
+def without_pod_requests(request, response):
+    if not request.question:
+        response.verdict.conclusions.ClearField("pod_requests")
+
+
+@pytest.mark.parametrize(
+    "changes",
+    [
+        pytest.param({"change_response": without_pod_requests}, id="empty field"),
+        pytest.param({"change_request": rejecting(asks_for_pod_requests)}, id="unimplemented"),
+        pytest.param({"change_request": rejecting(asks_for_pod_requests, code_pb2.INVALID_ARGUMENT)}, id="unknown"),
+    ],
+)
+def test_a_server_without_the_facet_pod_requests_is_incomplete(policy, report, changes):
+    arguments = "shipped/profiles.jsonl", "--prefix", "profile/requests/", "--kubernetes", "1.35"
+    ran = report(changing(policy, **changes), *arguments)
+    assert ran.status == 0
+    assert "result: incomplete: calls without a question" in ran.out
+    assert "with facets [podRequests] gets no answer" in ran.out
+
+
+def test_the_facet_pod_requests_may_leave_out_requests_of_0(policy, monkeypatch):
+    def drop_zeros(_, response):
+        requests = response.verdict.conclusions.pod_requests
+        for resource in [resource for resource in requests if requests[resource] == "0"]:
+            del requests[resource]
+
+    monkeypatch.setattr("podlaw.conformance.cross_checks.FORMS", [])  # every case is repeated without its question
+    cases = shipped("profiles", "profile/requests/")
+    cases = [case for case in cases if set(case.expect["podRequests"].values()) <= {"0"}]
+    results = replay(changing(policy, change_response=drop_zeros), cases)
+    assert any(case.expect["podRequests"] for case in cases)
+    assert not any(result.contradictions or result.doubts for result in results)
+
+
+def test_a_pod_that_admission_would_change_is_still_judged_on_its_node(policy, monkeypatch):
+    """The recording has the Pod as it is stored, whereas the facet `podRequests` first gives it its defaults."""
+    monkeypatch.setattr("podlaw.conformance.cross_checks.FORMS", [])  # the case is repeated without its question
+    cases = shipped("kubelet-handwritten", "kubelet-handwritten/potato-aggregates")
+    (result,) = replay(Honest(policy), cases)
+    assert (result.agrees, result.doubts) == (True, {})
+
+    server = changing(policy, change_response=lambda _, response: response.verdict.on_node.requests.update(cpu="77"))
+    assert fails_with(server, cases, "for verdict.on_node.requests")
+
+
+def answering_text(is_affected):
+    def change_response(request, response):
+        if is_affected(request) and response.verdict.pod.manifest:
+            response.verdict.pod.text = response.verdict.pod.manifest.decode()
+
+    return change_response
+
+
+@pytest.mark.parametrize(
+    ("is_affected", "blamed"),
+    [
+        pytest.param(lambda _: True, "", id="every call"),
+        pytest.param(lambda request: "object" not in request.facets, "", id="the long response"),
+        pytest.param(lambda request: "object" in request.facets, "with facets [decision, object], ", id="one facet"),
+    ],
+)
+def test_no_form_of_a_call_is_blamed_for_a_fault_of_plain_calls(policy, is_affected, blamed):
+    results = replay(changing(policy, change_response=answering_text(is_affected)), profile("limit-range")[:12])
+    doubts = {sentence for result in results for sentence in result.doubts.values()}
+    assert doubts == {f"{blamed}verdict.pod.manifest is absent, although the object was sent in that form"}
+
+
+def test_an_object_in_the_wrong_form_does_not_hide_a_fault_in_another_form_of_the_call(policy):
+    def change_response(request, response):
+        answering_text(lambda _: True)(request, response)
+        if request.pod.text and "object" in request.facets:
+            response.verdict.pod.text = response.verdict.pod.text.replace('"image":"', '"image":"x')
+
+    assert fails_with(changing(policy, change_response=change_response), profile("limit-range"), "[decision, object]")
+
+
+def rewriting_patch(rewrite):
+    def change_response(_, response):
+        if response.verdict.json_patch:
+            response.verdict.json_patch = json.dumps(list(map(rewrite, json.loads(response.verdict.json_patch))))
+
+    return change_response
+
+
+def with_unescaped_slash(operation):
+    return operation | {"path": operation["path"].replace("~1", "/")}
+
+
+def overwriting_annotations(operation):
+    if operation["path"] != "/metadata/annotations/kubernetes.io~1limit-ranger":
+        return operation
+    return {"op": "add", "path": "/metadata/annotations", "value": {"kubernetes.io/limit-ranger": operation["value"]}}
+
+
+def null_for_no_patch(_, response):
+    if response.verdict.json_patch in ("", "[]"):
+        response.verdict.json_patch = "null"
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("change_response", "complaint"),
+    [
+        (rewriting_patch(with_unescaped_slash), "cannot be applied"),
+        (rewriting_patch(lambda operation: operation | {"op": "replace"}), "cannot be applied"),
+        (rewriting_patch(overwriting_annotations), "json_patch leads to (absent) at metadata.annotations"),
+        (null_for_no_patch, "cannot be applied"),
+    ],
+)
+def test_a_common_mistake_in_the_patch_fails(policy, change_response, complaint):
+    assert fails_with(changing(policy, change_response=change_response), profile("limit-range"), complaint)
+
+
+def name_of(sent):
+    return read(sent, "", "", []).get("metadata", {}).get("name", "")
+
+
+def caching_ranges_by_name():
+    cached = {}
+
+    def change_request(request):
+        for sent in request.limit_ranges:
+            sent.CopyFrom(cached.setdefault(name_of(sent), deepcopy(sent)))
+
+    return change_request
+
+
+def skipping_claims_in_decisions(request):
+    if request.HasField("persistent_volume_claim") and "decision" in request.facets:
+        del request.limit_ranges[:]
+
+
+def losing_typed_sidecars(request):
+    for container in request.pod.pod.spec.init_containers:
+        container.ClearField("restart_policy")
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    "change_request",
+    [
+        pytest.param(caching_ranges_by_name(), id="a stale cache"),
+        pytest.param(lambda request: request.limit_ranges.sort(key=name_of), id="sorted LimitRanges"),
+        skipping_claims_in_decisions,
+        losing_typed_sidecars,
+    ],
+)
+def test_a_common_mistake_in_reading_the_request_fails(policy, change_request):
+    cases = [*shipped("profiles", "profile/limit-range/"), *profile("limit-range")]
+    assert not all(result.agrees for result in replay(changing(policy, change_request), cases))
 
 
 @pytest.mark.long
