@@ -1,10 +1,20 @@
 """What `cases record` writes, `cases replay` reads."""
 
+import gzip
+import io
 import json
+import re
+import shlex
+from contextlib import redirect_stdout
 
 import pytest
 
+from podlaw.v1 import policy_pb2 as pb
 from tests.builders import claim, container, pod
+from tests.conformance.audit_logs import NAMESPACE, event
+from tests.conformance.logged_calls import exchange, text, write_log
+from tests.places import CASES, ROOT
+from tests.rule_folders import write
 
 UNREADABLE = pod(container(limits={"memory": "512MB"}))
 
@@ -50,3 +60,140 @@ def test_a_request_that_makes_no_valid_case_is_an_error(podlaw, tmp_path, line, 
     assert error in ran.err
     assert ran.out == ""
     assert ran.status == 2
+
+
+def case(name, expect, **more):
+    """A Pod without requests and limits is BestEffort."""
+    return {"id": name, "kubernetes": "1.34", "input": {"pod": pod()}, "expect": expect} | more
+
+
+RIGHT = case("right", {"admission": {"allowed": True}, "qosClass": "BestEffort"}, source="a colleague")
+OUTDATED = case("outdated", {"qosClass": "Guaranteed"}, note="café", tags=["qos", "x-shop"], source="a colleague")
+LINES = f"{json.dumps(RIGHT)}\n{json.dumps(OUTDATED, ensure_ascii=False)}\n"
+
+
+def record_again(podlaw, file, content, *options):
+    file.write_bytes(content)
+    return podlaw("cases", "record", "--requests", file, *options)
+
+
+def house_rule(folder, condition):
+    policy = "policy: own\nversion: 1.0.0\nextends: kubernetes-resources\n"
+    policy += "stages: [{stage: houseRules, after: runtimeClassCheck, code: 403}]"
+    rule = {"name": "own", "for each": {"container": "pod.spec.containers"}, "when": condition, "deny": "not here"}
+    rules = {"ruleset": "own", "version": "1.0.0", "stage": "houseRules", "rules": [rule]}
+    return write(folder, {"policy.yaml": policy, "own.yaml": json.dumps(rules)})
+
+
+def test_a_case_gets_the_new_answer_and_keeps_the_rest(podlaw, tmp_path):
+    ran = record_again(podlaw, tmp_path / "cases.jsonl", json.dumps(OUTDATED).encode(), "--kubernetes", "1.36")
+    recorded = json.loads(ran.out)
+    assert ran.status == 0
+    assert recorded.pop("source").startswith("answered by podlaw")
+    assert recorded == case("outdated", {"qosClass": "BestEffort"}, note="café", tags=["qos", "x-shop"])
+
+
+def test_a_case_that_passes_stays_as_it_is(podlaw, tmp_path):
+    ran = record_again(podlaw, tmp_path / "cases.jsonl", LINES.encode())
+    assert ran.out.splitlines()[0] == json.dumps(RIGHT)
+
+
+def test_recording_again_changes_nothing(podlaw, tmp_path):
+    recorded = podlaw("cases", "record", "-f", "examples/limit-range.yaml", "examples/ratio-nine.yaml").out
+    recorded += (CASES / "statements.jsonl").read_text("utf-8")
+    assert record_again(podlaw, tmp_path / "cases.jsonl", recorded.encode()) == (0, recorded, "")
+
+
+def test_cases_with_the_same_id_keep_it(podlaw, tmp_path):
+    ran = record_again(podlaw, tmp_path / "cases.jsonl", (LINES * 2).encode())
+    assert [json.loads(line)["id"] for line in ran.out.splitlines()] == ["right", "outdated", "right", "outdated"]
+
+
+def test_a_line_with_facets_is_a_request_whatever_else_it_has(podlaw, tmp_path):
+    ran = record(podlaw, tmp_path, "--requests", RIGHT | {"facets": ["podRequests"], "time": "noon"})
+    assert json.loads(ran.out)["expect"] == {"podRequests": {}}
+
+
+def test_the_guide_accepts_a_changed_answer(podlaw, tmp_path, monkeypatch):
+    files = "examples/nothing-declared.yaml", "examples/node-state"
+    (tmp_path / "cases.jsonl").write_text(podlaw("cases", "record", "-f", *files).out)
+    house_rule(tmp_path / "new-rules", 'pod.name = "nothing-declared"')
+    monkeypatch.chdir(tmp_path)
+    replay = "cases", "replay", "cases.jsonl", "--rules", "new-rules"
+    assert podlaw(*replay).out.endswith("3 passed, 1 failed\n")
+
+    page = (ROOT / "docs" / "conformance.md").read_text("utf-8")
+    command, output = re.search(r"podlaw (cases record --requests .*) > (\S+) && mv \2 cases.jsonl\n", page).groups()
+    (tmp_path / output).write_text(podlaw(*shlex.split(command)).out)
+    (tmp_path / output).replace("cases.jsonl")
+    assert podlaw(*replay).out.endswith("4 passed, 0 failed\n")
+
+
+@pytest.mark.parametrize(
+    ("name", "content"),
+    [
+        ("crlf.jsonl", LINES.replace("\n", "\r\n").encode()),
+        ("bom.jsonl", LINES.encode("utf-8-sig")),
+        ("bom-and-blank-line.jsonl", f"\n{LINES}".encode("utf-8-sig")),
+        ("powershell.jsonl", LINES.replace("\n", "\r\n").encode("utf-16")),
+        ("cases.jsonl.gz", gzip.compress(LINES.encode(), mtime=0)),
+    ],
+    ids=lambda value: value if isinstance(value, str) else "",
+)
+def test_cases_are_read_as_people_save_them(podlaw, tmp_path, name, content):
+    clean = record_again(podlaw, tmp_path / "clean.jsonl", LINES.encode())
+    assert clean.status == 0
+    assert record_again(podlaw, tmp_path / name, content) == clean
+
+
+@pytest.mark.parametrize(
+    ("name", "content", "error"),
+    [
+        ("cases.jsonl", json.dumps(RIGHT | {"notes": "a"}).encode(), "cases.jsonl:1: the case: Additional properties"),
+        ("cases.jsonl", json.dumps(case("a", {"qos": "Burstable"})).encode(), "cases.jsonl:1: expect: "),
+        ("cases.jsonl", json.dumps(OUTDATED, ensure_ascii=False).encode("cp1252"), "cases.jsonl:1: is not UTF-8"),
+        ("cases.jsonl.gz", gzip.compress(LINES.encode(), mtime=0)[:-20], "cases.jsonl.gz: cannot be decompressed"),
+        ("cases.json", json.dumps(RIGHT, indent=2).encode(), "cases.json: this JSON spans several lines"),
+    ],
+    ids=["unknown key", "unknown facet", "not UTF-8", "cut off", "indented"],
+)
+def test_a_damaged_case_is_an_error(podlaw, tmp_path, name, content, error):
+    ran = record_again(podlaw, tmp_path / name, content)
+    assert error in ran.err
+    assert (ran.status, ran.out) == (2, "")
+
+
+def test_cases_are_written_in_utf_8_in_any_locale(podlaw, tmp_path):
+    output = io.TextIOWrapper(io.BytesIO(), "cp1252", write_through=True)
+    with redirect_stdout(output):
+        record_again(podlaw, tmp_path / "cases.jsonl", LINES.encode())
+    assert '"note":"café"'.encode() in output.buffer.getvalue()
+
+
+def test_a_decision_log_is_rejected_once(podlaw, policy, tmp_path):
+    exchanges = [exchange(policy, pb.EvaluateRequest(pod=text(pod(name=name)))) for name in ("a", "b")]
+    write_log(tmp_path / "log.jsonl", policy, exchanges)
+    ran = podlaw("cases", "record", "--requests", tmp_path / "log.jsonl")
+    assert ran.err.count("podlaw: ") == 1
+    assert "log.jsonl:1: a decision log has masked values" in ran.err
+    assert (ran.status, ran.out) == (2, "")
+
+
+@pytest.mark.parametrize(
+    ("condition", "status", "error"),
+    [
+        ('(container.workingDir otherwise "") = "/root"', 2, "the rules read pod.spec.containers.workingDir"),
+        ('container.name = "app"', 0, ""),
+    ],
+)
+def test_a_case_from_an_audit_log_needs_the_values_that_the_rules_read(podlaw, tmp_path, condition, status, error):
+    admitted = pod(container() | {"workingDir": "/root"})
+    events = NAMESPACE, event(9, "create", "pods", admitted, requestObject=admitted)
+    (tmp_path / "audit.log").write_text("".join(f"{json.dumps(line)}\n" for line in events))
+    masked = podlaw("cases", "record", "--audit-log", tmp_path / "audit.log", "--kubernetes", "1.35").out
+
+    rules = house_rule(tmp_path / "rules", condition)
+    ran = record_again(podlaw, tmp_path / "cases.jsonl", masked.encode(), "--rules", rules)
+    assert error in ran.err
+    assert ran.status == status
+    assert ('"rejected"' in ran.out) == (status == 0)
