@@ -18,7 +18,7 @@ updates:
   schedule: {interval: monthly}
   groups: {java: {patterns: ["*"]}}
 - package-ecosystem: npm
-  directory: /clients/node
+  directories: [/clients/node, /examples/server]
   schedule: {interval: monthly}
   groups: {node: {patterns: ["*"]}}
 - package-ecosystem: github-actions
