@@ -5,10 +5,11 @@ for each: {container: pod.allContainers}
 let: {limit: 'container.limits["memory"]'}
 rules:
 - name: memory limit
+  # The fallback keeps the rejection if the caller sends no Namespace. Without it, the Pod would be "not checked".
   when: limit is absent and (namespace.labels["memory-limits"] otherwise "") != "optional"
   deny: container {container.name} has no memory limit
   except:
-  - {when: '(pod.labels["team"] otherwise "") = "search"', until: 2027-03-31, owner: search team, reason: new importer}
+  - {when: 'pod.labels["team"] = "search"', until: 2027-03-31, owner: search team, reason: new importer}
   examples:
   - given: {container: {}, pod.metadata: {labels: {team: search}}, time: "2027-03-30T23:59:59Z"}
     warns: ["container app has no memory limit (excepted until 2027-03-31, search team: new importer)"]

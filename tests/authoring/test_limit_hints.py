@@ -80,7 +80,7 @@ def test_following_the_hints_rejects_the_quota_instead_of_the_pod(tmp_path):
 
 
 def test_the_example_of_the_manual(podlaw, tmp_path):
-    (text,) = re.findall(r"ruleset: quota-size\n[^`]+", (ROOT / "docs/write-rules.md").read_text("utf-8"))
+    (text,) = re.findall(r"ruleset: quota-size\n[^`]+", (ROOT / "docs/rule-language.md").read_text("utf-8"))
     folder = write(tmp_path / "house", {"policy.yaml": MANIFEST, "quota.yaml": text})
     ran = podlaw("rules", "check", folder)
     assert "hint" not in ran.out

@@ -7,6 +7,7 @@ import textwrap
 import pytest
 import yaml
 
+from tests.paths.houses import house
 from tests.places import ROOT
 from tests.rule_folders import write
 
@@ -43,6 +44,23 @@ def test_the_steps_work(podlaw, tmp_path, monkeypatch):
     ran = podlaw("rules", "check", folder)
     assert "hint" not in ran.out
     assert ran.status == 0, ran.out
+
+
+@pytest.mark.long
+def test_each_condition_of_the_table_holds_in_its_example(podlaw, tmp_path):
+    rows = re.findall(r"(?m)^\| (.+) \| `(.+)` \| `(\{.+\})` \|$", PAGE)
+    assert len(rows) > 5
+    rules = [
+        {
+            "name": name,
+            "when": when,
+            "deny": "wrong",
+            "examples": [{"given": yaml.safe_load(given), "denies": ["wrong"]}],
+        }
+        for name, when, given in rows
+    ]
+    ran = podlaw("rules", "check", house(tmp_path, *rules))
+    assert "all are sound" in ran.out
 
 
 def test_every_starter_rule_is_listed():

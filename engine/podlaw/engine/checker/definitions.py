@@ -26,7 +26,7 @@ from podlaw.engine.syntax import types
 from podlaw.engine.syntax.expression_tree import ExpressionError, Tree
 from podlaw.engine.syntax.reader import type_hint
 from podlaw.engine.syntax.rule_tree import Definition
-from podlaw.engine.syntax.types import NOTHING, Type
+from podlaw.engine.syntax.types import BOOL, NOTHING, Type
 from podlaw.engine.values.wording import plural
 
 
@@ -179,11 +179,11 @@ class DefinitionChecker(CheckerBase):
         if is_constant and may_be_absent == definition.body.optional:
             return replace(definition.body, tree=tree)
 
-        checked = self._check_arguments(name, arguments, definition.kinds, tree)
+        checked = self._check_arguments(name, arguments, definition, tree)
         return Term("apply", definition.body.type, optional=may_be_absent, tree=tree, parts=checked, data=name)
 
     def _check_arguments(
-        self, name: str, arguments: tuple[Term, ...], parameter_types: tuple[Type, ...], tree: Tree
+        self, name: str, arguments: tuple[Term, ...], definition: CheckedDefinition, tree: Tree
     ) -> tuple[Term, ...]:
         """Return the arguments for a definition, converted to the types of its parameters."""
         parameters = self.sources[name].given
@@ -193,9 +193,11 @@ class DefinitionChecker(CheckerBase):
             raise fail(tree, message, f"write `{name}({names})`" if names else f"write `{name}`")
 
         checked = []
-        for argument, parameter_type, (_, type_name) in zip(arguments, parameter_types, parameters, strict=True):
+        for argument, parameter_type, (_, type_name) in zip(arguments, definition.kinds, parameters, strict=True):
             converted = self.convert_to(argument, parameter_type)
             if not type_name.startswith("optional "):
+                if definition.body.type == BOOL:  # any other result could carry the 0 of a request into `with`
+                    converted = self.missing.complete(converted)
                 converted = self.require_present(converted)
             checked.append(converted)
         return tuple(checked)

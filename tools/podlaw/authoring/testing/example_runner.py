@@ -1,18 +1,19 @@
 """Runs one example of a rule on one version of Kubernetes."""
 
-from collections.abc import Iterator
+from collections.abc import Container, Iterator
 from dataclasses import replace
 
 from podlaw.authoring.testing import unread
 from podlaw.authoring.testing.example_inputs import default_operation, given_inputs
 from podlaw.authoring.testing.example_policies import ExamplePolicies
 from podlaw.authoring.testing.expectations import RuleResult, check_expectation
+from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.errors import EvaluationFault, Problem, RequestError, UnsupportedRequest
 from podlaw.engine.evaluator import CHANGED_RULE_SETS
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.facts import FactSchema
-from podlaw.engine.syntax.rule_tree import Example, Source
+from podlaw.engine.syntax.rule_tree import Example, Rule, Source
 from podlaw.engine.syntax.yaml_nodes import Mapping as Keys
 from podlaw.engine.syntax.yaml_nodes import plain_value
 from podlaw.engine.verdict import Request
@@ -80,6 +81,7 @@ def example_problems(
         if mismatch := check_expectation(result, keyword, plain_value(node)):
             advice = mismatch.hint or advice  # a later mismatch may have the same cause
             hint = unread.hint(fact_schema, example.given) or advice or _sidecar_hint(fact_schema, example.given)
+            hint = hint or ("" if result.firings else _unknown_input_hint(fact_schema, source.rule, inputs))
             yield node.place.problem(f"rule `{source.rule.name}` {mismatch.message}", hint)
 
 
@@ -89,6 +91,15 @@ def _expects_error(example: Example, error: Exception) -> bool:
     if messages is None or not isinstance(error, RequestError):
         return False
     return "; ".join(messages) == str(error)
+
+
+def _unknown_input_hint(fact_schema: FactSchema, rule: Rule, inputs: Container[str]) -> str:
+    """Return a hint if a rule names an object such as the Namespace, which is unknown unless the example gives it."""
+    for name in sorted(words_in((rule.bindings, rule.lets, rule.when, rule.cases))):
+        declared = fact_schema.inputs.get(name)
+        if declared and declared.unknown_when_absent and declared.type.kind and name not in inputs:
+            return f"the rule reads `{name}`, which is unknown in this example: add `{name}: {{}}` under `given`"
+    return ""
 
 
 def _sidecar_hint(fact_schema: FactSchema, given: Keys) -> str:

@@ -9,10 +9,12 @@ A policy with an observer ignores the cache. Each example then also runs with al
 
 from collections import defaultdict
 from collections.abc import Iterator
+from dataclasses import replace
 from itertools import chain
 from pathlib import Path
 from typing import NamedTuple
 
+from podlaw.authoring.testing.empty_loops import explain_empty_loop
 from podlaw.authoring.testing.example_files import all_examples
 from podlaw.authoring.testing.example_policies import ExamplePolicies
 from podlaw.authoring.testing.example_runner import run_example
@@ -91,6 +93,7 @@ class _Runner:
         self._tree = policy.rules.tree
         self._influences = Influences(sound, find_measured_rules(sound.digests) if self.is_observed else ())
         self._policies = ExamplePolicies(policy, self._tree.house_files)
+        self._loop_hints: dict[Place, str] = {}
         self._example_digests = {
             example.place: _digest_example(rule, example)
             for rule in self._tree.rules()
@@ -120,7 +123,20 @@ class _Runner:
             policies = ExamplePolicies(self._reduce_policy(group), self._tree.house_files)
             for job in group:
                 problems = run_example(policies, self._tree, job.source, job.example, job.minor)
+                if problems and (hint := self._explain_empty_loop(job, policies)):
+                    problems = [replace(one, hint="; ".join(filter(None, (hint, one.hint)))) for one in problems]
                 yield job, set(problems)
+
+    def _explain_empty_loop(self, job: _Job, policies: ExamplePolicies) -> str:
+        """Return the hint for a failed example of a house rule. It needs compiling, so one minor version serves all."""
+        source, example = job.source, job.example
+        if not source.rule.bindings or not self._tree.is_house(source.rule):
+            return ""
+        if example.place not in self._loop_hints:
+            left_out = [] if example.with_defaults else policies.other_defaults(source)
+            tree = policies.of(example, left_out).rules.tree
+            self._loop_hints[example.place] = explain_empty_loop(tree, source, example, job.minor)
+        return self._loop_hints[example.place]
 
     def _reduce_policy(self, jobs: list[_Job]) -> Policy:
         """Return the policy with only the rules that some jobs need, so that no others are compiled."""

@@ -10,6 +10,7 @@ import re
 from collections.abc import Collection, Iterator
 from typing import Final
 
+from podlaw.authoring.hints.default_limits import default_limit_hints
 from podlaw.authoring.hints.ephemeral_containers import ephemeral_container_hints
 from podlaw.authoring.hints.fallbacks import fallback_hints
 from podlaw.authoring.hints.path_reads import path_read_hints
@@ -74,6 +75,7 @@ def hints_in(lowered: Lowered) -> Iterator[Problem]:
     for rule in rules:
         hints += _check_double_braces(rule)
         hints += ephemeral_container_hints(rule, lowered)
+        hints += default_limit_hints(rule, lowered.checker)
     definitions = [source for source in lowered.checker.sources.values() if tree.is_added(source.place.file)]
     written = (*((rule.rule, rule.rule_set.explain) for rule in rules), *definitions)
     hints += fallback_hints(expressions(written, Tree))
