@@ -4,12 +4,24 @@ from pathlib import Path
 
 import pytest
 
-from tests.repositories.flux_judge.layouts import bounds, deployment, dump, flux_kustomization, json_patch
+from tests.repositories.flux_judge.layouts import (
+    MEMORY_PATH,
+    bounds,
+    deployment,
+    dump,
+    flux_kustomization,
+    json_patch,
+    manifest,
+    resources,
+)
 from tests.repositories.flux_repositories import COMPONENT, LIMITS, QUOTA, cluster, deploy, outcomes, sized, web
 from tests.repositories.manifests import CHART, words
 
 NO_ORIGIN = {".git/config": ""}
 """Nothing then shows that Flux deploys from this checkout, so podlaw applies no patches."""
+FORK = {".git/config": '[remote "origin"]\nurl = https://git.example/fork'}
+REMOTE = {"resources": ["https://git.example/crds.yaml"]}
+SMALLER_MAXIMUM = json_patch("LimitRange", "bounds", "/spec/limits", bounds("512Mi"))
 HARMLESS = [json_patch("Deployment", "web", "/spec/replicas", 1)]
 OUTSIDE = {
     "../outside/kustomization.yaml": "resources: [a.yaml]",
@@ -74,6 +86,84 @@ def test_an_unapplied_patch_of_a_limit_range(repository, kind, workload, expecte
         cluster("flux", "web", limits) | NO_ORIGIN | {"limits/all.yaml": dump(LIMITS), "web/all.yaml": dump(workload)}
     )
     assert outcomes(repository, files) == [expected]
+
+
+@pytest.mark.parametrize(("kind", "expected"), [("Deployment", "not checked"), ("ConfigMap", "admitted")])
+def test_an_unapplied_patch_in_a_fork(repository, kind, expected):
+    patch = json_patch(kind, "web", MEMORY_PATH, resources("2Gi"))
+    files = cluster("flux", "limits", deploy("web", patches=[patch])) | FORK
+    files |= {"web/all.yaml": dump(web("1Gi")), "limits/all.yaml": dump(LIMITS)}
+    assert outcomes(repository, files) == [expected]
+
+
+@pytest.mark.parametrize(("clusters", "expected"), [("bootstrapped", "admitted"), ("guessed", "not checked")])
+def test_an_unapplied_patch_of_a_limit_range_in_another_folder(repository, clusters, expected):
+    limits = deploy("limits", patches=[json_patch("LimitRange", "bounds", "/spec/limits", bounds("512Mi"))])
+    files = cluster("clusters/eu", "web", is_bootstrapped=clusters == "bootstrapped")
+    files |= cluster("clusters/us", limits, is_bootstrapped=clusters == "bootstrapped") | NO_ORIGIN
+    files |= {"limits/all.yaml": dump(LIMITS), "web/all.yaml": dump(web("1Gi"))}
+    assert outcomes(repository, files) == [expected]
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(("settings", "expected"), [(sized("2Gi"), "not checked"), ({}, "admitted")])
+def test_an_unapplied_patch_beside_a_folder_that_does_not_render(repository, settings, expected):
+    files = cluster("flux", "limits", deploy("web", **settings)) | {"web/crds/kustomization.yaml": dump(REMOTE)}
+    files |= {"web/all.yaml": dump(web("1Gi")), "limits/all.yaml": dump(LIMITS)}
+    assert outcomes(repository, files) == [expected]
+
+
+def unrendered(constraint, **fields):
+    """Return the folder `limits`, which has a remote resource, and a constraint that names no namespace."""
+    kustomization = {"resources": ["all.yaml", *REMOTE["resources"]]} | fields
+    constraint = constraint | {"metadata": {"name": constraint["metadata"]["name"]}}
+    return {"limits/kustomization.yaml": dump(kustomization), "limits/all.yaml": dump(constraint)}
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(
+    ("limits", "workload", "expected"),
+    [
+        (unrendered(LIMITS), web("2Gi"), "not checked"),
+        (unrendered(LIMITS, namespace="other"), web("2Gi"), "not checked"),
+        (unrendered(LIMITS), web("1Gi"), "admitted"),
+        (unrendered(LIMITS), web("2Gi", "blog"), "admitted"),
+        (unrendered(LIMITS, patches=[SMALLER_MAXIMUM]), web("1Gi"), "not checked"),
+        (unrendered(QUOTA), web("1Gi"), "not checked"),
+        (unrendered(manifest("v1", "ConfigMap", "notes", "", {})), web("2Gi"), "admitted"),
+    ],
+)
+def test_a_folder_that_does_not_render_gets_the_target_namespace(repository, limits, workload, expected):
+    files = cluster("flux", "web", deploy("limits", targetNamespace="shop")) | limits
+    assert outcomes(repository, files | {"web/all.yaml": dump(workload)}) == [expected]
+
+
+@pytest.mark.renderers
+def test_the_limit_range_applies_once_its_folder_renders(repository):
+    files = cluster("flux", "web", deploy("limits", targetNamespace="shop")) | unrendered(LIMITS)
+    ran = repository(files | {"web/all.yaml": dump(web(), deployment("small", "shop", "1Gi"))})
+    assert "LimitRange bounds in limits/all.yaml may apply to it" in words(ran)
+    assert ran.status == 0
+    assert repository({}, "--strict", command="audit").status == 1
+    assert outcomes(repository, {"limits/kustomization.yaml": "resources: [all.yaml]"}) == ["admitted", "rejected"]
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(("is_bootstrapped", "expected"), [(True, "admitted"), (False, "not checked")])
+def test_a_folder_that_does_not_render_in_another_cluster(repository, is_bootstrapped, expected):
+    files = cluster("clusters/eu", "web", is_bootstrapped=is_bootstrapped) | unrendered(LIMITS)
+    files |= cluster("clusters/us", deploy("limits", targetNamespace="shop"), is_bootstrapped=is_bootstrapped)
+    assert outcomes(repository, files | {"web/all.yaml": dump(web())}) == [expected]
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(("namespace", "expected"), [("shop", "not checked"), ("blog", "admitted")])
+@pytest.mark.parametrize("obstacle", [{"tools/kustomization.yaml": dump(REMOTE)}, FORK], ids=["remote", "fork"])
+def test_a_component_that_is_not_built_has_a_limit_range(repository, obstacle, namespace, expected):
+    files = cluster("flux", "web", deploy("tools", components=["../limits"], targetNamespace=namespace))
+    files |= unrendered(LIMITS, **COMPONENT, resources=["all.yaml"])
+    files |= {"web/all.yaml": dump(web()), "tools/all.yaml": dump(manifest("v1", "ConfigMap", "notes", "", {}))}
+    assert outcomes(repository, files | obstacle) == [expected]
 
 
 def merge_patch(spec):

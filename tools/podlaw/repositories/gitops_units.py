@@ -98,8 +98,10 @@ def check_deployers(
     """Mark what is deployed otherwise than it was read, and count the remaining deployers as checked."""
     if deployed := find_deployments(units, planner, reader):
         from podlaw.repositories.deployer_check import DeployerCheck
+        from podlaw.repositories.unrendered_targets import UnrenderedTargets
 
         DeployerCheck(deployed, reader).mark_units()
+        UnrenderedTargets(deployed, planner, reader).note_constraints()
     for release, rendering in releases:
         mark_as_checked(release, rendering, shared, units.all, reader.rendered_from)
     explain_doubts(units.all, reader.renderings_of(units), reader.rendered_from, planner.declared_names)

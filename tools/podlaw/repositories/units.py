@@ -29,6 +29,7 @@ from podlaw.progress import logged
 from podlaw.repositories.discovery import Discovery, is_chart
 from podlaw.repositories.files import Files, documents_in, mentions, real
 from podlaw.repositories.gitops import Content
+from podlaw.repositories.kustomizations import Kustomization
 from podlaw.repositories.patches import full_path, patch_files
 from podlaw.repositories.programs import RenderError
 from podlaw.repositories.rendering import Renderer, RenderJob
@@ -301,7 +302,7 @@ class UnitReader:
 
         reason = f"{title} is not rendered: correct that first"
         self.unrendered_constraints.subjects += [
-            replace(constraint, unchecked=reason) for constraint in self._find_constraints(job)
+            replace(constraint, unchecked=reason) for constraint in self.find_constraints(job.kustomizations)
         ]
 
     def _find_broken_files(self, job: RenderJob, error: RenderError) -> Iterator[Source]:
@@ -316,10 +317,10 @@ class UnitReader:
             if not kustomization.fields and not kustomization.is_template:
                 yield file_source(Path(files.label(kustomization.file)))
 
-    def _find_constraints(self, job: RenderJob) -> Iterator[Subject]:
+    def find_constraints(self, kustomizations: Sequence[Kustomization]) -> Iterator[Subject]:
         """Yield the constraints in the files of a kustomization, each in the namespace that it probably gets."""
         inherited: dict[Path, str] = {}
-        for kustomization in job.kustomizations:
+        for kustomization in kustomizations:
             # The namespace of an overlay wins over those of its bases.
             namespace = inherited.get(kustomization.file.parent) or text_at(kustomization.fields, "namespace")
             inherited |= dict.fromkeys(kustomization.includes, namespace)
