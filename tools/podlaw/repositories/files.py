@@ -3,12 +3,15 @@
 import os
 from collections.abc import Callable, Iterable, Sequence, Set
 from dataclasses import dataclass, field
+from functools import cache
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeVar
 
 from podlaw.manifests.decoder import Document, ManifestError, decode_all
 from podlaw.manifests.documents import FILE
 from podlaw.repositories.sources import file_source
+
+_Result = TypeVar("_Result")
 
 
 def real(path: Path | str) -> Path:
@@ -42,6 +45,13 @@ class Files:
     is_relative: bool = True
     charts: Callable[[str], Sequence[Path]] = field(default=lambda _: ())
     _documents: dict[Path, list[Document]] = field(default_factory=dict)
+    _cached_functions: dict[Callable[..., Any], Callable[..., Any]] = field(default_factory=dict)
+
+    def cached(self, function: Callable[..., _Result]) -> Callable[..., _Result]:
+        """Return a function about the file system with a cache, which all users of this object share."""
+        if function not in self._cached_functions:
+            self._cached_functions[function] = cache(function)
+        return self._cached_functions[function]
 
     def label(self, path: Path) -> str:
         """Return a path as the user would write it."""

@@ -5,11 +5,12 @@ would give other objects, because the folder's own patches and namespace also ap
 edits the kustomization too, but in a temporary folder that only links to the files of the checkout.
 """
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from hashlib import sha256
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from podlaw.manifests.contents import Documents
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.documents import KUSTOMIZATIONS
 from podlaw.manifests.json_path import at, items_at, text_at
@@ -28,6 +29,11 @@ class FluxOverlay(NamedTuple):
     def path_in(self, folder: Path) -> Path:
         """Return the path that stands for the folder with these additions. No file has it."""
         return folder / f"(Flux {self.digest})"
+
+
+def is_needless(overlay: FluxOverlay, units: Iterable[Documents]) -> bool:
+    """Whether ``flux_units`` has found that an overlay cannot change what podlaw evaluates or follows."""
+    return bool(overlay.digest) and any(overlay.digest in unit.needless_overlays for unit in units)
 
 
 def overlay_of(deployer: Subject) -> FluxOverlay:
@@ -55,9 +61,11 @@ class FluxBuild(NamedTuple):
     components: Sequence[Any]
 
 
-def describe_build(deployer: Subject, top: Path) -> FluxBuild:
-    """Return how a Flux Kustomization builds its folder."""
+def describe_build(deployer: Subject, top: Path, overlay: FluxOverlay) -> FluxBuild:
+    """Return how a Flux Kustomization builds its folder. ``overlay`` is empty if its patches are needless."""
     file = real(deployer.file)
+    if not overlay.settings:
+        return FluxBuild(top, file, overlay, patches=(), components=())
     patches = []
     for number, entry in enumerate(items_at(deployer.value, "spec", "patches")):
         path = (*deployer.path, "spec", "patches", number, "patch")
@@ -65,7 +73,7 @@ def describe_build(deployer: Subject, top: Path) -> FluxBuild:
         # Like Flux, take only these two keys. A `path` could name any file.
         kept = {"patch": text_at(entry, "patch"), "target": at(entry, ("target",))}
         patches.append(FluxPatch(kept, traced or FieldInFile(file, path)))
-    return FluxBuild(top, file, overlay_of(deployer), patches, items_at(deployer.value, "spec", "components"))
+    return FluxBuild(top, file, overlay, patches, items_at(deployer.value, "spec", "components"))
 
 
 def write_kustomization(build: FluxBuild, folder: Path, fields: dict[str, Any], copy_of_top: Path) -> Path:

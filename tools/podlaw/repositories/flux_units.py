@@ -2,7 +2,8 @@
 
 If a Flux Kustomization patches ``apps/web``, the patched rendering replaces that kustomization or its plain files. If
 another deployer takes the folder as it is, both remain, and the new unit gets a name like ``apps/web via shop``.
-A base that Flux deploys directly becomes a unit too, although an overlay includes it.
+A base that Flux deploys directly becomes a unit too, although an overlay includes it. Patches that cannot matter
+cause no build; see ``needless_patches``.
 
 If Kustomize cannot build a folder in this way, what podlaw has read stays, and the deployer is not checked.
 """
@@ -14,12 +15,14 @@ from itertools import chain, count
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
+from podlaw.manifests.json_path import items_at
 from podlaw.manifests.subjects import Subject
-from podlaw.repositories.deployed import Deployed, target_folder
+from podlaw.repositories.deployed import Deployed
 from podlaw.repositories.files import is_within, real
 from podlaw.repositories.flux_overlays import describe_build
 from podlaw.repositories.gitops import DeployedFolder
-from podlaw.repositories.gitops_units import list_contents
+from podlaw.repositories.gitops_units import follow_deployers
+from podlaw.repositories.needless_patches import PatchFilter
 from podlaw.repositories.plain_units import PlainFiles
 from podlaw.repositories.planning import Planner
 from podlaw.repositories.rendering import RenderJob
@@ -44,6 +47,7 @@ class FluxUnits:
         self._planner = planner
         self._reader = reader
         self._plain_files = plain
+        self._patch_filter = PatchFilter(planner.discovery)
         self._discovered = replace(planner.layout)
         self._input_files = set(planner.layout.files)
         self._declared = {real(path) for entry in planner.declared_layouts for path in entry.paths}
@@ -54,7 +58,8 @@ class FluxUnits:
         units = written
         previous: tuple[set[Path], set[Path]] = (set(), set())
         for _ in range(_MAX_NESTING if self._reader.settings.render else 0):
-            deployed = Deployed(units.all, list_contents(units, self._planner, self._reader))
+            self._note_needless_overlays(units)
+            deployed = follow_deployers(units, self._planner, self._reader)
             self._note_written_deployers(deployed)
             builds = self._find_builds(deployed, known)
             failed = self._reader.try_builds([build.job for build in builds.values()])
@@ -67,6 +72,28 @@ class FluxUnits:
             units = self._replace(written, list(builds.values()), replaced)
         return units
 
+    def _note_needless_overlays(self, units: Units) -> None:
+        """Tell the reader which patches cannot matter. From then on, their deployers count as having none."""
+        self._reader.needless_overlays.clear()
+        deployed = follow_deployers(units, self._planner, self._reader)
+        needless, needed = set(), set()
+        for deployer, top, target in deployed.all_targets():
+            if not target.overlay.settings:
+                continue
+            if self._can_skip_build(deployer, top, target, deployed):
+                needless.add(target.overlay.digest)
+            else:
+                needed.add(target.overlay.digest)  # its copies in other clusters may have other paths
+        self._reader.needless_overlays.update(needless - needed)
+
+    def _can_skip_build(self, deployer: Subject, top: Path, target: DeployedFolder, deployed: Deployed) -> bool:
+        if "components" in target.overlay.settings or not deployed.is_own_source(top, target):
+            return False
+        if not deployed.list_target(top, target):
+            return False
+        patches = items_at(deployer.value, "spec", "patches")
+        return self._patch_filter.are_needless(patches, deployed.target_folder(top, target))
+
     def _note_written_deployers(self, deployed: Deployed) -> None:
         for deployer, content in deployed.deployers:
             if not content.unit.flux_overlay:
@@ -78,12 +105,12 @@ class FluxUnits:
         for deployer, top, target in deployed.all_targets():
             if not target.is_flux or not deployed.is_own_source(top, target):
                 continue
-            folder = target_folder(top, target)
+            folder = deployed.target_folder(top, target)
             path = target.overlay.path_in(folder)
             if path in builds:
                 builds[path].deployers.append(deployer)
             elif self._needs_build(target, deployed.list_target(top, target), known):
-                flux = describe_build(deployer, top)
+                flux = describe_build(deployer, top, target.overlay)
                 all_kustomizations, excludes = self._planner.discovery.kustomizations, self._reader.settings.excludes
                 if kustomizations := all_kustomizations.as_flux_builds(folder, flux.components, excludes):
                     name = f"{self._planner.files.label(folder)} via {deployer.name}"
@@ -161,6 +188,6 @@ def _paths_read_by(builds: Iterable[_Build]) -> set[Path]:
 def _list_unbuilt_paths(deployed: Deployed, builds: Mapping[Path, Any]) -> Iterator[Path]:
     """Yield the paths that a deployer may take as podlaw has first read them."""
     for _, top, target in deployed.possible_targets():
-        has_build = target.is_flux and target.overlay.path_in(target_folder(top, target)) in builds
+        has_build = target.is_flux and target.overlay.path_in(deployed.target_folder(top, target)) in builds
         if not has_build and deployed.may_be_from_checkout(top, target):
             yield from deployed.list_target(top, target)

@@ -113,10 +113,9 @@ def exempt_unplaced(
     """Take the constraints of ``default`` from the objects that were read there, but are deployed elsewhere."""
     if not uses_gitops(units):
         return units, shared
-    from podlaw.repositories.deployed import Deployed
     from podlaw.repositories.unplaced_objects import exempt_from_default
 
-    deployed = Deployed(units.all, list_contents(units, planner, reader))
+    deployed = follow_deployers(units, planner, reader)
     return exempt_from_default(units, shared, deployed, planner.declared_names)
 
 
@@ -129,9 +128,14 @@ def find_deployments(units: Units, planner: Planner, reader: UnitReader) -> "Dep
     """Return what Argo CD and Flux deploy of the units; None if the input uses neither."""
     if not any(is_deployer(subject) for unit in units.all for subject in unit.state.objects):
         return None
+    return follow_deployers(units, planner, reader)
+
+
+def follow_deployers(units: Units, planner: Planner, reader: UnitReader) -> "Deployed":
+    """Return what Argo CD and Flux deploy of the units."""
     from podlaw.repositories.deployed import Deployed
 
-    return Deployed(units.all, list_contents(units, planner, reader))
+    return Deployed(units.all, list_contents(units, planner, reader), planner.files)
 
 
 def list_contents(units: Units, planner: Planner, reader: UnitReader) -> Iterator[Content]:

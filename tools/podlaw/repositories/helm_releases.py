@@ -24,6 +24,7 @@ from podlaw.manifests.subjects import LIMITING, Subject
 from podlaw.repositories.checkout import is_checkout_of, is_other_repository, working_tree
 from podlaw.repositories.clusters import are_apart
 from podlaw.repositories.files import real
+from podlaw.repositories.flux_overlays import is_needless, overlay_of
 from podlaw.repositories.gitops import Content, DeployedFolder, charts_of, find_git_repositories, is_deployer, targets
 from podlaw.repositories.release_environments import Folders, Located, guess_environment, path_of
 from podlaw.repositories.settings import NAME, UnitSettings
@@ -61,6 +62,8 @@ def find_releases(units: Sequence[Documents]) -> dict[Path, list[Release]]:
     deployers = list(filter(is_deployer, objects))
     repositories = find_git_repositories(objects)
     applied_overlays = {"", *(unit.flux_overlay for unit in units)}
+    overlays = map(overlay_of, deployers)
+    applied_overlays.update(overlay.digest for overlay in overlays if is_needless(overlay, units))
 
     releases: dict[Path, list[Release]] = {}
     for unit in units:

@@ -137,6 +137,8 @@ class UnitReader:
         """The folders that do not render."""
         self.failed_builds: dict[Path, RenderError] = {}
         """Why folders do not render as Flux builds them, by the paths of these jobs."""
+        self.needless_overlays: set[str] = set()
+        """The digests of Flux's patches that cannot matter for their folders, which were not built with them."""
         self.unpatched_deployers: dict[tuple[Path, str], list[Subject]] = defaultdict(list)
         """The deployers before any Flux Kustomization has patched them, by file and name."""
         self.deployed_by_argo: set[Path] = set()
@@ -167,6 +169,7 @@ class UnitReader:
 
         unit.name = unit_name
         unit.ignored = self.settings.ignored
+        unit.needless_overlays = self.needless_overlays
         return unit
 
     def _excluded_policy_kind(self, rendered: Source) -> str:

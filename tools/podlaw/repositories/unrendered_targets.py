@@ -14,7 +14,7 @@ from podlaw.manifests.json_path import items_at
 from podlaw.manifests.subjects import LIMIT_RANGE, Subject
 from podlaw.manifests.variables import VARIABLE
 from podlaw.repositories.clusters import describe_constraint
-from podlaw.repositories.deployed import Deployed, target_folder
+from podlaw.repositories.deployed import Deployed
 from podlaw.repositories.files import real
 from podlaw.repositories.gitops import DeployedFolder
 from podlaw.repositories.patched_children import may_patch
@@ -48,7 +48,7 @@ class UnrenderedTargets:
         return not self._reader.failed.isdisjoint(paths)
 
     def _note_constraints_of(self, deployer: Subject, top: Path, target: DeployedFolder) -> None:
-        folder = target_folder(top, target)
+        folder = self._deployed.target_folder(top, target)
         components = items_at(deployer.value, "spec", "components")
         excludes = self._discovery.settings.excludes
         kustomizations = self._discovery.kustomizations.as_flux_builds(folder, components, excludes)
