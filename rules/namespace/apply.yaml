@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: apply
-version: 0.4.1
+version: 0.4.2
 about: What the API server rejects when the objects are applied in order.
 for each: {object: objects}
 
@@ -36,10 +36,19 @@ rules:
 - name: invalid setting
   about: podlaw validates only the fields that it reads.
   source: apps/validation.ValidateDeploymentSpec, ValidateDaemonSetSpec, batch/validation.validateJobSpec, autoscaling/validation
+  let:
+    # Kubernetes gives this error for a minimum of 0 while the feature gate is off (`zeroRule` in workload-settings.yaml).
+    lacksZeroGate: 'object.settingError = "spec.minReplicas: must be greater than or equal to 1"'
+    hasMetricForZero: any metric in object.metrics where metric.type in ["Object", "External"]
+    advice: >-
+      if not lacksZeroGate then ""
+      else if not hasMetricForZero then ". 0 needs the feature gate HPAScaleToZero and an Object or External metric. Set minReplicas to 1"
+      else ". 0 needs the feature gate HPAScaleToZero. Set minReplicas to 1 or, if your cluster enables that gate, "
+      + "check with --kubernetes 1.37, where it is on by default"
   when: object.settingError is not empty
   deny: "{object.settingError}"
   explain:
-    summary: 'message "`kubectl apply` itself rejects this {object.kind}: {object.settingError}"'
+    summary: 'message "`kubectl apply` itself rejects this {object.kind}: {object.settingError}{advice}"'
   examples:
   - given: {spec: {strategy: {type: Recreate, rollingUpdate: {maxSurge: 1}}}}
     denies: ["spec.strategy.rollingUpdate: may not be specified when strategy `type` is 'Recreate'"]

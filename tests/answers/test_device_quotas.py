@@ -37,6 +37,19 @@ def test_claims_fail_only_a_strict_run(run, claiming):
     assert run("evaluate --kubernetes 1.36 --strict", GPUS, claiming).status == 1
 
 
+@pytest.mark.parametrize(
+    ("claiming", "cause"),
+    [
+        (deployment({}, replicas=0, **CLAIMING), "the resourceclaims of deployment web (gpu) may count against it"),
+        (named("ResourceClaim", "gpu", {}, "resource.k8s.io/v1"), "resourceclaim gpu may count against it"),
+    ],
+)
+def test_the_warning_names_the_claims_and_a_next_step(run, claiming, cause):
+    report = unwrapped(run("evaluate --kubernetes 1.36", GPUS, claiming).out)
+    assert cause in report
+    assert "then ignore uncounted/not-checked in podlaw.yaml" in report
+
+
 def test_claims_pass_before_1_36(run):
     assert run("evaluate --kubernetes 1.35 --strict", GPUS, deployment({}, replicas=4, **CLAIMING)).status == 0
 

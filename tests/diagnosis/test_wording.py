@@ -6,7 +6,7 @@ import pytest
 
 from tests.builders import quota
 from tests.cli.recorded_cluster import recorded_cluster
-from tests.cluster.why.objects import container, limit_range, node, pod, workload
+from tests.cluster.why.objects import claim, container, limit_range, node, pod, workload
 from tests.diagnosis.stored_pods import READY, event, stored
 
 LARGE = pod(container(limits={"cpu": "2"}), name="web-0")
@@ -163,6 +163,19 @@ def test_a_bound_that_the_manifest_breaks_is_not_blamed_on_an_injector(replay):
     web = stateful_set()
     failure = event(web, "FailedCreate", "maximum cpu usage per Container is 1, but limit is 2")
     assert "injector" not in replay([web, BOUNDS, failure]).out
+
+
+def test_a_rejected_claim_is_not_blamed_on_an_injector(replay):
+    store = stored(workload("StatefulSet", replicas=1, volumeClaimTemplates=[claim("5Gi")]))
+    bounds = stored(limit_range(type="PersistentVolumeClaim", max={"storage": "2Gi"}))
+    message = (
+        'create Claim data-web-0 for Pod web-0 in StatefulSet web failed error: persistentvolumeclaims "data-web-0" '
+        "is forbidden: maximum storage usage per PersistentVolumeClaim is 2Gi, but request is 5Gi"
+    )
+    out = replay([store, bounds, event(store, "FailedCreate", message)]).out
+    assert "LimitRange bounds allows at most 2Gi" in out
+    assert "injector" not in out
+    assert DISAGREE not in out
 
 
 def test_a_file_that_fixes_a_failure(replay, tmp_path):
