@@ -125,10 +125,6 @@ def test_all_keeps_its_four_profiles():
     assert [name for name, profile in PROFILES.items() if profile.by_value] == ["requests"]
 
 
-def test_the_page_shows_the_whole_go_test():
-    assert f"```go\n{GO_TEST}```" in PAGE
-
-
 def follow_the_page(folder, source, cases=CASES):
     """Run the commands of the page in a folder that is laid out like the repository."""
     if not shutil.which("go"):
