@@ -117,6 +117,32 @@ def test_the_errors_about_a_sum_and_a_map_print_the_finished_form(tmp_path):
     assert rejections(policy, inputs_with(container)) == []
 
 
+@long
+def test_an_amount_in_an_annotation_needs_one_correction(tmp_path):
+    draft = rule('pod.totalRequests["cpu"] > most')
+    (problem,) = problems_in(house(tmp_path, draft | {"let": {"most": 'pod.annotations["most"] otherwise 2'}}))
+    policy = Policy.load(house(tmp_path, draft | {"let": {"most": code_in(problem)[0]}}))
+    container = {"resources": {"requests": {"cpu": "3"}}}
+    assert rejections(policy, inputs_with(container)) == ["wrong"]
+    assert rejections(policy, inputs_with(container, metadata={"annotations": {"most": "3"}})) == []
+
+
+@long
+@pytest.mark.parametrize("operator", ["%", "mod"])
+def test_the_remainder_of_a_quantity_needs_one_correction(tmp_path, operator):
+    lets = {"let": {"cpu": 'pod.totalRequests["cpu"]'}}
+    (problem,) = problems_in(house(tmp_path, rule(f"cpu {operator} 1 != 0") | lets))
+    policy = Policy.load(house(tmp_path, rule(f"not {code_in(problem)[0]}") | lets))
+    found = [rejections(policy, inputs_with({"resources": {"requests": {"cpu": cpu}}})) for cpu in ("2", "1500m")]
+    assert found == [[], ["wrong"]]
+
+
+@long
+def test_the_longest_advice_is_printed_whole(podlaw, tmp_path):
+    folder = house(tmp_path, rule('pod.totalLimits["ephemeral-storage"] > 32Gi'))
+    assert problems_in(folder)[0].hint in podlaw("rules", "check", folder).out
+
+
 USE = "  when: size(x) > 0\n  deny: wrong\n"
 LOST_NAMES = {
     "a list in let": "rules:\n- name: a\n  let: {x: [a, b]}\n" + USE,
@@ -188,6 +214,13 @@ def test_a_failed_example_names_the_namespace_that_it_lacks(tmp_path):
     (hint,) = hint_for(tmp_path, {}, {"container": {}}, when)
     addition = yaml.safe_load(re.findall("`(.*?)`", hint)[1])
     assert hint_for(tmp_path, {}, {"container": {}} | addition, when) == []
+
+
+@long
+def test_a_field_under_a_shorthand_is_sent_to_its_place(tmp_path):
+    (hint,) = hint_for(tmp_path, {"c": "pod.containers"}, {"container": {"name": "proxy"}}, 'c.name = "proxy"')
+    addition = yaml.safe_load(re.findall("`(.*?)`", hint)[-1].replace("...", "proxy"))
+    assert hint_for(tmp_path, {"c": "pod.containers"}, {"container": {}} | addition, 'c.name = "proxy"') == []
 
 
 # Default limits

@@ -22,6 +22,6 @@ def test_what_no_rule_reads(policy, given, path):
     assert isinstance(node, Mapping)
     hint = unread.hint(policy.outline.fact_schema, node)
     if path:
-        assert hint.startswith(f"no rule reads `{path}`: objects")
+        assert hint.startswith(f"no rule reads `{path}`: ")
     else:
         assert not hint

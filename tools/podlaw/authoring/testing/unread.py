@@ -1,7 +1,5 @@
 """Finds what an example gives, but no rule can read: usually a field at the wrong path."""
 
-from collections.abc import Iterator
-
 from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.types import Type
 from podlaw.engine.syntax.yaml_nodes import Mapping
@@ -9,17 +7,24 @@ from podlaw.engine.syntax.yaml_nodes import Mapping
 
 def hint(fact_schema: FactSchema, given: Mapping) -> str:
     """Return a hint about the first field that no rule can read, "" if there is none."""
-    path = next(_find_unread_paths(fact_schema, given), "")
-    return f"no rule reads `{path}`: objects are written as in Kubernetes, with `metadata` and `spec`" if path else ""
-
-
-def _find_unread_paths(fact_schema: FactSchema, given: Mapping) -> Iterator[str]:
-    """Yield paths such as ``pod.containers``. Only the keys directly under each entry of ``given`` are checked."""
+    # Only the keys directly under each entry of `given` are checked.
     for key, node in given.entries:
         name, *steps = fact_schema.shorthands.get(key.value) or key.value.split(".")
         for child in node.keys() if isinstance(node, Mapping) else ():
             if name in fact_schema.inputs and not _is_read(fact_schema, fact_schema.inputs[name].type, (*steps, child)):
-                yield ".".join((name, *steps, child))
+                return f"no rule reads `{'.'.join((name, *steps, child))}`: {_advise(fact_schema, key.value, child)}"
+    return ""
+
+
+def _advise(fact_schema: FactSchema, key: str, child: str) -> str:
+    """Say where a field belongs. Under a shorthand such as `container`, authors expect that of the whole container."""
+    if path := fact_schema.shorthands.get(key):
+        name, *steps = path
+        if steps and _is_read(fact_schema, fact_schema.inputs[name].type, (*steps[:-1], child)):
+            return (
+                f"`{key}` stands for `{'.'.join(path)}`, so write `{'.'.join(path[:-1])}: {{{child}: ...}}` beside it"
+            )
+    return "objects are written as in Kubernetes, with `metadata` and `spec`"
 
 
 def _is_read(fact_schema: FactSchema, type_: Type, path: tuple[str, ...]) -> bool:

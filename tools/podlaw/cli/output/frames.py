@@ -14,6 +14,8 @@ from podlaw.engine.syntax.rule_files import MANIFEST, rule_files
 _WIDTH: Final = 100
 _MAX_BYTES: Final = 2_000_000
 _MAX_MESSAGE: Final = 400
+_MAX_HINT: Final = 1200
+"""A hint can offer several whole expressions, and the author must be able to paste each."""
 _TOKEN: Final = re.compile(r""""(?:[^"\\]|\\.)*"|'[^']*'|[A-Za-z0-9_]+(?:\.[0-9]+)?|[<>!]=|\S""")
 
 
@@ -28,13 +30,13 @@ def framed(problems: Iterable[Problem], places: Sequence[Path], texts: Mapping[s
 
 
 def _format_problem(problem: Problem, files: "_Files") -> str:
-    message = _shorten(problem.message)
+    message = _shorten(problem.message, _MAX_MESSAGE)
     lines = [f"{problem.file}:{problem.line}:{problem.column}: {message}"]
     source = files.line(problem.file, problem.line)
     if source.strip():
         lines += _quote_source(source, problem.column - 1, problem.written)
     if problem.hint:
-        lines.append(f"    {_shorten(problem.hint)}")
+        lines.append(f"    {_shorten(problem.hint, _MAX_HINT)}")
     return "".join(f"{printable(line)}\n" for line in lines)
 
 
@@ -68,8 +70,8 @@ def token_length(source: str, at: int, written: str) -> int:
     return len(token[0]) if token else 1
 
 
-def _shorten(text: str) -> str:
-    return text if len(text) <= _MAX_MESSAGE else f"{text[:_MAX_MESSAGE]}..."
+def _shorten(text: str, most: int) -> str:
+    return text if len(text) <= most else f"{text[:most]}..."
 
 
 class _Files:
