@@ -1,19 +1,35 @@
 """Gives modules and classes the members and keywords that they had in a release."""
 
 from functools import cache, wraps
+from importlib import import_module
 from inspect import getattr_static
+from pathlib import Path
 from pkgutil import resolve_name
 from types import ModuleType
 from typing import Any, TypeVar
 
-from _podlaw_renames import KEYWORDS, MODULES, NAMES
+from _podlaw_renames import KEYWORDS, MODULES, NAMES, REGROUPED_PACKAGES
 
 Value = TypeVar("Value")
 
 
 def current_name(released: str) -> str:
     """Return today's name of a released module."""
-    return MODULES.get(released, f"podlaw.{released}")
+    return find_new_name(released) or f"podlaw.{released}"
+
+
+@cache
+def find_new_name(released: str) -> str | None:
+    """Return today's name of a module that has moved, such as ``messages.request``; None for any other name."""
+    if released in MODULES:
+        return MODULES[released]
+    package, _, module = released.partition(".")
+    if package not in REGROUPED_PACKAGES or not module.isidentifier():
+        return None
+    for folder in import_module("podlaw").__path__:
+        for file in Path(folder, package).glob(f"*/{module}.py"):
+            return f"podlaw.{package}.{file.parent.name}.{module}"
+    return None
 
 
 @cache
