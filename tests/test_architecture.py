@@ -10,7 +10,7 @@ import yaml
 from podlaw.engine import Policy, Request, loader
 from podlaw.engine.compiler import compile_policy, lower_policy
 from podlaw.engine.matching import ruleset
-from podlaw.messages.outcome import outcome_of
+from podlaw.messages.responses.outcome import outcome_of
 from podlaw.v1 import policy_pb2 as pb
 from tests.language.small import load
 from tests.places import ROOT

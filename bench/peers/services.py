@@ -21,7 +21,7 @@ from grpc_reflection.v1alpha.proto_reflection_descriptor_database import ProtoRe
 from bench.peers.fleets import Item, millis
 from bench.serving import Running, free_address, is_listening, podlaw_server, running
 from bench.workloads import request_of
-from podlaw.messages.outcome import is_rejected
+from podlaw.messages.responses.outcome import is_rejected
 from podlaw.v1 import policy_pb2 as pb
 
 FOLDER = Path(__file__).parent

@@ -10,7 +10,7 @@ from podlaw.cli.nodes.details import Details
 from podlaw.cli.nodes.new_pods import NewPod
 from podlaw.cli.nodes.report_text import report_text
 from podlaw.cli.output.style import Style
-from podlaw.messages.verdict import answer_message
+from podlaw.messages.responses.verdict import answer_message
 from podlaw.v1 import policy_pb2 as pb
 
 

@@ -1,7 +1,7 @@
 """Room for the replicas of one workload. podlaw itself asks the rules about the whole namespace."""
 
 from podlaw.manifests.subjects import CLAIM, Subject
-from podlaw.messages.outcome import is_rejected
+from podlaw.messages.responses.outcome import is_rejected
 from podlaw.v1 import policy_pb2 as pb
 
 

@@ -7,7 +7,7 @@ from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import Subject
-from podlaw.messages.request_builder import request_with
+from podlaw.messages.requests.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
 

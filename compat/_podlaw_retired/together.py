@@ -10,7 +10,7 @@ from podlaw.answers.answer import Answer
 from podlaw.engine.values.quantity import parse
 from podlaw.manifests.names import listed
 from podlaw.manifests.subjects import Subject
-from podlaw.messages.outcome import is_rejected
+from podlaw.messages.responses.outcome import is_rejected
 
 _AMOUNTS: Final = "quotaAmounts"
 

@@ -3,8 +3,8 @@
 from collections.abc import Iterable
 
 from podlaw.engine.verdict import Finding, Value
-from podlaw.messages.findings import finding_message, rule_message
-from podlaw.messages.verdict import _add_values
+from podlaw.messages.responses.findings import finding_message, rule_message
+from podlaw.messages.responses.verdict import _add_values
 from podlaw.v1 import policy_pb2 as pb
 
 __all__ = ["rule_message", "with_findings", "with_object", "with_order", "with_response", "with_values"]

@@ -6,7 +6,7 @@ import pytest
 
 from podlaw.analysis.fixes import find_fix
 from podlaw.engine import Policy
-from podlaw.messages.fix_notes import add_notes
+from podlaw.messages.responses.fix_notes import add_notes
 from podlaw.v1 import policy_pb2 as pb
 from tests.analysis.evaluations import record_evaluations
 from tests.analysis.fix_cases import RATIO, changes, fix_for, request_for

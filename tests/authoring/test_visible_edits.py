@@ -8,7 +8,7 @@ import pytest
 from podlaw.authoring.diff.rule_changes import rule_changes
 from podlaw.engine import Policy, Request
 from podlaw.engine.syntax.rule_files import rule_files
-from podlaw.messages.policy_selection import select_policy
+from podlaw.messages.requests.policy_selection import select_policy
 from podlaw.server.policy_versions import Version, without_simulations
 from tests.builders import container, limit_range, pod
 from tests.places import ROOT, RULES

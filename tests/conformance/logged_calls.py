@@ -4,8 +4,8 @@ import json
 import random
 from datetime import datetime
 
-from podlaw.conformance.logged import CaseMaker
-from podlaw.messages import typed
+from podlaw.conformance.logs.logged import CaseMaker
+from podlaw.messages.requests import typed
 from podlaw.server.answering import Job, answer
 from podlaw.server.decision_log import Entry
 from podlaw.v1 import policy_pb2 as pb

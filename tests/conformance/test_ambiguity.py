@@ -2,7 +2,7 @@
 
 import pytest
 
-from podlaw.conformance.ambiguity import NotComparableError, certain_fields
+from podlaw.conformance.clusters.ambiguity import NotComparableError, certain_fields
 from podlaw.engine import UnsupportedRequest
 
 ADMITTED = {"allowed": True}

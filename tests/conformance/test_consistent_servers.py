@@ -13,11 +13,11 @@ from google.rpc import code_pb2
 
 from podlaw.cli.cases.remote import ServerTarget
 from podlaw.conformance.call_forms import Form
-from podlaw.conformance.format import read_corpus
-from podlaw.conformance.profiles import PROFILES
-from podlaw.conformance.reference import Reference
+from podlaw.conformance.cases.format import read_corpus
+from podlaw.conformance.cases.profiles import PROFILES
+from podlaw.conformance.servers.reference import Reference
 from podlaw.engine import Policy
-from podlaw.messages.objects import is_typed, read
+from podlaw.messages.requests.objects import is_typed, read
 from podlaw.v1 import policy_pb2 as pb
 from tests.conformance.mock_servers import Honest, error, listening
 from tests.places import CASES, ROOT
@@ -191,7 +191,7 @@ def test_a_form_that_changes_the_answer_excuses_a_difference_but_no_error(policy
         request.user.username = "lossy"
         return service.evaluate(request)
 
-    monkeypatch.setattr("podlaw.conformance.cross_checks.FORMS", [Form("lossy", send, may_change_answer=True)])
+    monkeypatch.setattr("podlaw.conformance.servers.cross_checks.FORMS", [Form("lossy", send, may_change_answer=True)])
     server = changing(policy, rejecting(lambda request: has_error and request.HasField("user"), code_pb2.INTERNAL))
     (result,) = replay(server, shipped("statements", DEFAULTED))
     assert (result.agrees, result.doubts) == (not has_error, {})
@@ -404,7 +404,9 @@ def test_the_facet_pod_requests_may_leave_out_requests_of_0(policy, monkeypatch)
         for resource in [resource for resource in requests if requests[resource] == "0"]:
             del requests[resource]
 
-    monkeypatch.setattr("podlaw.conformance.cross_checks.FORMS", [])  # every case is repeated without its question
+    monkeypatch.setattr(
+        "podlaw.conformance.servers.cross_checks.FORMS", []
+    )  # every case is repeated without its question
     cases = shipped("profiles", "profile/requests/")
     cases = [case for case in cases if set(case.expect["podRequests"].values()) <= {"0"}]
     results = replay(changing(policy, change_response=drop_zeros), cases)
@@ -414,7 +416,9 @@ def test_the_facet_pod_requests_may_leave_out_requests_of_0(policy, monkeypatch)
 
 def test_a_pod_that_admission_would_change_is_still_judged_on_its_node(policy, monkeypatch):
     """The recording has the Pod as it is stored, whereas the facet `podRequests` first gives it its defaults."""
-    monkeypatch.setattr("podlaw.conformance.cross_checks.FORMS", [])  # the case is repeated without its question
+    monkeypatch.setattr(
+        "podlaw.conformance.servers.cross_checks.FORMS", []
+    )  # the case is repeated without its question
     cases = shipped("kubelet-handwritten", "kubelet-handwritten/potato-aggregates")
     (result,) = replay(Honest(policy), cases)
     assert (result.agrees, result.doubts) == (True, {})
@@ -654,7 +658,7 @@ def test_the_report_names_the_field_and_a_case(policy, report, tmp_path):
 @pytest.mark.long
 def test_a_server_without_batches_and_typed_messages_conforms(policy, report, monkeypatch):
     monkeypatch.setattr(
-        "podlaw.conformance.format.shipped_files", lambda: {"shipped/profiles.jsonl": CASES / "profiles.jsonl"}
+        "podlaw.conformance.cases.format.shipped_files", lambda: {"shipped/profiles.jsonl": CASES / "profiles.jsonl"}
     )
     arguments = "shipped", "--profile", "qos", "--kubernetes", "1.35"
     server = changing(policy, rejecting(lambda request: is_typed(request.pod), code_pb2.INVALID_ARGUMENT))

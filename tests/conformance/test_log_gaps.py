@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from podlaw.conformance.format import LINE, CasesError, read_corpus
+from podlaw.conformance.cases.format import LINE, CasesError, read_corpus
 from podlaw.server.decision_gaps import Gap, format_gap
 from tests.builders import container, pod
 

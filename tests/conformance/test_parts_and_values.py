@@ -7,8 +7,8 @@ from decimal import Decimal
 
 import pytest
 
+from podlaw.conformance.cases.format import Case
 from podlaw.conformance.comparison import differences
-from podlaw.conformance.format import Case
 from podlaw.conformance.replaying import compare_answers, loosen
 from tests import builders
 

@@ -4,9 +4,9 @@ import json
 
 import pytest
 
+from podlaw.conformance.answering.facets import expectation
+from podlaw.conformance.answering.whole_call import local_call
 from podlaw.conformance.comparison import differences
-from podlaw.conformance.facets import expectation
-from podlaw.conformance.whole_call import local_call
 from tests.conftest import EVERY
 from tests.places import CASES
 from tests.recorded import recorded

@@ -4,9 +4,9 @@ import json
 
 import pytest
 
+from podlaw.conformance.cases.format import TAGS
+from podlaw.conformance.cases.tags import FEATURES
 from podlaw.conformance.comparison import differences
-from podlaw.conformance.format import TAGS
-from podlaw.conformance.tags import FEATURES
 from tests import builders
 from tests.versions import MINORS
 

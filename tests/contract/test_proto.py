@@ -74,7 +74,7 @@ def test_generated_code_is_fresh():
 def test_the_folder_has_the_messages_in_the_details_of_errors():
     built = FileDescriptorSet.FromString(run(BUF, "build", PROTO, "-o", "-").stdout)
     declared = {f"{file.package}.{message.name}" for file in built.file for message in file.message_type}
-    sent = re.findall(r"error_details_pb2\.(\w+)", (ROOT / "engine/podlaw/messages/status.py").read_text())
+    sent = re.findall(r"error_details_pb2\.(\w+)", (ROOT / "engine/podlaw/messages/requests/status.py").read_text())
     assert sent
     assert {f"google.rpc.{name}" for name in sent} <= declared
 

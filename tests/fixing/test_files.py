@@ -10,7 +10,7 @@ import pytest
 import yaml
 
 from podlaw.answers.local_client import LocalClient
-from podlaw.messages import request_builder
+from podlaw.messages.requests import request_builder
 from tests.fixing.manifests import app, contents, minimum
 from tests.git import git
 from tests.repositories.manifests import deployment, limit_range, words

@@ -3,7 +3,7 @@
 import json
 
 from podlaw.engine.verdict import REFUSED, Comparison, Finding, Origin, RuleReference, Value
-from podlaw.messages.verdict_digest import canonical
+from podlaw.messages.responses.verdict_digest import canonical
 from podlaw.v1 import policy_pb2 as pb
 from tests.server.conftest import admitted
 

@@ -5,9 +5,10 @@ import json
 import re
 import subprocess
 import sys
+from collections import Counter
 
 import pytest
-from _podlaw_renames import MODULES
+from _podlaw_renames import MODULES, REGROUPED_PACKAGES
 
 from podlaw.cli.arguments import parser
 from tests.places import ROOT
@@ -79,6 +80,24 @@ def test_a_moved_module_keeps_its_name_under_podlaw(package):
     moved = {old.rpartition(".")[2]: new for old, new in MODULES.items() if old.rpartition(".")[0] == package}
     program = "".join(f"from podlaw.{package} import {name}; print({name}.__name__)\n" for name in moved)
     assert python("-c", program).split() == list(moved.values())
+
+
+@pytest.mark.parametrize("package", sorted(REGROUPED_PACKAGES))
+def test_a_module_in_a_new_subpackage_keeps_its_name(package):
+    modules = json.loads((RELEASE.parent / "1dffe8e/modules.json").read_bytes())[package]
+    program = "".join(
+        f"from podlaw.{package} import {name}; import podlaw.{package}.{name} as again; print({name}.__name__)\n"
+        f"assert again is {name} is sys.modules[{name}.__name__]\n"
+        for name in modules
+    )
+    assert [name.rpartition(".")[2] for name in python("-c", f"import sys\n{program}").split()] == modules
+
+
+@pytest.mark.parametrize("package", sorted(REGROUPED_PACKAGES))
+def test_the_name_of_a_regrouped_module_finds_only_one(package):
+    (folder,) = ROOT.glob(f"*/podlaw/{package}")
+    names = Counter(file.parent.name if file.stem == "__init__" else file.stem for file in folder.rglob("*.py"))
+    assert [name for name, count in names.items() if count > 1] == []
 
 
 @each_command

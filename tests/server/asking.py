@@ -6,7 +6,7 @@ from pathlib import Path
 import grpc
 from google.rpc import error_details_pb2
 
-from podlaw.messages import typed
+from podlaw.messages.requests import typed
 from podlaw.v1 import policy_pb2 as pb
 from tests.server.conftest import detail
 

@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from podlaw.messages.encoding import Json, decode
-from podlaw.messages.status import UnreadableError
+from podlaw.messages.requests.status import UnreadableError
 from podlaw.v1 import policy_pb2 as pb
 from tests.web.asking import LIMIT_RANGE, POD, REFUSED, call, provide
 

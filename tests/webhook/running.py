@@ -1,7 +1,7 @@
 """A namespace with workloads, for the reviews of new labels, LimitRanges and quotas."""
 
 from podlaw.manifests.subjects import Subject
-from podlaw.messages.status import BusyError
+from podlaw.messages.requests.status import BusyError
 from podlaw.server.jobs import failure
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.modes import Modes

@@ -8,7 +8,7 @@ import pytest
 
 from podlaw.cluster.errors import NoReadAccessError, UnreadableError
 from podlaw.engine import Policy
-from podlaw.messages.status import BusyError, WorkerLostError
+from podlaw.messages.requests.status import BusyError, WorkerLostError
 from podlaw.server.jobs import failure
 from podlaw.webhook.messages import read_head, read_review
 from podlaw.webhook.modes import Modes

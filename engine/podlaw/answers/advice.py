@@ -11,7 +11,7 @@ from typing import NamedTuple
 from podlaw.answers.answer import Answer
 from podlaw.answers.places import add_places
 from podlaw.engine.values.functions import quantity_of
-from podlaw.messages.fix_notes import set_alternative
+from podlaw.messages.responses.fix_notes import set_alternative
 from podlaw.v1 import policy_pb2 as pb
 
 

@@ -18,8 +18,8 @@ from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import at
 from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import LIMITING, QUOTA, Subject
-from podlaw.messages.findings import SHORT_SUMMARY
-from podlaw.messages.fix_notes import ALTERNATIVE_QUOTA_NEEDED, BESIDE_TABLE, QUOTA_NEEDED
+from podlaw.messages.responses.findings import SHORT_SUMMARY
+from podlaw.messages.responses.fix_notes import ALTERNATIVE_QUOTA_NEEDED, BESIDE_TABLE, QUOTA_NEEDED
 from podlaw.v1 import policy_pb2 as pb
 
 DOUBLE_COUNTING_ADVICE: Final = (

@@ -19,8 +19,15 @@ from typing import Final, NamedTuple
 from podlaw.answers.answer import Answer
 from podlaw.answers.namespace_members import Member
 from podlaw.answers.namespaces import Namespaces
-from podlaw.messages.findings import beside_table
-from podlaw.messages.fix_notes import ALTERNATIVE_QUOTA_NEEDED, BESIDE_TABLE, IN_TABLE, QUOTA_NEEDED, TABLE, is_risky
+from podlaw.messages.responses.findings import beside_table
+from podlaw.messages.responses.fix_notes import (
+    ALTERNATIVE_QUOTA_NEEDED,
+    BESIDE_TABLE,
+    IN_TABLE,
+    QUOTA_NEEDED,
+    TABLE,
+    is_risky,
+)
 from podlaw.v1 import policy_pb2 as pb
 
 _MAX_OTHERS: Final = 5

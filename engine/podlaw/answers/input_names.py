@@ -7,8 +7,8 @@ from dataclasses import dataclass, field
 from typing import Final
 
 from podlaw.manifests.json_path import is_below
-from podlaw.messages.outcome import UNUSABLE
-from podlaw.messages.topics import FIELD_PROBLEM
+from podlaw.messages.responses.outcome import UNUSABLE
+from podlaw.messages.responses.topics import FIELD_PROBLEM
 from podlaw.v1 import policy_pb2 as pb
 
 _PATH: Final = re.compile(r"node\.(?P<part>(?P<name>\w+)(?:\[\d+\])?)(?:\[(?P<key>.*)\]|\.?(?P<rest>.*))")

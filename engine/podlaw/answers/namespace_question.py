@@ -16,7 +16,7 @@ from podlaw.manifests.json_path import text_at
 from podlaw.manifests.state import ClusterState
 from podlaw.manifests.subjects import LIMITING, Subject
 from podlaw.manifests.variable_marks import SIGN_OF_VARIABLE
-from podlaw.messages.request_builder import request_for
+from podlaw.messages.requests.request_builder import request_for
 from podlaw.v1 import policy_pb2 as pb
 
 

@@ -11,8 +11,8 @@ from podlaw.manifests.json_path import changed
 from podlaw.manifests.state import NAMESPACE, ClusterState
 from podlaw.manifests.subjects import LIMIT_RANGE, POD, QUOTA, Subject
 from podlaw.manifests.variables import with_marked_placeholders
-from podlaw.messages.namespace_inputs import QUESTION
-from podlaw.messages.outcome import rejections_among, skipped_ranges
+from podlaw.messages.requests.namespace_inputs import QUESTION
+from podlaw.messages.responses.outcome import rejections_among, skipped_ranges
 from podlaw.v1 import policy_pb2 as pb
 
 AMOUNTS: Final = "quotaAmounts"

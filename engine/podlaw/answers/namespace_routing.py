@@ -17,7 +17,7 @@ from podlaw.answers.namespace_members import Member, MemberIndex
 from podlaw.answers.namespace_question import NamespaceQuestion
 from podlaw.engine.verdict import UNDECIDED_RULE, UNKNOWN_VARIABLE, is_undecided_check
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA
-from podlaw.messages.undecided import is_about_unreadable_field
+from podlaw.messages.responses.undecided import is_about_unreadable_field
 from podlaw.v1 import policy_pb2 as pb
 
 _NOT_CHECKED: Final = "notChecked"

@@ -19,7 +19,7 @@ from podlaw.manifests.contents import Documents
 from podlaw.manifests.state import EVERYWHERE
 from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import CLAIM, QUOTA, Subject
-from podlaw.messages.notes import as_note
+from podlaw.messages.responses.notes import as_note
 
 _NEEDS: Final = "quotaNeeds"
 

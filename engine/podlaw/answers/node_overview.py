@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from typing import Any, Final
 
 from podlaw.manifests.json_path import text_at
-from podlaw.messages.verdict import conclusions_json
+from podlaw.messages.responses.verdict import conclusions_json
 from podlaw.v1 import policy_pb2 as pb
 
 OF_PODS: Final = ("totals", "oomScore", "cgroup")

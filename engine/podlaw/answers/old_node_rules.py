@@ -6,7 +6,7 @@ It is built from the result of ``node_overview.py``.
 from collections.abc import Iterator, Mapping
 from typing import Any
 
-from podlaw.messages.filling import fill_message
+from podlaw.messages.responses.filling import fill_message
 from podlaw.v1 import policy_pb2 as pb
 
 

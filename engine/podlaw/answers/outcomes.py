@@ -6,7 +6,7 @@ from podlaw.answers.answer import OUTCOMES, Answer, Outcome
 from podlaw.answers.ignoring import is_ignored
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.notices import Notice
-from podlaw.messages.outcome import decide_admission
+from podlaw.messages.responses.outcome import decide_admission
 
 
 def overall_outcome(answers: Sequence[Answer], documents: Documents) -> Outcome:

@@ -7,9 +7,9 @@ from typing import Any, Final
 
 from podlaw.manifests.json_path import changed, steps_of
 from podlaw.manifests.subjects import Subject, container_names
-from podlaw.messages.findings import SHORT_SUMMARY
-from podlaw.messages.outcome import rejections_among
-from podlaw.messages.topics import TOPIC
+from podlaw.messages.responses.findings import SHORT_SUMMARY
+from podlaw.messages.responses.outcome import rejections_among
+from podlaw.messages.responses.topics import TOPIC
 from podlaw.v1 import policy_pb2 as pb
 
 _SMALLEST: Final = "smallestPods"

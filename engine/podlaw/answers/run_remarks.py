@@ -11,7 +11,7 @@ from typing import Final, NamedTuple
 from podlaw.answers.answer import Answer
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.notices import Notice
-from podlaw.messages.nearest_version import NEAREST_VERSION
+from podlaw.messages.requests.nearest_version import NEAREST_VERSION
 
 _NONE_FOUND: Final = "No LimitRange was found: to check against those of your cluster, add their file to -f."
 _NONE_APPLIED: Final = "No LimitRange was applied: add one for these namespaces to -f"

@@ -19,8 +19,8 @@ from podlaw.manifests.classes import CLASSES, STORAGE_CLASS, default_class, limi
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.state import ClusterState
-from podlaw.messages.outcome import rejections_among
-from podlaw.messages.request_builder import request_for
+from podlaw.messages.requests.request_builder import request_for
+from podlaw.messages.responses.outcome import rejections_among
 from podlaw.v1 import policy_pb2 as pb
 
 

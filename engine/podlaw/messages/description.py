@@ -4,7 +4,7 @@ from functools import cache
 
 from podlaw.engine import Policy
 from podlaw.engine.inspection import compiled_digest, house_inputs, questions
-from podlaw.messages.facets import internal_facets, known_facets
+from podlaw.messages.requests.facets import internal_facets, known_facets
 from podlaw.v1 import policy_pb2 as pb
 
 

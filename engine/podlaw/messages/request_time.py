@@ -2,9 +2,9 @@
 
 from podlaw.engine import Policy, RequestError
 from podlaw.engine.inspection import reads_time
+from podlaw.messages.caching.response_cache import ResponseCache
 from podlaw.messages.evaluation import IsCancelled, evaluate
-from podlaw.messages.request_builder import now
-from podlaw.messages.response_cache import ResponseCache
+from podlaw.messages.requests.request_builder import now
 from podlaw.v1 import policy_pb2 as pb
 
 

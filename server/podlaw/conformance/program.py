@@ -9,8 +9,8 @@ from contextlib import suppress
 from signal import SIGKILL
 from typing import Any, Final
 
-from podlaw.conformance.format import LINE, Case
-from podlaw.conformance.mask_repairs import without_masks
+from podlaw.conformance.cases.format import LINE, Case
+from podlaw.conformance.cases.mask_repairs import without_masks
 from podlaw.conformance.replaying import CaseResult, TargetError, compare_answers
 from podlaw.manifests.decoder import ManifestError, decode, encode
 

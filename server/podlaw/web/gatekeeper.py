@@ -17,7 +17,7 @@ from starlette.routing import Route
 
 from podlaw.engine import Cancelled
 from podlaw.messages.encoding import Json
-from podlaw.messages.status import UnreadableError
+from podlaw.messages.requests.status import UnreadableError
 from podlaw.server.access import Caller
 from podlaw.server.calls import MAX_REQUEST_BYTES, REQUEST_ID_KEY, Calls, request_id_of
 from podlaw.web.policy import peer_name

@@ -11,7 +11,7 @@ from google.rpc import error_details_pb2, status_pb2
 from podlaw.cluster.errors import ClusterError
 from podlaw.manifests.reasons import TOO_LARGE
 from podlaw.manifests.subjects import LIMITING
-from podlaw.messages.status import reason_of
+from podlaw.messages.requests.status import reason_of
 from podlaw.webhook.messages import AdmissionResponse, Review, unchecked
 from podlaw.webhook.modes import DENY
 

@@ -16,8 +16,8 @@ from podlaw.answers.namespace_findings import shortages_among
 from podlaw.answers.namespace_request import AMOUNTS, evaluated_template, namespace_object, namespace_request
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.subjects import Owner
-from podlaw.messages.outcome import is_rejected
-from podlaw.messages.topics import FindingTopic, topic_of
+from podlaw.messages.responses.outcome import is_rejected
+from podlaw.messages.responses.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.evaluation import Evaluated, Evaluation
 from podlaw.webhook.failures import NoAnswerError

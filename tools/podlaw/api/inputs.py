@@ -15,7 +15,7 @@ from podlaw.engine import FieldViolation, RequestError
 from podlaw.manifests.decoder import REQUEST, ManifestError, decode_all
 from podlaw.manifests.missing_constraints import INCOMPLETE, is_incomplete
 from podlaw.manifests.subjects import LIMIT_RANGE
-from podlaw.messages.snake_case import is_from_to_dict
+from podlaw.messages.requests.snake_case import is_from_to_dict
 
 Manifest: TypeAlias = Mapping[str, Any] | str | bytes | PathLike[str]
 """An object, YAML or JSON text, or the path of a file with such text."""

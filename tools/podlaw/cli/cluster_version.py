@@ -7,8 +7,8 @@ from typing import TYPE_CHECKING
 from podlaw.cli.output.text import write_errors
 from podlaw.cli.rules_folder import rules_folder
 from podlaw.engine import Policy
-from podlaw.messages.cluster_versions import Version, choose_versions
-from podlaw.messages.nearest_version import emulation_notice
+from podlaw.messages.requests.cluster_versions import Version, choose_versions
+from podlaw.messages.requests.nearest_version import emulation_notice
 
 if TYPE_CHECKING:
     from podlaw.cluster.connection import Connection

@@ -5,12 +5,12 @@ from dataclasses import replace
 from functools import partial
 
 from podlaw.analysis.policy_differences import Difference, are_alike, difference, result_of
-from podlaw.conformance.format import Case
-from podlaw.conformance.service_calls import ServiceCalls
+from podlaw.conformance.answering.service_calls import ServiceCalls
+from podlaw.conformance.cases.format import Case
 from podlaw.engine import Policy, Request
 from podlaw.engine.verdict import REFUSED, WARNING, Finding, Origin, RuleReference, Value, Verdict
-from podlaw.messages.outcome import is_rejected
-from podlaw.messages.verdict import conclusions_json
+from podlaw.messages.responses.outcome import is_rejected
+from podlaw.messages.responses.verdict import conclusions_json
 from podlaw.v1 import policy_pb2 as pb
 
 

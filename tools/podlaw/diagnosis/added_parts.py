@@ -6,7 +6,7 @@ from podlaw.answers.answer import Answer
 from podlaw.answers.namespace_request import AMOUNTS
 from podlaw.diagnosis.questions import added_part
 from podlaw.manifests.subjects import POD
-from podlaw.messages.readable_amounts import readable_sizes
+from podlaw.messages.responses.readable_amounts import readable_sizes
 
 
 def describe_added_part(answer: Answer) -> str:

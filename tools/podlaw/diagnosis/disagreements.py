@@ -29,8 +29,8 @@ from podlaw.diagnosis.symptoms import Symptom, Topic
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.rollouts import ROLLING_KINDS, update_progress
 from podlaw.manifests.subjects import CLAIM, EXCEEDED_QUOTA, POD, Subject
-from podlaw.messages.outcome import is_message_allowed
-from podlaw.messages.topics import NO_ROOM, FindingTopic, topic_of
+from podlaw.messages.responses.outcome import is_message_allowed
+from podlaw.messages.responses.topics import NO_ROOM, FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
 _SHORTAGES: Final = (*NO_ROOM, FindingTopic.UPDATE, FindingTopic.LEFTOVERS)

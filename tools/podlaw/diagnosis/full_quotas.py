@@ -15,7 +15,7 @@ from podlaw.answers.answer import Answer
 from podlaw.diagnosis.live_unit import LiveUnit
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.subjects import EXCEEDED_QUOTA, DryRun, Subject
-from podlaw.messages.topics import FindingTopic, topic_of
+from podlaw.messages.responses.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
 _ROOM: Final = "quotaRoom"

@@ -12,7 +12,7 @@ from podlaw.diagnosis.symptoms import Symptom, Topic, condition
 from podlaw.diagnosis.usage import largest_users, workload_of
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.json_path import at, items_at, text_at
-from podlaw.messages.cluster_versions import ClusterVersions
+from podlaw.messages.requests.cluster_versions import ClusterVersions
 from podlaw.v1 import policy_pb2 as pb
 
 _NODE_EVENTS: Final = "default"

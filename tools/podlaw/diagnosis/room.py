@@ -13,8 +13,8 @@ from podlaw.engine.values.quantity import parse
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.subjects import DAEMON_SET, containers
-from podlaw.messages.facets import WHOLE_VERDICT
-from podlaw.messages.request_builder import request_with
+from podlaw.messages.requests.facets import WHOLE_VERDICT
+from podlaw.messages.requests.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 
 _MEBI: Final = 2**20

@@ -24,8 +24,8 @@ from podlaw.manifests.stored_pods import is_exported_pod
 from podlaw.manifests.subjects import LIMITING, POD, QUOTA, Subject
 from podlaw.manifests.variables import known_part
 from podlaw.manifests.workloads import subjects_of
-from podlaw.messages.fix_notes import drop_how_to_apply
-from podlaw.messages.request_builder import request_for
+from podlaw.messages.requests.request_builder import request_for
+from podlaw.messages.responses.fix_notes import drop_how_to_apply
 from podlaw.v1 import policy_pb2 as pb
 
 

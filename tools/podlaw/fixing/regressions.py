@@ -20,7 +20,7 @@ from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import steps_of
 from podlaw.manifests.notices import Notice
 from podlaw.manifests.subjects import CLAIM, POD
-from podlaw.messages.topics import NO_ROOM, topic_of
+from podlaw.messages.responses.topics import NO_ROOM, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
 

@@ -15,7 +15,7 @@ from contextlib import contextmanager
 from importlib import import_module
 from typing import IO, Any, Final, NamedTuple
 
-from podlaw.conformance.log_lines import Line, entries_and_gaps
+from podlaw.conformance.cases.log_lines import Line, entries_and_gaps
 from podlaw.fleet.transcoding import needs_transcoding, transcoded
 from podlaw.installation import missing_extra
 from podlaw.manifests.dumps import advise_on_size, data_without_logs, is_in_log

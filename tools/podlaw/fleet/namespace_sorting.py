@@ -20,7 +20,7 @@ from podlaw.manifests.state import SURROUNDINGS
 from podlaw.manifests.stored_pods import is_exported_pod
 from podlaw.manifests.subjects import POD, Subject
 from podlaw.manifests.undecodable import undecodable
-from podlaw.messages.namespace_inputs import has_namespace_rules
+from podlaw.messages.requests.namespace_inputs import has_namespace_rules
 
 
 class SortedObjects(NamedTuple):

@@ -14,7 +14,7 @@ from typing import Final, NamedTuple
 from podlaw.answers.ignoring import is_ignored
 from podlaw.answers.run_remarks import Coverage, advise_on_limit_ranges, describe_uncovered
 from podlaw.answers.saved_failures import RejectionEvents
-from podlaw.conformance.log_lines import describe_missing
+from podlaw.conformance.cases.log_lines import describe_missing
 from podlaw.engine import Policy
 from podlaw.fleet.failed_pods import read_troubled_namespaces
 from podlaw.fleet.files import Part

@@ -26,7 +26,7 @@ from podlaw.answers.placing.running_replicas import Replica, RunningReplicas
 from podlaw.answers.placing.shown_result import ResultChooser
 from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import Owner, Subject
-from podlaw.messages.outcome import has_room
+from podlaw.messages.responses.outcome import has_room
 from podlaw.v1 import policy_pb2 as pb
 
 

@@ -20,9 +20,9 @@ from podlaw.manifests.decoder import decode, encode
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
 from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import POD, Subject
-from podlaw.messages.facets import NODE_REPORT
-from podlaw.messages.objects import read
-from podlaw.messages.request_builder import request_for
+from podlaw.messages.requests.facets import NODE_REPORT
+from podlaw.messages.requests.objects import read
+from podlaw.messages.requests.request_builder import request_for
 from podlaw.v1 import policy_pb2 as pb
 
 _STATISTICS: Final = "node.summary.pods"

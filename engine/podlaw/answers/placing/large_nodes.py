@@ -12,8 +12,8 @@ from typing import Any, Final
 from podlaw.engine.values.quantity import parse
 from podlaw.manifests.json_path import at
 from podlaw.manifests.stored_pods import is_stored
-from podlaw.messages.outcome import NOT_CHECKED_ON_NODE
-from podlaw.messages.topics import FindingTopic, topic_of
+from podlaw.messages.responses.outcome import NOT_CHECKED_ON_NODE
+from podlaw.messages.responses.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
 MAX_SINGLY: Final = 110

@@ -9,7 +9,7 @@ from podlaw.manifests.json_path import text_at
 from podlaw.manifests.kubelet_files import CONFIGURATION, SUMMARY
 from podlaw.manifests.state import is_of
 from podlaw.manifests.subjects import Subject
-from podlaw.messages.objects import read
+from podlaw.messages.requests.objects import read
 from podlaw.v1 import policy_pb2 as pb
 
 _NODE: Final = "Node"

@@ -9,7 +9,7 @@ from typing import Final
 from podlaw.engine.values.quantity import parse
 from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import Subject
-from podlaw.messages.outcome import has_room
+from podlaw.messages.responses.outcome import has_room
 from podlaw.v1 import policy_pb2 as pb
 
 TOGETHER: Final = "node-room/together"

@@ -24,7 +24,7 @@ from podlaw.answers.placing.update_warnings import (
     has_room_for_all,
     warn_of_stall,
 )
-from podlaw.messages.outcome import has_room
+from podlaw.messages.responses.outcome import has_room
 from podlaw.v1 import policy_pb2 as pb
 
 

@@ -23,7 +23,7 @@ from podlaw.answers.placing.rolling_update import Amounts, Host, OldPod, Rolling
 from podlaw.answers.placing.running_replicas import Replica
 from podlaw.engine.values.quantity import parse
 from podlaw.manifests.subjects import Owner
-from podlaw.messages.outcome import has_room
+from podlaw.messages.responses.outcome import has_room
 from podlaw.v1 import policy_pb2 as pb
 
 _STATEFUL_SET: Final = "StatefulSet"

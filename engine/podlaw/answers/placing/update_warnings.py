@@ -12,8 +12,8 @@ from podlaw.answers.placing.rolling_update import Ending, RollingUpdate
 from podlaw.answers.placing.running_replicas import Replica
 from podlaw.answers.placing.update_strategy import Strategy
 from podlaw.manifests.subjects import Owner
-from podlaw.messages.outcome import has_room
-from podlaw.messages.topics import FindingTopic, topic_of
+from podlaw.messages.responses.outcome import has_room
+from podlaw.messages.responses.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
 _ONLY_AFTER_UPDATE: Final = "all new Pods fit only once the old ones are gone"

@@ -22,8 +22,8 @@ from podlaw.answers.updates.violations import Revision, house_findings
 from podlaw.engine.verdict import UNDECIDED_RULE
 from podlaw.manifests.json_path import at, steps_of
 from podlaw.manifests.subjects import POD
-from podlaw.messages.undecided import find_undecided_checks, is_about_unreadable_field
-from podlaw.messages.verdict_digest import MAX_FINDINGS
+from podlaw.messages.responses.undecided import find_undecided_checks, is_about_unreadable_field
+from podlaw.messages.responses.verdict_digest import MAX_FINDINGS
 from podlaw.v1 import policy_pb2 as pb
 
 _DEFAULTS_QUESTION: Final = "defaultsInForce"

@@ -6,7 +6,7 @@ from typing import Any, Final
 
 from podlaw.answers.updates import as_written
 from podlaw.manifests.json_path import at, changed, steps_of
-from podlaw.messages.topics import is_from_house_rule
+from podlaw.messages.responses.topics import is_from_house_rule
 from podlaw.v1 import policy_pb2 as pb
 
 _LEFT_TO_KUBERNETES: Final = ("/status", "/metadata/annotations")

@@ -14,7 +14,7 @@ from typing import Any, Final, NamedTuple
 from podlaw.engine.house_defaults import ASSUMED
 from podlaw.engine.values.quantity import QuantityError, parse
 from podlaw.manifests.subjects import LIMITING
-from podlaw.messages.outcome import findings_of
+from podlaw.messages.responses.outcome import findings_of
 from podlaw.v1 import policy_pb2 as pb
 
 INEQUALITIES: Final = {"<": operator.lt, "<=": operator.le, ">": operator.gt, ">=": operator.ge}

@@ -6,12 +6,12 @@ from pathlib import Path
 from typing import Any
 
 from podlaw.cli.output.text import printable, printable_json, write_errors
-from podlaw.conformance.audit_cases import AuditCases
-from podlaw.conformance.audit_events import read_events
-from podlaw.conformance.format import CasesError
-from podlaw.conformance.limit_history import KINDS, LimitHistory
-from podlaw.conformance.mutating_policies import POLICY
-from podlaw.conformance.secret_fields import secrets_warning
+from podlaw.conformance.cases.format import CasesError
+from podlaw.conformance.clusters.audit_cases import AuditCases
+from podlaw.conformance.clusters.audit_events import read_events
+from podlaw.conformance.clusters.limit_history import KINDS, LimitHistory
+from podlaw.conformance.clusters.mutating_policies import POLICY
+from podlaw.conformance.logs.secret_fields import secrets_warning
 from podlaw.engine import Policy
 from podlaw.manifests.decoder import ManifestError, decode_file, encode
 from podlaw.manifests.documents import FILE

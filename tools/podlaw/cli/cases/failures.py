@@ -9,7 +9,7 @@ from typing import Final
 from podlaw.cli.cases.selection import is_by_value, named_selectors
 from podlaw.cli.connecting import impersonation_flags
 from podlaw.cli.output.text import printable_json, quoted
-from podlaw.conformance.format import FACETS, Case
+from podlaw.conformance.cases.format import FACETS, Case
 from podlaw.conformance.replaying import CaseResult
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.names import counted

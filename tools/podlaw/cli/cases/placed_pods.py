@@ -10,10 +10,10 @@ from podlaw.answers.answer import Answer
 from podlaw.answers.local_client import LocalClient
 from podlaw.answers.placing.placement import with_nodes
 from podlaw.answers.single_objects import single_answers
-from podlaw.conformance.whole_call import node_input
+from podlaw.conformance.answering.whole_call import node_input
 from podlaw.engine import Policy
 from podlaw.manifests.contents import Documents
-from podlaw.messages.request import engine_request
+from podlaw.messages.requests.request import engine_request
 from podlaw.v1 import policy_pb2 as pb
 
 

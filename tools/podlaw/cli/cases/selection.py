@@ -3,10 +3,10 @@
 import argparse
 from difflib import get_close_matches
 
-from podlaw.conformance.field_selectors import decides_any, facet_of, list_selectors
-from podlaw.conformance.format import FACETS, TAGS, Case, CasesError, Corpus, unknown_tag
-from podlaw.conformance.own_facets import OWN_FACETS, companions_of
-from podlaw.conformance.profiles import PROFILES, Profile
+from podlaw.conformance.answering.own_facets import OWN_FACETS, companions_of
+from podlaw.conformance.cases.field_selectors import decides_any, facet_of, list_selectors
+from podlaw.conformance.cases.format import FACETS, TAGS, Case, CasesError, Corpus, unknown_tag
+from podlaw.conformance.cases.profiles import PROFILES, Profile
 
 Asked = tuple[Case, list[str]]
 """A case and the facets to compare."""

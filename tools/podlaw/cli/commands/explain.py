@@ -27,8 +27,8 @@ from podlaw.manifests.contents import Documents
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.kubelet_files import CONFIGURATION
 from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, POD
-from podlaw.messages.findings import contradiction, labelled
-from podlaw.messages.fix_notes import fix_advice, own_changes
+from podlaw.messages.responses.findings import contradiction, labelled
+from podlaw.messages.responses.fix_notes import fix_advice, own_changes
 from podlaw.v1 import policy_pb2 as pb
 
 _SIGNS: Final = {Outcome.ADMITTED: "admitted", Outcome.REJECTED: "refused", Outcome.NOT_CHECKED: "error"}

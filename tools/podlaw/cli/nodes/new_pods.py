@@ -10,9 +10,9 @@ from podlaw.answers.answer import Answer
 from podlaw.answers.input_names import InputNames
 from podlaw.answers.placing.left_out import describe_left_out
 from podlaw.answers.placing.node_room import TOGETHER
-from podlaw.messages.findings import labelled
-from podlaw.messages.outcome import NOT_CHECKED_ON_NODE, UNUSABLE, remark_on_other_signals, unknown_to_report
-from podlaw.messages.topics import is_node_note
+from podlaw.messages.responses.findings import labelled
+from podlaw.messages.responses.outcome import NOT_CHECKED_ON_NODE, UNUSABLE, remark_on_other_signals, unknown_to_report
+from podlaw.messages.responses.topics import is_node_note
 from podlaw.v1 import policy_pb2 as pb
 
 

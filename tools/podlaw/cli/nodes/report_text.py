@@ -21,9 +21,9 @@ from podlaw.cli.nodes.text import pod_name, wrap
 from podlaw.cli.output.on_node import DEFAULTS_UNDER_CONFIGURATION
 from podlaw.cli.output.style import Style
 from podlaw.manifests.names import amounts, counted
-from podlaw.messages.findings import labelled
-from podlaw.messages.outcome import UNUSABLE
-from podlaw.messages.topics import FindingTopic, topic_of
+from podlaw.messages.responses.findings import labelled
+from podlaw.messages.responses.outcome import UNUSABLE
+from podlaw.messages.responses.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
 _FIELD_NOUNS: Final = {

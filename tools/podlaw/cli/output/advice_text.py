@@ -9,8 +9,8 @@ from podlaw.cli.output.finding_table import table_lines
 from podlaw.cli.output.repeats import Line, Once
 from podlaw.cli.output.style import Style
 from podlaw.manifests.subjects import POD, container_names
-from podlaw.messages.findings import contradiction
-from podlaw.messages.fix_notes import QUOTA, AdviceLine, fix_advice
+from podlaw.messages.responses.findings import contradiction
+from podlaw.messages.responses.fix_notes import QUOTA, AdviceLine, fix_advice
 from podlaw.v1 import policy_pb2 as pb
 
 _AMOUNT_PATH: Final = re.compile(r"(?P<holder>.*?)\.?resources\.(?P<list>requests|limits)\[(?P<resource>.+)\]")

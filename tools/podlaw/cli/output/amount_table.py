@@ -18,8 +18,8 @@ from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import align_columns, printable
 from podlaw.engine.values.finding_names import finding_name
 from podlaw.manifests.subjects import POD
-from podlaw.messages.readable_amounts import readable_sizes
-from podlaw.messages.topics import FindingTopic, topic_of
+from podlaw.messages.responses.readable_amounts import readable_sizes
+from podlaw.messages.responses.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
 _PATH: Final = re.compile(r"(?:(?P<holder>.*)\.resources\.)?.*?(?P<list>request|limit)s\[(?P<resource>.+)\]")

@@ -7,7 +7,7 @@ from podlaw.cli.output.blocks import and_more
 from podlaw.cli.output.causes import causes_of
 from podlaw.cli.output.style import Style
 from podlaw.manifests.subjects import LIMITING
-from podlaw.messages.topics import FindingTopic, topic_of
+from podlaw.messages.responses.topics import FindingTopic, topic_of
 
 
 def error_lines(answers: Sequence[Answer], style: Style) -> Iterator[str]:

@@ -13,7 +13,7 @@ from podlaw.answers.placing.node_files import node_files
 from podlaw.cli.output.assumed_storage import ASSUMED_STORAGE, NODE_PRESSURE, storage_answer
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import text_at
-from podlaw.messages.outcome import NOT_CHECKED_ON_NODE, UNUSABLE, not_checked_finding, unknown_to_report
+from podlaw.messages.responses.outcome import NOT_CHECKED_ON_NODE, UNUSABLE, not_checked_finding, unknown_to_report
 from podlaw.v1 import policy_pb2 as pb
 
 _HOW_TO_ADD: Final = {

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
 from podlaw.cli.output.style import Style
-from podlaw.messages.findings import labelled
+from podlaw.messages.responses.findings import labelled
 from podlaw.v1 import policy_pb2 as pb
 
 if TYPE_CHECKING:

@@ -2,7 +2,7 @@
 
 from typing import Final
 
-from podlaw.messages.readable_amounts import readable_sizes
+from podlaw.messages.responses.readable_amounts import readable_sizes
 from podlaw.v1 import policy_pb2 as pb
 
 _KIND_BY_INPUT: Final = {"limitRanges": "LimitRange"}

@@ -9,11 +9,11 @@ from podlaw.cli.output.style import Style
 from podlaw.manifests.json_path import at
 from podlaw.manifests.names import amounts
 from podlaw.manifests.subjects import POD, Subject, container_names
-from podlaw.messages.filling import fill_message
-from podlaw.messages.findings import labelled
-from podlaw.messages.outcome import rejections_among, skipped_ranges
-from podlaw.messages.readable_amounts import readable_sizes
-from podlaw.messages.request_builder import request_with
+from podlaw.messages.requests.request_builder import request_with
+from podlaw.messages.responses.filling import fill_message
+from podlaw.messages.responses.findings import labelled
+from podlaw.messages.responses.outcome import rejections_among, skipped_ranges
+from podlaw.messages.responses.readable_amounts import readable_sizes
 from podlaw.v1 import policy_pb2 as pb
 
 _BUDGET_QUESTION: Final = "localStorageBudget"

@@ -26,7 +26,7 @@ from podlaw.cli.output.repeats import Line, RepeatFilter
 from podlaw.cli.output.style import Style
 from podlaw.manifests.names import counted, listed
 from podlaw.manifests.stored_pods import has_finished
-from podlaw.messages.findings import beside_table, labelled
+from podlaw.messages.responses.findings import beside_table, labelled
 from podlaw.v1 import policy_pb2 as pb
 
 _MAX_OTHERS: Final = 8

@@ -13,10 +13,10 @@ from podlaw.cli.output.causes import causes_of
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.notices import Notice
 from podlaw.manifests.read_error import ReadError
-from podlaw.messages.findings import labelled
-from podlaw.messages.fix_notes import fix_lines, own_changes
-from podlaw.messages.notes import is_note
-from podlaw.messages.topics import FindingTopic, topic_of
+from podlaw.messages.responses.findings import labelled
+from podlaw.messages.responses.fix_notes import fix_lines, own_changes
+from podlaw.messages.responses.notes import is_note
+from podlaw.messages.responses.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
 _NOT_CHECKED: Final = "input/not-checked"

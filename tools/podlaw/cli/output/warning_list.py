@@ -19,7 +19,7 @@ from podlaw.cli.output.orders import order_lines
 from podlaw.cli.output.repeats import Line, RepeatFilter
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.weights import is_shortage, sign_of
-from podlaw.messages.findings import beside_table
+from podlaw.messages.responses.findings import beside_table
 
 MAX_WARNED: Final = 10
 """How many objects with warnings are listed without `-v`."""

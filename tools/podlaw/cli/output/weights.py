@@ -9,7 +9,7 @@ from dataclasses import replace
 from typing import Final
 
 from podlaw.answers.answer import Answer
-from podlaw.messages.topics import TOPIC, FindingTopic
+from podlaw.messages.responses.topics import TOPIC, FindingTopic
 from podlaw.v1 import policy_pb2 as pb
 
 _SHOWN_AS: Final = "shownAs"

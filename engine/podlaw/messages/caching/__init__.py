@@ -1,0 +1,1 @@
+"""Caches responses, by the parts of a request that the rules read. Start at :mod:`.response_cache`."""

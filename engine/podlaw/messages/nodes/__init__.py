@@ -1,0 +1,1 @@
+"""Writes the answer about a node, and about each Pod on it. Start at :mod:`.node_report`."""

@@ -1,0 +1,1 @@
+"""Reads the message of a call, and chooses the policy and the Kubernetes version. Start at :mod:`.request`."""

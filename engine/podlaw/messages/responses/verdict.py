@@ -1,0 +1,227 @@
+"""Converts the engine's answers to messages."""
+
+import json
+from collections.abc import Iterable, Mapping
+from functools import lru_cache
+from itertools import repeat
+from typing import TYPE_CHECKING, Any
+
+from podlaw.analysis.orders import OrderResult, Orders
+from podlaw.engine import RequestError
+from podlaw.engine.runtime.json_patch import uncopied
+from podlaw.engine.verdict import Check, Firing, Origin, RuleReference, Value, Verdict
+from podlaw.manifests import plain_json
+from podlaw.messages.requests.facets import Wanted, wanted
+from podlaw.messages.requests.objects import encode_like, patch_of
+from podlaw.messages.requests.request import OBJECTS, to_proto_fields
+from podlaw.messages.responses.findings import comparisons, explanation, finding_message, rule_message
+from podlaw.messages.responses.verdict_digest import MAX_FINDINGS, digest, shown
+from podlaw.v1 import policy_pb2 as pb
+
+if TYPE_CHECKING:
+    from podlaw.analysis.node_report import QuestionResult
+
+MAX_COUNT = 2**63 - 1
+"""The largest int64. The number of possible orders can exceed it."""
+
+_MAX_CACHED_PATH = 200
+_NESTED = (dict, list, tuple)
+
+_ORIGINS: dict[str, Any] = {name.removeprefix("ORIGIN_KIND_").lower(): number for name, number in pb.OriginKind.items()}
+_CONCLUSIONS = {field.json_name: field for field in pb.Conclusions.DESCRIPTOR.fields if field.name != "more"}
+"""The conclusions that have a field of their own, by their names in the rules."""
+
+
+def verdict_message(verdict: Verdict, asked_message: pb.EvaluateRequest, into: pb.Verdict | None = None) -> pb.Verdict:
+    """Return the message with the parts of the verdict that the request asks for; ``into`` is an empty one to fill."""
+    wants = wanted(asked_message.facets[:])
+    message = _decision_message(verdict, wants, into)
+    message.order.extend(next(iter(verdict.order.values()), ()))
+    if wants("values"):
+        _add_values(message, verdict.values)
+        if verdict.removed:
+            message.removed.extend(_add_values(pb.Verdict(), verdict.removed).values)
+    if verdict.checks:
+        message.checks.extend(map(_check_message, verdict.checks))
+    if verdict.trace and asked_message.trace == pb.TRACE_LEVEL_FIRINGS:
+        message.trace.extend(map(_firing_message, verdict.trace))
+    _add_objects(message, verdict, asked_message, wants)
+    return message
+
+
+def answer_message(answer: "QuestionResult", asked_message: pb.EvaluateRequest) -> pb.Answer:
+    """Return the message with the answer to one question about a node."""
+    refused = str(to_proto_fields(RequestError(list(answer.refused)))) if answer.refused else ""
+    message = pb.Answer(question=answer.question, about=answer.about, refused=refused)
+    if answer.verdict is not None:
+        _decision_message(answer.verdict, wanted(asked_message.facets), message.verdict)
+    return message
+
+
+def _decision_message(verdict: Verdict, wants: Wanted, into: pb.Verdict | None = None) -> pb.Verdict:
+    """Return the message with findings and conclusions."""
+    message = pb.Verdict() if into is None else into
+    message.allowed, message.stage, message.code = verdict.allowed, verdict.stage, verdict.code
+    message.kubernetes, message.policy_version = verdict.kubernetes, verdict.policy_version
+    message.policy_digest = verdict.policy_digest
+    for finding in verdict.findings[:MAX_FINDINGS]:
+        finding_message(finding, message.findings.add())
+    if len(verdict.findings) > MAX_FINDINGS:
+        message.findings_left_out = len(verdict.findings) - MAX_FINDINGS
+    for name in filter(wants, verdict.conclusions):
+        _set_conclusion(message.conclusions, name, verdict.conclusions[name])
+    if not verdict.decision_only:
+        message.digest = digest(verdict)
+    return message
+
+
+def _add_values(message: pb.Verdict, values: Iterable[Value]) -> pb.Verdict:
+    """Add amounts with their origins to a message, and return it. Very long paths bypass the cache."""
+    add = message.values.add
+    for path, subject, requirement, resource, value, origin in values:
+        entry = add()
+        serialize = _serialize_shared_fields if len(path) <= _MAX_CACHED_PATH else _serialize_shared_fields.__wrapped__
+        entry.MergeFromString(serialize(path, requirement, resource, origin.kind, origin.rule))
+        entry.subject, entry.value = subject, value
+        if origin.source:
+            origin_message = entry.origin
+            origin_message.source, origin_message.source_name = origin.source, origin.source_name
+            if origin.earlier:
+                _set_origin(origin_message.earlier, origin.earlier)
+    return message
+
+
+@lru_cache(2048)
+def _serialize_shared_fields(
+    path: str, requirement: str, resource: str, kind: str, rule: RuleReference | None
+) -> bytes:
+    """Return the fields of a value that recur from Pod to Pod; parsing them is faster than setting them."""
+    message = pb.Value(path=path, list=requirement, resource=resource)
+    _set_origin(message.origin, Origin(kind, rule=rule))
+    return message.SerializeToString()
+
+
+def _set_origin(message: pb.Origin, origin: Origin) -> None:
+    message.kind = _ORIGINS[origin.kind]
+    if origin.rule:
+        message.source, message.source_name = origin.source, origin.source_name
+        message.rule.CopyFrom(rule_message(origin.rule))
+    if origin.earlier:
+        _set_origin(message.earlier, origin.earlier)
+
+
+def orders_message(orders: Orders) -> pb.Orders:
+    """Return the message with the outcomes for the orders in which the LimitRanges can apply."""
+    return pb.Orders(
+        tried=orders.tried,
+        possible=min(orders.possible, MAX_COUNT),
+        depends=orders.depends,
+        outcomes=map(_outcome_message, orders.outcomes),
+    )
+
+
+def _outcome_message(outcome: OrderResult) -> pb.Outcome:
+    return pb.Outcome(
+        order=outcome.order,
+        allowed=outcome.verdict.allowed,
+        stage=outcome.verdict.stage,
+        findings=map(finding_message, outcome.refusals[:MAX_FINDINGS]),
+        findings_left_out=max(0, len(outcome.refusals) - MAX_FINDINGS),
+        values=_add_values(pb.Verdict(), outcome.verdict.values).values,
+        conclusions=_conclusions_message(outcome.verdict.conclusions),
+        other_first=outcome.first,
+        orders=outcome.orders,
+    )
+
+
+def _add_objects(message: pb.Verdict, verdict: Verdict, asked_message: pb.EvaluateRequest, wants: Wanted) -> None:
+    """Add the objects as the policy changed them, and the JSON Patch."""
+    for name in OBJECTS:
+        if not asked_message.HasField(name):
+            continue
+        path = OBJECTS[name][0]
+        if wants("object"):
+            getattr(message, name).CopyFrom(encode_like(getattr(asked_message, name), uncopied(verdict.objects, path)))
+        if wants("jsonPatch"):
+            message.json_patch = patch_of(getattr(asked_message, name), uncopied(verdict.patches, path))
+        return
+
+    # Without a Pod or claim, the LimitRanges themselves are returned.
+    if asked_message.limit_ranges and wants("object"):
+        pairs = zip(asked_message.limit_ranges, verdict.objects["limitRanges"], strict=True)
+        message.limit_ranges.extend(encode_like(sent, value) for sent, value in pairs)
+
+
+def conclusions_json(message: pb.Conclusions) -> dict[str, Any]:
+    """Return the conclusions in a message as JSON values, by their names in the rules."""
+    conclusions: dict[str, Any] = {}
+    for field, value in message.ListFields():
+        if isinstance(value, str):
+            conclusions[field.json_name] = value
+        elif field.name != "more":
+            conclusions[field.json_name] = dict(sorted(value.items()))
+    for name in sorted(message.more):
+        conclusions[name] = json.loads(message.more[name].json)
+    return conclusions
+
+
+def _conclusions_message(conclusions: Mapping[str, Any]) -> pb.Conclusions | None:
+    if not conclusions:
+        return None
+    message = pb.Conclusions()
+    for name, value in conclusions.items():
+        _set_conclusion(message, name, value)
+    return message
+
+
+def _set_conclusion(message: pb.Conclusions, name: str, value: Any) -> None:
+    """Put a conclusion into the field of its name if that has the right type, and otherwise into ``more``."""
+    field = _CONCLUSIONS.get(name)
+    if field is None or not isinstance(value, str if field.message_type is None else (dict, Mapping)):
+        _set_other_conclusion(message.more[name], value)
+    elif isinstance(value, str):
+        setattr(message, field.name, value)
+    else:
+        message.SetInParent()
+        entries = getattr(message, field.name)
+        for key, text in value.items():
+            entries[key] = text
+
+
+def _set_other_conclusion(entry: pb.OtherConclusion, value: Any) -> None:
+    """Fill in a conclusion that has no field of its own: as JSON, and as text, texts or entries if possible."""
+    entry.json = plain_json.encode_like_python(value).decode()
+    if not isinstance(value, _NESTED):
+        entry.text = shown(value)
+        return
+
+    members = value.values() if isinstance(value, dict) else value
+    if any(map(isinstance, members, repeat(_NESTED))):
+        return
+    if isinstance(value, dict):
+        entries = entry.entries
+        for key, member in value.items():
+            entries[key] = shown(member)
+    else:
+        entry.items.extend(map(shown, value))
+
+
+def _firing_message(firing: Firing) -> pb.Firing:
+    return pb.Firing(
+        stage=firing.stage,
+        rule=rule_message(firing.rule),
+        bindings=firing.bindings,
+        effect=firing.effect,
+        comparisons=comparisons(firing.comparisons),
+        target=firing.target,
+        value=firing.value,
+    )
+
+
+def _check_message(check: Check) -> pb.Check:
+    return pb.Check(
+        stage=check.stage,
+        rule=rule_message(check.rule),
+        explanation=explanation(check.explanation),
+        comparisons=comparisons(check.comparisons),
+    )

@@ -1,0 +1,1 @@
+"""Computes podlaw's answer to each facet of a case. Start at :mod:`.facets`."""

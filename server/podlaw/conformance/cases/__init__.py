@@ -1,0 +1,1 @@
+"""Reads recorded cases, and selects the shipped ones. Start at :mod:`.format`."""
