@@ -57,6 +57,16 @@ _REWORDINGS: Final = (
         current="{rule} uses {path}, which a typed {kind} cannot carry: send it as text",
     ),
     _Rewording(earlier="{warning}", current="{warning}. A limit without a request becomes the request, so set both"),
+    # In 0.15.0
+    _Rewording(
+        earlier="the quota for {resource} was not checked, "
+        "because the manifests do not show how much of it {object} will use",
+        current="the quota for {resource} was not checked, because {claims} may count against it. {advice}",
+    ),
+    _Rewording(
+        earlier="its limit on {resource} was not checked: podlaw cannot count what {object} adds to it",
+        current="the quota for {resource} was not checked, because {claims} may count against it. {advice}",
+    ),
     # In any release, this advice names a folder and a line, which differ between copies of the same rules.
     _Rewording(earlier="{cause} is undecided: {other_advice}", current="{cause} is undecided: {advice}"),
 )
