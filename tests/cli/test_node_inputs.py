@@ -6,8 +6,8 @@ import re
 import pytest
 
 from podlaw.manifests.subjects import Source
+from podlaw.repositories.inputs.settings import Settings
 from podlaw.repositories.reading import read_sources
-from podlaw.repositories.settings import Settings
 from tests.builders import GI, MI, container, deployment, limit_range, manifest, node, pod, quota, summary, usage
 from tests.places import RULES
 from tests.repositories.manifests import words

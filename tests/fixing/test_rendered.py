@@ -6,7 +6,7 @@ from unittest.mock import Mock
 import pytest
 
 from podlaw.cli import fixing
-from podlaw.repositories import files as repository_files
+from podlaw.repositories.inputs import files as repository_files
 from tests.fixing.manifests import app, minimum
 from tests.fixing.rendered import BASE, VALUES, WEB, changed
 from tests.repositories.manifests import CHART, words

@@ -20,7 +20,7 @@ from bench.fleet import fleet
 from podlaw.cli.audits import plain_files
 from podlaw.cli.commands import audit as command
 from podlaw.fleet import files, journal
-from podlaw.repositories import sources
+from podlaw.repositories.inputs import sources
 from tests import builders
 from tests.cli.golden import GOLDEN
 from tests.cli.recorded_cluster import recorded_cluster

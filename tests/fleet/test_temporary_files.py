@@ -16,7 +16,7 @@ import pytest
 from podlaw.cli.commands import audit
 from podlaw.fixing.files import WritableFiles
 from podlaw.fleet.namespace_files import ObjectWriter
-from podlaw.repositories.settings import Settings
+from podlaw.repositories.inputs.settings import Settings
 from tests.builders import deployment, manifest, quota
 from tests.serving import DEADLINE, wait_until
 

@@ -12,7 +12,7 @@ from podlaw.cli.nodes.files import NodeFiles
 from podlaw.engine.syntax.rule_files import rule_files
 from podlaw.manifests.decoder import ManifestError, decode_all
 from podlaw.manifests.positions import locate
-from podlaw.repositories.settings import read_settings
+from podlaw.repositories.inputs.settings import read_settings
 from tests.answers.namespaces import WEB, deployment
 from tests.manifests.samples import LIMITS, POD
 

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from podlaw.repositories import rendering
+from podlaw.repositories.renderers import rendering
 from tests.repositories.flux_judge.layouts import MEMORY_PATH, dump, flux_kustomization, json_patch, manifest, resources
 from tests.repositories.flux_repositories import COMPONENT, LIMITS, QUOTA, cluster, deploy, outcomes, sized, web
 from tests.repositories.manifests import CHART, words

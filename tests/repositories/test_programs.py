@@ -5,7 +5,7 @@ from threading import Event
 
 import pytest
 
-from podlaw.repositories.programs import Runner
+from podlaw.repositories.inputs.programs import Runner
 
 
 @pytest.mark.parametrize(

@@ -19,7 +19,7 @@ from podlaw.fixing.harms import Harms
 from podlaw.fixing.proposals import Proposal
 from podlaw.fixing.trials import Trial, TrialRunner
 from podlaw.manifests.rewriting import RewriteError
-from podlaw.repositories.drafts import Draft
+from podlaw.repositories.inputs.drafts import Draft
 
 Group = Sequence[Proposal]
 

@@ -29,7 +29,7 @@ from podlaw.fixing.runs import AnswerKey, Run
 from podlaw.fixing.side_effects import RunDifference, changed_dependent, written_change
 from podlaw.fixing.trials import Trial
 from podlaw.manifests.subjects import FieldInFile
-from podlaw.repositories.drafts import Draft
+from podlaw.repositories.inputs.drafts import Draft
 
 Failures = dict[Proposal, Objection]
 

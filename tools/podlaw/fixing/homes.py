@@ -13,11 +13,11 @@ from podlaw.fixing.guard import FixGuard, Objection
 from podlaw.fixing.origins import copy_around
 from podlaw.fixing.proposals import Proposal, files_of
 from podlaw.manifests.documents import KUSTOMIZATIONS
-from podlaw.repositories.charts import CHART
-from podlaw.repositories.drafts import Draft, DraftJob
-from podlaw.repositories.files import Files
-from podlaw.repositories.source_maps import location_of
-from podlaw.repositories.units import PLAIN
+from podlaw.repositories.dividing.units import PLAIN
+from podlaw.repositories.inputs.drafts import Draft, DraftJob
+from podlaw.repositories.inputs.files import Files
+from podlaw.repositories.renderers.charts import CHART
+from podlaw.repositories.renderers.source_maps import location_of
 
 
 class Homes:

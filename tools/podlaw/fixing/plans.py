@@ -24,7 +24,7 @@ from podlaw.fixing.runs import AnswerKey, Run
 from podlaw.fixing.trials import Evaluate, Trial, TrialRunner, watch_charts
 from podlaw.manifests.rewriting import RewriteError
 from podlaw.manifests.subjects import FieldInFile
-from podlaw.repositories.drafts import Draft
+from podlaw.repositories.inputs.drafts import Draft
 
 _LEFT_TO_USER: Final = Objection(reason="")
 """Has no reason of its own, because ``_explain_objection`` gets that from the rules."""

@@ -8,9 +8,9 @@ from podlaw.fixing.proposals import FieldChange, with_proposals
 from podlaw.manifests.json_path import Steps, at, steps_of
 from podlaw.manifests.rewriting import RewriteError
 from podlaw.manifests.subjects import Source
-from podlaw.repositories.drafts import Draft
-from podlaw.repositories.files import documents_in
-from podlaw.repositories.programs import RenderError
+from podlaw.repositories.inputs.drafts import Draft
+from podlaw.repositories.inputs.files import documents_in
+from podlaw.repositories.inputs.programs import RenderError
 from podlaw.v1 import policy_pb2 as pb
 
 

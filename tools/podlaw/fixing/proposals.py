@@ -11,9 +11,9 @@ from podlaw.manifests.json_path import at, steps_of
 from podlaw.manifests.positions import FieldPath
 from podlaw.manifests.rewriting import rewritten, value_at
 from podlaw.manifests.subjects import FieldInFile
-from podlaw.repositories.drafts import Draft
-from podlaw.repositories.files import real
-from podlaw.repositories.template_literals import with_literal
+from podlaw.repositories.inputs.drafts import Draft
+from podlaw.repositories.inputs.files import real
+from podlaw.repositories.renderers.template_literals import with_literal
 from podlaw.v1 import policy_pb2 as pb
 
 

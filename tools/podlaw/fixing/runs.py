@@ -8,7 +8,7 @@ from typing import NamedTuple
 from podlaw.answers.answer import Answer
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.subjects import CLAIM, POD, Subject
-from podlaw.repositories.units import PLAIN
+from podlaw.repositories.dividing.units import PLAIN
 from podlaw.v1 import policy_pb2 as pb
 
 Substitute = Callable[[Iterable[Answer]], Iterable[Answer]]

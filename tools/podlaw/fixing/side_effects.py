@@ -14,8 +14,8 @@ from podlaw.fixing.runs import ObjectKey, Run
 from podlaw.manifests.json_path import Steps, at, path_text, steps_of
 from podlaw.manifests.notices import in_unit
 from podlaw.manifests.subjects import Subject
-from podlaw.repositories.files import real
-from podlaw.repositories.units import PLAIN
+from podlaw.repositories.dividing.units import PLAIN
+from podlaw.repositories.inputs.files import real
 
 _RESOURCES: Final = "resources"
 _CHECKSUM: Final = re.compile("[0-9a-f]{32,}")

@@ -13,8 +13,8 @@ from podlaw.fixing.proposals import Proposal, with_proposals
 from podlaw.fixing.runs import Run
 from podlaw.fixing.side_effects import RunDifference, differences, find_side_effects
 from podlaw.manifests.rewriting import RewriteError
-from podlaw.repositories.charts import CHART
-from podlaw.repositories.drafts import Draft
+from podlaw.repositories.inputs.drafts import Draft
+from podlaw.repositories.renderers.charts import CHART
 
 Evaluate = Callable[[Draft], Run]
 

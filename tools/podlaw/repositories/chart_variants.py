@@ -12,17 +12,17 @@ from dataclasses import replace
 from pathlib import Path
 
 from podlaw.manifests.contents import Documents
-from podlaw.repositories.charts import CHART
-from podlaw.repositories.discovery import InputLayout
-from podlaw.repositories.drafts import Draft, JobKey
-from podlaw.repositories.files import Files, real
+from podlaw.repositories.deployers.gitops import is_deployer
+from podlaw.repositories.dividing.planning import Planner
+from podlaw.repositories.dividing.shared_constraints import SharedConstraints, give_outer_constraints
+from podlaw.repositories.dividing.units import UnitPlan, UnitReader, Units
 from podlaw.repositories.further_values import further_values, installers
-from podlaw.repositories.gitops import is_deployer
-from podlaw.repositories.planning import Planner
-from podlaw.repositories.rendering import RenderJob
-from podlaw.repositories.shared_constraints import SharedConstraints, give_outer_constraints
-from podlaw.repositories.sources import file_source
-from podlaw.repositories.units import UnitPlan, UnitReader, Units
+from podlaw.repositories.inputs.drafts import Draft, JobKey
+from podlaw.repositories.inputs.files import Files, real
+from podlaw.repositories.inputs.sources import file_source
+from podlaw.repositories.renderers.charts import CHART
+from podlaw.repositories.renderers.discovery import InputLayout
+from podlaw.repositories.renderers.rendering import RenderJob
 
 
 def find_edited_charts(draft: Draft, units: Units) -> list[RenderJob]:

@@ -7,10 +7,10 @@ from typing import Any, Final
 
 from podlaw.manifests.file_types import is_object
 from podlaw.manifests.subjects import Source
-from podlaw.repositories.charts import CHART, dependencies
-from podlaw.repositories.discovery import CHART_FOLDERS, MAX_GUESSED_BYTES, Discovery
-from podlaw.repositories.files import Files, real
-from podlaw.repositories.sources import inside
+from podlaw.repositories.inputs.files import Files, real
+from podlaw.repositories.inputs.sources import inside
+from podlaw.repositories.renderers.charts import CHART, dependencies
+from podlaw.repositories.renderers.discovery import CHART_FOLDERS, MAX_GUESSED_BYTES, Discovery
 
 _STANDARD_ENTRIES: Final = {*CHART_FOLDERS, CHART, "values.yaml", "values.schema.json"} - {"ci"}
 """The entries of a chart that hold no further values. ``ci`` does: tests install the chart with each file in it."""

@@ -9,10 +9,10 @@ from podlaw.manifests.documents import Reader
 from podlaw.manifests.missing_constraints import EVERYWHERE
 from podlaw.manifests.subjects import Source
 from podlaw.repositories.assembly import Assembly
-from podlaw.repositories.named_constraints import configured_sources
-from podlaw.repositories.patches import full_path, patch_files
-from podlaw.repositories.settings import Settings
-from podlaw.repositories.shared_constraints import SharedConstraints
+from podlaw.repositories.dividing.named_constraints import configured_sources
+from podlaw.repositories.dividing.shared_constraints import SharedConstraints
+from podlaw.repositories.inputs.settings import Settings
+from podlaw.repositories.renderers.patches import full_path, patch_files
 
 
 def read(

@@ -27,12 +27,12 @@ from podlaw.manifests.notices import Notice
 from podlaw.manifests.read_error import ReadError
 from podlaw.manifests.state import is_surrounding
 from podlaw.manifests.subjects import LIMITING, Subject
-from podlaw.repositories.discovery import MARKERS
-from podlaw.repositories.gitops import is_deployer
-from podlaw.repositories.helm_releases import is_helm_release
+from podlaw.repositories.deployers.gitops import is_deployer
+from podlaw.repositories.deployers.helm_releases import is_helm_release
+from podlaw.repositories.inputs.settings import Settings
+from podlaw.repositories.inputs.sources import SUFFIXES, inside
 from podlaw.repositories.reading import read
-from podlaw.repositories.settings import Settings
-from podlaw.repositories.sources import SUFFIXES, inside
+from podlaw.repositories.renderers.discovery import MARKERS
 
 _MAX_PLAIN_BYTES: Final = 16 * 1024 * 1024
 """Above this total size, plain files count as the export of a cluster, which must not be held in memory."""

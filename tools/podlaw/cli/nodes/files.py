@@ -19,8 +19,8 @@ from podlaw.manifests.missing_constraints import EVERYWHERE, INCOMPLETE, is_inco
 from podlaw.manifests.named_files import ANY, mismatch
 from podlaw.manifests.notices import Notice
 from podlaw.manifests.subjects import LIMIT_RANGE, POD, Source, Subject
+from podlaw.repositories.inputs.sources import sources
 from podlaw.repositories.reading import read
-from podlaw.repositories.sources import sources
 
 _OBJECT_KEYS: Final = ("kind", "metadata", "spec", "status")
 

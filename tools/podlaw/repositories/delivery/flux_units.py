@@ -1,0 +1,193 @@
+"""Makes a unit of each folder that Flux builds otherwise than podlaw has read it.
+
+If a Flux Kustomization patches ``apps/web``, the patched rendering replaces that kustomization or its plain files. If
+another deployer takes the folder as it is, both remain, and the new unit gets a name like ``apps/web via shop``.
+A base that Flux deploys directly becomes a unit too, although an overlay includes it. Patches that cannot matter
+cause no build; see ``needless_patches``.
+
+If Kustomize cannot build a folder in this way, what podlaw has read stays, and the deployer is not checked.
+"""
+
+from collections import Counter, defaultdict
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
+from itertools import chain, count
+from pathlib import Path
+from typing import Any, Final, NamedTuple
+
+from podlaw.manifests.json_path import items_at
+from podlaw.manifests.subjects import Subject
+from podlaw.repositories.delivery.deployed import Deployed
+from podlaw.repositories.delivery.gitops_units import follow_deployers
+from podlaw.repositories.delivery.needless_patches import PatchFilter
+from podlaw.repositories.deployers.flux_overlays import describe_build
+from podlaw.repositories.deployers.gitops import DeployedFolder
+from podlaw.repositories.dividing.plain_units import PlainFiles
+from podlaw.repositories.dividing.planning import Planner
+from podlaw.repositories.dividing.units import UnitPlan, UnitReader, Units
+from podlaw.repositories.inputs.files import is_within, real
+from podlaw.repositories.inputs.settings import UnitSettings
+from podlaw.repositories.renderers.rendering import RenderJob
+
+_MAX_NESTING: Final = 6
+"""How deep Flux Kustomizations are followed that only the build of their parent shows."""
+
+
+class _Build(NamedTuple):
+    """A job, and the Flux Kustomizations that ask for it."""
+
+    job: RenderJob
+    deployers: list[Subject]
+
+
+class FluxUnits:
+    """Replaces the discovered kustomizations and plain files by what Flux builds from them."""
+
+    def __init__(self, planner: Planner, reader: UnitReader, plain: PlainFiles) -> None:
+        self._planner = planner
+        self._reader = reader
+        self._plain_files = plain
+        self._patch_filter = PatchFilter(planner.discovery)
+        self._discovered = replace(planner.layout)
+        self._input_files = set(planner.layout.files)
+        self._declared = {real(path) for entry in planner.declared_layouts for path in entry.paths}
+
+    def with_builds(self, written: Units) -> Units:
+        """Return the units with Flux's builds, and without those that nothing deploys as they were read."""
+        known = {job.folder for job in written.jobs} | {real(item.label) for item in self._discovered.plain_sources}
+        units = written
+        previous: tuple[set[Path], set[Path]] = (set(), set())
+        for _ in range(_MAX_NESTING if self._reader.settings.render else 0):
+            self._note_needless_overlays(units)
+            deployed = follow_deployers(units, self._planner, self._reader)
+            self._note_written_deployers(deployed)
+            builds = self._find_builds(deployed, known)
+            failed = self._reader.try_builds([build.job for build in builds.values()])
+            builds = {path: build for path, build in builds.items() if path not in failed}
+
+            replaced = _paths_read_by(builds.values()) - set(_list_unbuilt_paths(deployed, builds))
+            if (set(builds), replaced) == previous:
+                break
+            previous = set(builds), replaced
+            units = self._replace(written, list(builds.values()), replaced)
+        return units
+
+    def _note_needless_overlays(self, units: Units) -> None:
+        """Tell the reader which patches cannot matter. From then on, their deployers count as having none."""
+        self._reader.needless_overlays.clear()
+        deployed = follow_deployers(units, self._planner, self._reader)
+        needless, needed = set(), set()
+        for deployer, top, target in deployed.all_targets():
+            if not target.overlay.settings:
+                continue
+            if self._can_skip_build(deployer, top, target, deployed):
+                needless.add(target.overlay.digest)
+            else:
+                needed.add(target.overlay.digest)  # its copies in other clusters may have other paths
+        self._reader.needless_overlays.update(needless - needed)
+
+    def _can_skip_build(self, deployer: Subject, top: Path, target: DeployedFolder, deployed: Deployed) -> bool:
+        if "components" in target.overlay.settings or not deployed.is_own_source(top, target):
+            return False
+        if not deployed.list_target(top, target):
+            return False
+        patches = items_at(deployer.value, "spec", "patches")
+        return self._patch_filter.are_needless(patches, deployed.target_folder(top, target))
+
+    def _note_written_deployers(self, deployed: Deployed) -> None:
+        for deployer, content in deployed.deployers:
+            if not content.unit.flux_overlay:
+                self._reader.unpatched_deployers[real(deployer.file), deployer.name].append(deployer)
+
+    def _find_builds(self, deployed: Deployed, known: Container[Path]) -> dict[Path, _Build]:
+        """Return the builds by their paths. The ``known`` paths are units or plain files already."""
+        builds: dict[Path, _Build] = {}
+        for deployer, top, target in deployed.all_targets():
+            if not target.is_flux or not deployed.is_own_source(top, target):
+                continue
+            folder = deployed.target_folder(top, target)
+            path = target.overlay.path_in(folder)
+            if path in builds:
+                builds[path].deployers.append(deployer)
+            elif self._needs_build(target, deployed.list_target(top, target), known):
+                flux = describe_build(deployer, top, target.overlay)
+                all_kustomizations, excludes = self._planner.discovery.kustomizations, self._reader.settings.excludes
+                if kustomizations := all_kustomizations.as_flux_builds(folder, flux.components, excludes):
+                    name = f"{self._planner.files.label(folder)} via {deployer.name}"
+                    settings = UnitSettings(name, namespace=self._reader.namespace)
+                    builds[path] = _Build(RenderJob(folder, settings, kustomizations, flux=flux), [deployer])
+        return builds
+
+    def _needs_build(self, target: DeployedFolder, paths: Sequence[Path], known: Container[Path]) -> bool:
+        """Whether a target is in the input, belongs to no declared unit, and was not read as Flux builds it."""
+        if any(is_within(path, self._declared) for path in paths):
+            return False
+        in_input = [path for path in paths if self._defining_file(path) in self._input_files]
+        if target.overlay.settings:
+            return bool(in_input)
+        return in_input == paths and any(path not in known and path.suffix != ".json" for path in paths)
+
+    def _defining_file(self, path: Path) -> Path:
+        kustomization = self._planner.discovery.kustomizations.at(path)
+        return kustomization.file if kustomization else path
+
+    def _replace(self, written: Units, builds: Sequence[_Build], replaced: set[Path]) -> Units:
+        """Return the units as they were first read, but with builds instead of the ``replaced`` files and folders."""
+        layout, discovered = self._planner.layout, self._discovered
+        unused = {item.label for item in discovered.plain_sources if item.is_discovered}
+        unused = {label for label in unused | {item.label for item in discovered.unlisted} if real(label) in replaced}
+        layout.plain, layout.unlisted = discovered.plain, discovered.unlisted
+        layout.remove(unused)
+        layout.rendered = [*discovered.rendered, *(build.job.folder for build in builds)]
+
+        units = self._plain_files.read_units(destinations={})._replace(plans=written.plans, rendered=written.rendered)
+        for plan in written.plans:
+            is_discovered = plan.name not in self._planner.declared_names
+            if is_discovered and plan.jobs[0].kustomizations and plan.jobs[0].folder in replaced:
+                units = units.without(plan)
+
+        plans = list(self._plan(builds, units))
+        return units._replace(plans=[*units.plans, *plans]).with_rendered(self._reader.render(plans))
+
+    def _plan(self, builds: Sequence[_Build], others: Units) -> Iterator[UnitPlan]:
+        """Yield a plan for each build. It has the name of its folder, unless something else is read from there."""
+        taken = {plan.name for plan in others.plans} | {unit.name for unit in others.plain}
+        plain_folders = {above for item in self._planner.layout.plain_sources for above in real(item.label).parents}
+        by_folder = defaultdict(list)
+        for build in builds:
+            by_folder[build.job.folder].append(build)
+
+        for folder, group in by_folder.items():
+            is_alone = len(group) == 1 and folder not in plain_folders
+            label = self._planner.files.label(folder)
+            names = Counter(build.deployers[0].name for build in group)
+            for job, deployers in group:
+                candidates = _unit_names(label, deployers[0], is_alone, names[deployers[0].name] == 1)
+                settings = replace(job.settings, name=next(name for name in candidates if name not in taken))
+                taken.add(settings.name)
+                files = chain.from_iterable(map(self._reader.files_behind, deployers))
+                yield UnitPlan(settings, [job._replace(settings=settings)], [], tuple(dict.fromkeys(files)))
+
+
+def _unit_names(folder: str, deployer: Subject, is_alone: bool, has_own_name: bool) -> Iterator[str]:
+    """Yield names for the unit of a build, the best first."""
+    if is_alone:
+        yield folder
+    if has_own_name:
+        yield f"{folder} via {deployer.name}"
+    yield f"{folder} via {deployer.file}"
+    yield from (f"{folder} via {deployer.file} {number}" for number in count(2))
+
+
+def _paths_read_by(builds: Iterable[_Build]) -> set[Path]:
+    """Return the files that builds read, and the folders of their kustomizations."""
+    kustomizations = (kustomization for build in builds for kustomization in build.job.kustomizations)
+    return {path for kustomization in kustomizations for path in (kustomization.file.parent, *kustomization.paths)}
+
+
+def _list_unbuilt_paths(deployed: Deployed, builds: Mapping[Path, Any]) -> Iterator[Path]:
+    """Yield the paths that a deployer may take as podlaw has first read them."""
+    for _, top, target in deployed.possible_targets():
+        has_build = target.is_flux and target.overlay.path_in(deployed.target_folder(top, target)) in builds
+        if not has_build and deployed.may_be_from_checkout(top, target):
+            yield from deployed.list_target(top, target)

@@ -1,0 +1,94 @@
+"""Lists the *routes* of each plain file, kustomization and chart: the ways in which Argo CD and Flux deploy it.
+
+A Flux Kustomization with ``path: web`` and ``targetNamespace: shop`` gives each file in ``web`` a route to ``shop``.
+If it is for another revision, podlaw cannot tell what arrives there, so that route is not *certain*.
+"""
+
+import re
+from collections import defaultdict
+from collections.abc import Iterator, Mapping, Sequence
+from pathlib import Path
+from typing import NamedTuple
+
+from podlaw.manifests.delivery import Omission
+from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.subjects import Subject
+from podlaw.repositories.delivery.deployed import BOOTSTRAP_SOURCE, Deployed, source_overrides, target_folder
+from podlaw.repositories.deployers.gitops import DeployedFolder
+from podlaw.repositories.deployers.helm_releases import Release, find_releases
+from podlaw.repositories.inputs.settings import NAME
+
+
+class Route(NamedTuple):
+    """One deployer of a path. ``top`` is the top folder of its repository."""
+
+    deployer: Subject
+    top: Path
+    target: DeployedFolder
+    is_certain: bool
+
+    @property
+    def has_unknown_source(self) -> bool:
+        """Whether its GitRepository is not in the input, and may be another repository with a folder of this name."""
+        return self.target.is_flux and not self.target.url and self.target.source_name != BOOTSTRAP_SOURCE
+
+    @property
+    def names_namespace(self) -> bool:
+        """Whether it gives objects a namespace that has no variable."""
+        return bool(re.fullmatch(NAME, self.target.namespace))
+
+    @property
+    def is_selected(self) -> bool:
+        """Whether it deploys anything. The selector of an ApplicationSet can filter it out."""
+        return self.target.omission is not Omission.EVERYTHING
+
+    def may_meet(self, other: "Route") -> bool:
+        """Whether both may lead to the same namespace."""
+        return self.target.namespace == other.target.namespace or not (self.names_namespace and other.names_namespace)
+
+
+Routes = Mapping[Path, Sequence[Route]]
+
+
+def find_routes(deployed: Deployed) -> Routes:
+    """Return the routes of the paths that were read. Deployers of other repositories give none."""
+    routes = defaultdict(list)
+    for route in _follow_deployers(deployed):
+        for path in deployed.read_paths_of(route.top, route.target):
+            routes[path].append(route)
+    for chart, releases in find_releases(deployed.units).items():
+        routes[chart] += (_route_of_release(release, chart) for release in releases)
+    return dict(routes)
+
+
+def _follow_deployers(deployed: Deployed) -> Iterator[Route]:
+    targets = list(deployed.possible_targets())
+    # A generator that podlaw cannot run may deploy the very folders that a selector filters out.
+    has_unknown_paths = any("{{" in target.path for _, _, target in targets)
+    for deployer, top, target in targets:
+        if target.omission is Omission.EVERYTHING:
+            counts = deployed.is_from_checkout(top, target) and not has_unknown_paths
+        else:
+            counts = deployed.may_be_from_checkout(top, target)
+        if counts:
+            yield Route(deployer, top, target, _is_certain(top, target, deployed))
+
+
+def _is_certain(top: Path, target: DeployedFolder, deployed: Deployed) -> bool:
+    """Whether the amounts that podlaw has read arrive in a namespace that it knows."""
+    if target.may_change_amounts or not re.fullmatch(NAME, target.namespace or "default"):
+        return False
+    if not target.is_flux and source_overrides(target_folder(top, target)):
+        return False
+    lacks_git_repository = bool(target.source_name) and not target.url
+    return lacks_git_repository or deployed.is_from_checkout(top, target)
+
+
+def _route_of_release(release: Release, chart: Path) -> Route:
+    spec = release.subject.value.get("spec")
+    namespace = text_at(spec, "targetNamespace") or release.subject.namespace
+    target = release.target or DeployedFolder(url="", revision="", path="", namespace=namespace, unapplied=())
+    omission = Omission.NOTHING if at(spec, ("test", "enable")) else Omission.HELM_TESTS
+    # Unlike a Flux Kustomization, Helm leaves an object in the namespace that it names.
+    target = target._replace(omission=omission, is_flux=False)
+    return Route(release.subject, chart, target, is_certain=release.target is not None)

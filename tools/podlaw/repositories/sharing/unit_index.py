@@ -1,0 +1,134 @@
+"""Looks up which units use a namespace, who defines its constraints, and which units are variants of each other."""
+
+from collections import Counter, defaultdict
+from collections.abc import Container, Hashable, Sequence
+from functools import cache
+from typing import NamedTuple
+
+from podlaw.manifests.contents import Documents
+from podlaw.manifests.subjects import LIMITING, ObjectKey, Subject
+from podlaw.repositories.deployers.clusters import describe_constraint
+from podlaw.repositories.deployers.tenants import Tenant, tenant_of
+from podlaw.repositories.inputs.folder_names import without_synonyms
+from podlaw.repositories.inputs.settings import UnitSettings
+
+
+class ConstraintDefinition(NamedTuple):
+    """A LimitRange or quota, and its *owner*: the unit or unused file that defines it."""
+
+    constraint: Subject
+    owner: Documents
+    has_named_owner: bool
+    """False in the unit ``plain files``, and in an unused file."""
+
+    @property
+    def path(self) -> str:
+        """The path that may say what the constraint is for."""
+        return self.owner.name if self.has_named_owner else self.constraint.file
+
+
+class Variant(NamedTuple):
+    """A unit with the same workload or constraint as another, such as ``web/eu`` for ``web/us``.
+
+    A cluster can only have one of them.
+    """
+
+    name: str
+    has_constraints: bool
+
+
+class UnitIndex:
+    """The units and their constraints, by namespace.
+
+    The constraints at the ``common_places`` apply to all, and have no owner.
+    """
+
+    def __init__(
+        self,
+        units: Sequence[Documents],
+        plain_unit: Documents,
+        undeployed: Sequence[Documents],
+        declared: Sequence[UnitSettings],
+        common_places: Container[str],
+    ) -> None:
+        self.plain_unit = plain_unit
+        self.units = {unit.name: unit for unit in units}
+        self.normalized_names = set(map(without_synonyms, self.units))
+        self.all_clusters = {cluster for unit in units for cluster in unit.clusters}
+        self.common_places = common_places
+        self.declared_names = {entry.name for entry in declared}
+        self.fully_declared_names = {entry.name for entry in declared if entry.is_complete}
+        """The units for which ``podlaw.yaml`` lists all that goes with them."""
+
+        self.units_by_namespace: dict[str, dict[str, Documents]] = defaultdict(dict)
+        """For each namespace, the units with workloads in it, by name."""
+        for unit in units:
+            for namespace in unit.used_namespaces:
+                self.units_by_namespace[namespace][unit.name] = unit
+
+        self.definitions: dict[str, list[ConstraintDefinition]] = defaultdict(list)
+        self._clusters_by_constraint: dict[Hashable, set[str]] = defaultdict(set)
+        for owner in (*units, *undeployed):
+            has_named_owner = owner is not plain_unit and owner.name in self.units
+            for subject in owner.subjects:
+                if subject.kind in LIMITING and subject.place not in common_places:
+                    definition = ConstraintDefinition(subject, owner, has_named_owner)
+                    self.definitions[subject.namespace].append(definition)
+                    self._clusters_by_constraint[subject.namespace, describe_constraint(subject)] |= owner.clusters
+
+        self._unambiguous_clusters = _find_unambiguous_clusters(units)
+        self.tenant = cache(self._make_tenant)
+        self.variants = cache(self._find_variants)
+
+    def share_cluster(self, unit: Documents, owner: Documents) -> bool:
+        """Whether Argo CD or Flux certainly deploys both to one cluster."""
+        return not unit.clusters.isdisjoint(self._unambiguous_clusters.get(id(owner), ()))
+
+    def clusters_with(self, constraint: Subject) -> set[str]:
+        """Return the clusters that get a constraint, or an equal one from another unit."""
+        return self._clusters_by_constraint[constraint.namespace, describe_constraint(constraint)]
+
+    def defines_constraints(self, unit: Documents, namespace: str) -> bool:
+        """Whether a unit, or the one that it was split from, owns constraints in a namespace."""
+        whole_unit = self.units[unit.split_from] if unit.split_from else unit
+        return any(definition.owner is whole_unit for definition in self.definitions[namespace])
+
+    def _make_tenant(self, name: str, namespace: str) -> Tenant:
+        return tenant_of(self.units[name], namespace, name in self.declared_names)
+
+    def _find_variants(self, name: str, namespace: str, kind: str) -> list[Variant]:
+        """Return the variants of a unit in a namespace. Only the constraints of one kind count."""
+        tenant = self.tenant(name, namespace)
+        with_same_workload = {
+            other for other in self.units_by_namespace[namespace] if tenant.is_variant_of(self.tenant(other, namespace))
+        }
+
+        names_by_owner = defaultdict(set)
+        for definition in self.definitions[namespace]:
+            if definition.constraint.kind == kind:
+                names_by_owner[definition.owner.name].add(definition.constraint.name)
+        own_names = names_by_owner.get(name, set())
+        with_same_constraint = {other for other, names in names_by_owner.items() if names & own_names}
+
+        variants = (with_same_workload | with_same_constraint) - {name}
+        return [Variant(variant, has_constraints=variant in names_by_owner) for variant in variants]
+
+
+def _find_unambiguous_clusters(units: Sequence[Documents]) -> dict[int, frozenset[str]]:
+    """Return the clusters of each unit by its ``id``, without the names that may mean several clusters.
+
+    Each cluster can call itself `in-cluster`. An object that two units define there shows that there are several.
+    """
+    definitions: Counter[tuple[str, ObjectKey]] = Counter()
+    for unit in units:
+        definitions.update(_objects_in_clusters(unit))
+
+    unambiguous = {}
+    for unit in units:
+        ambiguous = {cluster for cluster, key in _objects_in_clusters(unit) if definitions[cluster, key] > 1}
+        unambiguous[id(unit)] = unit.clusters - ambiguous
+    return unambiguous
+
+
+def _objects_in_clusters(unit: Documents) -> set[tuple[str, ObjectKey]]:
+    return {(cluster, subject.object_key) for cluster in unit.clusters for subject in unit.subjects}
