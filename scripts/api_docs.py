@@ -25,7 +25,7 @@ HEAD = f"""# API reference
 Generated from the comments in `proto/` by `make proto`. Do not edit.
 The typed objects of `podlaw.core.v1` have the fields of Kubernetes, and [core.proto]({CORE}) describes them.
 """
-_MEANINGS = re.compile(r"(?s)these meanings:\n.*?(?=\nFor a Deployment)")  # the manual has them on a page of their own
+_MEANINGS = re.compile(r"(?s)these meanings:\n.*")  # the manual has them on a page of their own
 _INTERNAL = " Internal."
 _MESSAGE, _FIELD, _ENUM, _VALUE, _SERVICE, _METHOD = 4, 2, 5, 2, 6, 2  # numbers of fields in descriptor.proto
 
@@ -43,7 +43,7 @@ def _file(file: FileDescriptorProto) -> Iterator[str]:
     syntax = comments.get((12,))
     yield f"## `{file.package}`\n"
     if syntax is not None:
-        yield _MEANINGS.sub("[their meanings](outcomes.md#what-the-answers-cover).\n", _prose(syntax.leading_comments))
+        yield _prose(syntax.leading_comments)
     texts = {path: place.leading_comments for path, place in comments.items()}
     for number, service in enumerate(file.service):
         yield f"### {service.name}\n\n{_prose(texts[_SERVICE, number])}"
@@ -52,6 +52,9 @@ def _file(file: FileDescriptorProto) -> Iterator[str]:
             about = _cell(texts[_SERVICE, number, _METHOD, position])
             yield f"| `{method.name}` | {_link(method.input_type)} | {_link(method.output_type)} | {about} |"
         yield ""
+    meanings, errors = comments[_MESSAGE, 0].leading_detached_comments  # between the service and the first message
+    yield _MEANINGS.sub("[their meanings](outcomes.md#what-the-answers-cover).\n", _prose(meanings))
+    yield f"### Errors\n\n{_prose(errors)}"
     for number, message in enumerate(file.message_type):
         if not texts[_MESSAGE, number].startswith(_INTERNAL):
             yield from _message(message, texts, (_MESSAGE, number))
