@@ -55,9 +55,9 @@ def test_in_the_shell(server, page):
 @pytest.mark.parametrize("language", LANGUAGES)
 def test_with_a_freshly_generated_client(server, tmp_path, language):
     title, file, command = LANGUAGES[language]
-    page = (ROOT / "clients" / "README.md").read_text("utf-8")
+    page = (ROOT / "docs" / "generate-a-client.md").read_text("utf-8")
     (setup,) = re.findall(rf"(?s)\nFor {title}, .*?```sh\n(.*?)```", page)
-    page_of_call = "service.md" if language == "python" else "../clients/README.md"
+    page_of_call = "service.md" if language == "python" else "generate-a-client.md"
     code, output = examples(page_of_call, language, server)[0]
     shutil.copytree(ROOT / "proto", tmp_path / "proto")
     environment = ENVIRONMENT | {"PATH": install_programs(language, tmp_path), "PYTHONPATH": ""}
@@ -76,10 +76,10 @@ def test_with_a_freshly_generated_client(server, tmp_path, language):
 
 @pytest.mark.clients
 def test_the_recipe_for_maven_hides_no_library(server, tmp_path):
-    page = (ROOT / "clients" / "README.md").read_text("utf-8")
+    page = (ROOT / "docs" / "generate-a-client.md").read_text("utf-8")
     ((project, build),) = re.findall(r"(?s)\nFor Java, .*?```xml\n(.*?)```\n\n```sh\n(.*?)```", page)
     (command,) = re.findall(r"`(java -cp .*)`", page)
-    ((code, output),) = examples("../clients/README.md", "java", server)
+    ((code, output),) = examples("generate-a-client.md", "java", server)
     shutil.copytree(ROOT / "proto", tmp_path / "proto")
     (tmp_path / "pom.xml").write_text(project)
     (tmp_path / "Main.java").write_text(code)
