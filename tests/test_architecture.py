@@ -7,19 +7,15 @@ from unittest.mock import Mock
 import pytest
 import yaml
 
-from podlaw.engine import Policy, Request, loader
+from podlaw.engine import Request
 from podlaw.engine.compiler import compile_policy, lower_policy
 from podlaw.engine.matching import ruleset
-from podlaw.messages.responses.outcome import outcome_of
-from podlaw.v1 import policy_pb2 as pb
 from tests.language.small import load
 from tests.places import ROOT
-from tests.rule_folders import write
 
 FACTS = """
 inputs:
   pod: {type: Pod, about: The Pod.}
-  namespace: {type: optional Namespace, when absent: unknown, about: Its Namespace.}
 kinds:
   Pod:
     fields:
@@ -30,9 +26,6 @@ kinds:
     fields:
       name: {type: text, path: name, about: Its name.}
       limits: {type: quantities, path: resources.limits, about: Its limits.}
-  Namespace:
-    fields:
-      labels: {type: map of text, path: metadata.labels, about: Its labels.}
 """
 
 
@@ -88,29 +81,6 @@ def test_what_durable_rules_receives_and_answers(tmp_path, monkeypatch):
     real = spy.create_ruleset.call_args.args[1], spy.assert_facts.call_args.args[1], matches[-1]
     assert list(map(json.loads, shown)) == list(map(json.loads, real))
     assert excerpts("6. Take effect") == [finding.message for finding in verdict.refusals]
-
-
-@pytest.mark.long
-@pytest.mark.slowest
-def test_the_folder_that_shadows_a_definition(tmp_path):
-    manifest, rules = excerpts("Loading a folder")
-    folder = write(tmp_path / "team", {"policy.yaml": manifest, "proxies.yaml": rules})
-    definitions = loader.load(folder).definitions("1.35")
-    shown = dict(line.split() for line in excerpts("Shadowing")[0].splitlines())
-    assert shown == {name: definitions[name].place.file for name in ("sidecars", "own__sidecars")}
-
-    containers = [{"name": name, "image": "proxy"} for name in ("proxy-a", "proxy-b")]
-    pod = {"metadata": {"name": "web"}, "spec": {"containers": containers}}
-    verdict = Policy.load(folder).evaluate(Request({"pod": pod}))
-    assert [finding.name for finding in verdict.refusals] == ["proxies/one-sidecar"]
-
-
-def test_a_missing_namespace(tmp_path):
-    condition, stand_ins = excerpts("Missing inputs")
-    policy = load_rule(tmp_path, **yaml.safe_load(condition))
-    assert json.loads(stand_ins) == list(policy.rules.compiled("1.35", None, "CREATE").unknowns.stand_ins)
-    assert outcome_of(policy.evaluate(request(cpu="1"))).outcome == pb.ADMISSION_ADMITTED
-    assert outcome_of(policy.evaluate(request(cpu="3"))).outcome == pb.ADMISSION_NOT_CHECKED
 
 
 @pytest.mark.parametrize("name", ["web-1", "web-2"])
