@@ -22,7 +22,7 @@ FILE = "podlaw/v1/policy.proto"
 CORE = "../proto/podlaw/core/v1/core.proto"
 HEAD = f"""# API reference
 
-Generated from the comments in `proto/` by `make proto`. Do not edit.
+Generated from [policy.proto](../proto/{FILE}), which also has the field numbers, by `make proto`. Do not edit.
 The typed objects of `podlaw.core.v1` have the fields of Kubernetes, and [core.proto]({CORE}) describes them.
 """
 _MEANINGS = re.compile(r"(?s)these meanings:\n.*")  # the manual has them on a page of their own
@@ -65,18 +65,18 @@ def _file(file: FileDescriptorProto) -> Iterator[str]:
 def _message(message: DescriptorProto, texts: dict[tuple[int, ...], str], path: tuple[int, ...]) -> Iterator[str]:
     yield f"### {message.name}\n\n{_prose(texts[path])}"
     if message.field:
-        yield "| field | number | type | |\n|---|---|---|---|"
+        yield "| field | type | |\n|---|---|---|"
     for number, field in enumerate(message.field):
         if not (about := texts[(*path, _FIELD, number)]).startswith(_INTERNAL):
-            yield f"| `{field.name}` | {field.number} | {_type(field, message)} | {_cell(about)} |"
+            yield f"| `{field.name}` | {_type(field, message)} | {_cell(about)} |"
     yield ""
 
 
 def _enum(enum: EnumDescriptorProto, texts: dict[tuple[int, ...], str], path: tuple[int, ...]) -> Iterator[str]:
     yield f"### {enum.name}\n\n{_prose(texts[path])}"
-    yield "| value | number | |\n|---|---|---|"
+    yield "| value | |\n|---|---|"
     for number, value in enumerate(enum.value):
-        yield f"| `{value.name}` | {value.number} | {_cell(texts[(*path, _VALUE, number)])} |"
+        yield f"| `{value.name}` | {_cell(texts[(*path, _VALUE, number)])} |"
     yield ""
 
 
