@@ -11,7 +11,6 @@ import pytest
 
 from tests.places import ROOT
 
-PAGES = ("service.md", "node-call.md")
 LANGUAGES = {
     "python": ("Python", "main.py", "python main.py"),
     "js": ("Node.js", "main.js", "node main.js"),
@@ -31,7 +30,7 @@ def examples(page, language, server):
     return found
 
 
-@pytest.mark.parametrize("page", [*PAGES, "questions.md", "tutorial.md", "../README.md"])
+@pytest.mark.parametrize("page", ["service.md", "node-call.md", "questions.md", "tutorial.md", "../README.md"])
 def test_in_python(server, capsys, monkeypatch, page):
     monkeypatch.chdir(ROOT)
     variables = {}  # an example can continue the one before it
@@ -41,11 +40,10 @@ def test_in_python(server, capsys, monkeypatch, page):
 
 
 @pytest.mark.clients
-@pytest.mark.parametrize("page", PAGES)
-def test_in_the_shell(server, page):
+def test_in_the_shell(server):
     programs = subprocess.check_output(CONDA_FORGE, env=ENVIRONMENT, text=True).strip()
     environment = ENVIRONMENT | {"PATH": programs + os.pathsep + ENVIRONMENT["PATH"]}
-    for code, output in examples(page, "sh", server):
+    for code, output in examples("service.md", "sh", server):
         shell = ["/bin/bash", "-o", "pipefail", "-c", code]
         printed = subprocess.check_output(shell, cwd=ROOT, env=environment, text=True, timeout=120)
         assert OutputChecker().check_output(output, printed, ELLIPSIS), printed

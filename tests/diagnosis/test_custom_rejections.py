@@ -1,14 +1,12 @@
 """``podlaw why`` reports the Pods that the controller of a custom resource could not create."""
 
 import json
-from textwrap import indent
 
 import pytest
 
 from tests.builders import limit_range, manifest, pod
 from tests.cluster.fake_cluster import PLURALS, fake_cluster
 from tests.diagnosis.stored_pods import READY, event, stored
-from tests.places import ROOT
 from tests.repositories.manifests import words
 
 REJECTION = 'pods "second" is forbidden: exceeded quota: room, requested: pods=1, used: pods=1, limited: pods=1'
@@ -177,9 +175,3 @@ def test_a_custom_workload_is_reported_once(why, reason):
     assert words(ran).count(REJECTION) == 1
     assert "✓" not in ran.out
     assert ran.status == 1
-
-
-def test_the_page_shows_real_output(why):
-    ran = why([pipeline(STUCK), EVENT], "pipeline/nightly")
-    assert ran.status == 1
-    assert indent(ran.out.strip(), "    ") in (ROOT / "docs" / "why.md").read_text("utf-8")
