@@ -39,21 +39,22 @@ class Objections:
         return Objections(contradictions=dict(self.errors), lacks=set(self.lacks), errors=dict(self.errors))
 
 
-def attempt(check: Callable[[], Objections], form: Form, way: str, facet: str) -> Objections:
+def attempt(check: Callable[[], Objections], form: Form, how_called: str, facet: str) -> Objections:
     """Return the objections of a check that calls a server, or those against the error of that call.
 
-    ``way`` completes "a call ...", and ``facet`` is the facet of the case that fails if the server does.
+    ``how_called`` completes "a call ...", and ``facet`` is the facet of the case that fails if the server does.
     """
     try:
         return check()
     except WrongBatchError as error:
-        errors = {f"{way}, {error}": facet}
+        errors = {f"{how_called}, {error}": facet}
     except (EvaluationFault, RefusedQuestion, RequestError, UnsupportedRequest) as error:
         if is_refusal(error) and form.optional_feature:
             return Objections(lacks={form.optional_feature})
         if is_refusal(error) or isinstance(error, TimedOutError):
-            return Objections(doubts={f"calls {form.name or way}": f"a call {way} gets no answer: {error}"})
-        errors = {f"a call {way} ends with {_name_status(error)}: {error}": facet}
+            subject = f"calls {form.name or how_called}"
+            return Objections(doubts={subject: f"a call {how_called} gets no answer: {error}"})
+        errors = {f"a call {how_called} ends with {_name_status(error)}: {error}": facet}
     return Objections(contradictions=dict(errors), errors=errors)
 
 

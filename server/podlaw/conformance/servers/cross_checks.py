@@ -32,8 +32,13 @@ from podlaw.conformance.servers.repeated_questions import (
     ask_for_pod_requests,
     ask_in_form,
 )
-from podlaw.conformance.servers.response_comparison import OBJECT_FORM, Judged, compare_with_first, compare_with_podlaw
-from podlaw.conformance.servers.response_fields import FIELDS, JSON_PATCH, OBJECT, Witness
+from podlaw.conformance.servers.response_comparison import (
+    OBJECT_FORM,
+    ComparedFields,
+    compare_with_first,
+    compare_with_podlaw,
+)
+from podlaw.conformance.servers.response_fields import FIELDS, JSON_PATCH, OBJECT, ExpectedFrom
 from podlaw.conformance.servers.returned_objects import object_field
 from podlaw.conformance.servers.variations import NODE_VARIATIONS, check_class_after_defaults, check_varied_node
 from podlaw.manifests.decoder import encode
@@ -81,13 +86,14 @@ class CrossChecker:
 def _make_first_call(server: Service, kubernetes: str) -> dict[str, str]:
     """Return a doubt unless the server answers the call that callers start with, whatever the cases are about."""
     request = pb.EvaluateRequest(pod=pb.KubernetesObject(text=_FIRST_POD), kubernetes=kubernetes, facets=[DECISION])
-    way = f"as YAML text with facets [{DECISION}]"
+    how_called = f"as YAML text with facets [{DECISION}]"
 
     def check() -> Objections:
-        is_decided = server.evaluate(request).outcome in (pb.ADMISSION_ADMITTED, pb.ADMISSION_REJECTED)
-        return Objections(doubts={} if is_decided else {"": f"{way}, outcome neither admits nor rejects a plain Pod"})
+        if server.evaluate(request).outcome in (pb.ADMISSION_ADMITTED, pb.ADMISSION_REJECTED):
+            return Objections()
+        return Objections(doubts={"": f"{how_called}, outcome neither admits nor rejects a plain Pod"})
 
-    found = attempt(check, PLAIN, way, "")
+    found = attempt(check, PLAIN, how_called, "")
     return dict.fromkeys([_FIRST_CALL], "".join([*found.contradictions, *found.doubts.values()])) if found else {}
 
 
@@ -103,14 +109,14 @@ class _CaseCheck:
         return self.result.case
 
     def check_call(self, first: Exchange) -> Objections:
-        judged = self._select_fields(first.request)
-        objections = self._compare_with_podlaw(first, judged) if self.case.is_shipped else Objections()
+        fields = self._select_fields(first.request)
+        objections = self._compare_with_podlaw(first, fields) if self.case.is_shipped else Objections()
         is_measure_for_forms = self.case.is_shipped and not objections  # another form may be right where this is open
 
-        answered_facets = [tuple(first.request.facets)] if judged else []
+        answered_facets = [tuple(first.request.facets)] if fields else []
         for facets in _list_usual_facets(first.request):
-            found = self._repeat(first, judged, facets, PLAIN, self.server)
-            if any(field.facet == facets[-1] for field in judged):
+            found = self._repeat(first, fields, facets, PLAIN, self.server)
+            if any(field.facet == facets[-1] for field in fields):
                 if _has_answered(found):
                     answered_facets.append(facets)
             else:  # the case is about something else, so the server need not offer these facets
@@ -118,21 +124,21 @@ class _CaseCheck:
             objections.add(found)
 
         if is_measure_for_forms and answered_facets and not objections.contradictions:
-            objections.add(self._repeat_in_forms(first, judged, answered_facets))
-            objections.add(self._vary(first, judged))
+            objections.add(self._repeat_in_forms(first, fields, answered_facets))
+            objections.add(self._vary(first, fields))
         return objections
 
-    def _select_fields(self, request: pb.EvaluateRequest) -> Judged:
-        judged = {}
+    def _select_fields(self, request: pb.EvaluateRequest) -> ComparedFields:
+        facet_by_field = {}
         for field in FIELDS:
             if (field.in_own_cases or self.case.is_shipped) and field.is_returned_for(request):
-                judged[field] = find_compared_facet(field.parts, self.result.facets, self.selectors)
-        return {field: facet for field, facet in judged.items() if facet}
+                facet_by_field[field] = find_compared_facet(field.parts, self.result.facets, self.selectors)
+        return {field: facet for field, facet in facet_by_field.items() if facet}
 
-    def _compare_with_podlaw(self, first: Exchange, judged: Judged) -> Objections:
+    def _compare_with_podlaw(self, first: Exchange, fields: ComparedFields) -> Objections:
         in_profile = any(profile.facets_of(self.case) for profile in PROFILES.values())
-        left_out = (Witness.SERVER, Witness.PODLAW) if in_profile else (Witness.SERVER,)
-        compared = {field: facet for field, facet in judged.items() if field.witness not in left_out}
+        left_out = (ExpectedFrom.SERVER, ExpectedFrom.PODLAW) if in_profile else (ExpectedFrom.SERVER,)
+        compared = {field: facet for field, facet in fields.items() if field.expected_from not in left_out}
         if not compared:
             return Objections()
 
@@ -141,43 +147,47 @@ class _CaseCheck:
 
         return self.reference.compare(self.case, check)
 
-    def _repeat_in_forms(self, first: Exchange, judged: Judged, answered_facets: Sequence[Facets]) -> Objections:
+    def _repeat_in_forms(
+        self, first: Exchange, fields: ComparedFields, answered_facets: Sequence[Facets]
+    ) -> Objections:
         """All forms with all facets would take too long, so the cases take turns."""
         turns = [(form, facets) for facets in answered_facets for form in FORMS if form.fits(first.request)]
         objections = Objections()
         for form, facets in self._draw(turns, _FORMS_PER_CALL):
-            found = self._repeat(first, judged, facets, form, self.server)
-            on_podlaw = partial(self._repeat_from_start, first, judged, facets, form)
+            found = self._repeat(first, fields, facets, form, self.server)
+            on_podlaw = partial(self._repeat_from_start, first, fields, facets, form)
             objections.add(self.reference.discount(self.case, form, found, on_podlaw))
         return objections
 
-    def _vary(self, first: Exchange, judged: Judged) -> Objections:
+    def _vary(self, first: Exchange, fields: ComparedFields) -> Objections:
         if not first.request.HasField("node"):
-            return check_class_after_defaults(first, judged, self.server)
+            return check_class_after_defaults(first, fields, self.server)
         variations = [variation for variation in NODE_VARIATIONS if variation.fits(first.request.node)]
         if not variations:
             return Objections()
         (variation,) = self._draw(variations, 1)
-        return self.reference.compare(self.case, partial(check_varied_node, first, judged, variation, self.server))
+        return self.reference.compare(self.case, partial(check_varied_node, first, fields, variation, self.server))
 
     def _repeat_from_start(
-        self, first: Exchange, judged: Judged, facets: Facets, form: Form, service: Service
+        self, first: Exchange, fields: ComparedFields, facets: Facets, form: Form, service: Service
     ) -> Objections:
-        return self._repeat(first._replace(response=service.evaluate(first.request)), judged, facets, form, service)
+        return self._repeat(first._replace(response=service.evaluate(first.request)), fields, facets, form, service)
 
-    def _repeat(self, first: Exchange, judged: Judged, facets: Facets, form: Form, service: Service) -> Objections:
+    def _repeat(
+        self, first: Exchange, fields: ComparedFields, facets: Facets, form: Form, service: Service
+    ) -> Objections:
         request = with_facets(first.request, facets)
-        fields = {field: facet for field, facet in judged.items() if field.is_returned_for(request)}
-        way = f"{form.name} with facets [{', '.join(facets)}]".lstrip() if facets else form.name
+        returned = {field: facet for field, facet in fields.items() if field.is_returned_for(request)}
+        how_called = f"{form.name} with facets [{', '.join(facets)}]".lstrip() if facets else form.name
 
         def check() -> Objections:
             repeated = first._replace(request=request, response=form.send(request, service))
-            return compare_with_first(first, repeated, fields, form, way)
+            return compare_with_first(first, repeated, returned, form, how_called)
 
-        return attempt(check, form, way, self.result.facets[0])
+        return attempt(check, form, how_called, self.result.facets[0])
 
     def repeat_questions(self, request: pb.EvaluateRequest) -> Objections:
-        """Repeat the questions of a case in one other way, as far as the server has answered them rightly."""
+        """Repeat the questions of a case in one other form, as far as the server has answered them rightly."""
         facets = [facet for facet in self.result.facets if facet in self.selectors and self._is_right(facet)]
         forms = [form for form in FORMS if form.fits(request)]
         turns = [*forms, *[MAIN_CALL] * _MAIN_CALL_TURNS]

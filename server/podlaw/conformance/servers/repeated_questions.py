@@ -16,7 +16,7 @@ from podlaw.conformance.call_forms import Form, Service
 from podlaw.conformance.cases.format import Case
 from podlaw.conformance.comparison import differences
 from podlaw.conformance.objections import Objections, attempt
-from podlaw.conformance.servers.response_fields import Witness
+from podlaw.conformance.servers.response_fields import ExpectedFrom
 from podlaw.engine import UnsupportedRequest
 from podlaw.manifests.decoder import encode
 from podlaw.messages.requests.facets import ON_NODE
@@ -52,8 +52,8 @@ def ask_as_main_call(case: Case, facets: Iterable[str], service: Service) -> Obj
     objections = Objections()
     for facet in filter(_MAIN_CALLS.__contains__, facets):
         field, answer = _MAIN_CALLS[facet]
-        way = f"{MAIN_CALL.name}, for {field}"
-        objections.add(_judge(case, facet, partial(answer, case, service.evaluate), MAIN_CALL, way))
+        how_called = f"{MAIN_CALL.name}, for {field}"
+        objections.add(_judge(case, facet, partial(answer, case, service.evaluate), MAIN_CALL, how_called))
     return objections
 
 
@@ -69,16 +69,16 @@ def ask_for_pod_requests(case: Case, service: Service) -> Objections:
             raise UnsupportedRequest("the response lacks that field")
         return requests
 
-    way = f"{MAIN_CALL.name}, for verdict.conclusions.pod_requests with facets [{POD_REQUESTS}]"
-    return _judge(case, POD_REQUESTS, answer, MAIN_CALL, way)
+    how_called = f"{MAIN_CALL.name}, for verdict.conclusions.pod_requests with facets [{POD_REQUESTS}]"
+    return _judge(case, POD_REQUESTS, answer, MAIN_CALL, how_called)
 
 
-def _judge(case: Case, facet: str, answer: Callable[[], Any], form: Form, way: str) -> Objections:
+def _judge(case: Case, facet: str, answer: Callable[[], Any], form: Form, how_called: str) -> Objections:
     def check() -> Objections:
         found = differences(facet, case.expect[facet], answer(), case.expect, by_value=True)
-        return Objections({f"{way}, {Witness.RECORDING.describe(one)}": facet for one in found})
+        return Objections({f"{how_called}, {ExpectedFrom.RECORDING.describe(one)}": facet for one in found})
 
-    return attempt(check, form, way, facet)
+    return attempt(check, form, how_called, facet)
 
 
 def _ask_about_pod(given: Mapping[str, Any], kubernetes: str, call: Call) -> pb.PodOnNode:

@@ -8,7 +8,7 @@ from podlaw.conformance.answering.service_calls import Exchange
 from podlaw.conformance.call_forms import PLAIN, UNKNOWN_FIELD, Form
 from podlaw.conformance.comparison import ABSENT, Difference
 from podlaw.conformance.objections import Objections
-from podlaw.conformance.servers.response_fields import OBJECT, Field, Witness
+from podlaw.conformance.servers.response_fields import OBJECT, ExpectedFrom, Field
 from podlaw.conformance.servers.returned_objects import (
     PatchError,
     apply_patch,
@@ -23,7 +23,7 @@ from podlaw.messages.requests.request import OBJECTS
 from podlaw.messages.responses.outcome import is_rejected
 from podlaw.v1 import policy_pb2 as pb
 
-Judged = Mapping[Field, str]
+ComparedFields = Mapping[Field, str]
 """The fields to compare, each with the facet of the case that it concerns."""
 
 OBJECT_FORM: Final = "the form of the returned object"
@@ -32,7 +32,9 @@ OBJECT_FORM: Final = "the form of the returned object"
 _DOUBTS: Final = ('"DECISION_UNKNOWN"', '"ADMISSION_NOT_CHECKED"')
 
 
-def compare_with_podlaw(first: Exchange, own: pb.EvaluateResponse, judged: Judged, *, in_profile: bool) -> Objections:
+def compare_with_podlaw(
+    first: Exchange, own: pb.EvaluateResponse, fields: ComparedFields, *, in_profile: bool
+) -> Objections:
     """Judge a server's first response by podlaw's ``own`` response to the same request.
 
     A difference from podlaw alone is a doubt: it proves no difference from Kubernetes, and podlaw's own forecasts have
@@ -40,14 +42,14 @@ def compare_with_podlaw(first: Exchange, own: pb.EvaluateResponse, judged: Judge
     fails it here.
     """
     objections = Objections()
-    for field, facet in judged.items():
-        if field.witness is Witness.REQUEST:
+    for field, facet in fields.items():
+        if field.expected_from is ExpectedFrom.REQUEST:
             objections.add(_compare_objects(field, facet, first, own, in_profile=in_profile))
             continue
         for found in field.differences(own, first.response, by_value=True):
-            witness = Witness.PODLAW if found.recorded in _DOUBTS else field.witness
-            if witness is Witness.RECORDING or not in_profile:
-                objections.doubts.setdefault(field.name, witness.describe(found))
+            expected_from = ExpectedFrom.PODLAW if found.recorded in _DOUBTS else field.expected_from
+            if expected_from is ExpectedFrom.RECORDING or not in_profile:
+                objections.doubts.setdefault(field.name, expected_from.describe(found))
     return objections
 
 
@@ -69,11 +71,13 @@ def _compare_objects(
     sent, expected, answered = (stored_part(value, name) for value in (sent, expected, answered))
     from_request = set(object_differences(sent, answered))
     for found in object_differences(expected, answered):
-        witness = Witness.REQUEST if found in from_request else Witness.PODLAW
-        sentence = witness.describe(_within(field, name, found))
-        if witness is Witness.REQUEST and found.recorded != ABSENT:
+        expected_from = ExpectedFrom.REQUEST if found in from_request else ExpectedFrom.PODLAW
+        sentence = expected_from.describe(_within(field, name, found))
+        if expected_from is ExpectedFrom.REQUEST and found.recorded != ABSENT:
             objections.contradictions[sentence] = facet
-        elif witness is Witness.REQUEST:  # Kubernetes sets more defaults than podlaw, so the field may be right
+        elif (
+            expected_from is ExpectedFrom.REQUEST
+        ):  # Kubernetes sets more defaults than podlaw, so the field may be right
             objections.doubts.setdefault(
                 field.name, f"{_within(field, name, found).place} is {found.answered}, but no recording has that field"
             )
@@ -82,8 +86,10 @@ def _compare_objects(
     return objections
 
 
-def compare_with_first(first: Exchange, repeated: Exchange, judged: Judged, form: Form, way: str) -> Objections:
-    """Judge the response to a repeated call by the first one. ``way`` says how the call was repeated.
+def compare_with_first(
+    first: Exchange, repeated: Exchange, fields: ComparedFields, form: Form, how_called: str
+) -> Objections:
+    """Judge the response to a repeated call by the first one. ``how_called`` says how the call was repeated.
 
     In another form, a server may be unable to tell: a house rule may need a field that a typed message lacks.
     """
@@ -91,32 +97,32 @@ def compare_with_first(first: Exchange, repeated: Exchange, judged: Judged, form
     was_checked = first.response.outcome != pb.ADMISSION_NOT_CHECKED
     is_checked = repeated.response.outcome != pb.ADMISSION_NOT_CHECKED
     if not is_plain and was_checked and not is_checked:
-        return Objections(doubts={"outcome": f"{way}, the object is not checked: {repeated.response.reason}"})
+        return Objections(doubts={"outcome": f"{how_called}, the object is not checked: {repeated.response.reason}"})
 
     objections = Objections()
-    for field, facet in judged.items():
-        if field.witness is Witness.REQUEST:
+    for field, facet in fields.items():
+        if field.expected_from is ExpectedFrom.REQUEST:
             differences = _changed_objects(field, first, repeated)
         else:
             differences = field.differences(first.response, repeated.response, by_value=False)
         may_differ = form.only_casts_doubt(is_about_node=field.facet in (ON_NODE, NODE_REPORT))
         for found in differences:
-            sentence = f"{way}, {Witness.SERVER.describe(found)}"
+            sentence = f"{how_called}, {ExpectedFrom.SERVER.describe(found)}"
             if may_differ or (not is_plain and found.answered in _DOUBTS):
                 objections.doubts.setdefault(field.name, sentence)
             else:
                 objections.contradictions[sentence] = facet
         if field.facet == OBJECT:
-            objections.add(_check_object_form(first, repeated, way))
+            objections.add(_check_object_form(first, repeated, how_called))
     return objections
 
 
-def _check_object_form(first: Exchange, repeated: Exchange, way: str) -> Objections:
+def _check_object_form(first: Exchange, repeated: Exchange, how_called: str) -> Objections:
     """Check the form of both returned objects. If the first one is wrong already, the repetition is not the cause."""
     if problem := _describe_other_form(first):
         return Objections(doubts={OBJECT_FORM: problem})
     if problem := _describe_other_form(repeated):
-        return Objections(doubts={OBJECT_FORM: f"{way}, {problem}"})
+        return Objections(doubts={OBJECT_FORM: f"{how_called}, {problem}"})
     return Objections()
 
 

@@ -29,7 +29,7 @@ _EVICTED: Final = ("onNode.evicted",)
 _RANKS: Final = ("onNode.ranks",)
 
 
-class Witness(Enum):
+class ExpectedFrom(Enum):
     """Where an expected value comes from. Each value precedes the expected one in a sentence."""
 
     RECORDING = "Kubernetes' recording has"
@@ -38,7 +38,7 @@ class Witness(Enum):
     SERVER = "the server's first response has"
 
     def describe(self, found: Difference) -> str:
-        """Return the sentence about a difference from this witness."""
+        """Return the sentence about a difference from the value that this source has."""
         return f"{found.place} is {found.answered}, but {self.value} {found.recorded}"
 
 
@@ -47,13 +47,13 @@ class Field:
     """A field of a response. It is judged if the call has its ``facet``, and one of its ``parts`` is compared.
 
     Every repeated call must agree with the server's first response. For a shipped case, that response is also compared
-    with podlaw's, unless the ``witness`` is the server itself: another server may word a text differently.
+    with podlaw's, unless the value is expected from the server itself: another server may word a text differently.
     """
 
     name: str
     facet: str
     parts: tuple[str, ...]
-    witness: Witness = Witness.PODLAW
+    expected_from: ExpectedFrom = ExpectedFrom.PODLAW
     in_own_cases: bool = False
     """Whether users' cases and logs judge it, too. A field that is added here could fail a run that has passed."""
     read: Callable[[pb.EvaluateResponse], Any] | None = None
@@ -176,24 +176,28 @@ _POD_FIELDS: Final = (
 """The fields of a ``PodOnNode``, which are judged both for the Pod of the request and in the report on the node."""
 
 FIELDS: Final = (
-    Field("outcome", DECISION, DECISION_PARTS, Witness.RECORDING, in_own_cases=True),
-    Field("verdict.allowed", DECISION, DECISION_PARTS, Witness.SERVER, in_own_cases=True),
-    Field("verdict.stage", DECISION, ("admission.stage",), Witness.SERVER),
+    Field("outcome", DECISION, DECISION_PARTS, ExpectedFrom.RECORDING, in_own_cases=True),
+    Field("verdict.allowed", DECISION, DECISION_PARTS, ExpectedFrom.SERVER, in_own_cases=True),
+    Field("verdict.stage", DECISION, ("admission.stage",), ExpectedFrom.SERVER),
     Field("verdict.code", DECISION, ("admission.stage",)),
-    Field("whether verdict.findings has a rejection", DECISION, DECISION_PARTS, Witness.SERVER, True, _has_rejection),
-    Field("the list of rejections in verdict.findings", DECISION, _ERRORS, Witness.SERVER, read=_reported_errors),
+    Field(
+        "whether verdict.findings has a rejection", DECISION, DECISION_PARTS, ExpectedFrom.SERVER, True, _has_rejection
+    ),
+    Field("the list of rejections in verdict.findings", DECISION, _ERRORS, ExpectedFrom.SERVER, read=_reported_errors),
     Field("the list of the rejections' names", DECISION, _ERRORS, read=_rejection_names),
-    Field("verdict.json_patch", JSON_PATCH, OBJECT_PARTS, Witness.REQUEST, in_own_cases=True),
-    Field("the returned object", OBJECT, OBJECT_PARTS, Witness.REQUEST, in_own_cases=True),
+    Field("verdict.json_patch", JSON_PATCH, OBJECT_PARTS, ExpectedFrom.REQUEST, in_own_cases=True),
+    Field("the returned object", OBJECT, OBJECT_PARTS, ExpectedFrom.REQUEST, in_own_cases=True),
     Field("verdict.conclusions.qos_class", "qosClass", ("qosClass", "onNode.qosClass"), in_own_cases=True),
     Field("verdict.conclusions.pod_requests", "podRequests", ("podRequests", "onNode.requests"), in_own_cases=True),
-    Field("the list of names in verdict.findings", "qosClass", ("warnings",), Witness.SERVER, True, _finding_names),
-    Field("the list of names in verdict.findings", ON_NODE, _EVICTED, Witness.SERVER, True, _finding_names),
+    Field(
+        "the list of names in verdict.findings", "qosClass", ("warnings",), ExpectedFrom.SERVER, True, _finding_names
+    ),
+    Field("the list of names in verdict.findings", ON_NODE, _EVICTED, ExpectedFrom.SERVER, True, _finding_names),
     Field(f"the warning {CAUSES_PRESSURE}", ON_NODE, _EVICTED, read=_pressure_warning),
-    Field("verdict.on_node.unknown", ON_NODE, _EVICTED, Witness.SERVER, in_own_cases=True),
-    Field("verdict.on_node.ranks", ON_NODE, _RANKS, Witness.SERVER, in_own_cases=True),
+    Field("verdict.on_node.unknown", ON_NODE, _EVICTED, ExpectedFrom.SERVER, in_own_cases=True),
+    Field("verdict.on_node.ranks", ON_NODE, _RANKS, ExpectedFrom.SERVER, in_own_cases=True),
     *(replace(field, name=f"verdict.on_node.{field.name}") for field in _POD_FIELDS),
     Field("node_report.conditions", NODE_REPORT, (EVICTION_ORDER,)),
     *(Field(f"node_report.pods.{field.name}", NODE_REPORT, (EVICTION_ORDER,)) for field in _POD_FIELDS),
 )
-"""The fields whose witness is the request are compared as objects, by :mod:`.returned_objects`."""
+"""The fields that are expected from the request are compared as objects, by :mod:`.returned_objects`."""

@@ -11,8 +11,8 @@ from podlaw.conformance.answering.service_calls import Exchange
 from podlaw.conformance.call_forms import PLAIN, Service, with_facets
 from podlaw.conformance.comparison import Difference
 from podlaw.conformance.objections import Objections, attempt
-from podlaw.conformance.servers.response_comparison import Judged, compare_with_podlaw
-from podlaw.conformance.servers.response_fields import OBJECT, Witness
+from podlaw.conformance.servers.response_comparison import ComparedFields, compare_with_podlaw
+from podlaw.conformance.servers.response_fields import OBJECT, ExpectedFrom
 from podlaw.engine import RequestError
 from podlaw.manifests.decoder import decode, encode
 from podlaw.manifests.json_path import at
@@ -64,12 +64,12 @@ NODE_VARIATIONS: Final = (
 
 
 def check_varied_node(
-    first: Exchange, judged: Judged, variation: Variation, server: Service, podlaw: Service
+    first: Exchange, fields: ComparedFields, variation: Variation, server: Service, podlaw: Service
 ) -> Objections:
     """Compare a server with podlaw on a variation of a call with a node. No profile has such a call."""
-    about_node = (field for field in judged if field.facet in (ON_NODE, NODE_REPORT))
-    fields = {field: judged[field] for field in about_node if field.witness is Witness.PODLAW}
-    if not fields:
+    about_node = (field for field in fields if field.facet in (ON_NODE, NODE_REPORT))
+    compared = {field: fields[field] for field in about_node if field.expected_from is ExpectedFrom.PODLAW}
+    if not compared:
         return Objections()
     request = with_facets(first.request, [NODE_REPORT if NODE_REPORT in first.request.facets else ON_NODE])
     variation.apply(request.node)
@@ -80,32 +80,32 @@ def check_varied_node(
 
     def check() -> Objections:
         varied = first._replace(request=request, response=server.evaluate(request))
-        doubts = compare_with_podlaw(varied, own, fields, in_profile=False).doubts
+        doubts = compare_with_podlaw(varied, own, compared, in_profile=False).doubts
         return Objections(doubts={name: f"{variation.name}, {sentence}" for name, sentence in doubts.items()})
 
-    return attempt(check, PLAIN, variation.name, next(iter(fields.values())))
+    return attempt(check, PLAIN, variation.name, next(iter(compared.values())))
 
 
-def check_class_after_defaults(first: Exchange, judged: Judged, server: Service) -> Objections:
+def check_class_after_defaults(first: Exchange, fields: ComparedFields, server: Service) -> Objections:
     """Send the returned Pod without the LimitRanges that gave it defaults. If the server names its class, that stays.
 
     The cases about defaults and those about QoS classes have different Pods, so neither shows which step comes first.
     """
     verdict = first.response.verdict
-    facet = next((facet for field, facet in judged.items() if field.facet == OBJECT), "")
+    facet = next((facet for field, facet in fields.items() if field.facet == OBJECT), "")
     has_defaults = first.response.outcome == pb.ADMISSION_ADMITTED and verdict.conclusions.annotation
     if not (facet and has_defaults and verdict.conclusions.qos_class):
         return Objections()
     request = with_facets(first.request, [])
     request.pod.CopyFrom(verdict.pod)
     request.ClearField("limit_ranges")
-    way = "for the returned Pod without the LimitRanges"
+    how_called = "for the returned Pod without the LimitRanges"
 
     def check() -> Objections:
         answered = server.evaluate(request).verdict.conclusions.qos_class
         if answered in ("", verdict.conclusions.qos_class):
             return Objections()
         found = Difference("verdict.conclusions.qos_class", verdict.conclusions.qos_class, answered)
-        return Objections(doubts={found.place: f"{way}, {Witness.SERVER.describe(found)}"})
+        return Objections(doubts={found.place: f"{how_called}, {ExpectedFrom.SERVER.describe(found)}"})
 
-    return attempt(check, PLAIN, way, facet)
+    return attempt(check, PLAIN, how_called, facet)
