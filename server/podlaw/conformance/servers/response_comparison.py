@@ -1,8 +1,16 @@
-"""Compares a server's response with podlaw's, or with the server's own first response, in the fields of the table."""
+"""Compares a server's response with podlaw's, or with the server's own first response.
 
+Most fields are compared as values. The patch and the returned object are compared by the object that a caller would
+store, because two patches can differ and still lead to the same object.
+
+A difference that proves the server wrong is a contradiction, which fails the case. Any other is at most a doubt, which
+makes the case incomplete.
+"""
+
+import json
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 from podlaw.conformance.answering.service_calls import Exchange
 from podlaw.conformance.call_forms import PLAIN, UNKNOWN_FIELD, Form
@@ -29,7 +37,16 @@ ComparedFields = Mapping[Field, str]
 OBJECT_FORM: Final = "the form of the returned object"
 """The subject of the doubt about a server that returns an object in another form than it was sent in."""
 
-_DOUBTS: Final = ('"DECISION_UNKNOWN"', '"ADMISSION_NOT_CHECKED"')
+_UNDECIDED: Final = ('"DECISION_UNKNOWN"', '"ADMISSION_NOT_CHECKED"')
+"""The values by which a response says that it cannot tell. A :class:`Difference` has its values as JSON."""
+
+
+class _ObjectDifference(NamedTuple):
+    """A place where a server's object differs from podlaw's."""
+
+    found: Difference
+    is_changed_by_podlaw: bool
+    """If not, podlaw has there what the request has, and it is the server that has made a change."""
 
 
 def compare_with_podlaw(
@@ -38,52 +55,77 @@ def compare_with_podlaw(
     """Judge a server's first response by podlaw's ``own`` response to the same request.
 
     A difference from podlaw alone is a doubt: it proves no difference from Kubernetes, and podlaw's own forecasts have
-    changed between releases. A difference from the recording has failed the case already, so only a damaged object
-    fails it here.
+    changed between releases. If the case is ``in_profile``, it is not even that, because a profile asks only for what
+    Kubernetes does. A difference from the recording has failed the case already, so only a damaged object fails it
+    here.
     """
     objections = Objections()
     for field, facet in fields.items():
         if field.expected_from is ExpectedFrom.REQUEST:
-            objections.add(_compare_objects(field, facet, first, own, in_profile=in_profile))
-            continue
-        for found in field.differences(own, first.response, by_value=True):
-            expected_from = ExpectedFrom.PODLAW if found.recorded in _DOUBTS else field.expected_from
-            if expected_from is ExpectedFrom.RECORDING or not in_profile:
-                objections.doubts.setdefault(field.name, expected_from.describe(found))
+            objections.add(_judge_object(field, facet, first, own.verdict, in_profile=in_profile))
+        elif doubt := _find_doubt_about_value(field, first.response, own, in_profile=in_profile):
+            objections.doubts.setdefault(field.name, doubt)
     return objections
 
 
-def _compare_objects(
-    field: Field, facet: str, first: Exchange, own: pb.EvaluateResponse, *, in_profile: bool
-) -> Objections:
-    objections = Objections()
+def _find_doubt_about_value(
+    field: Field, response: pb.EvaluateResponse, own: pb.EvaluateResponse, *, in_profile: bool
+) -> str | None:
+    """Describe the first difference from podlaw that casts a doubt on a field."""
+    for found in field.differences(own, response, by_value=True):
+        # Kubernetes always decides, so no recording backs an answer that podlaw leaves open.
+        expected_from = ExpectedFrom.PODLAW if found.recorded in _UNDECIDED else field.expected_from
+        if expected_from is ExpectedFrom.RECORDING or not in_profile:
+            return expected_from.describe(found)
+    return None
+
+
+def _judge_object(field: Field, facet: str, first: Exchange, own: pb.Verdict, *, in_profile: bool) -> Objections:
+    """Judge the returned object or the patch. A server must keep those parts of the request that podlaw keeps."""
     name = object_field(first.request)
-    if is_rejected(own.verdict) or is_rejected(first.response.verdict) or not own.verdict.HasField(name):
-        return objections  # nobody stores a rejected object
-    if field.facet == OBJECT and not first.response.verdict.HasField(name):
+    verdict = first.response.verdict
+    if is_rejected(own) or is_rejected(verdict):
+        return Objections()  # nobody stores a rejected object
+    if not own.HasField(name):
+        return Objections()  # there is nothing to compare with
+    if field.facet == OBJECT and not verdict.HasField(name):
         return Objections(doubts={field.name: f"verdict.{name} is absent"})
 
-    sent, expected = decode_object(first.request, name), decode_object(own.verdict, name)
-    answered = _stored_object(field, first.response.verdict, name, sent)
-    if expected == answered or not any(object_differences(expected, answered)):
-        return objections
-
-    sent, expected, answered = (stored_part(value, name) for value in (sent, expected, answered))
-    from_request = set(object_differences(sent, answered))
-    for found in object_differences(expected, answered):
-        expected_from = ExpectedFrom.REQUEST if found in from_request else ExpectedFrom.PODLAW
-        sentence = expected_from.describe(_within(field, name, found))
-        if expected_from is ExpectedFrom.REQUEST and found.recorded != ABSENT:
-            objections.contradictions[sentence] = facet
-        elif (
-            expected_from is ExpectedFrom.REQUEST
-        ):  # Kubernetes sets more defaults than podlaw, so the field may be right
-            objections.doubts.setdefault(
-                field.name, f"{_within(field, name, found).place} is {found.answered}, but no recording has that field"
-            )
-        elif not in_profile:
+    objections = Objections()
+    for found, is_changed_by_podlaw in _compare_object_with_podlaw(field, first, own):
+        if is_changed_by_podlaw:
+            if not in_profile:
+                objections.doubts.setdefault(field.name, ExpectedFrom.PODLAW.describe(found))
+        elif found.recorded == ABSENT:
+            # The server has added a field. That may be right, because Kubernetes sets more defaults than podlaw.
+            sentence = f"{found.place} is {found.answered}, but no recording has that field"
             objections.doubts.setdefault(field.name, sentence)
+        else:
+            objections.contradictions[ExpectedFrom.REQUEST.describe(found)] = facet
     return objections
+
+
+def _compare_object_with_podlaw(field: Field, first: Exchange, own: pb.Verdict) -> Iterator[_ObjectDifference]:
+    """Yield where the server's object differs from podlaw's, in the fields that the API server would store."""
+    name = object_field(first.request)
+    sent = decode_object(first.request, name)
+    expected = decode_object(own, name)
+    try:
+        answered = _read_resulting_object(field, first.response.verdict, name, sent)
+    except PatchError as error:
+        # Such a patch loses the whole object, so it is the whole object that podlaw has changed or kept.
+        is_changed = stored_part(expected, name) != stored_part(sent, name)
+        yield _ObjectDifference(_describe_patch_error(field, error), is_changed_by_podlaw=is_changed)
+        return
+
+    if not any(object_differences(expected, answered)):
+        return  # the usual case, which needs no search for the stored fields
+
+    stored = stored_part(answered, name)
+    changes_by_server = set(object_differences(stored_part(sent, name), stored))
+    for found in object_differences(stored_part(expected, name), stored):
+        # If the server differs from the request just as it differs from podlaw, those two agree.
+        yield _ObjectDifference(_place_in_response(found, field, name), found not in changes_by_server)
 
 
 def compare_with_first(
@@ -93,22 +135,16 @@ def compare_with_first(
 
     In another form, a server may be unable to tell: a house rule may need a field that a typed message lacks.
     """
-    is_plain = form is PLAIN
     was_checked = first.response.outcome != pb.ADMISSION_NOT_CHECKED
     is_checked = repeated.response.outcome != pb.ADMISSION_NOT_CHECKED
-    if not is_plain and was_checked and not is_checked:
+    if form is not PLAIN and was_checked and not is_checked:
         return Objections(doubts={"outcome": f"{how_called}, the object is not checked: {repeated.response.reason}"})
 
     objections = Objections()
     for field, facet in fields.items():
-        if field.expected_from is ExpectedFrom.REQUEST:
-            differences = _changed_objects(field, first, repeated)
-        else:
-            differences = field.differences(first.response, repeated.response, by_value=False)
-        may_differ = form.only_casts_doubt(is_about_node=field.facet in (ON_NODE, NODE_REPORT))
-        for found in differences:
+        for found in _compare_field_with_first(field, first, repeated):
             sentence = f"{how_called}, {ExpectedFrom.SERVER.describe(found)}"
-            if may_differ or (not is_plain and found.answered in _DOUBTS):
+            if _may_be_due_to_form(found, field, form):
                 objections.doubts.setdefault(field.name, sentence)
             else:
                 objections.contradictions[sentence] = facet
@@ -117,65 +153,104 @@ def compare_with_first(
     return objections
 
 
+def _may_be_due_to_form(found: Difference, field: Field, form: Form) -> bool:
+    """Whether a server that is right can differ like this, because the form has lost a detail of the request."""
+    if form is PLAIN:
+        return False
+    if found.answered in _UNDECIDED:
+        return True
+    return form.only_casts_doubt(is_about_node=field.facet in (ON_NODE, NODE_REPORT))
+
+
+def _compare_field_with_first(field: Field, first: Exchange, repeated: Exchange) -> Iterator[Difference]:
+    if field.expected_from is ExpectedFrom.REQUEST:
+        return _compare_object_with_first(field, first, repeated.response.verdict)
+    return field.differences(first.response, repeated.response, by_value=False)
+
+
+def _compare_object_with_first(field: Field, first: Exchange, repeated: pb.Verdict) -> Iterator[Difference]:
+    """Yield where the object of a repeated call differs from the one that the first call has returned."""
+    name = object_field(first.request)
+    verdict = first.response.verdict
+    if is_rejected(verdict):
+        return  # nobody stores a rejected object
+    if field.facet == OBJECT and not verdict.HasField(name) and not repeated.HasField(name):
+        return  # both calls agree in returning none
+
+    sent = decode_object(first.request, name)
+    try:
+        answered = _read_resulting_object(field, repeated, name, sent)
+    except PatchError as error:
+        yield _describe_patch_error(field, error)
+        return
+
+    # A server that has returned no object has shown no change, so the caller would store what it has sent.
+    expected = decode_object(verdict, name) if verdict.HasField(name) else sent
+    returned = getattr(repeated, name)
+    if field.facet == OBJECT and is_typed(returned):
+        expected = _keep_typed_fields(expected, returned, name)
+    for found in object_differences(expected, answered):
+        yield _place_in_response(found, field, name)
+
+
+def _keep_typed_fields(value: Any, typed: pb.KubernetesObject, name: str) -> Any:
+    """Return what is left of an object in a message like ``typed``, which has only some of Kubernetes' fields."""
+    _input, kind = OBJECTS[name]
+    return read(encode_like(typed, value), path="", kind=kind, errors=[])
+
+
 def _check_object_form(first: Exchange, repeated: Exchange, how_called: str) -> Objections:
     """Check the form of both returned objects. If the first one is wrong already, the repetition is not the cause."""
-    if problem := _describe_other_form(first):
+    if problem := _describe_wrong_form(first):
         return Objections(doubts={OBJECT_FORM: problem})
-    if problem := _describe_other_form(repeated):
+    if problem := _describe_wrong_form(repeated):
         return Objections(doubts={OBJECT_FORM: f"{how_called}, {problem}"})
     return Objections()
 
 
-def _changed_objects(field: Field, first: Exchange, repeated: Exchange) -> Iterator[Difference]:
-    """Two patches can differ and still lead to the same object, so each is applied, as a webhook would."""
-    name, verdict = object_field(first.request), first.response.verdict
-    if is_rejected(verdict) or (field.facet == OBJECT and not _returns_object(name, first, repeated)):
-        return
-    sent = decode_object(first.request, name)
-    expected = decode_object(verdict, name) if verdict.HasField(name) else sent
-    answered = _stored_object(field, repeated.response.verdict, name, sent)
-    if field.facet == OBJECT and is_typed(getattr(repeated.response.verdict, name)):
-        expected = read(encode_like(getattr(repeated.response.verdict, name), expected), "", OBJECTS[name][1], [])
-    for found in object_differences(expected, answered):
-        yield _within(field, name, found)
-
-
-def _returns_object(name: str, *exchanges: Exchange) -> bool:
-    return any(exchange.response.verdict.HasField(name) for exchange in exchanges)
-
-
-def _describe_other_form(exchange: Exchange) -> str:
-    """Say how the returned object differs from the form in which it was sent; "" if it does not."""
+def _describe_wrong_form(exchange: Exchange) -> str | None:
+    """Say how the returned object differs from the form in which it was sent; None if it does not."""
     name = object_field(exchange.request)
-    form = getattr(exchange.request, name).WhichOneof("form")
-    returned = getattr(exchange.response.verdict, name)
-    if returned.WhichOneof("form") not in (form, None):
-        return f"verdict.{name}.{form} is absent, although the object was sent in that form"
     sent = getattr(exchange.request, name)
-    if (
-        returned.HasField("pod")
-        and UNKNOWN_FIELD in sent.SerializeToString()
-        and UNKNOWN_FIELD not in returned.SerializeToString()
-    ):
+    returned = getattr(exchange.response.verdict, name)
+    sent_form = sent.WhichOneof("form")
+    returned_form = returned.WhichOneof("form")
+
+    if returned_form is None:
+        return None  # a missing object is a matter of the comparisons
+    if returned_form != sent_form:
+        return f"verdict.{name}.{sent_form} is absent, although the object was sent in that form"
+    if returned_form == "pod" and _has_unknown_field(sent) and not _has_unknown_field(returned):
         return "verdict.pod has lost a field of a container that the typed message does not know"
     if returned.text and not returned.text.lstrip().startswith("{"):
         return f"verdict.{name}.text is not JSON"
-    return ""
+    return None
 
 
-def _stored_object(field: Field, verdict: pb.Verdict, name: str, sent: Any) -> Any:
+def _has_unknown_field(message: pb.KubernetesObject) -> bool:
+    return UNKNOWN_FIELD in message.SerializeToString()
+
+
+def _read_resulting_object(field: Field, verdict: pb.Verdict, name: str, sent: Any) -> Any:
+    """Return the object that a caller gets from a field; raise :class:`PatchError` if a patch does not fit."""
     if field.facet == OBJECT:
         return decode_object(verdict, name)
-    try:
-        return apply_patch(verdict, sent)
-    except PatchError as error:
-        return f"cannot be applied: {error}"
+    return apply_patch(verdict, sent)
 
 
-def _within(field: Field, name: str, found: Difference) -> Difference:
-    holder = f"verdict.{name}" if field.facet == OBJECT else field.name
-    if not found.place:
-        return Difference(holder, "an object" if field.facet == OBJECT else "a patch that fits", found.answered)
-    return replace(
-        found, place=f"{found.place} in {holder}" if field.facet == OBJECT else f"{found.place} after {holder}"
-    )
+def _describe_patch_error(field: Field, error: PatchError) -> Difference:
+    answered = json.dumps(f"cannot be applied: {error}", ensure_ascii=False)
+    return Difference(field.name, "a patch that fits", answered)
+
+
+def _place_in_response(found: Difference, field: Field, name: str) -> Difference:
+    """Add to a place within an object which field of the response has led to that object."""
+    is_whole_object = not found.place  # the server's value is no object at all, but a list, for example
+    if field.facet == OBJECT:
+        if is_whole_object:
+            return Difference(f"verdict.{name}", "an object", found.answered)
+        return replace(found, place=f"{found.place} in verdict.{name}")
+
+    if is_whole_object:
+        return Difference(field.name, "a patch that fits", found.answered)
+    return replace(found, place=f"{found.place} after {field.name}")
