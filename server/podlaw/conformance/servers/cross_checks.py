@@ -21,7 +21,7 @@ from podlaw.conformance.cases.field_selectors import find_compared_facet
 from podlaw.conformance.cases.format import Case
 from podlaw.conformance.cases.profiles import PROFILES
 from podlaw.conformance.comparison import differences
-from podlaw.conformance.objections import Objections, attempt
+from podlaw.conformance.objections import Contradiction, Objections, attempt
 from podlaw.conformance.replaying import CaseResult
 from podlaw.conformance.servers.contradictions import find_contradictions
 from podlaw.conformance.servers.reference import Reference
@@ -67,7 +67,8 @@ class CrossChecker:
     def check(self, result: CaseResult, exchanges: Sequence[Exchange]) -> Objections:
         """Return the objections against the server's answers to a case; ``exchanges`` are the calls for its facets."""
         calls = [exchange for exchange in exchanges if not exchange.request.question]
-        objections = Objections(find_contradictions(calls, result.facets, self._selectors))
+        facet_by_sentence = find_contradictions(calls, result.facets, self._selectors)
+        objections = Objections({sentence: Contradiction(facet) for sentence, facet in facet_by_sentence.items()})
         if objections:  # a response that contradicts itself is no measure for others
             return objections
 

@@ -15,7 +15,7 @@ from podlaw.conformance.answering.whole_call import EVICTION_ORDER, Call, messag
 from podlaw.conformance.call_forms import Form, Service
 from podlaw.conformance.cases.format import Case
 from podlaw.conformance.comparison import differences
-from podlaw.conformance.objections import Objections, attempt
+from podlaw.conformance.objections import Contradiction, Objections, attempt
 from podlaw.conformance.servers.response_fields import ExpectedFrom
 from podlaw.engine import UnsupportedRequest
 from podlaw.manifests.decoder import encode
@@ -76,7 +76,8 @@ def ask_for_pod_requests(case: Case, service: Service) -> Objections:
 def _judge(case: Case, facet: str, answer: Callable[[], Any], form: Form, how_called: str) -> Objections:
     def check() -> Objections:
         found = differences(facet, case.expect[facet], answer(), case.expect, by_value=True)
-        return Objections({f"{how_called}, {ExpectedFrom.RECORDING.describe(one)}": facet for one in found})
+        sentences = [f"{how_called}, {ExpectedFrom.RECORDING.describe(one)}" for one in found]
+        return Objections(dict.fromkeys(sentences, Contradiction(facet)))
 
     return attempt(check, form, how_called, facet)
 

@@ -15,7 +15,7 @@ from typing import Any, Final, NamedTuple
 from podlaw.conformance.answering.service_calls import Exchange
 from podlaw.conformance.call_forms import PLAIN, UNKNOWN_FIELD, Form
 from podlaw.conformance.comparison import ABSENT, Difference
-from podlaw.conformance.objections import Objections
+from podlaw.conformance.objections import Contradiction, Objections
 from podlaw.conformance.servers.response_fields import OBJECT, ExpectedFrom, Field
 from podlaw.conformance.servers.returned_objects import (
     PatchError,
@@ -101,7 +101,7 @@ def _judge_object(field: Field, facet: str, first: Exchange, own: pb.Verdict, *,
             sentence = f"{found.place} is {found.answered}, but no recording has that field"
             objections.doubts.setdefault(field.name, sentence)
         else:
-            objections.contradictions[ExpectedFrom.REQUEST.describe(found)] = facet
+            objections.contradictions[ExpectedFrom.REQUEST.describe(found)] = Contradiction(facet)
     return objections
 
 
@@ -147,7 +147,7 @@ def compare_with_first(
             if _may_be_due_to_form(found, field, form):
                 objections.doubts.setdefault(field.name, sentence)
             else:
-                objections.contradictions[sentence] = facet
+                objections.contradictions[sentence] = Contradiction(facet)
         if field.facet == OBJECT:
             objections.add(_check_object_form(first, repeated, how_called))
     return objections
