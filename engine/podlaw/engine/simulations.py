@@ -14,13 +14,17 @@ from typing import Final, NamedTuple
 
 from podlaw.engine.codegen.digest import summary
 from podlaw.engine.errors import Place
+from podlaw.engine.folder_versions import find_newer_rule_sets, scan_versions
 from podlaw.engine.loading.parsed_files import parse_file
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.replacing import rules_of_kubernetes
 from podlaw.engine.shipped_record import ShippedFile, affects_answers, checksum, read_release_record
+from podlaw.engine.syntax import rule_files
 from podlaw.engine.syntax.rule_files import RuleFile, RuleFiles
 from podlaw.engine.syntax.rule_tree import Rule, RuleSet
 from podlaw.engine.values.minors import covers, number
+from podlaw.engine.values.own_names import unqualified
+from podlaw.engine.values.versions import version_number
 
 RELEASED: Final = Path(__file__).parent / "syntax" / "schema" / "released_rule_sets.json"
 """The :func:`rule_set_digests` of each release; ``python -m scripts.released_rules`` writes them."""
@@ -31,7 +35,7 @@ Digests = dict[str, str]
 class Provenance(NamedTuple):
     """Whether a folder is a copy of the current release, and which rule sets of its release it changes or removes.
 
-    Rule sets that only warn are not compared.
+    A rule set that only warns never counts as changed.
     """
 
     is_current: bool = False
@@ -58,8 +62,12 @@ class LostScope(NamedTuple):
 
 def rule_set_digests(tree: PolicyTree) -> Digests:
     """Return a short digest of each rule set that does more than warn, by name."""
-    rule_sets = (rule_set for subpolicy in (tree, *tree.parts.values()) for rule_set in subpolicy.rule_sets.values())
-    return {rule_set.name: _digest(rule_set) for rule_set in rule_sets if _decides(rule_set)}
+    return {rule_set.name: _digest(rule_set) for rule_set in _list_rule_sets(tree) if _decides(rule_set)}
+
+
+def _list_rule_sets(tree: PolicyTree) -> Iterator[RuleSet]:
+    for subpolicy in (tree, *tree.parts.values()):
+        yield from subpolicy.rule_sets.values()
 
 
 def _digest(rule_set: RuleSet) -> str:
@@ -133,7 +141,25 @@ def origin_of(tree: PolicyTree, shipped: Callable[[], Digests] = _recorded_diges
     current = shipped()
     nearest = max((current, *releases), key=lambda release: len(digests.items() & release.items()))
     changed = sorted(name for name, digest in nearest.items() if digests.get(name) != digest)
-    return Provenance(is_current=nearest is current, changed=tuple(changed))
+    # Two releases can differ only in warnings. Then they have the same digests, and only the versions tell them apart.
+    is_current = nearest is current and not _has_earlier_version(tree)
+    return Provenance(is_current=is_current, changed=tuple(changed))
+
+
+def _has_earlier_version(tree: PolicyTree) -> bool:
+    """Whether a copy has its policy, or one of its rule sets, in an earlier version than the shipped rules."""
+    folder = rule_files.shipped_folder()
+    if folder is None:
+        return False
+    shipped = scan_versions(rule_files.rule_files(folder))
+
+    # A folder that extends a copy has a policy of its own, whose version says nothing about the copy.
+    if not tree.extends and version_number(tree.policy.version) < version_number(shipped.policy_version):
+        return True
+
+    in_copy = {unqualified(rule_set.name): rule_set.version for rule_set in _list_rule_sets(tree)}
+    # A rule set that is missing may have been removed from a copy of this release.
+    return any(name in in_copy for name in find_newer_rule_sets(in_copy, shipped.rule_sets))
 
 
 def _is_copy_of(release: Digests, folder: Digests) -> bool:
