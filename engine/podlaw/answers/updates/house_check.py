@@ -4,6 +4,7 @@ An object is evaluated in two ways:
 
 - *As written*: as its author wrote it, with all house defaults. The mutating webhook patches it to match.
 - *As stored*: a house default counts only if the object really has it. Validation judges this.
+  In an update, the same goes for the defaults of Kubernetes; see :mod:`podlaw.answers.updates.late_defaults`.
 
 Suppose that one house rule sets a default memory limit, and that another rejects Pods without a memory limit. A Pod
 arrives without one. As written, it gets the default, so the mutating webhook adds the limit. If that webhook was
@@ -12,11 +13,13 @@ skipped, the Pod as stored still has no limit, and breaks the second rule.
 
 import json
 from abc import ABC, abstractmethod
+from collections.abc import Collection
 from functools import partial
 from typing import Any, Final, NamedTuple
 
 from podlaw.answers.updates import as_written
 from podlaw.answers.updates.json_patch import build_patch
+from podlaw.answers.updates.late_defaults import LateDefault, find_late_defaults, keep_overhead, remove_late_defaults
 from podlaw.answers.updates.regressions import Regression, Tracer, find_regressions
 from podlaw.answers.updates.violations import Revision, house_findings
 from podlaw.engine.verdict import UNDECIDED_RULE
@@ -67,16 +70,21 @@ def find_doubt(verdict: pb.Verdict) -> Doubt | None:
 class HouseCheck(ABC):
     """Checks the versions of one object. A subclass knows the object's namespace, and how to reach the rules."""
 
-    def __init__(self, kind: str, tracer: Tracer, controller: Any = None) -> None:
+    def __init__(self, kind: str, tracer: Tracer, controller: Any = None, *, is_update: bool = True) -> None:
         """``controller`` is the manifest of the workload that has created a Pod, if that is known."""
         self._kind = kind
         self._tracer = tracer
         self._controller = controller
+        self._is_pod_update = is_update and kind == POD
         self._exchanges: list[Exchange] = []
 
     @abstractmethod
-    async def _send_creation(self, value: Any, *, without_house_values: bool) -> Exchange:
-        """Evaluate a version of the object as a new one, with the facets ``values`` and ``jsonPatch``."""
+    def _build_creation(self, value: Any, *, without_house_values: bool) -> pb.EvaluateRequest:
+        """Return the request about a version of the object as a new one, with facets ``values`` and ``jsonPatch``."""
+
+    @abstractmethod
+    async def _send_creation(self, request: pb.EvaluateRequest) -> pb.EvaluateResponse:
+        """Evaluate such a request."""
 
     @abstractmethod
     async def _ask_about_defaults(self, pod: Any, question: str) -> pb.Verdict | None:
@@ -111,40 +119,46 @@ class HouseCheck(ABC):
 
     async def evaluate_as_stored(self, value: Any) -> Revision:
         """Return an object that nothing changes any more, with its evaluation."""
-        verdict = await self._find_stored_verdict(value)
+        late: set[LateDefault] = set()
+        verdict = await self._find_stored_verdict(value, late)
+        # One round is enough, unless a house rule selects the LimitRanges by the amounts of the Pod.
+        while self._is_pod_update and (further := find_late_defaults(value, verdict) - late):
+            late |= further
+            verdict = await self._find_stored_verdict(value, late)
         return Revision(value, self._exchange_with(verdict).request, verdict)
 
     def _exchange_with(self, verdict: pb.Verdict) -> Exchange:
         """Return the evaluation that gave a verdict: ``as_written.reconstruct`` tries several, and picks one."""
         return next(exchange for exchange in reversed(self._exchanges) if exchange.response.verdict == verdict)
 
-    async def _find_stored_verdict(self, value: Any) -> pb.Verdict:
+    async def _find_stored_verdict(self, value: Any, late: Collection[LateDefault]) -> pb.Verdict:
         """Return the verdict in which a house value counts only if the object has it."""
-        written, verdict = await self._evaluate_as_written(value)
+        written, verdict = await self._evaluate_as_written(value, late)
         if not build_patch(value, verdict) and not self._may_have_idle_default(value, verdict):
             return verdict
 
         # The object lacks house defaults. Its written form still counts if, without them, it leads to the object.
         if written is not value:
-            verdict = await self._evaluate(written, without_house_values=True)
+            verdict = await self._evaluate(written, late, without_house_values=True)
             if not build_patch(value, verdict):
                 return verdict
-        return await self._evaluate(value, without_house_values=True)
+        return await self._evaluate(value, late, without_house_values=True)
 
     def _may_have_idle_default(self, value: Any, verdict: pb.Verdict) -> bool:
         """Whether a rule is undecided where no webhook applies defaults. If it is a default, it changes nothing."""
         return bool(find_undecided_checks(verdict)) and not self._may_get_house_values(value)
 
-    async def _evaluate_as_written(self, value: Any) -> tuple[Any, pb.Verdict]:
+    async def _evaluate_as_written(self, value: Any, late: Collection[LateDefault] = ()) -> tuple[Any, pb.Verdict]:
         """Return an object as its author wrote it, and the verdict on that."""
+        evaluate = partial(self._evaluate, late=late)
         if self._kind != POD:
-            return value, await self._evaluate(value)
+            return value, await evaluate(value)
 
         changes = as_written.stated_changes(value, self._controller)
         if changes is None:
             changes = await self._undo_range_defaults(value)
-        evaluate_without_house = partial(self._evaluate, without_house_values=True)
-        return await as_written.reconstruct(value, changes, self._evaluate, evaluate_without_house)
+        evaluate_without_house = partial(evaluate, without_house_values=True)
+        return await as_written.reconstruct(value, changes, evaluate, evaluate_without_house)
 
     async def _undo_range_defaults(self, pod: Any) -> as_written.Changes:
         """Return changes that remove the amounts which a LimitRange set, according to the annotation of a Pod."""
@@ -161,7 +175,13 @@ class HouseCheck(ABC):
                 defaulted.add((*steps_of(path), resource))
         return dict.fromkeys(as_written.amounts_of(pod).keys() & defaulted)
 
-    async def _evaluate(self, value: Any, *, without_house_values: bool = False) -> pb.Verdict:
-        exchange = await self._send_creation(value, without_house_values=without_house_values)
-        self._exchanges.append(exchange)
-        return exchange.response.verdict
+    async def _evaluate(
+        self, value: Any, late: Collection[LateDefault], *, without_house_values: bool = False
+    ) -> pb.Verdict:
+        request = self._build_creation(value, without_house_values=without_house_values)
+        if self._is_pod_update:
+            remove_late_defaults(request, late)
+            keep_overhead(request)
+        response = await self._send_creation(request)
+        self._exchanges.append(Exchange(request, response))
+        return response.verdict
