@@ -3,16 +3,19 @@
 import pytest
 
 from podlaw.engine import Policy
+from podlaw.v1 import policy_pb2 as pb
 from tests.builders import container, limit_range, manifest, namespace
-from tests.conformance.logged_calls import text
+from tests.conformance.logged_calls import text, typed_pod
 from tests.rule_folders import write
 from tests.server.test_check_as_new import (
     ADMITTED,
     DEFAULTED,
     FILES,
+    NOT_CHECKED,
     REJECTED,
     ask,
     resize,
+    sized,
     stored,
 )
 from tests.webhook.in_process import View, answered, review_of
@@ -42,7 +45,34 @@ rules:
   for each: {container: pod.containers}
   when: rule = "image" and container.image = "app:2" and container.requests["memory"] is absent
   deny: this image needs a request
+- name: limits
+  when: rule = "limits" and (pod.totalLimits["memory"] otherwise 0) > 8Gi
+  deny: the Pod may use more than 8Gi
+- name: important
+  when: rule = "important" and (pod.priority otherwise 0) > 100 and isLarge(pod)
+  deny: an important Pod requests more than 8Gi
+- name: sandbox
+  when: rule = "sandbox" and runtimeClass.overhead["memory"] is present and isLarge(pod)
+  deny: a Pod in a sandbox requests more than 8Gi
+- name: defined
+  when: rule = "defined" and isInSandbox and isLarge(pod)
+  deny: a Pod in a sandbox requests more than 8Gi
+- name: class
+  when: rule = "class" and (priorityClass.value otherwise 0) > 100 and isLarge(pod)
+  deny: a Pod of an important class requests more than 8Gi
+- name: tier
+  when: rule = "tier" and (namespace.labels["tier"] otherwise "") = "free" and isLarge(pod)
+  deny: a Pod in the free tier requests more than 8Gi
+define:
+  isLarge:
+    about: Whether a Pod requests much memory.
+    given: {pod: Pod}
+    is: (pod.totalRequests["memory"] otherwise 0) > 8Gi
+  isInSandbox:
+    about: Whether the class of the Pod has an overhead.
+    is: runtimeClass.overhead["memory"] is present
 """
+IN_NAMESPACE = {"namespace": text(namespace())}
 LATE = limit_range(defaultRequest={"memory": "4Gi"})
 
 
@@ -132,3 +162,55 @@ def test_a_pod_that_is_older_than_the_overhead_of_its_class(house, rule, sizes, 
     kata = manifest("RuntimeClass", "kata", "node.k8s.io/v1", handler="kata", overhead={"podFixed": {"memory": "1Gi"}})
     old, new = (requesting(rule, size, runtimeClassName="kata") for size in sizes)
     assert decide(house, old, new, kata) == outcome
+
+
+@pytest.mark.parametrize("image", ["app:1", "app"], ids=["alone", "beside an old violation"])
+class TestWithoutTheClasses:
+    @pytest.mark.parametrize("form", [text, typed_pod])
+    @pytest.mark.parametrize(
+        ("overhead", "sizes", "outcome"),
+        [
+            ({}, ("2Gi", "1Gi"), ADMITTED),
+            ({}, ("2Gi", "8Gi"), ADMITTED),
+            ({}, ("12Gi", "9Gi"), ADMITTED),
+            ({}, ("2Gi", "9Gi"), REJECTED),
+            ({"overhead": {"memory": "1Gi"}}, ("2Gi", "7Gi"), ADMITTED),
+            ({"overhead": {"memory": "1Gi"}}, ("12Gi", "9Gi"), ADMITTED),
+            ({"overhead": {"memory": "1Gi"}}, ("2Gi", "8Gi"), REJECTED),
+        ],
+    )
+    def test_the_stored_overhead_is_final(self, house, image, overhead, sizes, outcome, form):  # noqa: PLR0913, PLR0917
+        old, new = (requesting("total", size, image=image, runtimeClassName="kata", **overhead) for size in sizes)
+        assert ask(house, resize(old, new, form, **IN_NAMESPACE)).outcome == outcome
+
+    @pytest.mark.parametrize(("limit", "outcome"), [("7Gi", ADMITTED), ("8Gi", REJECTED)])
+    def test_it_is_final_for_the_limits_too(self, house, image, limit, outcome):
+        spec = {"labels": {"rule": "limits"}, "runtimeClassName": "kata", "overhead": {"memory": "1Gi"}}
+        old, new = (sized(memory, image=image, **spec) for memory in ("1Gi", limit))
+        assert ask(house, resize(old, new, **IN_NAMESPACE)).outcome == outcome
+
+    @pytest.mark.parametrize(
+        ("priority", "outcome"), [({"priority": 1000}, REJECTED), ({"priority": 10}, ADMITTED), ({}, ADMITTED)]
+    )
+    def test_the_stored_priority_is_final(self, house, image, priority, outcome):
+        spec = {"runtimeClassName": "kata", "priorityClassName": "high", **priority}
+        old, new = (requesting("important", size, image=image, **spec) for size in ("1Gi", "9Gi"))
+        assert ask(house, resize(old, new, **IN_NAMESPACE)).outcome == outcome
+
+    @pytest.mark.parametrize(
+        ("rule", "name"),
+        [("sandbox", "runtimeClass"), ("defined", "runtimeClass"), ("class", "priorityClass"), ("tier", "namespace")],
+    )
+    def test_a_rule_that_reads_an_input_itself_needs_it(self, house, image, rule, name):
+        spec = {"runtimeClassName": "kata", "overhead": {"memory": "1Gi"}, "priorityClassName": "high", "priority": 1}
+        old, new = (requesting(rule, size, image=image, **spec) for size in ("1Gi", "9Gi"))
+        others = {} if name == "namespace" else IN_NAMESPACE
+        response = ask(house, resize(old, new, **others))
+        assert response.outcome == NOT_CHECKED
+        assert response.reason.startswith(f"the request has no {name}")
+
+
+@pytest.mark.parametrize("check_as_new", [False, True])
+def test_the_totals_of_a_new_pod_need_its_class(house, check_as_new):
+    new = requesting("total", "1Gi", runtimeClassName="kata")
+    assert ask(house, pb.EvaluateRequest(pod=text(new), check_as_new=check_as_new)).outcome == NOT_CHECKED

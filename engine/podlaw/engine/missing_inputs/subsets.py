@@ -15,6 +15,10 @@ def list_subsets(names: Collection[str]) -> Iterator[tuple[str, ...]]:
         yield from combinations(sorted(names), size)
 
 
-def name_section(missing_inputs: tuple[str, ...]) -> str:
-    """Return the name of the section that holds the doubts about exactly these inputs."""
-    return f"unknown {' '.join(missing_inputs)}"
+def name_section(missing_inputs: tuple[str, ...], *, about_class_values: bool = False) -> str:
+    """Return the name of the section that holds the doubts about exactly these inputs.
+
+    The doubts ``about_class_values`` have their own: they need a class only for what it sets, such as the overhead.
+    """
+    prefix = "unknown values of" if about_class_values else "unknown"
+    return f"{prefix} {' '.join(missing_inputs)}"
