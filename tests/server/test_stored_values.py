@@ -7,7 +7,7 @@ from podlaw.v1 import policy_pb2 as pb
 from tests.builders import container, limit_range, manifest, namespace
 from tests.conformance.logged_calls import text, typed_pod
 from tests.rule_folders import write
-from tests.server.test_check_as_new import (
+from tests.server.resizes import (
     ADMITTED,
     DEFAULTED,
     FILES,
