@@ -5,6 +5,7 @@ from fractions import Fraction
 from typing import Final
 
 from podlaw.engine.checker.terms import Term
+from podlaw.engine.errors import Place
 from podlaw.engine.syntax.expression_tree import Tree
 from podlaw.engine.syntax.types import BOOL, EXACT, FLOAT64, INT64, QUANTITY, TEXT
 from podlaw.engine.values.quantity import parse as parse_quantity
@@ -61,6 +62,11 @@ def is_guarded_comparison(term: Term) -> bool:
 def has_implied(term: Term) -> bool:
     """Whether the checker has added anything to a term."""
     return any(map(_is_implied, term.all()))
+
+
+def find_implied_places(term: Term) -> set[Place]:
+    """Return the places of the values to which the checker has added something."""
+    return {subterm.tree.place for subterm in term.all() if _is_implied(subterm)}
 
 
 def _is_implied(term: Term) -> bool:
