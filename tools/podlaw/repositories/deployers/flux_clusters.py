@@ -15,8 +15,8 @@ Two clusters are certainly different only if each has a Flux Kustomization of th
 after ``flux bootstrap``: one cluster cannot hold both. Otherwise, their folders may just as well be applied to one.
 """
 
-from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections import defaultdict
+from collections.abc import Container, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import cache, cached_property
 from pathlib import Path
@@ -46,6 +46,10 @@ class Link(NamedTuple):
     """Whether the target may be a folder of the same name in another repository."""
 
 
+_LinksBySource = Mapping[Path, Sequence[Link]]
+"""The targets of the deployers in each plain file or rendered folder that has any."""
+
+
 @dataclass(frozen=True)
 class _Namesakes:
     """The Flux Kustomizations that have one name in two clusters."""
@@ -71,33 +75,33 @@ class FluxClusters:
     """The clusters that Flux runs in. ``names`` is empty unless there are several."""
 
     def __init__(self, links: Iterable[Link]) -> None:
-        self._links: dict[Path, list[Link]] = defaultdict(list)
-        for link in links:
-            self._links[link.source].append(link)
-        self._below = cache(self._find_deployers_below)
+        self._links = _group_by_source(links)
+        descendants = {source: _find_descendants(source, self._links) for source in self._links}
+        roots = _find_roots(descendants)
+        self.is_bootstrapped = bool(roots) and all(root in descendants[root] for root in roots)
+        """Whether each root deploys itself, so that the input shows all that Flux applies."""
+
+        names_by_root = _name_clusters(roots, self._links)
+        names = set(names_by_root.values())
+        self.names = sorted(names) if len(names) > 1 else []
+        self._clusters_by_source = _pass_on_clusters(roots, names_by_root, self._links) if self.names else {}
+
+        # Each pair of clusters is compared again for each workload.
         self._kustomizations = cache(self._find_kustomizations)
         self._namesakes = cache(self._find_namesakes)
-
-        roots = self._find_roots()
-        names_by_root = self._name_clusters(roots)
-        self.names = sorted(set(names_by_root.values())) if len(set(names_by_root.values())) > 1 else []
-        self.is_bootstrapped = bool(roots) and all(root in self._below(root) for root in roots)
-        """Whether each root deploys itself, so that the input shows all that Flux applies."""
-        self._clusters: dict[Path, set[str]] = defaultdict(set)
-        if self.names:
-            for root in roots:
-                self._pass_on(root, names_by_root.get(root, ANY))
 
     def clusters_of(self, source: Path) -> list[str]:
         """Return what ``in-cluster`` means for the deployers that were read from a path."""
         if not self.names:
             return [LOCAL]
-        clusters = self._clusters[source] or {ANY}
-        return sorted(clusters.union(self.names) - {ANY} if ANY in clusters else clusters)
+        clusters = self._clusters_by_source.get(source, {ANY})
+        if ANY in clusters:
+            return sorted({*clusters, *self.names} - {ANY})
+        return sorted(clusters)
 
     def is_certain(self, source: Path, cluster: str) -> bool:
         """Whether the deployers of a path are in one of :meth:`clusters_of` for more than the lack of a clue."""
-        return cluster not in self.names or cluster in self._clusters[source]
+        return cluster not in self.names or cluster in self._clusters_by_source.get(source, ())
 
     def may_be_same(self, cluster: str, other: str) -> bool:
         """Whether nothing proves that two of the ``names`` are different clusters."""
@@ -113,95 +117,173 @@ class FluxClusters:
 
     def _find_kustomizations(self, cluster: str) -> dict[ObjectKey, list[Link]]:
         """Return the Flux Kustomizations of a cluster by name; nothing if it may not get all its targets."""
-        links = [link for source, links in self._links.items() if cluster in self._clusters[source] for link in links]
+        links: list[Link] = []
+        for source, clusters in self._clusters_by_source.items():
+            if cluster in clusters:
+                links += self._links[source]
         if any(link.is_guess and link.paths for link in links):
             return {}
+
         kustomizations = defaultdict(list)
         for link in links:
             if link.is_flux:
                 kustomizations[link.key].append(link)
         return dict(kustomizations)
 
-    # Following deployers
 
-    def _find_deployers_below(self, source: Path) -> set[Path]:
-        """Return the paths with deployers that those of a path apply, at any depth."""
-        reached: set[Path] = set()
-        waiting = [source]
-        while waiting:
-            new = {path for link in self._links[waiting.pop()] for path in link.paths if path in self._links} - reached
-            reached |= new
-            waiting += new
-        return reached
-
-    def _find_roots(self) -> list[Path]:
-        """Return the paths whose deployers nothing applies, except for what they deploy themselves."""
-        children = {child for path in self._links for child in self._below(path) if path not in self._below(child)}
-        return [path for path in self._links if path not in children]
-
-    def _pass_on(self, root: Path, name: str) -> None:
-        waiting = [(root, name)]
-        while waiting:
-            source, cluster = waiting.pop()
-            if source not in self._links or cluster in self._clusters[source]:
-                continue
-            self._clusters[source].add(cluster)
-            for link in self._links[source]:
-                destination = cluster if link.cluster in ("", LOCAL) else link.cluster
-                waiting += ((path, destination) for path in link.paths)
-
-    # Naming clusters
-
-    def _name_clusters(self, roots: Sequence[Path]) -> dict[Path, str]:
-        """Return the cluster of each root that has one. It is named after its folder."""
-        links = [link for root in roots for link in self._links[root] if link.is_flux]
-        folders = _find_cluster_folders(links)
-        names = {root: folder.stem if folder.is_file() else folder.name for root, folder in folders.items()}
-
-        # `apps/production` and `infra/prod` are one cluster, but `eu/prod` and `us/prod` may not be.
-        spellings = {without_synonyms(name): name for name in sorted(names.values())}
-        names = {root: spellings[without_synonyms(name)] for root, name in names.items()}
-        definitions = {(names[link.source], link.key, folders[link.source]) for link in links if link.source in names}
-        counts = Counter((name, key) for name, key, _ in definitions)
-        ambiguous = {name for (name, _), number in counts.items() if number > 1}
-        ambiguous |= {link.cluster for links in self._links.values() for link in links}
-
-        for root, name in names.items():
-            if name in ambiguous:
-                names[root] = f"./{folders[root].relative_to(self._links[root][0].top)}"
-        return names
+# Following deployers
 
 
-def _find_cluster_folders(links: Sequence[Link]) -> dict[Path, Path]:
-    """Return the folder of the cluster for each root that has one. ``links`` are those of the roots."""
-    links = [link for link in links if link.source.is_relative_to(link.top)]
+def _group_by_source(links: Iterable[Link]) -> _LinksBySource:
+    by_source = defaultdict(list)
+    for link in links:
+        by_source[link.source].append(link)
+    return dict(by_source)
+
+
+def _find_descendants(source: Path, links: _LinksBySource) -> set[Path]:
+    """Return the paths with deployers that those of a path apply, at any depth."""
+    descendants: set[Path] = set()
+    waiting = [source]
+    while waiting:
+        for link in links[waiting.pop()]:
+            children = {path for path in link.paths if path in links}
+            waiting += children - descendants
+            descendants |= children
+    return descendants
+
+
+def _find_roots(descendants: Mapping[Path, set[Path]]) -> list[Path]:
+    """Return the paths whose deployers nothing applies, except for what they deploy themselves."""
+    applied_by_others: set[Path] = set()
+    for source, paths in descendants.items():
+        applied_by_others.update(path for path in paths if source not in descendants[path])
+    return [source for source in descendants if source not in applied_by_others]
+
+
+def _pass_on_clusters(
+    roots: Iterable[Path], names_by_root: Mapping[Path, str], links: _LinksBySource
+) -> dict[Path, set[str]]:
+    """Return the clusters that the deployers of each path run in, starting from those of the roots."""
+    clusters: dict[Path, set[str]] = defaultdict(set)
+    waiting = [(root, names_by_root.get(root, ANY)) for root in roots]
+    while waiting:
+        source, cluster = waiting.pop()
+        if source not in links or cluster in clusters[source]:
+            continue
+        clusters[source].add(cluster)
+        for link in links[source]:
+            destination = cluster if link.cluster in ("", LOCAL) else link.cluster
+            waiting += ((path, destination) for path in link.paths)
+    return dict(clusters)
+
+
+# Naming clusters
+
+
+def _name_clusters(roots: Iterable[Path], links: _LinksBySource) -> dict[Path, str]:
+    """Return the cluster of each root that has one: the name of its folder, or the path if that name is ambiguous."""
+    root_links: list[Link] = []
+    for root in roots:
+        root_links += (link for link in links[root] if link.is_flux)
+    folders = _find_cluster_folders(root_links)
+    short_names = _name_after_folders(folders)
+    ambiguous = _find_shared_names(root_links, short_names, folders) | _list_destinations(links)
+
+    names = {}
+    for root, name in short_names.items():
+        top = links[root][0].top
+        names[root] = f"./{folders[root].relative_to(top)}" if name in ambiguous else name
+    return names
+
+
+def _name_after_folders(folders: Mapping[Path, Path]) -> dict[Path, str]:
+    """Return a name for each root. ``apps/production`` and ``infra/prod`` are one cluster, so they get the same."""
+    names = {root: folder.stem if folder.is_file() else folder.name for root, folder in folders.items()}
+    spellings = defaultdict(list)
+    for name in names.values():
+        spellings[without_synonyms(name)].append(name)
+    return {root: max(spellings[without_synonyms(name)]) for root, name in names.items()}
+
+
+def _find_shared_names(root_links: Iterable[Link], names: Mapping[Path, str], folders: Mapping[Path, Path]) -> set[str]:
+    """Return the names that may stand for two clusters, as ``prod`` does if eu/prod and us/prod have the same root."""
+    defining_folders = defaultdict(set)
+    for link in root_links:
+        if link.source in names:
+            defining_folders[names[link.source], link.key].add(folders[link.source])
+    return {name for (name, _), defining in defining_folders.items() if len(defining) > 1}
+
+
+def _list_destinations(links: _LinksBySource) -> set[str]:
+    """Return the clusters that deployers name. A folder of the same name need not be for that cluster."""
+    return {link.cluster for of_source in links.values() for link in of_source}
+
+
+# Finding the folders of clusters
+
+
+def _find_cluster_folders(root_links: Iterable[Link]) -> dict[Path, Path]:
+    """Return the folder of the cluster for each root that has one."""
+    links = [link for link in root_links if link.source.is_relative_to(link.top)]
     bootstrapped = {link.folder for link in links if link.source in link.paths}
-    with_same_roots = set(_find_folders_with_same_roots(links))
+    with_same_roots = _find_folders_with_same_roots(links)
 
     folders = {}
     environments = {}
     for link in links:
-        around = [path for path in (link.source, *link.source.parents) if path.is_relative_to(link.top)]
-        named = [path for path in around if path != link.top and path.is_dir()]
-        candidates = [path for path in around if path in bootstrapped]
-        candidates += [path for path in around if path in with_same_roots]
-        candidates += [path for path in named if path.parent.name == "clusters" and path.name not in FOR_ALL]
-        if candidates:
-            folders[link.source] = candidates[0]
-        elif environment := next((path for path in named if is_environment(path.name)), None):
+        if folder := _choose_cluster_folder(link, bootstrapped, with_same_roots):
+            folders[link.source] = folder
+        elif environment := _find_environment_folder(link):
             environments[link.source] = environment
 
-    names = {without_synonyms(path.name) for path in (*folders.values(), *environments.values())}
-    return folders | environments if len(list(filter(is_environment, names))) > 1 else folders
+    if _count_environments([*folders.values(), *environments.values()]) > 1:
+        return folders | environments
+    return folders
 
 
-def _find_folders_with_same_roots(links: Iterable[Link]) -> Iterator[Path]:
-    """Yield the folders or files that lie side by side, and each define a Flux Kustomization of the same name."""
+def _choose_cluster_folder(link: Link, bootstrapped: Container[Path], with_same_roots: Container[Path]) -> Path | None:
+    """Return the folder around a root that has the best clue. Of several with the same clue, take the innermost."""
+    enclosing = _list_enclosing_paths(link)
+    for candidates in (bootstrapped, with_same_roots):
+        for path in enclosing:
+            if path in candidates:
+                return path
+    for folder in _list_enclosing_subfolders(link):
+        if folder.parent.name == "clusters" and folder.name not in FOR_ALL:
+            return folder
+    return None
+
+
+def _find_environment_folder(link: Link) -> Path | None:
+    return next((folder for folder in _list_enclosing_subfolders(link) if is_environment(folder.name)), None)
+
+
+def _count_environments(folders: Iterable[Path]) -> int:
+    names = {without_synonyms(folder.name) for folder in folders}
+    return sum(is_environment(name) for name in names)
+
+
+def _find_folders_with_same_roots(links: Iterable[Link]) -> set[Path]:
+    """Return the folders or files that lie side by side, and each define a Flux Kustomization of the same name."""
     holders: dict[tuple[ObjectKey, Path], set[Path]] = defaultdict(set)
     for link in links:
-        for path in (link.source, *link.source.parents):
-            if path != link.top and path.is_relative_to(link.top):
+        for path in _list_enclosing_paths(link):
+            if path != link.top:
                 holders[link.key, path.parent].add(path)
+
+    found: set[Path] = set()
     for siblings in holders.values():
         if len(siblings) > 1:
-            yield from siblings
+            found |= siblings
+    return found
+
+
+def _list_enclosing_paths(link: Link) -> list[Path]:
+    """Return the source of a link and the folders around it, from the inside up to the top of the repository."""
+    return [path for path in (link.source, *link.source.parents) if path.is_relative_to(link.top)]
+
+
+def _list_enclosing_subfolders(link: Link) -> list[Path]:
+    """Return the enclosing folders without the top, whose name depends on who has cloned the repository."""
+    return [path for path in _list_enclosing_paths(link) if path != link.top and path.is_dir()]
