@@ -47,7 +47,7 @@ def test_claims_fail_only_a_strict_run(run, claiming):
 def test_the_warning_names_the_claims_and_a_next_step(run, claiming, cause):
     report = unwrapped(run("evaluate --kubernetes 1.36", GPUS, claiming).out)
     assert cause in report
-    assert "then ignore uncounted/not-checked in podlaw.yaml" in report
+    assert "the finding uncounted/not-checked and a reason under ignore in podlaw.yaml, but that also hides" in report
 
 
 def test_claims_pass_before_1_36(run):
