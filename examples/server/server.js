@@ -2,6 +2,7 @@
 // It is a start for your own server: it checks only what those profiles cover, so it admits some invalid Pods.
 //
 // Usage: node server.js [ADDRESS]
+// If you copy this folder, also copy proto/, and set PROTO_FOLDER below.
 //
 // To follow a call, read service.js and then admission.js.
 const path = require('node:path')

@@ -388,6 +388,7 @@ def without_pod_requests(request, response):
         pytest.param({"change_response": without_pod_requests}, id="empty field"),
         pytest.param({"change_request": rejecting(asks_for_pod_requests)}, id="unimplemented"),
         pytest.param({"change_request": rejecting(asks_for_pod_requests, code_pb2.INVALID_ARGUMENT)}, id="unknown"),
+        pytest.param({"change_request": rejecting(asks_for_pod_requests, code_pb2.UNKNOWN)}, id="exception"),
     ],
 )
 def test_a_server_without_the_facet_pod_requests_is_incomplete(policy, report, changes):
@@ -396,6 +397,21 @@ def test_a_server_without_the_facet_pod_requests_is_incomplete(policy, report, c
     assert ran.status == 0
     assert "result: incomplete: calls without a question" in ran.out
     assert "with facets [podRequests] gets no answer" in ran.out
+
+
+def test_a_pod_that_requests_nothing_needs_no_qos_class_on_its_node(policy):
+    cases = [case for case in shipped("profiles", "profile/requests/") if not case.expect["podRequests"]]
+    server = changing(policy, change_response=lambda _, response: response.verdict.on_node.ClearField("qos"))
+    results = replay(server, cases)
+    assert results
+    assert not any("verdict.on_node.requests" in doubt for result in results for doubt in result.doubts.values())
+
+
+def test_the_report_names_the_status_of_a_failed_call(policy, report):
+    server = changing(policy, rejecting(lambda _: True, code_pb2.INTERNAL))
+    ran = report(server, "shipped/profiles.jsonl", "--prefix", "profile/requests/", "--kubernetes", "1.35")
+    assert "the call ends with INTERNAL" in ran.out
+    assert "rejected:" not in ran.out
 
 
 def test_the_facet_pod_requests_may_leave_out_requests_of_0(policy, monkeypatch):

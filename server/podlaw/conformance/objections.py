@@ -4,10 +4,8 @@ from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from google.rpc import code_pb2
-
 from podlaw.answers.answer import RefusedQuestion
-from podlaw.conformance.call_forms import Form, TimedOutError, WrongBatchError, is_refusal
+from podlaw.conformance.call_forms import Form, TimedOutError, WrongBatchError, is_refusal, name_status
 from podlaw.engine import EvaluationFault, RequestError, UnsupportedRequest
 
 
@@ -66,10 +64,5 @@ def attempt(check: Callable[[], Objections], form: Form, how_called: str, facet:
         if is_refusal(error) or isinstance(error, TimedOutError):
             subject = f"calls {form.name or how_called}"
             return Objections(doubts={subject: f"a call {how_called} gets no answer: {error}"})
-        sentence = f"a call {how_called} ends with {_name_status(error)}: {error}"
+        sentence = f"a call {how_called} ends with {name_status(error)}: {error}"
     return Objections(contradictions={sentence: Contradiction(facet, is_error=True)})
-
-
-def _name_status(error: Exception) -> str:
-    names = {number: name for name, number in code_pb2.Code.items()}
-    return names.get(error.status.code, "an error") if isinstance(error, RefusedQuestion) else "an error"

@@ -9,6 +9,7 @@ from copy import deepcopy
 from functools import partial
 from typing import Any, Final
 
+from podlaw.answers.answer import RefusedQuestion
 from podlaw.conformance.answering.facets import CaseEvaluator
 from podlaw.conformance.answering.service_calls import ServiceCalls
 from podlaw.conformance.answering.whole_call import EVICTION_ORDER, Call, message_for
@@ -17,7 +18,7 @@ from podlaw.conformance.cases.format import Case
 from podlaw.conformance.comparison import differences
 from podlaw.conformance.objections import Contradiction, Objections, attempt
 from podlaw.conformance.servers.response_fields import ExpectedFrom
-from podlaw.engine import UnsupportedRequest
+from podlaw.engine import EvaluationFault, UnsupportedRequest
 from podlaw.manifests.decoder import encode
 from podlaw.messages.requests.facets import ON_NODE
 from podlaw.v1 import policy_pb2 as pb
@@ -63,7 +64,10 @@ def ask_for_pod_requests(case: Case, service: Service) -> Objections:
     request = pb.EvaluateRequest(pod=pod, kubernetes=case.kubernetes, facets=[POD_REQUESTS])
 
     def answer() -> dict[str, str]:
-        requests = dict(service.evaluate(request).verdict.conclusions.pod_requests)
+        try:
+            requests = dict(service.evaluate(request).verdict.conclusions.pod_requests)
+        except (EvaluationFault, RefusedQuestion) as error:  # a server can fail at a facet that it does not know
+            raise UnsupportedRequest(str(error)) from None
         # An empty map is the right answer for a Pod that requests nothing.
         if not requests and differences(POD_REQUESTS, case.expect[POD_REQUESTS], {}, case.expect, by_value=True):
             raise UnsupportedRequest("the response lacks that field")
@@ -90,7 +94,8 @@ def _ask_about_pod(given: Mapping[str, Any], kubernetes: str, call: Call) -> pb.
 
 def _requests(case: Case, call: Call) -> dict[str, str]:
     pod = _ask_about_pod(case.input, case.kubernetes, call)
-    if not pod.qos.qos_class and not pod.requests:
+    # An empty map is the right answer for a Pod that requests nothing.
+    if not pod.qos.qos_class and not pod.requests and case.expect[POD_REQUESTS]:
         raise UnsupportedRequest("the response lacks that field")
     return dict(pod.requests)
 
