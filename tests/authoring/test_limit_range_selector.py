@@ -104,9 +104,7 @@ def test_the_end_tells_skipped_limit_ranges_from_missing_ones(run, selector):
 
 @pytest.mark.long
 def test_the_end_names_one_that_rejects_although_it_applies_only_after_the_defaults(run, tmp_path):
-    by_class = SELECTOR.replace(
-        'pod.labels["tier"] otherwise ""', 'if pod.computedClass = "Burstable" then "web" else ""'
-    )
+    by_class = SELECTOR.replace('pod.labels["tier"]', '(if pod.computedClass = "Burstable" then "web" else "")')
     folder = write(tmp_path / "house", {"policy.yaml": MANIFEST, "selector.yaml": by_class})
     bounds = limit_range("web", type="Pod", max={"cpu": "500m"})
     shown = run("evaluate", folder, [BATCH, GENERAL, bounds, pod("none")]).out

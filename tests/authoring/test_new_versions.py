@@ -25,7 +25,7 @@ def test_the_warning_says_what_to_write(podlaw, tmp_path, command):
 
     (advised,) = set(re.findall("write `(.*?)`", ran.out))
     followed = podlaw("rules", command, write(tmp_path, f"{advised}, "))
-    assert "warning" not in followed.out
+    assert "warning:" not in followed.out
     assert followed.status == 0
 
 

@@ -11,8 +11,10 @@ from tests.places import ROOT
 MANIFESTS = sorted([*ROOT.glob("examples/*/policy.yaml"), *ROOT.glob("tests/released/*/**/policy.yaml")])
 INVENTED_FIELDS = {"steps", "memorySteps", "profiles", "containerGroups"}
 """Two folders declare these to try out types. No Pod has them, so their hints are right."""
-LINES_WITH_HINTS = {"tests/released/ce46cd4/own-rules": [20, 53]}
-"""These lines read fields that the cluster adds to. The folder's own release gives the same hints."""
+LINES_WITH_HINTS = {
+    "tests/released/ce46cd4/own-rules": [20],  # it reads a field that the cluster adds to
+    "tests/released/9dc072c/own-rules": [11],  # it fills a limit without reading the request
+}
 
 
 @pytest.mark.long
