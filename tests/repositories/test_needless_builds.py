@@ -146,3 +146,13 @@ def test_a_chart_of_a_kustomization_has_the_workload_that_a_patch_changes(reposi
         f"app/charts/{name}": text for name, text in CHART_FILES.items()
     }
     assert outcomes(repository, files) == ["rejected"]
+
+
+@pytest.mark.parametrize(("memory", "expected"), [("2Gi", ["admitted", "rejected"]), ("1Gi", ["admitted"] * 2)])
+def test_a_folder_that_is_only_partly_in_the_input_is_built(repository, memory, expected):
+    files = cluster("flux", flux_kustomization("all", "apps", patches=[TIMEOUT]))
+    files |= {f"apps/{name}": text for name, text in app(LIMITS, web(memory)).items()}
+    files["apps/release.yaml"] = dump(REMOTE_RELEASE)
+    smaller = json_patch("Deployment", "web", MEMORY_PATH, resources("512Mi"))
+    files["local/kustomization.yaml"] = dump({"resources": ["../apps/app"], "patches": [smaller]})
+    assert outcomes(repository, files, "-f", "flux", "-f", "apps/app", "-f", "local") == expected

@@ -90,7 +90,8 @@ class FluxUnits:
     def _can_skip_build(self, deployer: Subject, top: Path, target: DeployedFolder, deployed: Deployed) -> bool:
         if "components" in target.overlay.settings or not deployed.is_own_source(top, target):
             return False
-        if not deployed.list_target(top, target):
+        paths = deployed.list_target(top, target)
+        if not paths or not all(map(self._is_in_input, paths)):  # only a build shows a folder that is partly missing
             return False
         patches = items_at(deployer.value, "spec", "patches")
         return self._patch_filter.are_needless(patches, deployed.target_folder(top, target))
@@ -123,14 +124,15 @@ class FluxUnits:
         """Whether a target is in the input, belongs to no declared unit, and was not read as Flux builds it."""
         if any(is_within(path, self._declared) for path in paths):
             return False
-        in_input = [path for path in paths if self._defining_file(path) in self._input_files]
+        in_input = [path for path in paths if self._is_in_input(path)]
         if target.overlay.settings:
             return bool(in_input)
         return in_input == paths and any(path not in known and path.suffix != ".json" for path in paths)
 
-    def _defining_file(self, path: Path) -> Path:
+    def _is_in_input(self, path: Path) -> bool:
         kustomization = self._planner.discovery.kustomizations.at(path)
-        return kustomization.file if kustomization else path
+        file = kustomization.file if kustomization else path
+        return file in self._input_files
 
     def _replace(self, written: Units, builds: Sequence[_Build], replaced: set[Path]) -> Units:
         """Return the units as they were first read, but with builds instead of the ``replaced`` files and folders."""
