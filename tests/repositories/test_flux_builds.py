@@ -218,3 +218,45 @@ def test_a_folder_that_cannot_be_listed_may_have_the_limit_range_of_another_clus
         Path("infra").mkdir()
         Path("infra/limits").symlink_to("../limits")
     assert outcomes(repository, files, "--no-render") == [expected]
+
+
+DOUBTED = {
+    "quota": cluster("flux", "web", deploy("limits", targetNamespace="shop")) | unrendered(QUOTA),
+    "limit range": cluster("flux", "web", deploy("limits", targetNamespace="shop")) | unrendered(LIMITS),
+    "fork": cluster("flux", deploy("web", **sized("3Gi"))) | FORK,
+    "namesakes": cluster("flux/shop", "web", "common", is_bootstrapped=False)
+    | cluster("flux/platform", "limits", "common", is_bootstrapped=False)
+    | {"limits/all.yaml": dump(LIMITS)},
+}
+UNRENDERED_CRDS = {"crds/kustomization.yaml": dump(REMOTE)}
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize("cause", DOUBTED)
+def test_an_advisory_doubt_changes_no_status(repository, cause):
+    files = DOUBTED[cause] | UNRENDERED_CRDS | {"web/all.yaml": dump(web())}
+    assert outcomes(repository, files) == ["not checked"]
+    assert repository({}).status == 0
+    assert repository({}, "--strict").status == 1
+    audit = repository({}, command="audit")
+    assert (audit.status, "shop/web" in audit.out) == (0, True), audit
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize("limits", [{}, unrendered(LIMITS), unrendered(QUOTA)])
+def test_an_advisory_doubt_does_not_hide_a_missing_verdict(repository, limits):
+    files = cluster("flux", deploy("web", **sized("3Gi")), deploy("limits", targetNamespace="shop")) | NO_ORIGIN
+    assert repository(files | limits | UNRENDERED_CRDS | {"web/all.yaml": dump(web())}).status == 2
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(("checkout", "expected"), [({}, "admitted"), (FORK, "not checked")])
+@pytest.mark.parametrize(("path", "settings"), [("limits", {}), ("web", sized("3Gi"))])
+def test_a_folder_of_another_repository_raises_no_doubt(repository, checkout, expected, path, settings):
+    source = manifest(
+        "source.toolkit.fluxcd.io/v1", "GitRepository", "team", "flux-system", {"url": "https://a.example"}
+    )
+    tenant = flux_kustomization("team", path, targetNamespace="shop", **settings)
+    tenant["spec"]["sourceRef"] = {"kind": "GitRepository", "name": "team"}
+    files = cluster("flux", "web", source, tenant) | unrendered(QUOTA) | checkout
+    assert outcomes(repository, files | {"web/all.yaml": dump(web())}) == [expected]

@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from podlaw.answers.answer import Answer
 from podlaw.answers.local_client import LocalClient
-from podlaw.answers.single_environments import REJECTED_IN_ENVIRONMENT, with_environment_warnings
+from podlaw.answers.single_environments import REJECTED_IN_ENVIRONMENT, with_environment_warnings, with_untried_doubts
 from podlaw.answers.single_objects import single_answers
 from podlaw.answers.tool_comparison import ToolComparison
 from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
@@ -32,7 +32,8 @@ def environment_rows(question: Question, units: Iterable[Documents]) -> Iterator
         cluster = unit.name if unit.name in question.versions else ""  # plain files alone form no units
         version = side.kubernetes or question.versions.get(cluster, "")
         answers = evaluate(_select_unassigned(applied), version)
-        for answer in with_environment_warnings(answers, applied, evaluate, ask):
+        answers = with_environment_warnings(answers, applied, evaluate, ask)
+        for answer in with_untried_doubts(answers, applied):
             if any(answer.why_not_checked == doubt.reason for doubt in unit.doubtful_constraints):
                 yield RemarkRow(RowKind.NOT_CHECKED, in_cluster(answer.subject.title, cluster), answer.why_not_checked)
             for finding in answer.findings:

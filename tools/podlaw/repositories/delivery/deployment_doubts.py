@@ -75,7 +75,10 @@ class ClusterDoubts:
     ) -> Iterator[DoubtfulConstraints]:
         for possibility in self._guesses.list_possibilities(content, namespace, current):
             doubt = self._compare(namespace, possibility.reason, current, possibility.constraints)
-            yield doubt._replace(doubts_rejection=possibility.is_likely and bool(doubt.added))
+            if possibility.is_likely:
+                yield doubt._replace(doubts_rejection=bool(doubt.added))
+            else:
+                yield doubt._replace(is_advisory=True)
 
     def _try_each_own_cluster(
         self, unit: Documents, namespace: str, current: Sequence[Subject]
@@ -175,5 +178,5 @@ def _drop_repetitions(doubts: Iterable[DoubtfulConstraints]) -> list[DoubtfulCon
         if doubt.added or doubt.removed:
             added = frozenset(map(describe_constraint, doubt.added))
             removed = frozenset(map(describe_constraint, doubt.removed))
-            distinct.setdefault((added, removed, doubt.doubts_rejection), doubt)
+            distinct.setdefault((added, removed, doubt.doubts_rejection, doubt.is_advisory), doubt)
     return list(distinct.values())

@@ -11,8 +11,8 @@ from pathlib import Path
 
 from podlaw.manifests.contents import Documents, DoubtfulConstraints
 from podlaw.manifests.json_path import items_at
+from podlaw.manifests.missing_constraints import may_be_same
 from podlaw.manifests.subjects import LIMIT_RANGE, Subject
-from podlaw.manifests.variables import VARIABLE
 from podlaw.repositories.delivery.deployed import Deployed
 from podlaw.repositories.delivery.patched_children import may_patch
 from podlaw.repositories.deployers.clusters import describe_constraint
@@ -34,7 +34,7 @@ class UnrenderedTargets:
     def note_constraints(self) -> None:
         """Tell the units that may be in the cluster of such a constraint, unless podlaw.yaml lists all they get."""
         for deployer, top, target in self._deployed.all_targets():
-            if self._has_unrendered_part(top, target):
+            if self._deployed.may_be_from_upstream(top, target) and self._has_unrendered_part(top, target):
                 self._note_constraints_of(deployer, top, target)
 
     def _has_unrendered_part(self, top: Path, target: DeployedFolder) -> bool:
@@ -77,14 +77,14 @@ def _as_deployed(constraint: Subject, target: DeployedFolder) -> Subject:
 
 
 def _note(constraint: Subject, units: Iterable[Documents], reason: str, *, may_be_patched: bool) -> None:
-    """Have a LimitRange tried with each workload. If no trial can tell, count the constraint as missing."""
-    namespace = constraint.namespace
-    can_be_tried = constraint.kind == LIMIT_RANGE and not may_be_patched and not VARIABLE.search(namespace)
+    """Have a LimitRange tried with each workload. If no trial can tell, none counts as admitted."""
+    can_be_tried = constraint.kind == LIMIT_RANGE and not may_be_patched
+    doubt = DoubtfulConstraints("", reason, added=[constraint], is_advisory=True, can_be_tried=can_be_tried)
     for unit in units:
-        applied = map(describe_constraint, unit.state.constraints_in(namespace, constraint.kind))
-        if not may_be_patched and describe_constraint(constraint) in applied:
-            continue  # such as from a base that renders
-        if can_be_tried:
-            unit.doubtful_constraints.append(DoubtfulConstraints(namespace, reason, added=[constraint]))
-        else:
-            unit.state.mark_missing(constraint.kind, reason, namespace)
+        for namespace in unit.used_namespaces:
+            if not may_be_same(namespace, constraint.namespace):
+                continue
+            applied = map(describe_constraint, unit.state.constraints_in(namespace, constraint.kind))
+            if not may_be_patched and describe_constraint(constraint) in applied:
+                continue  # such as from a base that renders
+            unit.doubtful_constraints.append(doubt._replace(namespace=namespace))
