@@ -61,9 +61,11 @@ class FluxBuild(NamedTuple):
     components: Sequence[Any]
 
 
-def describe_build(deployer: Subject, top: Path, overlay: FluxOverlay) -> FluxBuild:
+def describe_build(deployer: Subject, top: Path, overlay: FluxOverlay | None = None) -> FluxBuild:
     """Return how a Flux Kustomization builds its folder. ``overlay`` is empty if its patches are needless."""
     file = real(deployer.file)
+    if overlay is None:
+        overlay = overlay_of(deployer)
     if not overlay.settings:
         return FluxBuild(top, file, overlay, patches=(), components=())
     patches = []
