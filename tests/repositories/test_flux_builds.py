@@ -260,3 +260,76 @@ def test_a_folder_of_another_repository_raises_no_doubt(repository, checkout, ex
     tenant["spec"]["sourceRef"] = {"kind": "GitRepository", "name": "team"}
     files = cluster("flux", "web", source, tenant) | unrendered(QUOTA) | checkout
     assert outcomes(repository, files | {"web/all.yaml": dump(web())}) == [expected]
+
+
+MOVE = json_patch("LimitRange", "bounds", "/metadata/namespace", "shop")
+ELSEWHERE = {"limits/all.yaml": dump(LIMITS | {"metadata": {"name": "bounds", "namespace": "base"}})}
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize("limits", [ELSEWHERE, unrendered(LIMITS)], ids=["read", "unrendered"])
+@pytest.mark.parametrize(
+    ("spec", "memory", "expected"),
+    [
+        ({"targetNamespace": "shop"}, "2Gi", "not checked"),
+        ({"targetNamespace": "shop"}, "1Gi", "admitted"),
+        ({"patches": [MOVE]}, "2Gi", "not checked"),
+        ({"patches": [SMALLER_MAXIMUM]}, "2Gi", "admitted"),
+        ({"timeout": "5m"}, "2Gi", "admitted"),
+    ],
+)
+def test_an_unapplied_patch_moves_the_limit_range_of_a_child(repository, limits, spec, memory, expected):
+    ((field, value),) = spec.items()
+    patch = json_patch("Kustomization", "limits", f"/spec/{field}", value)
+    files = cluster("flux", "web", deploy("children", patches=[patch])) | FORK | limits
+    files |= {"children/all.yaml": dump(deploy("limits")), "web/all.yaml": dump(web(memory))}
+    assert outcomes(repository, files) == [expected]
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize("limits", [ELSEWHERE | FORK, unrendered(LIMITS)], ids=["fork", "unrendered"])
+@pytest.mark.parametrize(
+    ("settings", "expected"),
+    [
+        ({"patches": [MOVE]}, "not checked"),
+        ({"patches": [MOVE], "targetNamespace": "blog"}, "admitted"),
+        ({"patches": [SMALLER_MAXIMUM]}, "admitted"),
+    ],
+)
+def test_an_unapplied_patch_moves_a_limit_range(repository, limits, settings, expected):
+    files = cluster("flux", "web", deploy("limits", **settings)) | limits
+    assert outcomes(repository, files | {"web/all.yaml": dump(web())}) == [expected]
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(("patch", "expected"), [(MOVE, "not checked"), (SMALLER_MAXIMUM, "admitted")])
+def test_a_folder_that_does_not_render_moves_its_limit_range(repository, patch, expected):
+    files = cluster("flux", "web", "limits") | unrendered(LIMITS, patches=[patch])
+    assert outcomes(repository, files | {"web/all.yaml": dump(web())}) == [expected]
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(("fields", "expected"), [({"namespace": "shop"}, "not checked"), ({}, "admitted")])
+def test_a_component_that_is_not_built_moves_a_limit_range(repository, fields, expected):
+    files = cluster("flux", "web", deploy("limits", components=["../part"])) | FORK | ELSEWHERE
+    files["part/kustomization.yaml"] = dump(COMPONENT | fields)
+    assert outcomes(repository, files | {"web/all.yaml": dump(web())}) == [expected]
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(
+    ("patch", "prefix", "expected"),
+    [
+        ({"patch": dump(manifest("helm.toolkit.fluxcd.io/v2", "HelmRelease", "web", "shop", {}))}, "", "admitted"),
+        ({"patch": dump(deployment("other", "shop", "3Gi"))}, "", "admitted"),
+        ({"patch": dump(deployment("other", "shop", "3Gi"), web("3Gi"))}, "", "not checked"),
+        ({"patch": dump(deployment("other", "shop", "3Gi")), "target": {"labelSelector": "a"}}, "", "not checked"),
+        (json_patch("Deployment", "other", MEMORY_PATH, resources("3Gi")), "", "admitted"),
+        (json_patch("Deployment", "w.*", MEMORY_PATH, resources("3Gi")), "", "not checked"),
+        (json_patch("Deployment", "web", MEMORY_PATH, resources("3Gi")), "eu-", "not checked"),
+    ],
+)
+def test_which_workloads_an_unapplied_patch_selects(repository, patch, prefix, expected):
+    files = cluster("flux", deploy("web", patches=[patch])) | FORK | {"base/all.yaml": dump(web("1Gi"))}
+    files["base/kustomization.yaml"] = dump({"resources": ["all.yaml"], "namePrefix": prefix})
+    assert outcomes(repository, files | {"web/kustomization.yaml": "resources: [../base]"}) == [expected]

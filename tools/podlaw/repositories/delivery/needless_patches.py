@@ -9,8 +9,8 @@ from functools import cache
 from pathlib import Path
 from typing import Any, Final
 
-from podlaw.manifests.json_path import items_at, text_at
-from podlaw.repositories.inputs.files import documents_in, mentions
+from podlaw.repositories.delivery.patch_entries import list_patched_fields, list_selectors
+from podlaw.repositories.inputs.files import mentions
 from podlaw.repositories.renderers.discovery import Discovery
 from podlaw.repositories.renderers.kustomizations import Kustomization
 
@@ -23,18 +23,15 @@ _UNREAD_SETTINGS: Final = """
     driftDetection values valuesFrom"""
 _UNREAD_FIELDS: Final = frozenset(f"/spec/{name}" for name in _UNREAD_SETTINGS.split())
 """The fields of a HelmRelease that podlaw does not read, unless the chart is in a GitRepository."""
-_HEADER_FIELDS: Final = frozenset({"/apiVersion", "/kind", "/metadata/name", "/metadata/namespace"})
-"""Kustomize does not apply these fields of a merge patch."""
 
 
 class PatchFilter:
-    """Compares patches with the files of folders. Many deployers share a patch or a folder, so it reads each once."""
+    """Compares patches with the files of folders. Many deployers share a folder, so it reads each once."""
 
     def __init__(self, discovery: Discovery) -> None:
         self._discovery = discovery
         self._list_kustomizations = cache(self._find_kustomizations)
         self._may_have = cache(self._search_for_kind)
-        self._list_fields = cache(_list_patched_fields)
 
     def are_needless(self, patches: Sequence[Any], folder: Path) -> bool:
         """Whether none of the ``patches`` of a Flux Kustomization matters for its folder."""
@@ -44,11 +41,13 @@ class PatchFilter:
         return all(self._is_needless(patch, folder) for patch in patches)
 
     def _is_needless(self, patch: Any, folder: Path) -> bool:
-        kind = text_at(patch, "target", "kind")
-        if not kind.isalnum():  # it is missing, or a regular expression
-            return False
-        fields = self._list_fields(text_at(patch, "patch"))
+        fields = list_patched_fields(patch)
         if not fields:  # Kustomize may reject it
+            return False
+        return all(self._is_needless_for(selector.kind, fields, folder) for selector in list_selectors(patch))
+
+    def _is_needless_for(self, kind: str, fields: set[str], folder: Path) -> bool:
+        if not kind:
             return False
         if not self._may_have(folder, kind):
             return True
@@ -71,26 +70,3 @@ def _shows_all_objects(kustomization: Kustomization) -> bool:
     if kustomization.is_remote or kustomization.charts or not kustomization.fields:
         return False
     return not any(map(kustomization.fields.get, _OPAQUE_FIELDS))
-
-
-def _list_patched_fields(text: str) -> set[str]:
-    """Return the first two steps of each path that a patch may change, such as ``/spec/timeout``."""
-    paths: list[str] = []
-    for document in documents_in(text.encode(errors="replace")):
-        if isinstance(document.value, dict):
-            paths += _list_merged_paths(document.value)
-        for operation in items_at(document.value):
-            paths.append(text_at(operation, "path"))
-            if text_at(operation, "op") == "move":
-                paths.append(text_at(operation, "from"))
-    return {"/".join(path.split("/")[:3]) for path in paths}
-
-
-def _list_merged_paths(patch: dict[str, Any]) -> list[str]:
-    paths = []
-    for key, value in patch.items():
-        if isinstance(value, dict):
-            paths += [f"/{key}/{inner}" for inner in value]
-        else:
-            paths.append(f"/{key}")
-    return [path for path in paths if path not in _HEADER_FIELDS]
