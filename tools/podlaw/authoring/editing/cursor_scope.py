@@ -3,6 +3,7 @@
 In ``any c in pod.containers where |``, these are ``c``, and those that the rule declares in ``for each`` and ``let``.
 """
 
+import json
 from collections.abc import Iterable, Iterator
 from typing import Final
 
@@ -17,7 +18,7 @@ from podlaw.engine.errors import NOWHERE, Place
 from podlaw.engine.syntax import types
 from podlaw.engine.syntax.expression_tree import Tree
 from podlaw.engine.syntax.reader import Reader
-from podlaw.engine.syntax.yaml_nodes import Mapping, Text
+from podlaw.engine.syntax.yaml_nodes import Mapping, Sequence, Text
 
 _PLACEHOLDER_TREE: Final = Tree("absent", "absent", (), NOWHERE)
 
@@ -140,4 +141,5 @@ def _list_entries(mappings: Iterable[Mapping | None], key: str) -> Iterator[tupl
     reader = Reader()
     for mapping in filter(None, mappings):
         for name, value in reader.mapping(mapping.get(key)).entries:
-            yield name, reader.text(value)
+            is_listed_source = key == "for each" and isinstance(value, Sequence)
+            yield name, json.dumps(reader.texts(value), ensure_ascii=False) if is_listed_source else reader.text(value)
