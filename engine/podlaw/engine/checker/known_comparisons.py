@@ -1,22 +1,12 @@
 """Lists the comparisons that are true once a condition is known to hold, or to fail."""
 
-import operator
 from collections.abc import Iterable, Iterator
 from typing import Any, Final, NamedTuple
 
-from podlaw.engine.checker.reachability import OPPOSITES
+from podlaw.engine.checker.reachability import MIRRORED, OPPOSITES, ORDERS
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.values.quantity import Quantity
 
-_OPERATORS: Final = {
-    "=": operator.eq,
-    "!=": operator.ne,
-    "<": operator.lt,
-    "<=": operator.le,
-    ">": operator.gt,
-    ">=": operator.ge,
-}
-_MIRRORED: Final = {"=": "=", "!=": "!=", "<": ">", "<=": ">=", ">": "<", ">=": "<="}
 _KEEPING_ZERO: Final = ("amount", "exact", "plain")
 """The functions whose result is 0 exactly if their argument is."""
 
@@ -30,7 +20,7 @@ class KnownComparison(NamedTuple):
 
     def rules_out_zero(self, bounds: Iterable[Any]) -> bool:
         """Whether it is false if the left side is 0, given all values of the right side."""
-        return not any(_OPERATORS[self.operator](0, _as_number(bound)) for bound in bounds)
+        return not any(ORDERS[self.operator](0, _as_number(bound)) for bound in bounds)
 
     def finds_key(self, entries: Term, key: Term) -> bool:
         """Whether it is `key in entries` or `key in keys of entries`."""
@@ -55,7 +45,7 @@ def list_known_comparisons(condition: Term, holds: bool) -> Iterator[KnownCompar
         elif condition.data != "in" and left.type.numeric:
             word = condition.data if holds else OPPOSITES[condition.data]
             yield KnownComparison(left, word, right)
-            yield KnownComparison(right, _MIRRORED[word], left)
+            yield KnownComparison(right, MIRRORED[word], left)
 
 
 def strip_conversions(amount: Term) -> str:

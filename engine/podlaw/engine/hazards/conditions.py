@@ -12,17 +12,14 @@ by a wider margin. This is what each change of a limit does, where an absent lim
 """
 
 from fractions import Fraction
-from typing import Final
 
-from podlaw.engine.checker.reachability import OPPOSITES
+from podlaw.engine.checker.reachability import MIRRORED, OPPOSITES
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.hazards.influences import Dependence, Influence, Influences, both_ways, for_resource, negate
 from podlaw.engine.hazards.presence import presence_of
 from podlaw.engine.hazards.values import Value, merge, opaque
 from podlaw.engine.syntax.outline import Move
 from podlaw.engine.syntax.types import QUANTITIES
-
-_MIRRORED: Final = {"<": ">", "<=": ">=", ">": "<", ">=": "<=", "=": "=", "!=": "!="}
 
 
 def of_comparison(term: Term, left: Value, right: Value) -> Influences:
@@ -35,7 +32,7 @@ def of_comparison(term: Term, left: Value, right: Value) -> Influences:
     if operator == "in" or not left_term.type.numeric:
         return opaque(left, right).influences  # without an order, each change counts in both directions
 
-    influences = _of_left_side(left, operator, right) | _of_left_side(right, _MIRRORED[operator], left)
+    influences = _of_left_side(left, operator, right) | _of_left_side(right, MIRRORED[operator], left)
     return frozenset(_with_comparison(influence, term) for influence in influences)
 
 
