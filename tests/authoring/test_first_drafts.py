@@ -128,6 +128,20 @@ def test_an_amount_in_an_annotation_needs_one_correction(tmp_path):
 
 
 @long
+def test_a_ratio_of_quantities_becomes_a_product(tmp_path):
+    test, ratio = 'c.limits["cpu"] is present and', 'c.limits["cpu"] / c.requests["cpu"]'
+    (problem,) = problems_in(house(tmp_path, rule(f"{test} {ratio} > 4")))
+    policy = Policy.load(house(tmp_path, rule(f"{test} {code_in(problem)[0]}")))
+    for request, expected in (("249m", ["wrong"]), ("250m", []), ("0", ["wrong"])):
+        resources = {"limits": {"cpu": "1"}, "requests": {"cpu": request}}
+        assert rejections(policy, inputs_with({"resources": resources})) == expected
+
+    for near_miss in ('c.limits["cpu"] / c.name > 4', 'c.limits["cpu"] / c.requsts["cpu"] > 4', f"{ratio} > 4Gi"):
+        (problem,) = problems_in(house(tmp_path, rule(f"{test} {near_miss}")))
+        assert "multiply instead" not in problem.hint
+
+
+@long
 @pytest.mark.parametrize("operator", ["%", "mod"])
 def test_the_remainder_of_a_quantity_needs_one_correction(tmp_path, operator):
     lets = {"let": {"cpu": 'pod.totalRequests["cpu"]'}}
