@@ -39,18 +39,14 @@ def imply_test(term: Term, word: str) -> Term:
 
 def find_completed_value(term: Term) -> Term | None:
     """Return the value that a term gives an implied fallback or test; None for any other term."""
-    if term.operation == "otherwise" and _is_implied(term.parts[1]):
-        return term.parts[0]
-    if term.operation == "test" and _is_implied(term):
+    if _has_implied_fallback(term) or (term.operation == "test" and _is_implied(term)):
         return term.parts[0]
     return None
 
 
 def as_written(term: Term) -> Term:
     """Return a value without its implied fallback."""
-    if term.operation == "otherwise" and _is_implied(term.parts[1]):
-        return term.parts[0]
-    return term
+    return term.parts[0] if _has_implied_fallback(term) else term
 
 
 def is_guarded_comparison(term: Term) -> bool:
@@ -67,6 +63,10 @@ def has_implied(term: Term) -> bool:
 def find_implied_places(term: Term) -> set[Place]:
     """Return the places of the values to which the checker has added something."""
     return {subterm.tree.place for subterm in term.all() if _is_implied(subterm)}
+
+
+def _has_implied_fallback(term: Term) -> bool:
+    return term.operation == "otherwise" and _is_implied(term.parts[1])
 
 
 def _is_implied(term: Term) -> bool:
