@@ -333,3 +333,53 @@ def test_which_workloads_an_unapplied_patch_selects(repository, patch, prefix, e
     files = cluster("flux", deploy("web", patches=[patch])) | FORK | {"base/all.yaml": dump(web("1Gi"))}
     files["base/kustomization.yaml"] = dump({"resources": ["all.yaml"], "namePrefix": prefix})
     assert outcomes(repository, files | {"web/kustomization.yaml": "resources: [../base]"}) == [expected]
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize("kind", ["List", "DeploymentList"])
+@pytest.mark.parametrize(
+    ("source", "name", "expected"), [({}, "web", "rejected"), (FORK, "web", "not checked"), (FORK, "other", "admitted")]
+)
+def test_a_patch_that_is_a_list_of_objects(repository, kind, source, name, expected):
+    patch = {"patch": dump({"apiVersion": "v1", "kind": kind, "items": [deployment(name, "shop", "3Gi")]})}
+    files = cluster("flux", deploy("web", patches=[patch])) | source
+    assert outcomes(repository, files | {"web/all.yaml": dump(LIMITS, web("1Gi"))}) == [expected]
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(("kind", "fails"), [("StatefulSet", True), ("Deployment", False)])
+def test_a_patch_without_a_target_fails_if_its_object_is_missing(repository, kind, fails):
+    patch = {"patch": dump(manifest("apps/v1", kind, "web", "shop", {"replicas": 2}))}
+    ran = repository(cluster("flux", deploy("web", patches=[patch])) | {"web/all.yaml": dump(web("1Gi"))})
+    assert ("cannot build its folder" in " ".join(ran.out.split())) is fails
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(("other", "suffix", "admitted"), [("web-canary", "-canary", 0), ("other", "", 1)])
+def test_a_renamed_workload_takes_the_name_of_its_neighbour(repository, other, suffix, admitted):
+    patch = json_patch("Deployment", "web", MEMORY_PATH, resources("3Gi"))
+    files = cluster("flux", deploy("web", patches=[patch]))
+    files["web/all.yaml"] = dump(web("1Gi"), deployment(other, "shop", "1Gi"))
+    files["web/kustomization.yaml"] = dump({"resources": ["all.yaml"], "nameSuffix": suffix})
+    files["podlaw.yaml"] = "units: [{name: web, paths: [web]}]"
+    assert outcomes(repository, files).count("admitted") == admitted
+
+
+OWN_NAMESPACE = {"name": "NAMESPACE", "valueFrom": {"fieldRef": {"fieldPath": "metadata.namespace"}}}
+COPIED_NAMESPACE = {"select": {"kind": "LimitRange"}, "fieldPaths": ["metadata.namespace"]}
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(
+    ("fields", "settings", "expected"),
+    [
+        ({"patches": [json_patch("Deployment", "a", "/spec/x/env/-", OWN_NAMESPACE)]}, {}, "admitted"),
+        ({"patches": [json_patch("Deployment", "a", "/spec/template/metadata", {})]}, {}, "admitted"),
+        ({"patches": [MOVE]}, {"targetNamespace": "blog"}, "admitted"),
+        ({"patches": [json_patch("LimitRange", "bounds", "/metadata", LIMITS["metadata"])]}, {}, "not checked"),
+        ({"replacements": [{"source": {"kind": "Service"}, "targets": [COPIED_NAMESPACE]}]}, {}, "not checked"),
+    ],
+)
+def test_what_moves_the_limit_range_of_an_unrendered_folder(repository, fields, settings, expected):
+    files = cluster("flux", "web", deploy("limits", **settings)) | unrendered(LIMITS, **fields)
+    assert outcomes(repository, files | {"web/all.yaml": dump(web())}) == [expected]

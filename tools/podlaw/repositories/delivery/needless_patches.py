@@ -9,6 +9,7 @@ from functools import cache
 from pathlib import Path
 from typing import Any, Final
 
+from podlaw.manifests.json_path import at
 from podlaw.repositories.delivery.patch_entries import list_patched_fields, list_selectors
 from podlaw.repositories.inputs.files import mentions
 from podlaw.repositories.renderers.discovery import Discovery
@@ -41,13 +42,11 @@ class PatchFilter:
         return all(self._is_needless(patch, folder) for patch in patches)
 
     def _is_needless(self, patch: Any, folder: Path) -> bool:
-        fields = list_patched_fields(patch)
-        if not fields:  # Kustomize may reject it
+        if at(patch, ("target",)) is None:  # the build then fails if the object is missing
             return False
-        return all(self._is_needless_for(selector.kind, fields, folder) for selector in list_selectors(patch))
-
-    def _is_needless_for(self, kind: str, fields: set[str], folder: Path) -> bool:
-        if not kind:
+        ((kind, _),) = list_selectors(patch)
+        fields = list_patched_fields(patch)
+        if not kind or not fields:  # it may select any kind, or Kustomize may reject it
             return False
         if not self._may_have(folder, kind):
             return True

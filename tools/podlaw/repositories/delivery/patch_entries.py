@@ -48,7 +48,11 @@ def may_select(patch: Any, subject: Subject) -> bool:
         return True
     # Kustomize also matches the earlier names of an object that was renamed, for example by a `namePrefix`.
     written = _list_written_objects(Files.data(real(subject.file)))
-    return (kind, name) not in written
+    if (kind, name) not in written:
+        return True
+    # The name in the file can also be that of a neighbour, which this object has got through its prefix or suffix.
+    originals = [other for other_kind, other in written if other_kind == kind]
+    return any(original in earlier and earlier in name for earlier in names for original in originals)
 
 
 @lru_cache(maxsize=256)
@@ -59,7 +63,16 @@ def _list_written_objects(data: bytes) -> set[tuple[str, str]]:
 @lru_cache(maxsize=256)
 def decode_patch(text: str) -> list[Any]:
     """Return the documents of a patch; none if it is broken. Many deployers share a patch, so do not change them."""
-    return [document.value for document in documents_in(text.encode(errors="replace"))]
+    return _expand_lists([document.value for document in documents_in(text.encode(errors="replace"))])
+
+
+def _expand_lists(documents: list[Any]) -> list[Any]:
+    """Kustomize replaces a document such as a ``List`` with its items."""
+    expanded = []
+    for document in documents:
+        items = items_at(document, "items") if text_at(document, "kind").endswith("List") else []
+        expanded += _expand_lists(items) if items else [document]
+    return expanded
 
 
 def list_patched_fields(patch: Any) -> set[str]:

@@ -33,8 +33,10 @@ from podlaw.repositories.dividing.units import UnitReader
 from podlaw.repositories.inputs.files import Files, real
 from podlaw.repositories.renderers.kustomizations import Kustomization
 
-_SETS_NAMESPACE: Final = re.compile(rb"metadata[./]namespace|/metadata(?![/\w])|NamespaceTransformer")
+_SETS_NAMESPACE: Final = re.compile(rb"metadata[./]namespace|(?<!\w)/metadata(?![/\w])|NamespaceTransformer")
 """How a JSON patch, a replacement or a transformer names the namespace of an object."""
+_READS_NAMESPACE: Final = re.compile(rb"field[Pp]ath\W+metadata\.namespace")
+"""The downward API, or the source of a replacement. The targets of a replacement are ``fieldPaths``."""
 
 
 class UnrenderedTargets:
@@ -82,7 +84,8 @@ class UnrenderedTargets:
         excludes = self._discovery.settings.excludes
         kustomizations = self._discovery.kustomizations.as_flux_builds(folder, components, excludes)
         has_own_patches = any(kustomization.may_change_amounts for kustomization in kustomizations)
-        has_own_moves = any(map(_may_move_objects, kustomizations))
+        has_final_namespace = target.is_flux and bool(target.namespace)
+        has_own_moves = not has_final_namespace and any(map(_may_move_objects, kustomizations))
 
         units = self._list_units(target)
         contents = self._deployed.read_contents(top, target)
@@ -136,7 +139,7 @@ def _may_move_objects(kustomization: Kustomization) -> bool:
     if kustomization.is_component and kustomization.fields.get("namespace"):  # it also moves those of its parent
         return True
     files = (kustomization.file, *kustomization.other_files)
-    return any(_SETS_NAMESPACE.search(Files.data(file)) for file in files)
+    return any(_SETS_NAMESPACE.search(_READS_NAMESPACE.sub(b"", Files.data(file))) for file in files)
 
 
 def _as_deployed(constraint: Subject, target: DeployedFolder) -> Subject:
