@@ -5,6 +5,7 @@ from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.subjects import Subject
+from podlaw.manifests.unpacking import list_content
 from podlaw.repositories.inputs.files import Files, documents_in, real
 
 _HEADER_FIELDS: Final = frozenset({"/apiVersion", "/kind", "/metadata/name", "/metadata/namespace"})
@@ -70,7 +71,8 @@ def _expand_lists(documents: list[Any]) -> list[Any]:
     """Kustomize replaces a document such as a ``List`` with its items."""
     expanded = []
     for document in documents:
-        items = items_at(document, "items") if text_at(document, "kind").endswith("List") else []
+        content = list_content(document, text_at(document, "kind"))
+        items = items_at(content.items) if content else []
         expanded += _expand_lists(items) if items else [document]
     return expanded
 

@@ -84,8 +84,7 @@ class UnrenderedTargets:
         excludes = self._discovery.settings.excludes
         kustomizations = self._discovery.kustomizations.as_flux_builds(folder, components, excludes)
         has_own_patches = any(kustomization.may_change_amounts for kustomization in kustomizations)
-        has_final_namespace = target.is_flux and bool(target.namespace)
-        has_own_moves = not has_final_namespace and any(map(_may_move_objects, kustomizations))
+        has_own_moves = not _overrides_namespaces(target) and any(map(_may_move_objects, kustomizations))
 
         units = self._list_units(target)
         contents = self._deployed.read_contents(top, target)
@@ -142,9 +141,13 @@ def _may_move_objects(kustomization: Kustomization) -> bool:
     return any(_SETS_NAMESPACE.search(_READS_NAMESPACE.sub(b"", Files.data(file))) for file in files)
 
 
+def _overrides_namespaces(target: DeployedFolder) -> bool:
+    """Flux moves every object to its target namespace, whereas Argo CD moves only those that name none."""
+    return target.is_flux and bool(target.namespace)
+
+
 def _as_deployed(constraint: Subject, target: DeployedFolder) -> Subject:
-    """Flux moves every object to its target namespace, and Argo CD those that name none."""
-    if target.namespace and (target.is_flux or constraint.has_guessed_namespace):
+    if _overrides_namespaces(target) or (target.namespace and constraint.has_guessed_namespace):
         return replace(constraint, namespace=target.namespace)
     return constraint
 
