@@ -355,7 +355,9 @@ def test_a_patch_without_a_target_fails_if_its_object_is_missing(repository, kin
 
 
 @pytest.mark.renderers
-@pytest.mark.parametrize(("other", "suffix", "admitted"), [("web-canary", "-canary", 0), ("other", "", 1)])
+@pytest.mark.parametrize(
+    ("other", "suffix", "admitted"), [("web-canary", "-canary", 0), ("web-canary", "", 1), ("other", "", 1)]
+)
 def test_a_renamed_workload_takes_the_name_of_its_neighbour(repository, other, suffix, admitted):
     patch = json_patch("Deployment", "web", MEMORY_PATH, resources("3Gi"))
     files = cluster("flux", deploy("web", patches=[patch]))
@@ -363,6 +365,29 @@ def test_a_renamed_workload_takes_the_name_of_its_neighbour(repository, other, s
     files["web/kustomization.yaml"] = dump({"resources": ["all.yaml"], "nameSuffix": suffix})
     files["podlaw.yaml"] = "units: [{name: web, paths: [web]}]"
     assert outcomes(repository, files).count("admitted") == admitted
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(("other", "name"), [("web-worker", "web"), ("old-web", "web"), ("web", "web-worker")])
+def test_a_patch_in_a_fork_does_not_select_a_neighbour_with_a_similar_name(repository, other, name):
+    patch = json_patch("Deployment", name, MEMORY_PATH, resources("3Gi"))
+    files = cluster("flux", deploy("web", patches=[patch])) | FORK
+    files["web/all.yaml"] = dump(deployment(name, "shop", "1Gi"), deployment(other, "shop", "1Gi"))
+    assert outcomes(repository, files) == ["admitted", "not checked"]
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(
+    ("patched", "others", "expected"),
+    [("web", [], "not checked"), ("other", [], "admitted"), ("web", ["base"], "admitted")],
+)
+def test_a_patch_reaches_the_base_of_an_overlay_that_does_not_render(repository, patched, others, expected):
+    patch = json_patch("Deployment", patched, MEMORY_PATH, resources("3Gi"))
+    files = cluster("flux", "limits", deploy("web", patches=[patch]), *others) | {"limits/all.yaml": dump(LIMITS)}
+    files |= {"base/kustomization.yaml": "resources: [all.yaml]", "base/all.yaml": dump(web("1Gi"))}
+    files["web/kustomization.yaml"] = dump({"resources": ["../base", *REMOTE["resources"]]})
+    assert outcomes(repository, files) == [expected]
+    assert repository({}).status == 0
 
 
 OWN_NAMESPACE = {"name": "NAMESPACE", "valueFrom": {"fieldRef": {"fieldPath": "metadata.namespace"}}}

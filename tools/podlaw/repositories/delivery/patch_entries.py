@@ -51,6 +51,8 @@ def may_select(patch: Any, subject: Subject) -> bool:
     written = _list_written_objects(Files.data(real(subject.file)))
     if (kind, name) not in written:
         return True
+    if subject.source is None or not subject.source.may_have_affixes:
+        return False
     # The name in the file can also be that of a neighbour, which this object has got through its prefix or suffix.
     originals = [other for other_kind, other in written if other_kind == kind]
     return any(original in earlier and earlier in name for earlier in names for original in originals)

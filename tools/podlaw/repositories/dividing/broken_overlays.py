@@ -17,8 +17,10 @@ def add_bases_of_broken_overlays(
     """Return the units with those of the bases that render."""
     covered = set(reader.failed)  # the folders that were tried, or that a working overlay includes
     bases: set[Path] = set()
+    broken: list[RenderJob] = []
     for job in units.jobs:
         if job.folder in reader.failed:
+            broken.append(job)
             bases.update(_bases_of(job))
         else:
             covered.update(_included_folders(job))
@@ -37,6 +39,9 @@ def add_bases_of_broken_overlays(
             continue
 
         covered.update(_included_folders(job))
+        for overlay in broken:
+            if folder in _included_folders(overlay):
+                reader.stand_ins.setdefault(overlay.folder, []).append(folder)
         units = units.with_plan(plan)
         if select_needed([plan]):
             units = units.with_rendered([unit])

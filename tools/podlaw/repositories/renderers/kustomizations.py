@@ -85,6 +85,11 @@ class Kustomization:
         return any(key.startswith(("patches", "components", "replacements", "transformers")) for key in used_keys)
 
     @property
+    def may_add_affixes(self) -> bool:
+        """Whether it may add a prefix or suffix to the names of the objects that it includes."""
+        return any(self.fields.get(key) for key in ("nameprefix", "namesuffix", "transformers"))
+
+    @property
     def unpatched_bases(self) -> list[Path]:
         """The kustomizations whose objects it includes; none if it may change their amounts."""
         if self.may_change_amounts:
