@@ -188,6 +188,12 @@ def side_by_side(guest):
 @pytest.mark.usefixtures("side_by_side")
 class TestMoreKills:
     def test_a_sidecar(self, guest):
+        def is_backing_off():
+            found = [status for one in named(guest, "meshed") for status in statuses(one)]
+            return any(status["restartCount"] >= 2 and "running" not in status["state"] for status in found)
+
+        # While a sidecar runs again, the kubelet may not report its last end. The first restart follows at once.
+        guest.wait("the kubelet delays its restart", is_backing_off)
         guest.wait_for_work(successor(guest, SIDECAR, follow(guest, SIDECAR, "memory-limit")))
 
     def test_a_limit_in_millibytes(self, guest):
