@@ -2,6 +2,6 @@ apiVersion: v2
 name: podlaw
 description: Says what Kubernetes will do with the resources of a Pod, and enforces house rules
 type: application
-version: 0.15.0
-appVersion: 0.15.0
+version: 0.16.0
+appVersion: 0.16.0
 kubeVersion: ">=1.30.0-0" # for the match conditions of webhooks

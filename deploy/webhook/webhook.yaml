@@ -180,7 +180,7 @@ spec:
         - --tls-key=/certificate/tls.key
         - --workers=2
         - --delay=5
-        image: podlaw:0.15.0
+        image: podlaw:0.16.0
         resources:
           limits:
             memory: 1Gi
