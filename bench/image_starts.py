@@ -24,14 +24,7 @@ rules:
 - {name: one container, when: size(pod.containers) = 1, deny: the Pod has only one container}
 """
 _POD = "{kind: Pod, metadata: {name: web}, spec: {containers: [{name: app, image: a}]}}"
-_FILL = """
-try:
-    from podlaw.server.image_cache import fill
-except ModuleNotFoundError:  # the Dockerfile of 0.4.0
-    from podlaw.engine import Policy, precompilation
-    fill = lambda: list(precompilation.precompile(Policy.load("rules")))
-fill()
-"""
+_FILL = "from podlaw.server.image_cache import fill; fill()"
 
 
 class Image:

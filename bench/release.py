@@ -1,4 +1,4 @@
-"""Compares this checkout with an earlier release, in turns, and prints the speed-ups as a table in Markdown.
+"""Compares this checkout with the last release, in turns, and prints the speed-ups as a table in Markdown.
 
 The other checkout needs `make install`, with this version of Python.
 bench/README.md describes the method.

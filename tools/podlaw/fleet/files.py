@@ -5,25 +5,21 @@ records, and a *part* says where a block is, so that another process can read it
 be read from the middle, so all its blocks are one part.
 """
 
-import gzip
 import json
 import re
-import zlib
 from codecs import BOM_UTF8
-from collections.abc import Callable, Iterator
+from collections.abc import Iterator
 from contextlib import contextmanager
-from importlib import import_module
+from pathlib import Path
 from typing import IO, Any, Final, NamedTuple
 
 from podlaw.conformance.cases.log_lines import Line, entries_and_gaps
 from podlaw.fleet.transcoding import needs_transcoding, transcoded
-from podlaw.installation import missing_extra
+from podlaw.manifests.compressed_files import compression_of, decompressed
 from podlaw.manifests.dumps import advise_on_size, data_without_logs, is_in_log
 from podlaw.server.decision_gaps import Gap
 
 SUFFIXES: Final = (".json", ".jsonl", ".ndjson", ".yaml", ".yml")
-COMPRESSED: Final = {".gz": b"\x1f\x8b", ".zst": b"\x28\xb5\x2f\xfd"}
-"""How the names of compressed files end, and how their content begins."""
 
 MAX_RECORD: Final = 64 * 1024 * 1024
 """How large a record can be, in bytes."""
@@ -62,7 +58,7 @@ In a list such as ``PodList``, the items do not name their kind, so it has to st
 
 
 class RecordError(OSError):
-    """A file that cannot be split into records: one is too large, or the file is damaged."""
+    """A file that cannot be split into records: one is too large."""
 
 
 class Part(NamedTuple):
@@ -100,14 +96,14 @@ class Record(NamedTuple):
 def parts(file: str, cluster: str = "") -> Iterator[tuple[Part, bytes]]:
     """Yield the parts of a file in order, each with its text; a part that is the whole file comes several times.
 
-    :raises OSError: if the file cannot be read.
-    :raises RecordError: if it is damaged, or a record is too large.
+    :raises OSError: if the file cannot be read, or is damaged.
+    :raises RecordError: if a record is too large.
     """
     with _open_as_utf8(file) as stream:
         separator, begin = _detect_format(stream.read(_HEAD))
 
     with _open_as_utf8(file) as stream:
-        can_seek = not _compression(file) and stream.seekable()
+        can_seek = stream.seekable() and not _is_compressed(file)
         line = stream.read(begin).count(b"\n") + 1
         whole_file = Part(file, begin, _WHOLE_FILE, line, separator, cluster)
 
@@ -124,8 +120,8 @@ def parts(file: str, cluster: str = "") -> Iterator[tuple[Part, bytes]]:
 def records(part: Part) -> Iterator[Record]:
     """Yield the records in a part.
 
-    :raises OSError: if the file cannot be read.
-    :raises RecordError: if it is damaged, or a record is too large.
+    :raises OSError: if the file cannot be read, or is damaged.
+    :raises RecordError: if a record is too large.
     """
     return (item for item in records_and_gaps(part) if isinstance(item, Record))
 
@@ -210,44 +206,15 @@ def _is_json_object(line: bytes) -> bool:
         return False
 
 
-def _compression(file: str) -> str:
-    """Return ".gz", ".zst" or "". The content counts too, because standard input has no name."""
-    with open(file, "rb") as stream:  # noqa: PTH123 - the name is a str
-        head = stream.read(max(map(len, COMPRESSED.values())))
-    for suffix, magic_number in COMPRESSED.items():
-        if file.endswith(suffix) or head.startswith(magic_number):
-            return suffix
-    return ""
+def _is_compressed(file: str) -> bool:
+    with Path(file).open("rb") as stream:
+        return compression_of(stream.peek()) is not None
 
 
 @contextmanager
-def _open_as_utf8(file: str) -> Iterator[IO[bytes]]:
+def _open_as_utf8(file: str) -> Iterator[Any]:
     """Open a file; it is decompressed and converted to UTF-8 while it is read."""
-    open_file: Callable[..., Any] = open
-    damage_errors: tuple[type[Exception], ...] = ()
-    compression = _compression(file)
-    if compression == ".gz":
-        open_file = gzip.open
-        damage_errors = (EOFError, zlib.error)
-    elif compression == ".zst":
-        zstd = _import_zstd()
-        open_file = zstd.open
-        damage_errors = (EOFError, zstd.ZstdError)
-
-    with open_file(file, "rb") as stream:
-        try:
-            head = stream.read(_HEAD)
-            stream.seek(0)
-            yield transcoded(stream, head, _PART) if needs_transcoding(head) else stream
-        except damage_errors as error:
-            raise RecordError(f"is damaged: {error}") from None
-
-
-def _import_zstd() -> Any:
-    """Return Python's module for Zstandard: it is a package of its own before Python 3.14."""
-    for name in ("compression.zstd", "backports.zstd"):
-        try:
-            return import_module(name)
-        except ModuleNotFoundError:
-            continue
-    raise RecordError(missing_extra("reading Zstandard", "fleet"))
+    with Path(file).open("rb") as raw, decompressed(raw) as stream:
+        head = stream.read(_HEAD)
+        stream.seek(0)
+        yield transcoded(stream, _PART) if needs_transcoding(head) else stream

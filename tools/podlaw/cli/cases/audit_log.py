@@ -13,6 +13,7 @@ from podlaw.conformance.clusters.limit_history import KINDS, LimitHistory
 from podlaw.conformance.clusters.mutating_policies import POLICY
 from podlaw.conformance.logs.secret_fields import secrets_warning
 from podlaw.engine import Policy
+from podlaw.manifests.compressed_files import decompressed
 from podlaw.manifests.decoder import ManifestError, decode_file, encode
 from podlaw.manifests.documents import FILE
 from podlaw.manifests.json_path import text_at
@@ -70,8 +71,10 @@ def _write_summary(recorded: int, recorder: AuditCases, policy: Policy) -> None:
 
 def _read_constraints(file: Path) -> list[Any]:
     try:
-        with file.open("rb") as stream:
-            items = decode_file(stream.read(FILE.size + 1), FILE).get("items")
+        with file.open("rb") as stream, decompressed(stream) as content:
+            items = decode_file(content.read(FILE.size + 1), FILE).get("items")
+    except OSError as error:
+        raise CasesError([f"{file}: {error.strerror or error}"]) from None
     except ManifestError as error:
         raise CasesError([f"{file}: {error}"]) from None
     if not isinstance(items, list) or not all(map(_is_stored_limit, items)):

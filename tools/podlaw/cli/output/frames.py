@@ -96,7 +96,7 @@ class _Files:
                     text = file_text(opened.read(_MAX_BYTES), "replace")
             except (OSError, ValueError):
                 continue
-            return text.replace("\r\n", "\n").split("\n")
+            return text.split("\n")
         return []
 
 

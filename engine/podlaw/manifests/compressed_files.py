@@ -1,0 +1,68 @@
+"""Reads files of cases, logs and exports, which can be compressed with gzip or Zstandard.
+
+The content decides, because standard input and pipes have no name.
+"""
+
+import io
+import zlib
+from collections.abc import Iterator
+from contextlib import contextmanager
+from importlib import import_module
+from typing import Any, Final, NamedTuple
+
+from podlaw.engine.syntax.encodings import text_stream
+from podlaw.installation import missing_extra
+
+
+class Compression(NamedTuple):
+    """How a compressed file begins and is usually named, and the program that writes it."""
+
+    magic_number: bytes
+    suffix: str
+    program: str
+
+
+GZIP: Final = Compression(b"\x1f\x8b", ".gz", "gzip")
+COMPRESSIONS: Final = (GZIP, Compression(b"\x28\xb5\x2f\xfd", ".zst", "zstd"))
+
+
+def compression_of(head: bytes) -> Compression | None:
+    """Return the compression of a file that begins like this, if it has one."""
+    return next((known for known in COMPRESSIONS if head.startswith(known.magic_number)), None)
+
+
+@contextmanager
+def decompressed(stream: Any) -> Iterator[io.BufferedIOBase]:
+    """Yield the content of a buffered binary stream. Reading it raises :class:`OSError` if it is damaged."""
+    compression = compression_of(stream.peek(4))
+    if compression is None:
+        yield stream
+        return
+
+    module = import_module("gzip") if compression is GZIP else _import_zstd()
+    damage = module.BadGzipFile if compression is GZIP else module.ZstdError
+    try:
+        with module.open(stream) as content:
+            yield content
+    except (EOFError, zlib.error, damage) as error:
+        raise OSError(f"cannot be decompressed: {error}") from None
+
+
+def read_lines(stream: Any, max_length: int = -1) -> Iterator[bytes]:
+    """Yield the lines of a buffered binary stream in UTF-8, with their ends; one above ``max_length`` comes in pieces.
+
+    Invalid bytes stay, so that a parser can report them with their line.
+    """
+    with decompressed(stream) as content, text_stream(content, "surrogateescape", newline="") as text:
+        while line := text.readline(max_length):
+            yield line.lstrip("\ufeff").encode(errors="surrogateescape")  # joining files leaves their marks
+
+
+def _import_zstd() -> Any:
+    """Return Python's module for Zstandard: it is a package of its own before Python 3.14."""
+    for name in ("compression.zstd", "backports.zstd"):
+        try:
+            return import_module(name)
+        except ModuleNotFoundError:
+            continue
+    raise OSError(missing_extra("reading Zstandard", "fleet"))
