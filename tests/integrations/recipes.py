@@ -9,7 +9,7 @@ CLIENTS = ROOT / "clients"
 ADDRESS = "podlaw.podlaw.svc:8080"
 UNCHECKED = "podlaw did not check the Pod: "
 NO_DEFAULT_DEADLINE = ("--default-seconds", 0)
-"""With these options, a prepared server fails each call that brings no deadline of its own."""
+"""With these options, a server fails each call that brings no deadline of its own."""
 
 _RULES = """
 ruleset: recipes

@@ -44,7 +44,7 @@ def test_remembered_answers_are_counted():
     """For single calls and for batches; each of the two workers evaluates a new request once."""
     request = {**REFUSED, "facets": ["qosClass"]}
     # The shared server may bypass its cache after the misses of other tests.
-    with serving("--default-seconds", 30, "--http", "127.0.0.1:0") as server:
+    with serving("--http", "127.0.0.1:0") as server:
         before = metrics(server)
         for _ in range(3):
             call(server.url, "Evaluate", request)
@@ -68,7 +68,7 @@ def test_the_rules_are_named(server):
 @pytest.mark.slowest
 def test_what_is_kept_of_nodes_is_measured_and_dropped_on_a_reload():
     request = MessageToDict(pb.EvaluateRequest.FromString(next(requests(5, is_known=True))))
-    with serving("--default-seconds", 30, "--http", "127.0.0.1:0") as running:
+    with serving("--http", "127.0.0.1:0") as running:
         running.wait_for("prepared")
         assert call(running.url, "Evaluate", request).status == 200
         assert 0 < metrics(running)["podlaw_remembered_node_bytes",] < 1 << 20
