@@ -7,6 +7,7 @@ import msgspec
 from podlaw.engine.errors import FieldViolation, RequestError
 from podlaw.manifests.decoder import ManifestError, decode, encode
 from podlaw.manifests.reasons import INVALID
+from podlaw.messages.requests.json_members import DuplicateKeyError, read_members
 from podlaw.v1 import policy_pb2 as pb
 
 LIST_KINDS: Final = {"limit_ranges": "LimitRangeList", "resource_quotas": "ResourceQuotaList", "pods": "PodList"}
@@ -24,9 +25,17 @@ class _List(msgspec.Struct):
 
 
 def list_items(value: bytes | msgspec.Raw, kind: str) -> list[msgspec.Raw]:
-    """Return the items of a list in JSON, undecoded; raise :class:`ValueError` for a page, or another kind."""
+    """Return the items of a list in JSON, undecoded.
+
+    :raises ValueError: for a page, another kind, or a duplicate key.
+    """
     try:
         listing = msgspec.json.decode(value, type=_List)
+        members = read_members(value)
+        if listing.metadata is not None:
+            read_members(members["metadata"])
+    except DuplicateKeyError as error:
+        raise ValueError(f"has the duplicate key {error.key}: send it only once") from None
     except msgspec.ValidationError as error:
         raise ValueError(f"must be an array or a {kind}: {error}") from None
     if listing.kind not in ("List", kind):
