@@ -168,7 +168,8 @@ func main() {
 		log.Fatal("fields.json: ", err)
 	}
 	connection, err := grpc.NewClient(flag.Arg(3), grpc.WithTransportCredentials(insecure.NewCredentials()),
-		grpc.WithDefaultServiceConfig(podlaw.ServiceConfig))
+		grpc.WithDefaultServiceConfig(podlaw.ServiceConfig),
+		grpc.WithDefaultCallOptions(grpc.MaxRetryRPCBufferSize(5<<20))) // gRPC retries only calls that fit
 	if err != nil {
 		log.Fatal(err)
 	}

@@ -15,7 +15,6 @@ class Example {
   @SuppressWarnings("unchecked")
   public static void main(String[] args) throws Exception {
     var request = EvaluateRequest.newBuilder().setPod(read(args[1])).addLimitRanges(read(args[2]));
-    request.addFacets(args.length > 3 ? "onNode" : "qosClass"); // ask for no more than you read
     var namespace = System.getenv().getOrDefault("NAMESPACE_FILE", "");
     if (!namespace.isEmpty()) request.setNamespace(read(namespace)); // house rules can read its labels
     if (args.length > 3) {
@@ -26,7 +25,9 @@ class Example {
     }
     var config = new InputStreamReader(PolicyServiceGrpc.class.getResourceAsStream("service_config.json"));
     var channel = Grpc.newChannelBuilder(args[0], InsecureChannelCredentials.create())
-        .defaultServiceConfig(new Gson().fromJson(config, Map.class)).build();
+        .defaultServiceConfig(new Gson().fromJson(config, Map.class))
+        .perRpcBufferLimit(5 << 20).retryBufferSize(1 << 30) // gRPC retries only calls that fit, each and together
+        .build();
     var response = PolicyServiceGrpc.newBlockingStub(channel).evaluate(request.build());
     System.out.println(response.getOutcome());
     if (!response.getReason().isEmpty()) System.out.println(response.getReason());

@@ -5,14 +5,17 @@ const { PolicyService, serviceConfig } = require('podlaw-client')
 
 const [address, pod, limitRange, node, summary, ...otherPods] = process.argv.slice(2)
 const read = (file) => ({ text: readFileSync(file, 'utf8') })
-const facet = node ? 'onNode' : 'qosClass' // ask for no more than you read
-const request = { pod: read(pod), limitRanges: [read(limitRange)], facets: [facet] }
+const request = { pod: read(pod), limitRanges: [read(limitRange)] }
 if (process.env.NAMESPACE_FILE) request.namespace = read(process.env.NAMESPACE_FILE) // house rules can read its labels
 if (node) {
   request.node = { node: read(node), summary: read(summary).text, pods: otherPods.map(read), signal: 'memory.available' }
   request.node.assumedUsage = { memory: '450Mi' } // a new Pod has no statistics
 }
-const client = new PolicyService(address, grpc.credentials.createInsecure(), { 'grpc.service_config': serviceConfig })
+const client = new PolicyService(address, grpc.credentials.createInsecure(), {
+  'grpc.service_config': serviceConfig,
+  'grpc.per_rpc_retry_buffer_size': 5 << 20, // gRPC retries only calls that fit, each and together
+  'grpc.retry_buffer_size': 1 << 30,
+})
 client.evaluate(request, (error, response) => {
   if (error) throw error
   console.log(response.outcome)

@@ -17,12 +17,15 @@ if node_files:
     node, summary, *other_pods = node_files
     state = pb.NodeState(node=node, summary=summary.text, pods=other_pods, signal="memory.available")
     state.assumed_usage["memory"] = "450Mi"  # a new Pod has no statistics
-facet = "onNode" if node_files else "qosClass"  # ask for no more than you read
-request = pb.EvaluateRequest(pod=pod, limit_ranges=[limit_range], node=state, facets=[facet])
+request = pb.EvaluateRequest(pod=pod, limit_ranges=[limit_range], node=state)
 if namespace := os.environ.get("NAMESPACE_FILE"):  # house rules can read its labels
     request.namespace.text = Path(namespace).read_text("utf-8")
 service_config = files("podlaw.v1").joinpath("service_config.json").read_text()
-with grpc.insecure_channel(address, [("grpc.service_config", service_config)]) as channel:
+options = [
+    ("grpc.service_config", service_config),
+    ("grpc.per_rpc_retry_buffer_size", 5 << 20),  # gRPC retries only calls that fit
+]
+with grpc.insecure_channel(address, options) as channel:
     response = policy_pb2_grpc.PolicyServiceStub(channel).Evaluate(request, timeout=10)
 verdict = response.verdict
 print(pb.Admission.Name(response.outcome))

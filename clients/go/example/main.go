@@ -14,18 +14,17 @@ import (
 
 func main() {
 	connection, err := grpc.NewClient(os.Args[1], grpc.WithTransportCredentials(insecure.NewCredentials()),
-		grpc.WithDefaultServiceConfig(podlaw.ServiceConfig))
+		grpc.WithDefaultServiceConfig(podlaw.ServiceConfig),
+		grpc.WithDefaultCallOptions(grpc.MaxRetryRPCBufferSize(5<<20))) // gRPC retries only calls that fit
 	if err != nil {
 		log.Fatal(err)
 	}
 	defer connection.Close()
-	request := &podlaw.EvaluateRequest{Pod: read(os.Args[2]), LimitRanges: []*podlaw.KubernetesObject{read(os.Args[3])},
-		Facets: []string{"qosClass"}} // ask for no more than you read
+	request := &podlaw.EvaluateRequest{Pod: read(os.Args[2]), LimitRanges: []*podlaw.KubernetesObject{read(os.Args[3])}}
 	if file := os.Getenv("NAMESPACE_FILE"); file != "" {
 		request.Namespace = read(file) // house rules can read its labels
 	}
 	if len(os.Args) > 4 {
-		request.Facets = []string{"onNode"}
 		request.Node = &podlaw.NodeState{Node: read(os.Args[4]), Summary: read(os.Args[5]).GetText(), Signal: "memory.available"}
 		request.Node.AssumedUsage = map[string]string{"memory": "450Mi"} // a new Pod has no statistics
 		for _, file := range os.Args[6:] {
