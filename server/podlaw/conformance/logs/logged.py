@@ -21,7 +21,7 @@ from podlaw.conformance.logs.policy_cache import PolicyCache
 from podlaw.engine import Policy
 from podlaw.manifests.decoder import encode
 from podlaw.messages.doubts.lost_reads import typed_inputs
-from podlaw.messages.encoding import decode
+from podlaw.messages.encoding import decode, decode_response
 from podlaw.messages.requests.cluster_versions import assume_control_plane
 from podlaw.messages.requests.request import request_of
 from podlaw.server.decision_log import Entry
@@ -90,14 +90,12 @@ class CaseMaker:
 
 def exchanges(entry: Entry) -> Iterator[tuple[pb.EvaluateRequest, pb.EvaluateResponse]]:
     """Yield the requests in a call with their responses; requests of a batch get its shared LimitRanges."""
-    # ``decode`` tells the encoding from the subclass of ``bytes``, and a response is encoded like its request.
-    encoding_type = type(entry.request)
-    response = encoding_type(entry.response)
     if entry.method == "Evaluate":
-        yield decode(entry.request, pb.EvaluateRequest()), decode(response, pb.EvaluateResponse())
+        response = decode_response(entry.response, entry.request, pb.EvaluateResponse())
+        yield decode(entry.request, pb.EvaluateRequest()), response
         return
     batch = decode(entry.request, pb.BatchEvaluateRequest())
-    results = decode(response, pb.BatchEvaluateResponse()).results
+    results = decode_response(entry.response, entry.request, pb.BatchEvaluateResponse()).results
     for number, result in zip(range(len(batch.requests)), results, strict=True):
         yield request_of(batch, number), result.response
 
