@@ -31,7 +31,7 @@ IN_PROCESS = {
     "known node, disk pressure": "disk-pressure",
     "500 Pods, disk pressure": "disk-pressure-500",
     "known node, `nodeReport`": "typed-report",
-    "known node, no facets": "whole-report",
+    "known node, no facets": "plain-call",
     "w5, `onNode`": "w5-on-node",
     "w5, values and patch": "w5",
     "w5, no facets": "w5-all",

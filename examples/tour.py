@@ -63,7 +63,7 @@ def local_storage(evaluate: Evaluate) -> None:
 
     def using(amount: str) -> pb.PodOnNode:
         node = pb.NodeState(assumed_usage={"ephemeral-storage": amount})
-        request = pb.EvaluateRequest(pod=read("tutorial/potato.yaml"), node=node, facets=["onNode"])
+        request = pb.EvaluateRequest(pod=read("tutorial/potato.yaml"), node=node)
         return evaluate(request).verdict.on_node
 
     full, over = using("6Gi"), using("6145Mi")
@@ -82,7 +82,7 @@ def eviction_order(evaluate: Evaluate) -> None:
     print("\n3. QoS classes, OOM scores and the order of eviction (examples/node-state)")
     node = node_state()
     for sent in node.pods:
-        pod = evaluate(pb.EvaluateRequest(pod=sent, node=node, facets=["onNode"])).verdict.on_node
+        pod = evaluate(pb.EvaluateRequest(pod=sent, node=node)).verdict.on_node
         say(f"Pod {pod.object.name}: {pod.qos.qos_class}, oom_score_adj {pod.containers[0].oom_score_adj}")
         for rank in pod.ranks:
             say(f"eviction rank {rank.rank} of {rank.pod_count}: {rank.reason}", 4)
@@ -92,7 +92,7 @@ def whole_call(evaluate: Evaluate) -> None:
     """Show all that one call says about a new Pod on that node."""
     print("\n4. Evaluate(Pod, LimitRanges, NodeState) for nothing-declared.yaml on node-1")
     request = pb.EvaluateRequest(
-        pod=read("nothing-declared.yaml"), limit_ranges=[read("limit-range.yaml")], node=node_state(), facets=["onNode"]
+        pod=read("nothing-declared.yaml"), limit_ranges=[read("limit-range.yaml")], node=node_state()
     )
     request.node.assumed_usage["memory"] = "450Mi"  # a new Pod has no statistics
     response = evaluate(request)

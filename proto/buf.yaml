@@ -7,4 +7,5 @@ lint:
   use: [STANDARD]
   ignore: [include] # the standard fixes these names
 breaking:
-  use: [FILE]
+  use: [FILE, WIRE_JSON]
+  except: [FIELD_NO_DELETE, FIELD_SAME_CARDINALITY] # WIRE_JSON allows to reserve a field, or to make it optional

@@ -28,7 +28,6 @@ podlaw := http.send({
 		"user": object.filter(input.request.userInfo, ["username", "groups"]),
 		"time": time.format(time.now_ns()),
 		"withoutHouseValues": true,
-		"checkAsNew": true,
 		"facets": ["decision"],
 	},
 	"timeout": "5s",

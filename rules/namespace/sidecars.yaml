@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: sidecars
-version: 0.3.2
+version: 0.3.3
 about: Warns if a webhook will add a container that no manifest shows, and its unknown resources can matter.
 
 rules:
@@ -32,6 +32,7 @@ rules:
   warn: "{injector} will add a container that was not checked, and {risk}. `podlaw why --dry-run` asks the cluster"
   explain:
     shownAs: '"open"'
+    topic: if key is present or range is present or hasPodLevelResources then absent else "scaling"
     isNote: 'if (knownInjectors[injector].isNote otherwise false) or written is not empty then "true" else absent'
   examples:
   - given: {podMetadata: {annotations: {linkerd.io/inject: enabled}}}

@@ -89,6 +89,7 @@ def test_the_report_on_the_other_pods_allows_for_the_kill(policy, limit, evicts)
     measured = {"summary": IMPORT["summary"], "kubelet_config": IMPORT["kubelet"], "assumed_usage": {"memory": "600Mi"}}
     pods = [pod for pod in IMPORT["pods"]["items"] if pod["metadata"]["name"] != "gold-crash"]
     request = EvaluateRequest(pod={"text": json.dumps(pod)}, node=api.node_state(IMPORT["node"], pods, **measured))
+    request.facets.append("nodeReport")
     decisions = [other.eviction.evicted for other in evaluate(request, policy).node_report.pods]
     assert (DECISION_YES in decisions) == evicts, decisions
 

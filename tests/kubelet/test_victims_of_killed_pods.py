@@ -70,7 +70,9 @@ def request(init, limit="650Mi", free_memory=4000, free_disk=20, restart="Always
     ],
 )
 def test_the_victims_agree_with_the_report(policy, init, situation, evicted, victims):
-    response = evaluate(request(init, **situation), policy)
+    asked = request(init, **situation)
+    asked.facets.append("nodeReport")
+    response = evaluate(asked, policy)
     reported = {one.object.name: one.eviction.evicted for one in response.node_report.pods}
     assert reported == dict.fromkeys(("a", "b", "new"), NO) | evicted
     named = {victim.pod: victim.evicted for victim in response.verdict.on_node.eviction.victims}

@@ -1,55 +1,64 @@
-"""A request that has lost its Pod gets a warning, and one that validates LimitRanges does not."""
+"""A request that has lost its Pod is an error, and one that validates LimitRanges is not."""
 
 import json
 from math import inf
 
 import pytest
 
+from podlaw.engine import RequestError
 from podlaw.messages.evaluation import evaluate
 from podlaw.server.answering import answer
 from podlaw.server.jobs import Job
 from podlaw.v1 import policy_pb2 as pb
-from tests.builders import claim, container, limit_range, pod, quota
+from tests.builders import claim, container, limit_range, node, pod, quota
 
-MISSING = "inputs/missing-pod"
 RANGES = [{"text": json.dumps(limit_range(min={"memory": "64Mi"}))}]
 QUOTAS = [{"text": json.dumps(quota({"pods": "4"}))}]
 POD = {"text": json.dumps(pod(container(limits={"memory": "128Mi"})))}
 CLAIM = {"text": json.dumps(claim())}
+NODE = {"node": {"text": json.dumps(node())}}
 
 
 @pytest.mark.parametrize(
-    ("fields", "names"),
+    ("fields", "part"),
     [
-        ({"limit_ranges": RANGES, "facets": ["decision", "jsonPatch"]}, [MISSING]),
-        ({"limit_ranges": RANGES, "facets": ["qosClass", "podRequests"]}, [MISSING]),
-        ({"resource_quotas": QUOTAS, "facets": ["podRequests"]}, [MISSING]),
-        ({"limit_ranges": RANGES}, []),
-        ({"limit_ranges": RANGES, "facets": ["decision", "object"]}, []),
-        ({"limit_ranges": RANGES, "pod": POD, "facets": ["qosClass"]}, []),
-        ({"limit_ranges": RANGES, "persistent_volume_claim": CLAIM, "facets": ["jsonPatch"]}, []),
+        ({"limit_ranges": RANGES, "facets": ["decision", "jsonPatch"]}, "the facet 'jsonPatch'"),
+        ({"resource_quotas": QUOTAS, "facets": ["podRequests"]}, "the facet 'podRequests'"),
+        ({"limit_ranges": RANGES, "node": NODE}, "the field `node`"),
+        ({"limit_ranges": RANGES, "owner": {"text": "kind: Job"}}, "the field `owner`"),
     ],
 )
-def test_a_facet_about_a_pod(policy, fields, names):
-    response = evaluate(pb.EvaluateRequest(**fields), policy)
-    assert response.outcome == pb.ADMISSION_ADMITTED
-    assert [finding.name for finding in response.verdict.findings] == names
+def test_a_part_that_needs_a_pod(policy, fields, part):
+    with pytest.raises(RequestError, match=f"pod: is missing: send it, or leave out {part} to"):
+        evaluate(pb.EvaluateRequest(**fields), policy)
+    assert evaluate(pb.EvaluateRequest(pod=POD, **fields), policy).outcome == pb.ADMISSION_ADMITTED
 
 
 @pytest.mark.parametrize(
-    ("entry", "names"),
+    "fields",
     [
-        ({}, [MISSING]),
-        ({"facets": ["decision"]}, [MISSING]),
-        ({"facets": ["qosClass"]}, [MISSING]),
-        ({"pod": POD}, []),
-        ({"limit_ranges": RANGES}, []),
-        ({"resource_quotas": QUOTAS}, []),
+        {"limit_ranges": RANGES},
+        {"limit_ranges": RANGES, "facets": ["decision", "object"]},
+        {"limit_ranges": RANGES, "persistent_volume_claim": CLAIM, "facets": ["jsonPatch"]},
     ],
 )
-def test_an_entry_of_a_batch(policy, entry, names):
+def test_a_request_that_needs_no_pod(policy, fields):
+    assert evaluate(pb.EvaluateRequest(**fields), policy).outcome == pb.ADMISSION_ADMITTED
+
+
+@pytest.mark.parametrize(
+    ("entry", "is_error"),
+    [
+        ({}, True),
+        ({"facets": ["decision"]}, True),
+        ({"pod": POD}, False),
+        ({"limit_ranges": RANGES}, False),
+        ({"resource_quotas": QUOTAS}, False),
+        ({"node": NODE}, False),
+    ],
+)
+def test_an_entry_of_a_batch(policy, entry, is_error):
     batch = pb.BatchEvaluateRequest(requests=[entry], limit_ranges=RANGES)
     job = Job("BatchEvaluate", batch.SerializeToString(), request_id="", deadline=inf, turn=inf)
     (result,) = pb.BatchEvaluateResponse.FromString(answer(job, policy, lambda: False, None).data).results
-    assert result.response.outcome == pb.ADMISSION_ADMITTED
-    assert [finding.name for finding in result.response.verdict.findings] == names
+    assert result.HasField("error") == is_error

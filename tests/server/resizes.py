@@ -78,7 +78,7 @@ def sized(memory, cpu="1", image="app:1", **others):
 
 
 def resize(old, new, form=text, **fields):
-    options = {"facets": ["decision"], "without_house_values": True, "check_as_new": True} | fields
+    options = {"facets": ["decision"], "without_house_values": True} | fields
     return pb.EvaluateRequest(
         operation=pb.OPERATION_UPDATE, subresource="resize", old_object=form(old), pod=form(new), **options
     )

@@ -25,6 +25,8 @@ def ask(stub):
     def ask(subject, pods=(), stats=None, node=NODE, state=None, **fields):
         request = pb.EvaluateRequest(pod=subject and sent(subject), node=api.node_state(node, pods, stats), **fields)
         request.node.MergeFrom(pb.NodeState(**state or {}))
+        if not request.facets and not request.question:
+            request.facets.extend(("wholeVerdict", "nodeReport", "answers"))
         return stub.Evaluate(request, timeout=DEADLINE)
 
     return ask

@@ -115,6 +115,7 @@ def test_a_guaranteed_pod_goes_if_the_system_takes_the_memory(stub):
 def test_the_kubelet_does_not_evict_to_make_room_for_a_higher_priority(stub):
     urgent = pod(container(requests={"cpu": "4"}), priority=1000)
     measured = {"memory": {"availableBytes": 3 * GI, "workingSetBytes": GI}}
-    response = evaluate(stub, urgent, node=node(usage("b", 400 * MI), pods=[B], measured=measured, fill_in=True))
+    state = node(usage("b", 400 * MI), pods=[B], measured=measured, fill_in=True)
+    response = evaluate(stub, urgent, node=state, facets=["nodeReport"])
     assert response.verdict.on_node.fit.fits == pb.DECISION_NO
     assert response.node_report.pods[0].eviction.first_cycle == pb.DECISION_NO

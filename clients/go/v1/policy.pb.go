@@ -12,12 +12,11 @@
 //         "summary": "the kubelet's /stats/summary ...",
 //         "assumedUsage": {"memory": "450Mi"},
 //         "signal": "memory.available"
-//       },
-//       "facets": ["onNode"]
+//       }
 //     }
 //
-// Read `outcome` first, then `verdict.findings` and `verdict.on_node`. JSON can spell a field as `onNode` or `on_node`,
-// depending on your client, but the facet is always "onNode". This is a part of the response:
+// Read `outcome` first, then `verdict.findings` and `verdict.on_node`. `verdict.json_patch` has the defaults that the
+// Pod gets. JSON can spell a field as `onNode` or `on_node`, depending on your client. This is a part of the response:
 //
 //     {
 //       "outcome": "ADMISSION_ADMITTED",
@@ -37,7 +36,7 @@
 // To generate a client, put the folders proto and proto/include on the import path.
 //
 // Few callers need the fields that are marked "Advanced". The .proto file also has fields that are marked "Internal",
-// which podlaw's own commands use. Both internal and deprecated fields keep working in later releases.
+// which podlaw's own commands use. Those can change in any release.
 //
 // An absent string is "", an absent number is 0, and an absent list is empty. Quantities are strings in Kubernetes'
 // notation ("100m", "512Mi"). Field paths are those of the Kubernetes API, such as
@@ -189,7 +188,7 @@ const (
 	Admission_ADMISSION_ADMITTED Admission = 1
 	// Kubernetes or one of your own rules rejects the object.
 	Admission_ADMISSION_REJECTED Admission = 2
-	// An input is missing that could get the object rejected. Do not treat the object as admitted.
+	// The object could be rejected, and `reason` says why. Do not treat the object as admitted.
 	Admission_ADMISSION_NOT_CHECKED Admission = 3
 )
 
@@ -407,19 +406,17 @@ func (OriginKind) EnumDescriptor() ([]byte, []int) {
 	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{5}
 }
 
-// The object to evaluate, and the other objects that affect it. Most calls set only the first four fields.
+// The object to evaluate, and the other objects that affect it. Most calls set only the first three fields.
 type EvaluateRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The Pod, as a client would send it to the API server.
 	Pod *KubernetesObject `protobuf:"bytes,1,opt,name=pod,proto3" json:"pod,omitempty"`
-	// The LimitRanges of the object's namespace. An entry can be a whole List. podlaw applies them in this order, whereas
-	// Kubernetes picks a random order, so you get a warning if another order would give the Pod different defaults. A
-	// LimitRange that is invalid or belongs to another namespace still applies, with a warning. If you send no Pod or
-	// PVC, podlaw validates the LimitRanges themselves.
+	// The LimitRanges of the object's namespace. An entry can be a whole List. podlaw applies them in this order.
+	// Kubernetes picks a random one, so the Pod is not checked if another order gets it rejected. The same goes for an
+	// item with an invalid type. A LimitRange that is otherwise invalid or belongs to another namespace still applies,
+	// with a warning. If you send only LimitRanges and quotas, podlaw validates them.
 	LimitRanges []*KubernetesObject `protobuf:"bytes,2,rep,name=limit_ranges,json=limitRanges,proto3" json:"limit_ranges,omitempty"`
-	// The node on which the Pod is to run. The result is in Verdict.on_node. If you send a Pod and a node, always include
-	// the facet "onNode" or "wholeVerdict". Otherwise the response covers every Pod on the node, and is much larger and
-	// slower.
+	// The node on which the Pod is to run. The result is in Verdict.on_node.
 	Node *NodeState `protobuf:"bytes,15,opt,name=node,proto3" json:"node,omitempty"`
 	// The parts of the response that you want besides the outcome.
 	// "decision" is the fastest. It returns the rejections that Kubernetes reports, but no digest and few warnings: it
@@ -429,22 +426,23 @@ type EvaluateRequest struct {
 	// "onNode" returns all findings and Verdict.on_node, even without a node.
 	// "wholeVerdict" returns the whole verdict, and nothing about the other Pods on the node.
 	// "nodeReport" returns EvaluateResponse.node_report, which covers every Pod on the node.
+	// "answers" returns EvaluateResponse.answers.
 	// "values" adds the origin of each request and limit, "object" adds the whole Pod, and "jsonPatch" adds its changes.
-	// Default: the whole verdict, but Verdict.on_node only if you send a node.
+	// Default: "wholeVerdict". If you send only a node: "nodeReport" and "answers".
 	Facets []string `protobuf:"bytes,10,rep,name=facets,proto3" json:"facets,omitempty"`
 	// The Kubernetes version of both the control plane and the kubelet, such as "1.35", "v1.35" or "1.35.4". Only the
 	// minor version matters, and an unknown one is an error. If you set no version, podlaw uses that of the Node, but at
 	// least 1.34 for the control plane. Without a Node, it uses the default version of the policy.
 	Kubernetes string `protobuf:"bytes,3,opt,name=kubernetes,proto3" json:"kubernetes,omitempty"`
 	// The version of the API server and the scheduler, such as the gitVersion from /version. The kubelet's version then
-	// comes from the Node. For a real cluster, set this field instead of `kubernetes`; setting both is an error. Servers
-	// before 0.9.0 do not support it. Default, unless you set `kubernetes`: the server's option --control-plane.
+	// comes from the Node. For a real cluster, set this field instead of `kubernetes`; setting both is an error.
+	// Default, unless you set `kubernetes`: the server's option --control-plane.
 	ControlPlane string `protobuf:"bytes,41,opt,name=control_plane,json=controlPlane,proto3" json:"control_plane,omitempty"`
 	// If the rules do not cover your Kubernetes version, use the nearest one instead of returning an error. The verdict
 	// then names the version that was used, and has the warning "kubernetes/nearest-version".
 	AllowNearestKubernetes bool `protobuf:"varint,26,opt,name=allow_nearest_kubernetes,json=allowNearestKubernetes,proto3" json:"allow_nearest_kubernetes,omitempty"`
-	// Whether to search for a small change that gets a rejected object admitted (Finding.changes), and to evaluate other
-	// orders of the LimitRanges. This can take several hundred evaluations.
+	// Whether to search for a small change that gets a rejected object admitted (Finding.changes), and to say what
+	// other orders of the LimitRanges change. This can take several hundred evaluations.
 	Advice bool `protobuf:"varint,14,opt,name=advice,proto3" json:"advice,omitempty"`
 	// How much detail the verdict contains. Default: findings and values.
 	Trace TraceLevel `protobuf:"varint,6,opt,name=trace,proto3,enum=podlaw.v1.TraceLevel" json:"trace,omitempty"`
@@ -463,9 +461,8 @@ type EvaluateRequest struct {
 	OldObject *KubernetesObject `protobuf:"bytes,8,opt,name=old_object,json=oldObject,proto3" json:"old_object,omitempty"`
 	// For an update: whether to also apply the house rules for new objects, as podlaw's webhook does. They reject the
 	// update if it adds a violation or makes one worse. If they change the outcome, the verdict has no digest and no
-	// advice. This field has no effect on other operations, or with a question. Servers before 0.15.0 reject it in JSON,
-	// and ignore it in protobuf.
-	CheckAsNew bool `protobuf:"varint,43,opt,name=check_as_new,json=checkAsNew,proto3" json:"check_as_new,omitempty"`
+	// advice. This field has no effect on other operations, or with a question. Default: true.
+	CheckAsNew *bool `protobuf:"varint,43,opt,name=check_as_new,json=checkAsNew,proto3,oneof" json:"check_as_new,omitempty"`
 	// The Namespace.
 	Namespace *KubernetesObject `protobuf:"bytes,16,opt,name=namespace,proto3" json:"namespace,omitempty"`
 	// The time of the request in RFC 3339, such as "2026-12-24T18:00:00Z". Default: now, see EvaluateResponse.time.
@@ -481,7 +478,8 @@ type EvaluateRequest struct {
 	// cluster, send an empty object.
 	RuntimeClass *KubernetesObject `protobuf:"bytes,21,opt,name=runtime_class,json=runtimeClass,proto3" json:"runtime_class,omitempty"`
 	// The ResourceQuotas of the namespace, in the order in which they apply. Include status.hard and status.used, because
-	// Kubernetes enforces those. An entry can be a whole List. podlaw validates quotas in the same way as LimitRanges.
+	// Kubernetes enforces those. Without them, an object that spec.hard would reject is not checked. An entry can be a
+	// whole List. podlaw validates quotas in the same way as LimitRanges.
 	ResourceQuotas []*KubernetesObject `protobuf:"bytes,22,rep,name=resource_quotas,json=resourceQuotas,proto3" json:"resource_quotas,omitempty"`
 	// Advanced. Evaluates only one step of the calculation, such as "oomScore". DescribePolicy lists the questions and
 	// the inputs that each needs; a missing input is an error. Questions about the kubelet use the Pod as it is after
@@ -641,8 +639,8 @@ func (x *EvaluateRequest) GetOldObject() *KubernetesObject {
 }
 
 func (x *EvaluateRequest) GetCheckAsNew() bool {
-	if x != nil {
-		return x.CheckAsNew
+	if x != nil && x.CheckAsNew != nil {
+		return *x.CheckAsNew
 	}
 	return false
 }
@@ -1246,10 +1244,6 @@ type NodeState struct {
 	// Advanced. The state of the previous cycle: the JSON of its conclusions "history", "conditionsSeen" and
 	// "observationsSeen", by name. The server stores nothing between cycles.
 	Memories map[string]string `protobuf:"bytes,10,rep,name=memories,proto3" json:"memories,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	// Deprecated: use the facet "onNode". Whether to answer about the Pod of the request only.
-	//
-	// Deprecated: Marked as deprecated in podlaw/v1/policy.proto.
-	OnlyPod bool `protobuf:"varint,11,opt,name=only_pod,json=onlyPod,proto3" json:"only_pod,omitempty"`
 	// Internal. Whether the rules about nodes take all Pods exactly as they are sent, without admission and defaults.
 	Stored bool `protobuf:"varint,12,opt,name=stored,proto3" json:"stored,omitempty"`
 	// Internal. How many of the last Pods come from manifests and name no node. They use capacity only if they have
@@ -1373,14 +1367,6 @@ func (x *NodeState) GetMemories() map[string]string {
 	return nil
 }
 
-// Deprecated: Marked as deprecated in podlaw/v1/policy.proto.
-func (x *NodeState) GetOnlyPod() bool {
-	if x != nil {
-		return x.OnlyPod
-	}
-	return false
-}
-
 func (x *NodeState) GetStored() bool {
 	if x != nil {
 		return x.Stored
@@ -1464,11 +1450,10 @@ type EvaluateResponse struct {
 	Verdict *Verdict `protobuf:"bytes,1,opt,name=verdict,proto3" json:"verdict,omitempty"`
 	// Advanced. The answers for other orders of the LimitRanges. Only if the request asks for them.
 	Orders *Orders `protobuf:"bytes,2,opt,name=orders,proto3" json:"orders,omitempty"`
-	// Advanced. The answers to every question about the node for which the request has the inputs. Set only if you send a
-	// node without a question, and without the facets "onNode", "nodeReport" and "wholeVerdict". `verdict` is then absent
-	// unless you also send a Pod.
+	// Advanced. The answers to every question about the node for which the request has the inputs. Set with the facet
+	// "answers", or if you send only a node. If you send a Pod, they cover the other Pods only with the facet "nodeReport".
 	Answers []*Answer `protobuf:"bytes,3,rep,name=answers,proto3" json:"answers,omitempty"`
-	// The node and its Pods. Only with the facet "nodeReport", or together with `answers`.
+	// The node and its Pods. Set with the facet "nodeReport", or if you send only a node.
 	NodeReport *NodeReport `protobuf:"bytes,4,opt,name=node_report,json=nodeReport,proto3" json:"node_report,omitempty"`
 	// The Kubernetes version that was used for node_report. Set only if the response has no `verdict` and no `answers`.
 	Kubernetes *string `protobuf:"bytes,20,opt,name=kubernetes,proto3,oneof" json:"kubernetes,omitempty"`
@@ -1595,7 +1580,7 @@ type BatchEvaluateRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The requests, at most 1000.
 	Requests []*EvaluateRequest `protobuf:"bytes,1,rep,name=requests,proto3" json:"requests,omitempty"`
-	// The LimitRanges for all requests that have none of their own.
+	// The LimitRanges for each request that has a Pod or PVC, but no LimitRanges of its own.
 	LimitRanges []*KubernetesObject `protobuf:"bytes,2,rep,name=limit_ranges,json=limitRanges,proto3" json:"limit_ranges,omitempty"`
 	// The largest response that the client accepts, as in EvaluateRequest; the requests' own values have no effect.
 	MaxAnswerBytes uint32 `protobuf:"varint,3,opt,name=max_answer_bytes,json=maxAnswerBytes,proto3" json:"max_answer_bytes,omitempty"`
@@ -4585,7 +4570,7 @@ type Outcome struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The names of the LimitRanges in that order.
 	Order []string `protobuf:"bytes,1,rep,name=order,proto3" json:"order,omitempty"`
-	// Whether no rule rejects the object, and no undecided rule could.
+	// Whether the object is admitted in this order.
 	Allowed bool `protobuf:"varint,2,opt,name=allowed,proto3" json:"allowed,omitempty"`
 	// The stage that rejects the object; "" if none does.
 	Stage string `protobuf:"bytes,3,opt,name=stage,proto3" json:"stage,omitempty"`
@@ -4702,11 +4687,8 @@ func (x *Outcome) GetOrders() int32 {
 // The complete answer about one object.
 type Verdict struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
-	// Deprecated: read EvaluateResponse.outcome. False if a rule rejects the object, or if a rule that could reject or
-	// change it cannot read a value. It is true if the object is not checked for another reason, such as a missing
-	// Namespace.
-	//
-	// Deprecated: Marked as deprecated in podlaw/v1/policy.proto.
+	// Whether the outcome is ADMITTED. In the answer to a question, which has no outcome: whether its rules find no
+	// obstacle.
 	Allowed bool `protobuf:"varint,1,opt,name=allowed,proto3" json:"allowed,omitempty"`
 	// The stage that rejects the object, such as "validation" or "limitRanger"; "" if none does.
 	Stage string `protobuf:"bytes,2,opt,name=stage,proto3" json:"stage,omitempty"`
@@ -4746,12 +4728,12 @@ type Verdict struct {
 	// message.
 	JsonPatch string `protobuf:"bytes,12,opt,name=json_patch,json=jsonPatch,proto3" json:"json_patch,omitempty"`
 	// A SHA-256 hash in hexadecimal, with which you can compare two answers. It does not depend on `facets`, `trace` or
-	// `advice`, except that it is empty with the facet "decision".
+	// `advice`, except that it is empty with the facet "decision". It is also empty if a misspelling or a typed message
+	// leaves the object not checked.
 	// The hashed text is a JSON object in UTF-8, with sorted keys and no whitespace. Its keys are allowed, stage, code,
 	// findings, values (by path), conclusions (by name, with numbers and booleans as strings), kubernetes and
 	// policyDigest. Each finding is the list [name, "refused" or "warning", field, message]. The findings order/random,
-	// kubernetes/*, inputs/typed-message and inputs/unknown-overhead are left out, as are misspellings in LimitRanges
-	// and quotas.
+	// kubernetes/*, inputs/typed-message and inputs/unknown-overhead are left out.
 	Digest string `protobuf:"bytes,11,opt,name=digest,proto3" json:"digest,omitempty"`
 	// The names of the LimitRanges in the order of the request, which the verdict uses.
 	Order []string `protobuf:"bytes,18,rep,name=order,proto3" json:"order,omitempty"`
@@ -4800,7 +4782,6 @@ func (*Verdict) Descriptor() ([]byte, []int) {
 	return file_podlaw_v1_policy_proto_rawDescGZIP(), []int{42}
 }
 
-// Deprecated: Marked as deprecated in podlaw/v1/policy.proto.
 func (x *Verdict) GetAllowed() bool {
 	if x != nil {
 		return x.Allowed
@@ -6429,7 +6410,7 @@ type PolicyDescription struct {
 	InternalFacets []string `protobuf:"bytes,9,rep,name=internal_facets,json=internalFacets,proto3" json:"internal_facets,omitempty"`
 	// The inputs that your own admission rules read, such as "namespace", "pod" and "user", in alphabetical order.
 	HouseInputs []string `protobuf:"bytes,10,rep,name=house_inputs,json=houseInputs,proto3" json:"house_inputs,omitempty"`
-	// Advanced. Set only if the request has `field_reads_for`, and never by servers before 0.8.0.
+	// Advanced. Set only if the request has `field_reads_for`.
 	FieldReads *FieldReads `protobuf:"bytes,11,opt,name=field_reads,json=fieldReads,proto3" json:"field_reads,omitempty"`
 	// Internal. The digests that the same house rules had in podlaw 0.10.0 and earlier, by which `podlaw cases replay`
 	// recognizes their decision logs. Set only if the request has `field_reads_for`.
@@ -6960,8 +6941,7 @@ var File_podlaw_v1_policy_proto protoreflect.FileDescriptor
 
 const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\n" +
-	"\x16podlaw/v1/policy.proto\x12\tpodlaw.v1\x1a\x17google/rpc/status.proto\x1a\x19podlaw/core/v1/core.proto\"\xf5\n" +
-	"\n" +
+	"\x16podlaw/v1/policy.proto\x12\tpodlaw.v1\x1a\x17google/rpc/status.proto\x1a\x19podlaw/core/v1/core.proto\"\x8b\v\n" +
 	"\x0fEvaluateRequest\x12-\n" +
 	"\x03pod\x18\x01 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x03pod\x12>\n" +
 	"\flimit_ranges\x18\x02 \x03(\v2\x1b.podlaw.v1.KubernetesObjectR\vlimitRanges\x12(\n" +
@@ -6980,9 +6960,9 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\toperation\x18\x04 \x01(\x0e2\x14.podlaw.v1.OperationR\toperation\x12 \n" +
 	"\vsubresource\x18\x05 \x01(\tR\vsubresource\x12:\n" +
 	"\n" +
-	"old_object\x18\b \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\toldObject\x12 \n" +
-	"\fcheck_as_new\x18+ \x01(\bR\n" +
-	"checkAsNew\x129\n" +
+	"old_object\x18\b \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\toldObject\x12%\n" +
+	"\fcheck_as_new\x18+ \x01(\bH\x00R\n" +
+	"checkAsNew\x88\x01\x01\x129\n" +
 	"\tnamespace\x18\x10 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\tnamespace\x12\x12\n" +
 	"\x04time\x18\x11 \x01(\tR\x04time\x12#\n" +
 	"\x04user\x18\x12 \x01(\v2\x0f.podlaw.v1.UserR\x04user\x121\n" +
@@ -6998,7 +6978,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"node_count\x18\x18 \x01(\rR\tnodeCount\x12'\n" +
 	"\x0fadvice_verdicts\x18\x19 \x01(\bR\x0eadviceVerdicts\x120\n" +
 	"\x14without_house_values\x18( \x01(\bR\x12withoutHouseValues\x12K\n" +
-	"\x12manifest_variables\x18* \x01(\v2\x1c.podlaw.v1.ManifestVariablesR\x11manifestVariables\"\xa9\x01\n" +
+	"\x12manifest_variables\x18* \x01(\v2\x1c.podlaw.v1.ManifestVariablesR\x11manifestVariablesB\x0f\n" +
+	"\r_check_as_new\"\xa9\x01\n" +
 	"\x11ManifestVariables\x12S\n" +
 	"\rwritten_names\x18\x01 \x03(\v2..podlaw.v1.ManifestVariables.WrittenNamesEntryR\fwrittenNames\x1a?\n" +
 	"\x11WrittenNamesEntry\x12\x10\n" +
@@ -7041,7 +7022,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\vlimit_range\x18\x04 \x01(\v2\x1a.podlaw.core.v1.LimitRangeH\x00R\n" +
 	"limitRange\x12*\n" +
 	"\x04node\x18\x05 \x01(\v2\x14.podlaw.core.v1.NodeH\x00R\x04nodeB\x06\n" +
-	"\x04form\"\xd4\x05\n" +
+	"\x04form\"\xc5\x05\n" +
 	"\tNodeState\x12/\n" +
 	"\x04node\x18\x01 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x04node\x12/\n" +
 	"\x04pods\x18\x02 \x03(\v2\x1b.podlaw.v1.KubernetesObjectR\x04pods\x12\x18\n" +
@@ -7055,8 +7036,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x15summary_after_reclaim\x18\b \x01(\tR\x13summaryAfterReclaim\x12\x17\n" +
 	"\afill_in\x18\t \x01(\bR\x06fillIn\x12>\n" +
 	"\bmemories\x18\n" +
-	" \x03(\v2\".podlaw.v1.NodeState.MemoriesEntryR\bmemories\x12\x1d\n" +
-	"\bonly_pod\x18\v \x01(\bB\x02\x18\x01R\aonlyPod\x12\x16\n" +
+	" \x03(\v2\".podlaw.v1.NodeState.MemoriesEntryR\bmemories\x12\x16\n" +
 	"\x06stored\x18\f \x01(\bR\x06stored\x12!\n" +
 	"\funbound_pods\x18\x0e \x01(\rR\vunboundPods\x1a?\n" +
 	"\x11AssumedUsageEntry\x12\x10\n" +
@@ -7064,7 +7044,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1a;\n" +
 	"\rMemoriesEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"|\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01J\x04\b\v\x10\fR\bonly_pod\"|\n" +
 	"\bDiskInfo\x123\n" +
 	"\x16has_dedicated_image_fs\x18\x01 \x01(\bR\x13hasDedicatedImageFs\x12;\n" +
 	"\x1ahas_dedicated_container_fs\x18\x02 \x01(\bR\x17hasDedicatedContainerFs\"\x8c\x04\n" +
@@ -7393,9 +7373,9 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\vconclusions\x18\a \x01(\v2\x16.podlaw.v1.ConclusionsR\vconclusions\x12\x1f\n" +
 	"\vother_first\x18\b \x01(\bR\n" +
 	"otherFirst\x12\x16\n" +
-	"\x06orders\x18\t \x01(\x05R\x06orders\"\xec\x06\n" +
-	"\aVerdict\x12\x1c\n" +
-	"\aallowed\x18\x01 \x01(\bB\x02\x18\x01R\aallowed\x12\x14\n" +
+	"\x06orders\x18\t \x01(\x05R\x06orders\"\xe8\x06\n" +
+	"\aVerdict\x12\x18\n" +
+	"\aallowed\x18\x01 \x01(\bR\aallowed\x12\x14\n" +
 	"\x05stage\x18\x02 \x01(\tR\x05stage\x12\x12\n" +
 	"\x04code\x18\x03 \x01(\x05R\x04code\x12.\n" +
 	"\bfindings\x18\x04 \x03(\v2\x12.podlaw.v1.FindingR\bfindings\x12*\n" +
@@ -7942,6 +7922,7 @@ func file_podlaw_v1_policy_proto_init() {
 	if File_podlaw_v1_policy_proto != nil {
 		return
 	}
+	file_podlaw_v1_policy_proto_msgTypes[0].OneofWrappers = []any{}
 	file_podlaw_v1_policy_proto_msgTypes[5].OneofWrappers = []any{
 		(*KubernetesObject_Manifest)(nil),
 		(*KubernetesObject_Text)(nil),

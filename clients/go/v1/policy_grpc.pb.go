@@ -12,12 +12,11 @@
 //         "summary": "the kubelet's /stats/summary ...",
 //         "assumedUsage": {"memory": "450Mi"},
 //         "signal": "memory.available"
-//       },
-//       "facets": ["onNode"]
+//       }
 //     }
 //
-// Read `outcome` first, then `verdict.findings` and `verdict.on_node`. JSON can spell a field as `onNode` or `on_node`,
-// depending on your client, but the facet is always "onNode". This is a part of the response:
+// Read `outcome` first, then `verdict.findings` and `verdict.on_node`. `verdict.json_patch` has the defaults that the
+// Pod gets. JSON can spell a field as `onNode` or `on_node`, depending on your client. This is a part of the response:
 //
 //     {
 //       "outcome": "ADMISSION_ADMITTED",
@@ -37,7 +36,7 @@
 // To generate a client, put the folders proto and proto/include on the import path.
 //
 // Few callers need the fields that are marked "Advanced". The .proto file also has fields that are marked "Internal",
-// which podlaw's own commands use. Both internal and deprecated fields keep working in later releases.
+// which podlaw's own commands use. Those can change in any release.
 //
 // An absent string is "", an absent number is 0, and an absent list is empty. Quantities are strings in Kubernetes'
 // notation ("100m", "512Mi"). Field paths are those of the Kubernetes API, such as

@@ -40,15 +40,6 @@ class _Draft:
         known = self.answer.findings
         self.answer = self.answer.with_findings(finding for finding in findings if finding not in known)
 
-    def disallow(self) -> None:
-        """Clear ``allowed``, because an undecided rule about the namespace could reject the object."""
-        if self.answer.verdict is not None:
-            verdict = pb.Verdict()
-            verdict.CopyFrom(self.answer.verdict)
-            verdict.allowed = False
-            verdict.has_namespace_rules = True  # a Service's verdict has no other field, and an empty one rejects
-            self.answer = replace(self.answer, verdict=verdict)
-
     def leave_unchecked(self, reason: str) -> None:
         """Say why the object is not checked, unless the answer has a reason already."""
         if reason and not self.answer.why_not_checked:
@@ -138,8 +129,6 @@ def _add_results(member: Member, drafts: list[_Draft], scope: Scope, all_drafts:
     target.add_findings(findings)
     for draft in drafts:
         draft.leave_unchecked(member.why_not_checked)
-        if member.has_undecided_check:
-            draft.disallow()
 
 
 def _count_as_used(objects: Iterable[Subject], documents: Documents) -> None:

@@ -37,7 +37,6 @@ class Member:
     findings: list[pb.Finding] = field(default_factory=list)
     why_not_checked: str = ""
     is_undecodable: bool = False
-    has_undecided_check: bool = False
 
     @property
     def templates(self) -> list[Template]:

@@ -62,7 +62,6 @@ def report_finding(finding: pb.Finding, member: Member, ignored: Mapping[str, st
         finding.summary = finding.summary.removeprefix(f"{finding.root}.")
 
     is_undecided = is_undecided_check(explanation)
-    member.has_undecided_check |= is_undecided
     is_undecided |= is_about_variable and UNDECIDED_RULE in explanation  # but a variable is no error
     if not is_undecided and _NOT_CHECKED not in explanation:
         member.add_finding(finding)

@@ -29,7 +29,6 @@ from podlaw.diagnosis.symptoms import Symptom, Topic
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.rollouts import ROLLING_KINDS, update_progress
 from podlaw.manifests.subjects import CLAIM, EXCEEDED_QUOTA, POD, Subject
-from podlaw.messages.responses.outcome import is_message_allowed
 from podlaw.messages.responses.topics import NO_ROOM, FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
@@ -169,7 +168,6 @@ def _withdraw_rejections(answer: Answer) -> Answer:
     if not result.refusals:
         verdict.stage = ""
         verdict.code = 0
-        verdict.allowed = is_message_allowed(verdict)
     return result
 
 

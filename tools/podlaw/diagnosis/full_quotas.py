@@ -60,7 +60,6 @@ def _reject_for(answer: Answer, topics: set[str]) -> Answer:
             finding.severity = pb.SEVERITY_REFUSED
             finding.reported = True
             finding.message = ""
-            verdict.allowed = False
     return result
 
 

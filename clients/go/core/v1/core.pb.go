@@ -2609,7 +2609,7 @@ type PodStatus struct {
 	// The statuses of the init containers.
 	InitContainerStatuses []*ContainerStatus `protobuf:"bytes,10,rep,name=init_container_statuses,json=initContainerStatuses,proto3" json:"init_container_statuses,omitempty"`
 	// The node on which the scheduler keeps room for the Pod. If a house rule reads it, set it even when it is empty:
-	// otherwise the Pod is not checked, because clients generated before 0.7.0 lack this field.
+	// otherwise the Pod is not checked, because a client may have been generated without this field.
 	NominatedNodeName *string `protobuf:"bytes,11,opt,name=nominated_node_name,json=nominatedNodeName,proto3,oneof" json:"nominated_node_name,omitempty"`
 	// The statuses of the ephemeral containers.
 	EphemeralContainerStatuses []*ContainerStatus `protobuf:"bytes,13,rep,name=ephemeral_container_statuses,json=ephemeralContainerStatuses,proto3" json:"ephemeral_container_statuses,omitempty"`

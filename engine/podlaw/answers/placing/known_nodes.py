@@ -189,7 +189,7 @@ def _start_state(given: pb.NodeState, *, is_first: bool) -> pb.NodeState:
     state = pb.NodeState(kubelet_config=given.kubelet_config, assumed_usage=given.assumed_usage)
     if is_first:
         state.CopyFrom(given)
-    for setting in ("only_pod", "stored", "unbound_pods"):  # a caller's own settings do not apply here
+    for setting in ("stored", "unbound_pods"):  # a caller's own settings do not apply here
         state.ClearField(setting)
     return state
 

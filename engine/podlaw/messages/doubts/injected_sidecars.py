@@ -13,10 +13,11 @@ from weakref import WeakKeyDictionary
 
 from podlaw.engine import Policy, Request, RequestError
 from podlaw.engine.cache_key.relevance import encode_key
-from podlaw.engine.verdict import SKIPPED_RANGES, Verdict
+from podlaw.engine.verdict import SKIPPED_RANGES, Finding, Verdict
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.messages.requests.namespace_inputs import QUESTION
-from podlaw.messages.responses.findings import finding_message
+from podlaw.messages.responses.notes import is_note
+from podlaw.messages.responses.topics import TOPIC, FindingTopic
 from podlaw.v1 import policy_pb2 as pb
 
 INJECTED: Final = "sidecars/injected"
@@ -44,7 +45,7 @@ class _Injectors:
 
     keys: frozenset[str]
     sidecar_names: frozenset[str]
-    warnings: dict[bytes, list[pb.Finding]] = field(default_factory=dict)
+    warnings: dict[bytes, list[Finding]] = field(default_factory=dict)
 
 
 _injectors_by_policy: Final[WeakKeyDictionary[Policy, _Injectors]] = WeakKeyDictionary()
@@ -53,7 +54,7 @@ _injectors_by_policy: Final[WeakKeyDictionary[Policy, _Injectors]] = WeakKeyDict
 def find_injector_signs(request: Request, policy: Policy) -> InjectorSigns | None:
     """Return what a request says about injectors; None if it says nothing, or is not to get the warning."""
     inputs = request.inputs
-    if request.decision_only or request.question or request.operation != "CREATE" or "pod" not in inputs:
+    if request.question or request.operation != "CREATE" or "pod" not in inputs:
         return None
 
     # Nearly every call runs this, so it avoids helpers. The types of the fields have not been checked yet.
@@ -104,10 +105,12 @@ def _list_sidecars(pod: Any, names: frozenset[str]) -> list[dict[str, Any]]:
     ]
 
 
-def sidecar_warnings(signs: InjectorSigns, request: Request, admission: Verdict, policy: Policy) -> list[pb.Finding]:
-    """Return a warning for each container that an admitted Pod will get, if it can matter. Do not change them."""
-    if not signs.metadata:
+def sidecar_warnings(signs: InjectorSigns, request: Request, admission: Verdict, policy: Policy) -> list[Finding]:
+    """Return a warning for each container that an admitted Pod will get, if it can matter."""
+    if not signs.metadata or signs.is_stored:
         return []
+    if admission.decision_only:  # such a verdict does not say which LimitRanges and quotas apply
+        admission = policy.evaluate(replace(request, decision_only=False))
     injectors = _get_injectors(policy, request.kubernetes)
     inputs = {"objects": build_objects(signs, request, admission), "limitRanges": request.inputs.get("limitRanges", [])}
     key = hashlib.sha256(encode_key((request.kubernetes, inputs))).digest()
@@ -118,6 +121,14 @@ def sidecar_warnings(signs: InjectorSigns, request: Request, admission: Verdict,
             remembered.clear()
         warnings = remembered[key] = _ask_rule(Request(inputs, request.kubernetes, question=QUESTION), policy)
     return warnings
+
+
+def may_reject_sidecar(warning: Finding | pb.Finding) -> bool:
+    """Whether a warning says that a sidecar could get the Pod rejected, and not only hinder its autoscaler."""
+    if warning.name != INJECTED or is_note(warning):
+        return False
+    explanation = warning.explanation.more if isinstance(warning, pb.Finding) else warning.explanation
+    return explanation.get(TOPIC) != FindingTopic.SCALING
 
 
 def _get_injectors(policy: Policy, kubernetes: str) -> _Injectors:
@@ -148,10 +159,10 @@ def build_objects(signs: InjectorSigns, request: Request, admission: Verdict) ->
     return [pod, namespace] if signs.has_namespace else [pod]
 
 
-def _ask_rule(request: Request, policy: Policy) -> list[pb.Finding]:
+def _ask_rule(request: Request, policy: Policy) -> list[Finding]:
     try:
         warnings = policy.evaluate(request).warnings
     except RequestError:  # admission has not read the annotations, so they can be malformed
         return []
     about_sidecars = (warning for warning in warnings if warning.name == INJECTED)
-    return [finding_message(replace(warning, root="pod", stage="", comparisons=())) for warning in about_sidecars]
+    return [replace(warning, root="pod", stage="", comparisons=()) for warning in about_sidecars]

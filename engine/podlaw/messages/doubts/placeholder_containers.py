@@ -22,6 +22,8 @@ _GUESSES: Final = ("usual", "least")
 
 def doubt_rejection(signs: InjectorSigns, request: Request, admission: Verdict, policy: Policy) -> Finding | None:
     """Return a warning if a rejected Pod can be admitted once an injector has completed it."""
+    if request.decision_only or not admission.is_rejected:
+        return None
     if not signs.sidecars or _QUESTION not in policy.outline.questions():  # a copy of older rules lacks it
         return None
 

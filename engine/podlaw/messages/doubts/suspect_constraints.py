@@ -31,9 +31,14 @@ def suspect_constraints(inputs: Mapping[str, Any]) -> Iterator[pb.Finding]:
                 yield _warning(OTHER_NAMESPACE, f"limitRanges[{index}]", "LimitRange", limit_range, text)
 
     for index, quota in enumerate(inputs.get("resourceQuotas", ())):
-        if not at(quota, ("status", "hard")) and at(quota, ("spec", "hard")):
+        if lacks_status(quota):
             text = "has no status.hard, so it limits nothing: send it as the cluster has it, with its status"
             yield _warning(WITHOUT_STATUS, f"resourceQuotas[{index}]", "ResourceQuota", quota, text)
+
+
+def lacks_status(quota: Any) -> bool:
+    """Whether Kubernetes does not enforce a ResourceQuota yet."""
+    return not at(quota, ("status", "hard")) and bool(at(quota, ("spec", "hard")))
 
 
 def _warning(name: str, root: str, kind: str, value: Any, problem: str) -> pb.Finding:

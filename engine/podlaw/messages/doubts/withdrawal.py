@@ -3,7 +3,7 @@
 from collections.abc import Sequence
 
 from podlaw.messages.doubts.node_selection import NOT_SELECTED
-from podlaw.messages.responses.outcome import NOT_CHECKED_ON_NODE, is_message_allowed, rejections_among
+from podlaw.messages.responses.outcome import NOT_CHECKED_ON_NODE, rejections_among
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -18,10 +18,10 @@ def withdraw_rejection(verdict: pb.Verdict, *, keep_only: Sequence[str] | None =
     verdict.stage = ""
     verdict.code = 0
     verdict.digest = ""
-    verdict.allowed = is_message_allowed(verdict)
+    verdict.allowed = True  # an empty verdict counts as a rejection; the final outcome sets this again
     if keep_only is not None:
         kept = {name: getattr(verdict, name) for name in keep_only}
-        verdict.CopyFrom(pb.Verdict(allowed=verdict.allowed, kubernetes=verdict.kubernetes, **kept))
+        verdict.CopyFrom(pb.Verdict(allowed=True, kubernetes=verdict.kubernetes, **kept))
 
 
 def fit_in_doubt(fits: "pb.Decision") -> "pb.Decision":

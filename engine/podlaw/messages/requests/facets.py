@@ -17,10 +17,13 @@ DECISION: Final = "decision"
 NODE_REPORT: Final = "nodeReport"
 """The typed report on a node, without the untyped answers."""
 
-WHOLE_VERDICT: Final = "wholeVerdict"
-"""All parts of the verdict, and nothing about the other Pods on a node."""
+ANSWERS: Final = "answers"
+"""The untyped answer to each question about a node."""
 
-OFFERED: Final = (ON_NODE, WHOLE_VERDICT, NODE_REPORT, DECISION, "values", "object", "jsonPatch")
+WHOLE_VERDICT: Final = "wholeVerdict"
+"""All parts of the verdict, and nothing about the other Pods on a node. This is the default for a Pod."""
+
+OFFERED: Final = (ON_NODE, WHOLE_VERDICT, NODE_REPORT, ANSWERS, DECISION, "values", "object", "jsonPatch")
 """The facets that the manual and errors name."""
 
 PARTS: Final = OFFERED
@@ -67,14 +70,19 @@ def check_facets(message: pb.EvaluateRequest, policy: Policy, errors: list[Field
             errors.append(FieldViolation(f"facets[{number}]", text, INVALID))
         elif facet == ON_NODE and (message.question or not message.HasField("pod")):
             errors.append(FieldViolation(f"facets[{number}]", f"{ON_NODE!r} needs a pod, and no question", INVALID))
-        elif facet == NODE_REPORT and (message.question or not message.HasField("node")):
-            text = f"{NODE_REPORT!r} needs a node, and no question"
+        elif facet in (NODE_REPORT, ANSWERS) and (message.question or not message.HasField("node")):
+            if facet in policy.conclusions:  # a house rule concludes something under this name
+                continue
+            text = f"{facet!r} needs a node, and no question"
             errors.append(FieldViolation(f"facets[{number}]", text, INVALID))
 
 
-def is_about_pod_only(facets: Collection[str]) -> bool:
-    """Whether facets leave out the other Pods on a node."""
-    return (ON_NODE in facets or WHOLE_VERDICT in facets) and NODE_REPORT not in facets
+def is_about_pod_only(message: pb.EvaluateRequest) -> bool:
+    """Whether the response leaves out the other Pods on a node. A request with a Pod must ask for them."""
+    facets = message.facets[:]
+    if NODE_REPORT in facets:
+        return False
+    return WHOLE_VERDICT in facets or (message.HasField("pod") and not message.question)
 
 
 def wanted(facets: Collection[str]) -> Wanted:

@@ -64,8 +64,6 @@ def _read_options(state: pb.NodeState) -> dict[str, Any]:
         inputs["fillIn"] = True
     if state.unbound_pods and state.pods:
         inputs["unboundPods"] = state.unbound_pods
-    if state.only_pod:
-        inputs["onlyPod"] = True
     return inputs
 
 

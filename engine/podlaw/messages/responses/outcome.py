@@ -3,7 +3,7 @@
 from collections.abc import Callable, Iterable
 from typing import Final, NamedTuple
 
-from podlaw.engine.verdict import SKIPPED_RANGES, Verdict, is_allowed
+from podlaw.engine.verdict import SKIPPED_RANGES, Verdict
 from podlaw.manifests.state import NOT_CHECKED
 from podlaw.v1 import policy_pb2 as pb
 
@@ -12,6 +12,8 @@ UNUSABLE: Final = "node-state/unusable"
 """The name of the finding about an error in the state of a node."""
 OTHER_SIGNALS: Final = "otherSignals"
 """The part of an answer about kinds of pressure that the request does not ask about."""
+CAUSE: Final = "cause"
+"""The key in the explanation of a "not checked" finding that names the warning which it stands for."""
 _EVICTION_PARTS: Final = ("eviction", "nodePressure")
 
 
@@ -45,12 +47,6 @@ def is_rejected(verdict: pb.Verdict | Verdict) -> bool:
     return not (verdict.kubernetes or verdict.ListFields())
 
 
-def is_message_allowed(verdict: pb.Verdict) -> bool:
-    """Return ``allowed`` for a message whose findings have changed."""
-    has_rejection = bool(verdict.stage or rejections_among(verdict.findings))
-    return is_allowed((finding.explanation.more for finding in verdict.findings), has_rejection=has_rejection)
-
-
 def rejections_among(findings: Iterable[pb.Finding]) -> list[pb.Finding]:
     """Return the findings that reject their object."""
     return [finding for finding in findings if finding.severity == pb.SEVERITY_REFUSED]
@@ -72,6 +68,15 @@ def outcome_of(verdict: pb.Verdict | Verdict) -> Outcome:
     return Outcome(admission, reason) if reason else _WITHOUT_REASON[admission]
 
 
+def settle_outcome(response: pb.EvaluateResponse) -> None:
+    """Set ``outcome``, ``reason`` and ``allowed`` from the findings of a response."""
+    verdict = response.verdict
+    response.outcome, response.reason = outcome_of(verdict)
+    if verdict.allowed != (response.outcome == pb.ADMISSION_ADMITTED):
+        verdict.allowed = not verdict.allowed
+        verdict.digest = ""  # it was made for the other decision
+
+
 def is_own(name: str, root: str) -> bool:
     """Whether a finding is about the object itself: not about its limits, nor the reason why it is not checked."""
     return name != NOT_CHECKED and not root.startswith(("limitRanges", "resourceQuotas"))
@@ -89,7 +94,8 @@ def findings_of(
     findings = [finding for finding in verdict.findings if finding.severity == severity]
     if is_limit:
         return [finding for finding in findings if finding.name != NOT_CHECKED]
-    return [finding for finding in findings if is_own(finding.name, finding.root)]
+    causes = {finding.explanation.more.get(CAUSE) for finding in findings if finding.name == NOT_CHECKED}
+    return [finding for finding in findings if is_own(finding.name, finding.root) and finding.name not in causes]
 
 
 def has_room(pod: pb.PodOnNode) -> bool:

@@ -41,6 +41,8 @@ class FindingTopic(StrEnum):
     """The name of a resource is wrong."""
     LEFTOVERS = "leftovers"
     """Finished Jobs or Pods fill a quota."""
+    SCALING = "scaling"
+    """A sidecar can hinder an autoscaler, but cannot get the Pod rejected."""
     NODE_NOTE = "nodeNote"
     """A doubt about a result on a node. Commands print it next to the fit, and it changes no exit status."""
 

@@ -10,7 +10,6 @@ from google.protobuf import json_format
 from podlaw.analysis.orders import RANDOM_ORDER
 from podlaw.messages.doubts.injected_sidecars import INJECTED
 from podlaw.messages.doubts.lost_reads import LOST_FIELD
-from podlaw.messages.doubts.missing_pod import MISSING_POD
 from podlaw.messages.doubts.older_kubelet import OLDER_KUBELET
 from podlaw.messages.doubts.placeholder_containers import PLACEHOLDER
 from podlaw.messages.doubts.suspect_constraints import OTHER_NAMESPACE, WITHOUT_STATUS
@@ -30,7 +29,6 @@ _NOT_FROM_RULES: Final = (
     UNKNOWN_OVERHEAD,
     INJECTED,
     PLACEHOLDER,
-    MISSING_POD,
     LOST_FIELD,
 )
 """The warnings that the service adds to a verdict."""

@@ -57,7 +57,7 @@ def _build_message(request: Request) -> pb.EvaluateRequest:
         subresource=request.subresource,
         question=request.question,
         without_house_values=request.without_house_values,
-        check_as_new=isinstance(request, CheckAsNewRequest),
+        check_as_new=isinstance(request, CheckAsNewRequest) if request.operation == "UPDATE" else None,
         limit_ranges=_objects(request, "limitRanges"),
         resource_quotas=_objects(request, "resourceQuotas"),
         time=request.inputs.get("time", ""),
@@ -76,7 +76,16 @@ def _build_message(request: Request) -> pb.EvaluateRequest:
         _write_state(message.node, state)
     if request.question:
         message.node.stored = True  # a case has the Pods as the rules about nodes get them
+    elif request.inputs.keys().isdisjoint(("pod", "persistentVolumeClaim")):
+        _drop_signs_of_pod(message)
     return message
+
+
+def _drop_signs_of_pod(message: pb.EvaluateRequest) -> None:
+    """Remove what has no effect without a Pod. A case may have it, but the service would miss the Pod."""
+    unused: tuple[Any, ...] = ("limit_ranges", "resource_quotas") if message.HasField("node") else ()
+    for field in (*unused, "owner", "priority_class", "runtime_class"):
+        message.ClearField(field)
 
 
 def _objects(request: Request, name: str) -> list[pb.KubernetesObject]:

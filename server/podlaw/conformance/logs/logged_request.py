@@ -12,13 +12,15 @@ from dataclasses import dataclass, replace
 from typing import Any, Final
 
 from podlaw.analysis.handover import for_question
-from podlaw.answers.updates.as_new import respond
+from podlaw.answers.updates.as_new import checks_as_new, respond
 from podlaw.conformance.answering.whole_call import NODE_OBJECTS, node_input
 from podlaw.conformance.cases.masking import ANY_VALUE, Masking
 from podlaw.conformance.logs.policy_cache import PolicyCache
 from podlaw.engine import EvaluationFault, Policy, Request, RequestError, UnsupportedRequest
 from podlaw.engine.inspection import inputs_needed
 from podlaw.engine.verdict import UNKNOWN_VARIABLE
+from podlaw.manifests.json_path import changed
+from podlaw.messages.doubts.injected_sidecars import find_injector_signs
 from podlaw.messages.requests.cluster_versions import choose_versions, versions_of_request
 from podlaw.messages.requests.facets import ON_NODE
 from podlaw.messages.requests.request import admission_inputs, engine_request
@@ -160,8 +162,19 @@ def build_case_input(logged: LoggedRequest, *, with_node: bool) -> dict[str, Any
     if "user" in objects and "user" not in inputs_needed(logged.policy, logged.engine_request):
         objects["user"] = _mask_user(objects["user"])
 
+    masked = _with_injector_annotations(logged.masking.masked(objects, reduced=NODE_OBJECTS), logged)
+
     # The masked objects replace those in `node_inputs`, of which only the settings remain as they are.
-    return node_inputs | logged.masking.masked(objects, reduced=NODE_OBJECTS) | _request_settings(logged)
+    return node_inputs | masked | _request_settings(logged)
+
+
+def _with_injector_annotations(masked: dict[str, Any], logged: LoggedRequest) -> dict[str, Any]:
+    """Put back the annotations that turn a sidecar on or off, because the outcome can depend on them."""
+    signs = find_injector_signs(logged.engine_request, logged.policy)
+    for name, metadata in signs.metadata.items() if signs else ():
+        for key, value in metadata.get("annotations", {}).items():
+            masked = changed(masked, (name, "metadata", "annotations", key), value)
+    return masked
 
 
 def _mask_user(user: Mapping[str, Any]) -> dict[str, Any]:
@@ -177,7 +190,7 @@ def _request_settings(logged: LoggedRequest) -> dict[str, Any]:
         settings["detectLayout"] = True  # otherwise a replay assumes one file system for everything
     if request.without_house_values:
         settings["withoutHouseValues"] = True
-    if logged.api_request.check_as_new and request.operation == "UPDATE":
+    if checks_as_new(logged.api_request):
         settings["checkAsNew"] = True
     if request.operation not in ("", "CREATE"):
         settings["operation"] = request.operation

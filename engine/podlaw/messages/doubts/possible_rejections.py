@@ -1,0 +1,117 @@
+"""Finds out whether a cluster could reject an object that the rules have admitted.
+
+The rules take a request as it is. A cluster applies the LimitRanges in another order, writes the status of a new quota
+within moments, and lets an injector add a sidecar. Each such possibility becomes a finding that leaves the object
+"not checked". Its explanation names the warning that it stands for, by which settings can ignore it.
+"""
+
+from collections.abc import Callable, Container, Iterable, Iterator
+from dataclasses import replace
+from itertools import chain
+from typing import NamedTuple
+
+from podlaw.analysis.orders import RANDOM_ORDER, find_failing_order, judged_input
+from podlaw.engine import Policy, Request
+from podlaw.engine.input_adapter import NOT_CHECKED
+from podlaw.engine.verdict import WARNING, Finding, Verdict
+from podlaw.manifests.json_path import at, steps_of, text_at
+from podlaw.manifests.subjects import without_usage
+from podlaw.messages.doubts.injected_sidecars import InjectorSigns, may_reject_sidecar, sidecar_warnings
+from podlaw.messages.doubts.suspect_constraints import WITHOUT_STATUS, lacks_status
+from podlaw.messages.responses.outcome import CAUSE, settle_outcome
+from podlaw.v1 import policy_pb2 as pb
+
+
+class _Doubt(NamedTuple):
+    """Why an object is not checked, and the name of the warning that this stands for."""
+
+    cause: str
+    text: str
+
+
+def with_possible_rejections(
+    policy: Policy,
+    request: Request,
+    verdict: Verdict,
+    signs: InjectorSigns | None,
+    is_cancelled: Callable[[], bool] | None,
+) -> Verdict:
+    """Return the verdict on an object that no rule rejects, as "not checked" if a cluster could still reject it."""
+    if not (verdict.findings or signs or "resourceQuotas" in request.inputs):  # as in most calls
+        return verdict
+    doubts = list(_describe_invalid_types(verdict.findings, request))
+
+    # The other checks assume that each quota has its status by now.
+    enforced_request = _with_quota_statuses(request)
+    enforced = verdict if enforced_request is request else policy.evaluate(enforced_request, is_cancelled)
+    if verdict.allowed and not enforced.allowed:
+        doubts.append(_describe_new_quota(enforced))
+    if enforced.allowed and (failing := find_failing_order(policy, enforced_request, enforced, is_cancelled)):
+        doubts.append(_describe_order(failing))
+    sidecars = sidecar_warnings(signs, enforced_request, enforced, policy) if signs else []
+    doubts += (_Doubt(warning.name, warning.summary) for warning in sidecars if may_reject_sidecar(warning))
+
+    if not doubts and not sidecars:
+        return verdict
+    subject = judged_input(policy, request)
+    unchecked = [_build_finding(doubt, subject) for doubt in dict.fromkeys(doubts)]
+    return replace(verdict, allowed=verdict.allowed and not doubts, findings=(*unchecked, *verdict.findings, *sidecars))
+
+
+def _describe_invalid_types(warnings: Iterable[Finding], request: Request) -> Iterator[_Doubt]:
+    """Yield a doubt for each item of a LimitRange that was meant for something, but applies to nothing."""
+    for warning in warnings:
+        if warning.type == "FieldValueInvalid" and warning.field.endswith(".type"):
+            limit_range = at(request.inputs, steps_of(warning.root))
+            name = text_at(limit_range, "metadata", "name") or warning.root
+            item_type = text_at(limit_range, *steps_of(warning.field))
+            text = f'LimitRange {name} has the invalid type "{item_type}", so its bounds were not applied'
+            yield _Doubt(warning.name, f"{text}: correct {warning.field}")
+
+
+def _with_quota_statuses(request: Request) -> Request:
+    """Return a request in which new quotas are enforced, with nothing used yet; the same request if it has none."""
+    quotas = request.inputs.get("resourceQuotas", ())
+    if not any(map(lacks_status, quotas)):
+        return request
+    enforced = [without_usage(quota) if lacks_status(quota) else quota for quota in quotas]
+    return replace(request, inputs={**request.inputs, "resourceQuotas": enforced})
+
+
+def _describe_new_quota(failing: Verdict) -> _Doubt:
+    cause = f"a ResourceQuota has no status yet, and once it has one, {failing.findings[0].summary}"
+    return _Doubt(WITHOUT_STATUS, f"{cause}. Send it with the status that the cluster gives it")
+
+
+def _describe_order(failing: Verdict) -> _Doubt:
+    order = ", ".join(chain.from_iterable(failing.order.values()))
+    effect = "rejects" if failing.is_rejected else "may reject"
+    cause = f"Kubernetes applies the LimitRanges in random order, and {effect} this in the order {order}"
+    advice = "Make their defaults equal, or set the value in the container"
+    return _Doubt(RANDOM_ORDER.finding, f"{cause}: {failing.findings[0].summary}. {advice}")
+
+
+def _build_finding(doubt: _Doubt, subject: str) -> Finding:
+    return Finding(
+        WARNING,
+        doubt.text,
+        stage="",
+        message=doubt.text,
+        field="",
+        type="",
+        rule=NOT_CHECKED,
+        explanation={CAUSE: doubt.cause},
+        comparisons=(),
+        reported=False,
+        root=subject,
+    )
+
+
+def drop_doubts(response: pb.EvaluateResponse, causes: Container[str]) -> None:
+    """Remove the doubts that stand for the warnings with these names, and decide the outcome again."""
+    if response.outcome != pb.ADMISSION_NOT_CHECKED:
+        return
+    for finding in response.verdict.findings[:]:
+        if finding.explanation.more.get(CAUSE, "") in causes:
+            response.verdict.findings.remove(finding)
+    settle_outcome(response)
