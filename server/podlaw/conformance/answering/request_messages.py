@@ -57,12 +57,13 @@ def _build_message(request: Request) -> pb.EvaluateRequest:
         subresource=request.subresource,
         question=request.question,
         without_house_values=request.without_house_values,
-        check_as_new=isinstance(request, CheckAsNewRequest) if request.operation == "UPDATE" else None,
         limit_ranges=_objects(request, "limitRanges"),
         resource_quotas=_objects(request, "resourceQuotas"),
         time=request.inputs.get("time", ""),
         user=pb.User(**request.inputs["user"]) if "user" in request.inputs else None,
     )
+    if request.operation == "UPDATE":  # in a case, the default is false
+        message.check_as_new = isinstance(request, CheckAsNewRequest)
     for name, field in _OBJECT_FIELDS.items():
         if name in request.inputs:
             getattr(message, field).manifest = encode(request.inputs[name])
