@@ -62,7 +62,11 @@ def needs_thresholds(summary: Any) -> bool:
 
 def configuration(value: dict[str, Any]) -> Any:
     """Return the settings of a kubelet, from its configuration file or the output of /configz."""
-    return value[_CONFIGZ_KEY] if isinstance(value.get(_CONFIGZ_KEY), dict) else value
+    in_force = value.get(_CONFIGZ_KEY)
+    if not isinstance(in_force, dict):
+        return value
+    # /configz already has the kubelet's defaults, and omits an empty map. In a file, a missing map gets the defaults.
+    return in_force | {"evictionHard": in_force.get("evictionHard") or {}}
 
 
 def unread_thresholds(value: Any) -> str:

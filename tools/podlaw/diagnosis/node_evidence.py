@@ -12,6 +12,7 @@ from podlaw.diagnosis.symptoms import Symptom, Topic, condition
 from podlaw.diagnosis.usage import largest_users, workload_of
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.json_path import at, items_at, text_at
+from podlaw.manifests.kubelet_files import configuration
 from podlaw.messages.requests.cluster_versions import ClusterVersions
 from podlaw.v1 import policy_pb2 as pb
 
@@ -41,7 +42,8 @@ class NodeEvidence:
         }
 
         if death.topic is Topic.EVICTION:
-            evidence["kubelet"] = at(self._ask_kubelet(node, "configz"), ("kubeletconfig",))
+            settings = self._ask_kubelet(node, "configz")
+            evidence["kubelet"] = configuration(settings) if isinstance(settings, dict) else None
         else:
             events = self._inventory.warning_events(_NODE_EVENTS)
             evidence["nodeEvents"] = events.where(("involvedObject", "name"), death.node)
