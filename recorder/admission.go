@@ -90,8 +90,14 @@ func (e *evaluation) admitObject(t resourceType, body, oldBody json.RawMessage) 
 		result.verdict = denied("validation", fieldErrors(invalid))
 	} else if messages := check(attributes, ranges); len(messages) > 0 {
 		result.verdict = denied("limitRanger", messages)
+	} else if messages := checkClaimResize(attributes); len(messages) > 0 {
+		result.verdict = denied("claimResize", messages)
 	} else if messages := classes.check(attributes); len(messages) > 0 {
 		result.verdict = denied("runtimeClassCheck", messages)
+	} else if messages, err := e.checkPodResize(attributes); err != nil {
+		return nil, err
+	} else if len(messages) > 0 {
+		result.verdict = denied("podResize", messages)
 	} else if messages := checkQuotas(attributes, quotas); len(messages) > 0 {
 		result.verdict = denied("resourceQuota", messages)
 	}

@@ -33,6 +33,7 @@ type input struct {
 	NodePods       []json.RawMessage `json:"nodePods"`
 
 	KubeletConfig json.RawMessage    `json:"kubeletConfig"`
+	FillIn        bool               `json:"fillIn"`
 	Summary       *statsapi.Summary  `json:"summary"`
 	Signal        evictionapi.Signal `json:"signal"`
 	DiskInfo      eviction.DiskInfo  `json:"diskInfo"`

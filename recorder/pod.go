@@ -13,6 +13,7 @@ import (
 	v1qos "k8s.io/kubernetes/pkg/apis/core/v1/helper/qos"
 	"k8s.io/kubernetes/pkg/features"
 	"k8s.io/kubernetes/pkg/scheduler/framework"
+	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/nodeaffinity"
 	"k8s.io/kubernetes/pkg/volume/emptydir"
 	"k8s.io/kubernetes/plugin/pkg/admission/limitranger"
 )
@@ -62,7 +63,7 @@ func podLevelResources() bool {
 	return utilfeature.DefaultFeatureGate.Enabled(features.PodLevelResources)
 }
 
-// scheduling reports whether the pod fits on the node beside the pods that are there.
+// scheduling reports whether the pod selects the node, and fits there beside the other pods.
 func (e *evaluation) scheduling() (any, error) {
 	if err := e.loadPod(); err != nil {
 		return nil, err
@@ -84,6 +85,10 @@ func (e *evaluation) scheduling() (any, error) {
 		}
 	}
 	reasons := []string{}
+	status := new(nodeaffinity.NodeAffinity).Filter(context.Background(), framework.NewCycleState(), e.pod, info)
+	if !status.IsSuccess() && len(node.Labels) > 0 { // every real Node has labels
+		reasons = append(reasons, status.Reasons()...)
+	}
 	for _, insufficient := range fits(e.pod.DeepCopy(), info) {
 		reasons = append(reasons, insufficient.Reason)
 	}

@@ -63,7 +63,6 @@ func keepSystemFields(obj, old metav1.Object) {
 	if obj.GetUID() == "" {
 		obj.SetUID(old.GetUID())
 	}
-	obj.SetGeneration(old.GetGeneration())
 	obj.SetCreationTimestamp(old.GetCreationTimestamp())
 	if old.GetDeletionTimestamp() != nil {
 		obj.SetDeletionTimestamp(old.GetDeletionTimestamp())
@@ -84,6 +83,7 @@ func (t resourceType) validate(obj, old runtime.Object, subresource string) (fie
 	if !known {
 		return nil, fmt.Errorf("%s have no subresource %q", t.plural, subresource)
 	}
+	obj.(metav1.Object).SetGeneration(old.(metav1.Object).GetGeneration()) // the strategy raises it if the spec changes
 	strategy.PrepareForUpdate(ctx, obj, old)
 	keepSystemFields(obj.(metav1.Object), old.(metav1.Object))
 	return strategy.ValidateUpdate(ctx, obj, old), nil

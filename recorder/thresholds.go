@@ -11,7 +11,11 @@ import (
 
 func (e *evaluation) parseThresholds() ([]evictionapi.Threshold, error) {
 	c := e.kubelet
-	return eviction.ParseThresholdConfig(c.EnforceNodeAllocatable, c.EvictionHard, c.EvictionSoft, c.EvictionSoftGracePeriod, c.EvictionMinimumReclaim)
+	hard := c.EvictionHard
+	if e.FillIn && hard == nil {
+		hard = eviction.DefaultEvictionHard // as in loadConfigFile of cmd/kubelet
+	}
+	return eviction.ParseThresholdConfig(c.EnforceNodeAllocatable, hard, c.EvictionSoft, c.EvictionSoftGracePeriod, c.EvictionMinimumReclaim)
 }
 
 func (e *evaluation) configError() (any, error) {
