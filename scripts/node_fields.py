@@ -7,12 +7,14 @@ from typing import Any, Final
 
 from podlaw.engine import Policy
 from podlaw.engine.syntax.facts import FactSchema
+from podlaw.messages.requests.typed import UNKNOWN
 
 RULES: Final = Path(__file__).parents[1] / "rules"
 
 _ONLY_FOR_ADMISSION: Final = frozenset(
-    {"affinity", "downwardAPI", "env", "ephemeralContainers", "ephemeralContainerStatuses", "image", "imagePullPolicy"}
-    | {"projected", "kubernetes.io/limit-ranger"}
+    {"podAffinity", "podAntiAffinity", "downwardAPI", "env", "ephemeralContainers", "ephemeralContainerStatuses"}
+    | {"image", "imagePullPolicy", "projected", "kubernetes.io/limit-ranger", UNKNOWN}
+    | {"defaultMode", "nfs", "volumeMode"}
 )
 """The large fields among those that only admission reads. A stored Pod is not admitted again."""
 
@@ -32,8 +34,8 @@ def fields(policy: Policy) -> dict[str, Any]:
     """Return a tree of the keys to keep, by document. Lists have no level of their own; None keeps a whole value."""
     main, node = policy.outline.fact_schema, policy.parts["node"].outline.fact_schema
     read = {
-        "pod": [*_paths(main, "Pod"), *_paths(node, "Pod")],
-        "node": [*_paths(main, "Node"), *_paths(node, "Node")],
+        "pod": [*_paths(main, "Pod"), *_paths(node, "Pod"), *_paths(main, "WaitingPod")],
+        "node": [*_paths(main, "Node"), *_paths(node, "Node"), *_paths(main, "CandidateNode")],
         "summary": [*_paths(node, "Summary")],
         "configz": [(("kubeletconfig", *keys), is_whole) for keys, is_whole in _paths(node, "KubeletConfig")],
     }

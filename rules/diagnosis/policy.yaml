@@ -9,8 +9,8 @@ internal: true
 kubernetes: ["1.35"]
 operations: [CREATE]
 
-# These definitions come from ../culprits.yaml.
-shares: [fillsNode, takesHalf, takesQuarter]
+# These definitions come from ../culprits.yaml and ../scheduling/node-state.yaml.
+shares: [fillsNode, takesHalf, takesQuarter, matchesSelector, unmatchedKeys, matchesTerms]
 
 questions:
 - question: failureState

@@ -40,6 +40,7 @@ def test_a_node_that_differs_gets_its_own_answer(policy, others):
 
 def test_all_that_the_shipped_rules_read_is_compared():
     unchecked = json.loads((ROOT / "clients/go-webhook/fields.json").read_text())["node"]
+    unchecked["metadata"]["labels"] = {"kubernetes.io/os": None}  # the Pod is tried only on Nodes that it selects
     for *parents, name in alike_nodes.FIELDS_OF_FIT:
         fields = unchecked
         for parent in parents:

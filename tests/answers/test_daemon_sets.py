@@ -82,6 +82,11 @@ def test_the_tolerations_that_the_controller_adds(policy, name, effect, is_toler
     assert (only_pod(policy, daemon, tainted).fit.fits == pb.DECISION_YES) == is_tolerated
 
 
+def test_a_daemon_set_without_the_hosts_network_does_not_tolerate_a_node_without_network(policy):
+    tainted = worker("a", taints=[{"key": "node.kubernetes.io/network-unavailable", "effect": "NoSchedule"}])
+    assert only_pod(policy, agent(), tainted).fit.fits == pb.DECISION_UNKNOWN
+
+
 @pytest.mark.parametrize(("workload", "step"), [(agent(), "end the pressure"), (WEB, "or use another node")])
 def test_a_daemon_set_is_not_sent_away_from_pressure(policy, workload, step):
     full = changed(worker("a"), ("status", "conditions"), [{"type": "DiskPressure", "status": "True"}])

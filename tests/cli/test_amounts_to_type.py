@@ -29,6 +29,7 @@ ROUNDED_FOR_READING = {
     "rules/node/forecast/shortages.yaml": 1,
     "rules/node/forecast/usage-thresholds.yaml": 3,
     "rules/node/retired.yaml": 2,
+    "rules/resize/resize-on-node.yaml": 1,
     "rules/scheduling/node-fit.yaml": 1,
     "tools/podlaw/cli/audits/text.py": 1,
     "tools/podlaw/cli/nodes/cause_text.py": 3,

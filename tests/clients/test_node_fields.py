@@ -50,4 +50,4 @@ def test_the_answer_stays_the_same(policy, name, memory):
     expected, found = (evaluate(request, policy).verdict for request in (whole, small))
     assert expected.on_node.ranks
     assert (found.on_node, found.findings) == (expected.on_node, expected.findings)
-    assert small.ByteSize() < whole.ByteSize() * 0.6
+    assert small.ByteSize() < whole.ByteSize() * 0.65

@@ -4,6 +4,7 @@ import json
 
 import pytest
 
+from podlaw.analysis.node_aliases import with_aliases
 from podlaw.conformance.answering.facets import expectation
 from podlaw.conformance.answering.whole_call import local_call
 from podlaw.conformance.comparison import differences
@@ -17,9 +18,11 @@ FILES = sorted(CASES.glob("*.jsonl"))
 def differing(policy, case):
     """Compare every facet that was recorded, whichever the policy claims to answer."""
     facets = sorted(case.expect)
-    answered = expectation(
-        {"input": case.input, "kubernetes": case.kubernetes}, facets, policy.evaluate, local_call(policy)
-    )
+
+    def ask(request):
+        return policy.evaluate(with_aliases(policy, request))
+
+    answered = expectation({"input": case.input, "kubernetes": case.kubernetes}, facets, ask, local_call(policy))
     for facet in facets:
         for found in differences(facet, case.expect[facet], answered[facet], case.expect):
             yield f"{case.id} {found}"

@@ -71,18 +71,11 @@ def _grade(fits, is_bound):
 
 def _grade_call(recording, policy):
     """Return a grade, or else the difference from the scheduler that the manual names."""
-    (node,), (new,) = recording.nodes, recording.new
-    spec = pod_spec(new)
+    (node,) = recording.nodes
     pods = [pod for pod in recording.pods_after if pod["metadata"]["name"].startswith("new")]
     grade = _grade(_ask_about_pod(recording, policy), any(map(_is_bound, pods)))
 
     taints = {taint["key"] for taint in node["spec"].get("taints", []) if taint["effect"] != "PreferNoSchedule"}
-    is_selected = spec.get("nodeSelector", {}).items() <= node["metadata"]["labels"].items()
-    needs_network = new["kind"] == "DaemonSet" and not spec.get("hostNetwork")
-    if grade == FALSE_YES and not is_selected:
-        return "yes, but not selected"
-    if grade == FALSE_YES and needs_network and TAINT_OF_TROUBLE["NetworkUnavailable"] in taints:
-        return "yes for a DaemonSet without a network"
     if grade == FALSE_NO and taints & {TAINT_OF_TROUBLE["DiskPressure"], TAINT_OF_TROUBLE["PIDPressure"]}:
         return "no, because the kubelet would reject it"
     if grade == NOT_CHECKED and taints:

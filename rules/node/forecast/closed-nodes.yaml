@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: closed-nodes
-version: 0.3.3
+version: 0.4.0
 about: >-
   A node with room may still not take a new Pod: it may be cordoned, tainted or not ready. The fit is then unknown, not refused,
   because admission plugins and webhooks can add tolerations that podlaw does not see.
@@ -69,7 +69,7 @@ define:
   toleratesTaint:
     about: Whether a Pod tolerates a taint.
     given: {pod: Pod, taint: Taint}
-    is: (pod.isDaemon and taint.sparesDaemons) or (any toleration in pod.tolerations where coversTaint(toleration, taint))
+    is: (pod.isDaemon and sparesDaemon(taint, pod)) or (any toleration in pod.tolerations where coversTaint(toleration, taint))
   coversTaint:
     about: Whether a toleration matches a taint. An empty effect or key matches all, and the default operator is Equal.
     given: {toleration: Toleration, taint: Taint}
@@ -78,13 +78,12 @@ define:
       matchesKey: toleration.key in ["", taint.key]
       matchesValue: toleration.operator = "Exists" or (toleration.operator in ["", "Equal"] and toleration.value = taint.value)
     is: matchesEffect and matchesKey and matchesValue
-  sparesDaemons:
-    about: >-
-      Whether the controller of DaemonSets adds a toleration for a taint. It tolerates network-unavailable only for Pods with
-      `hostNetwork`. podlaw assumes that setting, because the Pod message of its gRPC API has no such field.
-    given: {taint: Taint}
+  sparesDaemon:
+    about: Whether the controller of DaemonSets adds a toleration for a taint (util.AddOrUpdateDaemonPodTolerations).
+    given: {taint: Taint, pod: Pod}
     let:
+      withoutNetwork: if pod.hostNetworkText = "True" then ["network-unavailable"] else []
       tolerated: >-
         if taint.effect = "NoExecute" then ["not-ready", "unreachable"]
-        else ["memory-pressure", "disk-pressure", "pid-pressure", "unschedulable", "network-unavailable"]
+        else ["memory-pressure", "disk-pressure", "pid-pressure", "unschedulable"] + withoutNetwork
     is: any name in tolerated where taint.key = "node.kubernetes.io/" + name

@@ -16,13 +16,13 @@ FIELDS_OF_FIT: Final = (
     ("status", "nodeInfo", "kubeletVersion"),
     ("status", "nodeInfo", "operatingSystem"),
 )
-"""What the shipped rules read of a Node, besides its name and its conditions."""
+"""What the shipped rules read of a Node, besides its name, its conditions and the labels that the Pod selects."""
 
 
 def find_fits(
     nodes: Iterable[Node], try_on: Callable[[Node], pb.PodOnNode], *, may_share: bool
 ) -> Iterator[pb.PodOnNode]:
-    """Yield the fit of a Pod on each node. The results have only ``node_name`` and ``fit``."""
+    """Yield the fit of a Pod on each node, all of which it selects. The results have only ``node_name`` and ``fit``."""
     shared: dict[str, pb.PodOnNode] = {}
 
     for node in nodes:

@@ -20,7 +20,10 @@ MAX_SINGLY: Final = 110
 """Up to this many Pods on a node, the kubelet's default, each is asked about. That also gives its usage thresholds."""
 
 _FIELDS_OF_FIT: Final = (
+    ("spec", "affinity", "nodeAffinity"),
+    ("spec", "hostNetwork"),
     ("spec", "nodeName"),
+    ("spec", "nodeSelector"),
     ("spec", "priority"),
     ("spec", "priorityClassName"),
     ("spec", "runtimeClassName"),

@@ -36,6 +36,14 @@ MESSAGES: Final[dict[str, Any]] = {
 _SHIPPED_NAMES: Final = ("fieldNames", "metadataNames", "resourcesNames", "specNames")
 """Lists of the names of fields. Shipped rules search them for misspellings, which a message cannot have."""
 
+_SHIPPED_EXTRAS: Final = frozenset(
+    {
+        *("configMapMode", "secretMode", "downwardMode", "projectedMode", "tokenSeconds", "claimMode"),
+        *("nfsReadOnly", "imageReference", "imagePolicy", "hostNetworkText"),
+    }
+)
+"""Internal facts that a message lacks. The shipped rules then go by its unknown fields, or leave the answer open."""
+
 _NOMINATION: Final = "status.nominatedNodeName"
 """Older clients lack this field, so a Pod that does not set it may still be nominated."""
 
@@ -257,4 +265,4 @@ def _is_sent(fact: Field) -> bool:
     if not fact.path or fact.path[0] == "podlaw":
         return False
     lists_field_names = "names" in fact.reading and fact.name in _SHIPPED_NAMES
-    return not lists_field_names
+    return not lists_field_names and not (fact.internal_to and fact.name in _SHIPPED_EXTRAS)

@@ -2,7 +2,6 @@
 
 from collections.abc import Sequence
 
-from podlaw.messages.doubts.node_selection import NOT_SELECTED
 from podlaw.messages.responses.outcome import NOT_CHECKED_ON_NODE, rejections_among
 from podlaw.v1 import policy_pb2 as pb
 
@@ -48,5 +47,5 @@ def leave_fit_open(result: pb.PodOnNode, unknown: pb.Unknown) -> None:
     result.unknown.insert(0, unknown)
 
     for finding in list(result.findings):
-        if finding.stage == "fit" or finding.name in (NOT_CHECKED_ON_NODE, NOT_SELECTED):
+        if finding.stage == "fit" or finding.name == NOT_CHECKED_ON_NODE:
             result.findings.remove(finding)

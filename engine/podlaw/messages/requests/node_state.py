@@ -1,6 +1,6 @@
 """Converts the state of a node in a request to JSON values, by the names of the policy's inputs."""
 
-from collections.abc import Callable, Collection
+from collections.abc import Callable, Collection, Container
 from functools import partial
 from typing import Any, Final
 
@@ -46,6 +46,11 @@ def node_inputs(
     inputs |= _read_assumed_usage(state, errors)
     inputs |= _read_memories(state, remembered, errors)
     return inputs
+
+
+def needs_default_settings(inputs: Container[str], question: str) -> bool:
+    """Whether a request is about eviction thresholds or a cycle of the eviction manager, but has no configuration."""
+    return "kubeletConfig" not in inputs and ("at" in inputs or question == "thresholds")
 
 
 def _read_options(state: pb.NodeState) -> dict[str, Any]:

@@ -134,7 +134,8 @@ class CaseEvaluator:
         if not objects:
             raise CaseError("a case has a `pod` or a `persistentVolumeClaim`")
         stored = [name for name in ("oldPod", "oldPersistentVolumeClaim") if name in self.given]
-        return self.verdict((*objects, *stored, "limitRanges", *SURROUNDINGS), question)
+        host = ("node",) if self.given.get("subresource") == "resize" and not question else ()
+        return self.verdict((*objects, *stored, *host, "limitRanges", *SURROUNDINGS), question)
 
     def whole_response(self, facet: str) -> pb.EvaluateResponse:
         """Return the response to a whole call that has a facet. The last one serves again if it has enough."""

@@ -117,7 +117,7 @@ def _pod_name(pod: Mapping[str, Any]) -> str:
 
 def _config_facet(name: str, default: Any) -> Callable[[Case], Any]:
     """Return a function that answers with one conclusion about the kubelet's configuration."""
-    return lambda case: case.verdict(("kubeletConfig",), "thresholds").conclusions.get(name, default)
+    return lambda case: case.verdict(("kubeletConfig", "fillIn"), "thresholds").conclusions.get(name, default)
 
 
 def _thresholds(case: Case) -> Any:
@@ -139,7 +139,7 @@ def _memory_sizes(case: Case) -> Any:
 def _steps(case: Case) -> list[dict[str, Any]]:
     """Return the result of each sync cycle of the eviction manager that the case lists under ``steps``."""
     constant_inputs = {
-        name: case.given[name] for name in ("nodePods", "kubeletConfig", "diskInfo") if name in case.given
+        name: case.given[name] for name in ("nodePods", "kubeletConfig", "fillIn", "diskInfo") if name in case.given
     }
 
     def ask(given: Mapping[str, Any]) -> Mapping[str, Any]:

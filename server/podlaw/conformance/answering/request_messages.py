@@ -9,6 +9,7 @@ from podlaw.analysis.handover import PRESENCE
 from podlaw.engine import FieldViolation, Request, RequestError
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.json_path import at, items_at, text_at
+from podlaw.messages.requests.node_state import needs_default_settings
 from podlaw.v1 import policy_pb2 as pb
 
 _OBJECT_FIELDS: Final = {
@@ -73,6 +74,8 @@ def _build_message(request: Request) -> pb.EvaluateRequest:
     state = {name: value for name, value in request.inputs.items() if name not in written}
     if state.get("metrics") is not None:
         state.pop("summary", None)  # the service derives the summary from the metrics
+    if needs_default_settings(state, request.question) and not state.get("fillIn"):
+        state["kubeletConfig"] = {}  # in a case, only `fillIn` asks for the kubelet's defaults
     if state:
         _write_state(message.node, state)
     if request.question:

@@ -9,6 +9,7 @@ from collections.abc import Callable
 from contextlib import suppress
 from typing import NamedTuple, TypeVar
 
+from podlaw.analysis.node_aliases import with_aliases
 from podlaw.analysis.own_notes import without_notes
 from podlaw.conformance.answering.facets import Answered
 from podlaw.conformance.answering.messages import read_verdict
@@ -78,7 +79,7 @@ class ServiceCalls:
         if not has_internal_notes:
             with suppress(RequestError):
                 return convert(self.call(request_message(request)).verdict)
-        return self._policy.evaluate(request)
+        return self._policy.evaluate(with_aliases(self._policy, request))
 
     def _repeat_at(self, time: str, message: pb.EvaluateRequest) -> pb.EvaluateResponse:
         """Evaluate a message again at a fixed time, which all further calls for the case get, too."""

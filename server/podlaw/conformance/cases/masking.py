@@ -9,6 +9,7 @@ from collections.abc import Container, Iterator, Mapping
 from functools import cached_property
 from typing import Any, Final, NamedTuple
 
+from podlaw.analysis.node_aliases import HOST_NODE, SELECTION_ALIASES
 from podlaw.engine import Policy
 from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.types import TEXT, Type
@@ -23,7 +24,7 @@ _NAMES: Final = "names"
 """In ``Field.reading``, this marks a field that lists only the keys of an object, so the values can be masked."""
 
 _NODE_NAME: Final = ("spec", "nodeName")
-_NODE_INPUTS: Final = frozenset({"node", "nodePods"})
+_NODE_INPUTS: Final = frozenset({"node", "nodePods", HOST_NODE})
 
 
 class _Field(NamedTuple):
@@ -64,16 +65,16 @@ class Masking:
     def __init__(self, policy: Policy) -> None:
         self._policy = policy
         self._schemas = tuple(_schemas(policy))
-        self._inputs: dict[str, _TrieNode] = {}
+        self._inputs: dict[tuple[str, bool], _TrieNode] = {}
 
     def masked(self, inputs: Mapping[str, Any], reduced: Container[str] = ()) -> dict[str, Any]:
         """Return the inputs of one request with masks; those in ``reduced`` lose the fields that no rule can read."""
         masks: dict[Any, str] = {}
+        roots = {name: self._root_of(name, has_node=bool(inputs.get("node"))) for name in inputs}
         inputs = {
-            name: self._drop_unread(value, self._root_of(name)) if name in reduced else value
-            for name, value in inputs.items()
+            name: self._drop_unread(value, roots[name]) if name in reduced else value for name, value in inputs.items()
         }
-        masked = {name: self._mask(value, self._root_of(name), masks) for name, value in inputs.items()}
+        masked = {name: self._mask(value, roots[name], masks) for name, value in inputs.items()}
         if any(inputs.get(name) for name in _NODE_INPUTS):
             return masked
 
@@ -85,8 +86,8 @@ class Masking:
         return masked
 
     def can_read(self, name: str, path: tuple[str, ...]) -> bool:
-        """Whether the value at a path of an input stays as it is; the path has no steps for lists."""
-        trie = self._root_of(name)
+        """Whether the value at a path of an input always stays as it is; the path has no steps for lists."""
+        trie = self._root_of(name, has_node=False)
         for step in path:
             if not trie.is_read:
                 trie = self._child(trie, step)
@@ -125,17 +126,19 @@ class Masking:
             return {name: self._drop_unread(value[name], below) for name, below in children if below is not _NOTHING}
         return [self._drop_unread(item, trie) for item in value] if isinstance(value, list) else value
 
-    def _root_of(self, name: str) -> _TrieNode:
+    def _root_of(self, name: str, *, has_node: bool) -> _TrieNode:
         """Return the root of an input, with the fields of the policy and of all its subpolicies."""
-        if name not in self._inputs:
-            names = name, new_input_name(name)  # an update compares its objects, so both need the same masks
+        if (name, has_node) not in self._inputs:
+            names = [name, new_input_name(name)]  # an update compares its objects, so both need the same masks
+            if has_node and names[-1] in SELECTION_ALIASES:
+                names.append(SELECTION_ALIASES[names[-1]])
             fields = set(_TYPE_OF_OBJECT)
             for schema_index, schema in enumerate(self._schemas):
                 for input_name in names:
                     if declared := schema.inputs.get(input_name):
                         fields.update(self._expand_field(schema_index, (), declared.type))
-            self._inputs[name] = _TrieNode(frozenset(fields))
-        return self._inputs[name]
+            self._inputs[name, has_node] = _TrieNode(frozenset(fields))
+        return self._inputs[name, has_node]
 
     def _child(self, trie: _TrieNode, step: str) -> _TrieNode:
         """Return the node after one more step."""

@@ -22,6 +22,8 @@ _STAGES: Final = {
     "resourceQuota": "(?:exceeded|failed|status unknown for) quota: ",
     "priorityClass": "no PriorityClass with name |the integer value of priority ",
     "runtimeClass": "pod rejected: (?:Pod's Overhead|RuntimeClass )",
+    "claimResize": "only dynamically provisioned pvc can be resized",
+    "podResize": "node didn't have enough allocatable resources|pod resize is only supported on linux",
     "runtimeClassCheck": "pod rejected: Pod Overhead",
     "defaulting": "quantities must |unable to parse (?:quantity|numeric part)",
 }

@@ -126,7 +126,7 @@ def _make_case_under_load(
     message: pb.EvaluateRequest, response: pb.EvaluateResponse, policies: PolicyCache
 ) -> dict[str, Any]:
     """Return the case of a request whose node the server has taken out: it expects only admission."""
-    if message.question or message.operation == pb.OPERATION_BIND:
+    if message.question or message.operation == pb.OPERATION_BIND or response.verdict.stage == "podResize":
         raise _NodeNeededError
     logged = read_request(message, response, policies)
     if logged is None or not (expect := read_facets_without_node(logged)):

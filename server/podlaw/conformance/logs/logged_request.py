@@ -140,6 +140,8 @@ def _with_admitted_pod(request: Request, message: pb.EvaluateRequest, policy: Po
 def _case_inputs(request: Request, node: pb.NodeState) -> dict[str, Any]:
     """Return the inputs that a replay needs for the question of a request, or else for admission."""
     inputs = request.inputs if request.question else admission_inputs(request.inputs)
+    if request.subresource == "resize" and "node" in request.inputs:  # the API server compares a resize with the Node
+        inputs = {**inputs, "node": request.inputs["node"]}
     unused = {*node.memories, *_UNUSED_INPUTS.get(request.question, ())}
     return {name: value for name, value in inputs.items() if name not in unused}
 

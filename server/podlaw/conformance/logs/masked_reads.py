@@ -10,7 +10,7 @@ replayed, but one that only asks whether the Pod has a selector can.
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import cache, cached_property
-from typing import Any
+from typing import Any, Final
 
 from podlaw.conformance.answering.node_facets import NODE_FACETS
 from podlaw.conformance.answering.whole_call import CALL_FACETS, NODE_OBJECTS
@@ -22,6 +22,9 @@ from podlaw.manifests.json_path import at
 from podlaw.manifests.names import owner_of
 from podlaw.messages.doubts.field_reads import field_reads_message
 from podlaw.v1 import policy_pb2 as pb
+
+_HOST_NETWORK: Final = ("spec", "hostNetwork")
+"""The built-in rules read this field of a node's Pods, but logs up to 0.15.0 left it out."""
 
 
 def describe_masked(fields: Iterable[str]) -> str:
@@ -95,7 +98,7 @@ class MaskedReads:
         if not _drops_unread_fields(case, field.input) or self._shipped_masking is None:
             return False
         path = tuple(field.path)
-        if self._shipped_masking.can_read(field.input, path):
+        if self._shipped_masking.can_read(field.input, path) and path != _HOST_NETWORK:
             return False
         return not self._log_has_field(case.policy, field.input, path)
 

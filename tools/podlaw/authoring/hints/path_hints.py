@@ -18,6 +18,7 @@ from podlaw.engine.syntax.types import Type, entry_of
 from podlaw.engine.syntax.yaml_nodes import Node, Text, read
 from podlaw.engine.values.own_names import unqualified
 from podlaw.engine.values.wording import is_one_typo_apart
+from podlaw.messages.requests.typed import UNKNOWN
 
 _OWN_STEPS = (".", "podlaw")
 """The first steps that podlaw adds: the object itself, and podlaw's notes in it."""
@@ -44,7 +45,7 @@ def path_hints(policy: Policy) -> Iterator[Problem]:
 def _check_file(file: RuleFile, tree: PolicyTree) -> Iterator[Problem]:
     for kind, api_types in find_api_types(tree.fact_schema).items():
         for field in tree.fact_schema.kinds[kind].fields.values():
-            if field.place.file != file.name or not field.path or field.path[0] in _OWN_STEPS:
+            if field.place.file != file.name or not field.path or field.path[0] in _OWN_STEPS or UNKNOWN in field.path:
                 continue
             if wrong := _find_wrong_step(api_types, field.path):
                 node = _find_path_node(file, unqualified(kind), unqualified(field.name))

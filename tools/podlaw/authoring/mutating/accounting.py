@@ -10,6 +10,7 @@ from collections.abc import Iterable
 from dataclasses import dataclass, field
 from typing import Final
 
+from podlaw.analysis.node_aliases import with_aliases
 from podlaw.authoring.mutating.cross_references import RuleName
 from podlaw.authoring.mutating.mutants import Mutant
 from podlaw.authoring.mutating.mutation import Mutation
@@ -121,7 +122,7 @@ class _TimedEvaluator:
 
     def __call__(self, request: Request) -> Verdict:
         deadline = time.process_time() + MAX_SECONDS
-        return self.policy.evaluate(request, lambda: time.process_time() > deadline)
+        return self.policy.evaluate(with_aliases(self.policy, request), lambda: time.process_time() > deadline)
 
     def call(self, message: pb.EvaluateRequest) -> pb.EvaluateResponse:
         deadline = time.process_time() + MAX_SECONDS

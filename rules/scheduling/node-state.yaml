@@ -1,0 +1,127 @@
+# yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
+ruleset: node-state
+version: 0.1.0
+about: >-
+  Whether the labels of a node keep a Pod away. The scheduler checks the Pod's node selector and required node affinity, and the
+  kubelet checks them again before it starts the Pod.
+on: [CREATE, UPDATE, UPDATE/resize, UPDATE/status]
+
+rules:
+- name: exclusion
+  about: The Pod does not fit on a node that it excludes.
+  source: nodeaffinity.Filter, lifecycle.generalFilter
+  when: mustSelectNode and excludingSetting is not empty
+  choose: notSelected
+  into: lacking
+  examples:
+  - given: {container: {}, waitingPod.spec.nodeSelector: {pool: gpu}, candidateNode.metadata.labels: {pool: web}, allocatable: {pods: 9}}
+    concludes: {fits: false, fitReasons: ["node(s) didn't match Pod's node affinity/selector"]}
+  - given: {container: {}, waitingPod.spec.nodeSelector: {pool: gpu}, candidateNode.metadata.labels: {pool: gpu}, allocatable: {pods: 9}}
+    silent: true
+  - about: a Node without labels was written by hand
+    given: {container: {}, waitingPod.spec.nodeSelector: {pool: gpu}, candidateNode: {}, allocatable: {pods: 9}}
+    silent: true
+  - about: a Pod stays on its node if the labels change
+    given:
+      container: {}
+      pod: {metadata: {uid: u}, spec: {nodeName: node}}
+      node: {}
+      waitingPod.spec.nodeSelector: {pool: gpu}
+      candidateNode.metadata.labels: {pool: web}
+    silent: true
+
+- name: not selected
+  about: The Pod's `nodeSelector` or required node affinity excludes the Node, so the Pod does not fit there.
+  source: nodeaffinity.Filter, lifecycle.generalFilter
+  when: mustSelectNode and excludingSetting is not empty
+  warn: "{notSelected}"
+  explain:
+    summary: >-
+      "the Pod's " + excludingSetting + " excludes " + (if node.nodeName is empty then "the node" else "node " + node.nodeName)
+      + ", so it cannot run there; correct it, or check a Node that it selects"
+  examples:
+  - given: {container: {}, waitingPod.spec.nodeSelector: {pool: gpu}, node: {}, candidateNode.metadata.labels: {pool: web}}
+    warns: ["node(s) didn't match Pod's node affinity/selector"]
+  - given: {container: {}, waitingPod.spec.nodeSelector: {pool: gpu}, node: {}, candidateNode.metadata.labels: {pool: gpu}}
+    silent: true
+
+- name: unread affinity
+  about: A typed Pod message keeps its node affinity only as unknown fields.
+  source: podlaw
+  when: mustSelectNode and waitingPod.unreadAffinity is not empty
+  conclude:
+    missingForFit: '"pod.spec.affinity.nodeAffinity"'
+    whyMissingForFit: '"cannot be read from a typed Pod: send the Pod as text"'
+  examples:
+  - given: {container: {}, waitingPod.spec.affinity: {podlaw unknown: 0a00}, candidateNode.metadata.labels: {pool: web}, allocatable: {pods: 9}}
+    concludes: {missingForFit: pod.spec.affinity.nodeAffinity}
+  - given: {container: {}, waitingPod.spec.affinity: {podAffinity: {}}, node: {}, candidateNode.metadata.labels: {pool: web}}
+    silent: true
+
+internal: true
+define:
+  notSelected:
+    about: The scheduler's words for a node that the Pod excludes.
+    is: '"node(s) didn''t match Pod''s node affinity/selector"'
+  mustSelectNode:
+    about: Whether the labels of the node count. A Node without any was written by hand, and a Pod that is there already stays.
+    let:
+      sentAs: podOperation otherwise operation
+      isListedAsRunning: any other in nodePods where other.presence = "running"  # placement.yaml marks only the Pod of the request
+      exists: if sentAs = "CREATE" then pod.uid is not empty or isListedAsRunning else sentAs != "BIND"
+      hasArrived: exists and pod.boundNode is not empty and pod.boundNode = node.nodeName
+    is: candidateNode.labels is not empty and not hasArrived
+  excludingSetting:
+    about: The setting of the Pod that excludes the node. Empty if there is none.
+    is: >-
+      if not matchesSelector(waitingPod.nodeSelector, candidateNode.labels) then "nodeSelector"
+      else if not matchesTerms(waitingPod.terms, candidateNode.labels, node.nodeName) then "required node affinity"
+      else ""
+
+  # The subpolicy `diagnosis` shares the following definitions.
+  matchesSelector:
+    about: Whether a node selector matches. A node without a label that every kubelet sets was written by hand, and may have any value.
+    given: {selector: map of text, labels: map of text}
+    is: >-
+      every key in unmatchedKeys(selector, labels)
+      where key in ["kubernetes.io/os", "kubernetes.io/arch"] and valuesOfLabel(labels, key) is empty
+  unmatchedKeys:
+    about: The keys of a node selector that a node lacks, or has with a different value.
+    given: {selector: map of text, labels: map of text}
+    is: list of key for key in keys of selector where not (selector[key] in valuesOfLabel(labels, key))
+  valuesOfLabel:
+    about: The value of a label, as a list that is empty if there is no such label.
+    given: {labels: map of text, key: text}
+    is: list of labels[name] for name in keys of labels where name = key
+  matchesTerms:
+    about: Whether a required node affinity matches a node.
+    given: {terms: list of NodeTerm, labels: map of text, name: text}
+    is: terms is empty or (any term in terms where matchesTerm(term, labels, name))
+  matchesTerm:
+    about: Whether a term matches a node. An empty one matches none. Without a name, the node has no fields to compare.
+    given: {term: NodeTerm, labels: map of text, name: text}
+    is: >-
+      (term.matchExpressions + term.matchFields) is not empty
+      and (every requirement in term.matchExpressions where meetsRequirement(requirement, valuesOfLabel(labels, requirement.key)))
+      and (name is empty or (every requirement in term.matchFields where meetsRequirement(requirement, [name])))
+  meetsRequirement:
+    about: Whether a requirement holds for the value of its label or field.
+    given: {requirement: NodeRequirement, actual: list of text}
+    let:
+      operator: requirement.operator
+      # Gt and Lt compare two single values, which `join` takes out of their lists.
+      actualNumber: join(actual, "")
+      bound: join(requirement.values, "")
+    is: >-
+      if operator = "In" then (any label in actual where label in requirement.values)
+      else if operator = "NotIn" then (no label in actual where label in requirement.values)
+      else if operator = "Exists" then actual is not empty
+      else if operator = "DoesNotExist" then actual is empty
+      else if operator = "Gt" then isSmallerNumber(bound, actualNumber)
+      else isSmallerNumber(actualNumber, bound)
+  isSmallerNumber:
+    about: Whether two texts are whole numbers, and the first is smaller.
+    given: {low: text, high: text}
+    is: >-
+      (every number in [low, high] where matches(number, "[0-9]+"))
+      and quantity(low) is present and quantity(high) is present and quantity(low) < quantity(high)

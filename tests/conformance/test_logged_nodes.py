@@ -1,0 +1,87 @@
+"""A log keeps what decides about a Pod on its Node, and an older log without it shows no difference."""
+
+import json
+
+import pytest
+
+from podlaw.manifests.json_path import changed
+from podlaw.messages.requests import typed
+from podlaw.v1 import policy_pb2 as pb
+from tests.builders import GI, MI, container, node, pod, usage
+from tests.conformance.logged_calls import exchange, text, write_log
+
+NO_DIFFERENCE = "1 request replayed, 0 answered differently\n"
+LINUX = {"kubernetes.io/os": "linux"}
+TERM = {"matchExpressions": [{"key": "pool", "operator": "In", "values": ["gpu"]}]}
+AFFINITY = {"nodeAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [TERM]}}}
+SUMMARY = {"node": {"memory": {"availableBytes": 50 * MI, "workingSetBytes": 4 * GI}}, "pods": [usage(memory=GI)]}
+FULL_NODE = pb.NodeState(at="0s", summary=json.dumps(SUMMARY), pods=[text(pod())])
+
+
+def on_node(subject, labels=LINUX | {"pool": "web"}, **fields):
+    target = changed(node(), ("metadata", "labels"), labels)
+    return pb.EvaluateRequest(pod=text(subject), node={"node": text(target)}, **({"facets": ["onNode"]} | fields))
+
+
+def resize(**fields):
+    old, new = (pod(container(requests={"cpu": cpu}), nodeName="node-1") for cpu in ("1", "6"))
+    update = {"operation": pb.OPERATION_UPDATE, "subresource": "resize", "old_object": text(old)}
+    return on_node(new, kubernetes="1.36", **update, **fields)
+
+
+def typed_affinity():
+    request = on_node({})
+    typed.write(request.pod.pod, pod())
+    request.pod.pod.spec.affinity.MergeFromString(b"\x0a\x00")
+    return request
+
+
+REQUESTS = {
+    "selected": on_node(pod(nodeSelector={"pool": "web"})),
+    "not selected": on_node(pod(nodeSelector={"pool": "gpu"})),
+    "only the label of the system": on_node(pod(nodeSelector={"pool": "gpu"}), LINUX),
+    "affinity": on_node(pod(affinity=AFFINITY)),
+    "typed affinity": typed_affinity(),
+    "question": on_node(pod(affinity=AFFINITY), question="fit", facets=[]),
+    "resize": resize(),
+    "resize without a facet about the node": resize(facets=["qosClass"]),
+    "no configuration": pb.EvaluateRequest(node=FULL_NODE),
+    "thresholds": pb.EvaluateRequest(question="thresholds", node=pb.NodeState()),
+}
+
+
+@pytest.mark.parametrize("name", REQUESTS)
+def test_a_new_log_replays(podlaw, policy, tmp_path, name):
+    write_log(tmp_path / "log.jsonl", policy, [exchange(policy, REQUESTS[name])])
+    ran = podlaw("cases", "replay", str(tmp_path / "log.jsonl"))
+    assert ran.out == NO_DIFFERENCE
+
+
+def test_a_request_without_a_node_keeps_its_selection_masked(policy, tmp_path):
+    request = pb.EvaluateRequest(pod=text(pod(nodeSelector={"pool": "gpu"}, affinity=AFFINITY)))
+    assert "gpu" not in json.dumps(write_log(tmp_path / "log.jsonl", policy, [exchange(policy, request)]))
+
+
+@pytest.mark.parametrize("selector", [{"pool": "masked 1"}, {"kubernetes.io/os": "masked 1"}, {"pool": "web"}])
+def test_a_log_that_lost_the_labels_shows_no_difference(podlaw, policy, tmp_path, selector):
+    """Up to 0.15.0, a log kept the values of a selector only if a house rule read them."""
+    (case,) = write_log(tmp_path / "log.jsonl", policy, [exchange(policy, REQUESTS["selected"])])
+    case = changed(case, ("input", "node", "metadata", "labels"), LINUX)
+    case = changed(case, ("input", "pod", "spec", "nodeSelector"), selector)
+    (tmp_path / "log.jsonl").write_text(json.dumps(case))
+
+    ran = podlaw("cases", "replay", str(tmp_path / "log.jsonl"))
+
+    assert ran.out == NO_DIFFERENCE
+
+
+def test_an_older_log_without_a_configuration_keeps_its_meaning(podlaw, policy, tmp_path):
+    request = pb.EvaluateRequest(node=FULL_NODE)
+    request.node.kubelet_config = "{}"
+    (case,) = write_log(tmp_path / "log.jsonl", policy, [exchange(policy, request)])
+    del case["input"]["kubeletConfig"]
+    (tmp_path / "log.jsonl").write_text(json.dumps(case))
+
+    ran = podlaw("cases", "replay", str(tmp_path / "log.jsonl"))
+
+    assert ran.out == NO_DIFFERENCE
