@@ -90,6 +90,9 @@ def _resize_on_node(old: Object, new: Object, system: str = "linux", **spec: Any
 
 
 def _resizes_on_nodes() -> Iterator[Statement]:
+    def new_limit(requests: str, old_limit: str) -> tuple[Object, Object]:
+        return container(requests=requests, limits=old_limit), container(requests=requests, limits="cpu=8")
+
     note = "From 1.36, a resize cannot exceed the allocatable cpu or memory of the Pod's Node. Other Pods do not count."
     small, large = container(requests="cpu=1 memory=1Gi"), container(requests="cpu=6 memory=1Gi")
     full = container(requests="cpu=3900m memory=3Gi")
@@ -101,13 +104,13 @@ def _resizes_on_nodes() -> Iterator[Statement]:
         ("cpu", _resize_on_node(small, container(requests="cpu=3901m memory=1Gi"))),
         ("memory", _resize_on_node(small, container(requests="cpu=1 memory=3073Mi"))),
         ("cpu-and-memory", _resize_on_node(small, container(requests="cpu=6 memory=64Gi"))),
-        ("only-the-limit", _resize_on_node(*(container(requests="cpu=1", limits=f"cpu={cpu}") for cpu in (2, 8)))),
+        ("only-the-limit", _resize_on_node(*new_limit("cpu=1", "cpu=2"))),
         ("sidecar", _resize_on_node(small, full, initContainers=[sidecar])),
         ("overhead", _resize_on_node(small, full, runtimeClassName="kata", overhead={"memory": "1Mi"})),
         ("not-bound", _resize_on_node(small, large, nodeName="")),
         ("no-change", _resize_on_node(large, large)),
         ("still-too-large", _resize_on_node(large, container(requests="cpu=5 memory=1Gi"))),
-        ("limit-of-a-large-pod", _resize_on_node(*(container(requests="cpu=6", limits=f"cpu={c}") for c in (7, 8)))),
+        ("limit-of-a-large-pod", _resize_on_node(*new_limit("cpu=6", "cpu=7"))),
         ("after-limit-range", _resize_on_node(*limited) | {"limitRanges": [limit_range(max="cpu=5")]}),
         ("before-quota", _resize_on_node(small, large) | {"resourceQuotas": [quota]}),
     ):
