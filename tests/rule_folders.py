@@ -5,6 +5,13 @@ import json
 from podlaw.engine import Policy
 from podlaw.engine.version_lock import versions_of, write_lock
 
+HOUSE_POLICY = """policy: house
+version: 1.0.0
+extends: kubernetes-resources
+stages:
+- {stage: houseDefaults, after: injection}
+- {stage: houseRules, after: runtimeClassCheck, code: 403}
+"""
 OVERWRITE = """ruleset: house-equal
 version: 1.0.0
 stage: houseDefaults
@@ -32,6 +39,15 @@ def write(folder, texts, encoding="utf-8", newline="\n"):
         (folder / name).parent.mkdir(parents=True, exist_ok=True)
         (folder / name).write_text(text, encoding, newline=newline)
     return folder
+
+
+def house(folder, *checks, defaults=()):
+    """Write a folder with rules that check objects, and others that set defaults."""
+    texts = {"policy.yaml": HOUSE_POLICY}
+    for name, stage, rules in (("checks", "houseRules", checks), ("defaults", "houseDefaults", defaults)):
+        if rules:
+            texts[f"{name}.yaml"] = json.dumps({"ruleset": name, "version": "1.0.0", "stage": stage, "rules": rules})
+    return write(folder, texts)
 
 
 POINTER = "version https://git-lfs.github.com/spec/v1\noid sha256:4d7a\nsize 12345\n"

@@ -40,7 +40,11 @@ kinds:
       name: {type: text, path: metadata.name, about: Its name.}
       namePrefix: {type: text, path: metadata.generateName, about: The beginning of a random name.}
       uid: {type: text, path: metadata.uid, about: Not empty if it is stored in a cluster.}
-      labels: {type: map of text, path: metadata.labels, about: Its labels.}
+      labels:
+        type: map of text
+        path: metadata.labels
+        about: Its labels. A Job or ReplicationController without labels has those of its Pod template.
+      writtenLabels: {type: map of text, path: metadata.labels, internal: true, seen as: labelsOfObject, about: The labels in its manifest.}
       annotations: {type: map of text, path: metadata.annotations, about: Its annotations.}
       owners: {type: list of Reference, path: metadata.ownerReferences, about: Its owners.}
       stored: {type: optional Object, path: stored, about: The existing object that it replaces.}

@@ -3,7 +3,7 @@ policy: kubernetes-namespace
 version: 0.1.0
 about: Whether the workloads of a namespace get all their Pods, can be updated and can scale, and how much quota that takes.
 operations: [CREATE]
-shares: [withSidecars]
+shares: [withSidecars, inheritsLabels]
 
 questions:
 - question: workloads

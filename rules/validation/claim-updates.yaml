@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: claim-updates
-version: 0.3.1
+version: 0.3.2
 about: >-
   API validation of updates of a claim. Its spec is fixed, except that a claim can be bound and get a storage class once, and a bound
   one can change its size and its attributes class. An update of the status must have valid amounts.
@@ -133,10 +133,10 @@ define:
     given: {claim: PersistentVolumeClaim}
     let:
       old: oldPersistentVolumeClaim
-      isUnchanged: (claim.storageClassName otherwise "(none)") = (old.storageClassName otherwise "(none)")
+      isUnchanged: (claim.specClassName otherwise "(none)") = (old.specClassName otherwise "(none)")
     is: >-
-      if old.storageClassName is present or claim.storageClassName is absent then isUnchanged
-      else claim.storageClassName = (old.annotatedClassName otherwise claim.storageClassName)
+      if old.specClassName is present or claim.specClassName is absent then isUnchanged
+      else claim.specClassName = (old.annotatedClassName otherwise claim.specClassName)
   keepsAttributesClass:
     about: Whether the volume attributes class is unchanged, which is required until the claim is bound.
     given: {claim: PersistentVolumeClaim}

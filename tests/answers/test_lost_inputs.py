@@ -26,10 +26,11 @@ def test_an_input_that_a_subpolicy_lacks(policy, name, value, count):
 
 
 def test_no_shipped_rule_reads_the_context_that_is_dropped_silently(policy):
-    """The exception is the PriorityClass, which callers also send to older rules without its plugin."""
+    """The exceptions are the classes that callers also send to older rules without their plugins."""
     assert CONTEXT & set(inputs_needed(policy, Request({}))) <= {
         "operation",
         "priorityClass",
+        "defaultStorageClass",
     }
 
 

@@ -43,7 +43,8 @@ POD = pod(
 POD["metadata"]["labels"] = {"app": "web"}
 POD["metadata"]["annotations"] = {"container.apparmor.security.beta.kubernetes.io/app": "runtime/default"}
 CLAIM = claim(dataSource={"kind": "PersistentVolumeClaim", "name": "old"})
-EXPLAINED_ELSEWHERE = {"Pod.status", "ObjectMeta.namespace", "PodSpec.priority"}
+EXPLAINED_ELSEWHERE = {"Pod.status", "ObjectMeta.namespace", "PodSpec.priority", "PodSpec.nodeSelector"}
+EXPLAINED_ELSEWHERE |= {"PersistentVolumeClaimSpec.storageClassName"}
 """podlaw sets these too, or has another hint about them."""
 
 

@@ -477,6 +477,8 @@ type EvaluateRequest struct {
 	// The RuntimeClass that the Pod names, whose overhead is added to the Pod's requests. If it does not exist in the
 	// cluster, send an empty object.
 	RuntimeClass *KubernetesObject `protobuf:"bytes,21,opt,name=runtime_class,json=runtimeClass,proto3" json:"runtime_class,omitempty"`
+	// The default StorageClass, for a PVC that names no class. If the cluster has none, send an empty object.
+	DefaultStorageClass *KubernetesObject `protobuf:"bytes,50,opt,name=default_storage_class,json=defaultStorageClass,proto3" json:"default_storage_class,omitempty"`
 	// The ResourceQuotas of the namespace, in the order in which they apply. Include status.hard and status.used, because
 	// Kubernetes enforces those. Without them, an object that spec.hard would reject is not checked. An entry can be a
 	// whole List. podlaw validates quotas in the same way as LimitRanges.
@@ -501,8 +503,10 @@ type EvaluateRequest struct {
 	// Internal. With advice: whether to return the verdicts on the changed object, too (after_changes, without_cuts).
 	AdviceVerdicts bool `protobuf:"varint,25,opt,name=advice_verdicts,json=adviceVerdicts,proto3" json:"advice_verdicts,omitempty"`
 	// Whether to evaluate the object without the values that house rules set or remove. Set this if you validate an
-	// object, and will not apply these changes to it.
+	// object, and will not apply these changes to it. A new object with a uid never gets them: it is past mutation.
 	WithoutHouseValues bool `protobuf:"varint,40,opt,name=without_house_values,json=withoutHouseValues,proto3" json:"without_house_values,omitempty"`
+	// Internal. Whether a new object gets these values although it has a uid, to repeat what a mutating webhook did.
+	RepeatsMutation bool `protobuf:"varint,51,opt,name=repeats_mutation,json=repeatsMutation,proto3" json:"repeats_mutation,omitempty"`
 	// Internal. Set for the objects of a manifest, in which a tool such as envsubst has yet to replace texts like ${NAME}.
 	// A house rule that needs such a text is undecided. Default: every text is a value.
 	ManifestVariables *ManifestVariables `protobuf:"bytes,42,opt,name=manifest_variables,json=manifestVariables,proto3" json:"manifest_variables,omitempty"`
@@ -687,6 +691,13 @@ func (x *EvaluateRequest) GetRuntimeClass() *KubernetesObject {
 	return nil
 }
 
+func (x *EvaluateRequest) GetDefaultStorageClass() *KubernetesObject {
+	if x != nil {
+		return x.DefaultStorageClass
+	}
+	return nil
+}
+
 func (x *EvaluateRequest) GetResourceQuotas() []*KubernetesObject {
 	if x != nil {
 		return x.ResourceQuotas
@@ -739,6 +750,13 @@ func (x *EvaluateRequest) GetAdviceVerdicts() bool {
 func (x *EvaluateRequest) GetWithoutHouseValues() bool {
 	if x != nil {
 		return x.WithoutHouseValues
+	}
+	return false
+}
+
+func (x *EvaluateRequest) GetRepeatsMutation() bool {
+	if x != nil {
+		return x.RepeatsMutation
 	}
 	return false
 }
@@ -6941,7 +6959,7 @@ var File_podlaw_v1_policy_proto protoreflect.FileDescriptor
 
 const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\n" +
-	"\x16podlaw/v1/policy.proto\x12\tpodlaw.v1\x1a\x17google/rpc/status.proto\x1a\x19podlaw/core/v1/core.proto\"\x8b\v\n" +
+	"\x16podlaw/v1/policy.proto\x12\tpodlaw.v1\x1a\x17google/rpc/status.proto\x1a\x19podlaw/core/v1/core.proto\"\x87\f\n" +
 	"\x0fEvaluateRequest\x12-\n" +
 	"\x03pod\x18\x01 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x03pod\x12>\n" +
 	"\flimit_ranges\x18\x02 \x03(\v2\x1b.podlaw.v1.KubernetesObjectR\vlimitRanges\x12(\n" +
@@ -6968,7 +6986,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x04user\x18\x12 \x01(\v2\x0f.podlaw.v1.UserR\x04user\x121\n" +
 	"\x05owner\x18\x13 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x05owner\x12B\n" +
 	"\x0epriority_class\x18\x14 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\rpriorityClass\x12@\n" +
-	"\rruntime_class\x18\x15 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\fruntimeClass\x12D\n" +
+	"\rruntime_class\x18\x15 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\fruntimeClass\x12O\n" +
+	"\x15default_storage_class\x182 \x01(\v2\x1b.podlaw.v1.KubernetesObjectR\x13defaultStorageClass\x12D\n" +
 	"\x0fresource_quotas\x18\x16 \x03(\v2\x1b.podlaw.v1.KubernetesObjectR\x0eresourceQuotas\x12\x1a\n" +
 	"\bquestion\x18\v \x01(\tR\bquestion\x12\x16\n" +
 	"\x06orders\x18\f \x01(\bR\x06orders\x12(\n" +
@@ -6977,7 +6996,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\n" +
 	"node_count\x18\x18 \x01(\rR\tnodeCount\x12'\n" +
 	"\x0fadvice_verdicts\x18\x19 \x01(\bR\x0eadviceVerdicts\x120\n" +
-	"\x14without_house_values\x18( \x01(\bR\x12withoutHouseValues\x12K\n" +
+	"\x14without_house_values\x18( \x01(\bR\x12withoutHouseValues\x12)\n" +
+	"\x10repeats_mutation\x183 \x01(\bR\x0frepeatsMutation\x12K\n" +
 	"\x12manifest_variables\x18* \x01(\v2\x1c.podlaw.v1.ManifestVariablesR\x11manifestVariablesB\x0f\n" +
 	"\r_check_as_new\"\xa9\x01\n" +
 	"\x11ManifestVariables\x12S\n" +
@@ -7760,161 +7780,162 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	11,  // 9: podlaw.v1.EvaluateRequest.owner:type_name -> podlaw.v1.KubernetesObject
 	11,  // 10: podlaw.v1.EvaluateRequest.priority_class:type_name -> podlaw.v1.KubernetesObject
 	11,  // 11: podlaw.v1.EvaluateRequest.runtime_class:type_name -> podlaw.v1.KubernetesObject
-	11,  // 12: podlaw.v1.EvaluateRequest.resource_quotas:type_name -> podlaw.v1.KubernetesObject
-	8,   // 13: podlaw.v1.EvaluateRequest.objects:type_name -> podlaw.v1.NamespaceObject
-	7,   // 14: podlaw.v1.EvaluateRequest.manifest_variables:type_name -> podlaw.v1.ManifestVariables
-	72,  // 15: podlaw.v1.ManifestVariables.written_names:type_name -> podlaw.v1.ManifestVariables.WrittenNamesEntry
-	11,  // 16: podlaw.v1.NamespaceObject.object:type_name -> podlaw.v1.KubernetesObject
-	9,   // 17: podlaw.v1.NamespaceObject.templates:type_name -> podlaw.v1.EvaluatedTemplate
-	8,   // 18: podlaw.v1.NamespaceObject.stored:type_name -> podlaw.v1.NamespaceObject
-	11,  // 19: podlaw.v1.EvaluatedTemplate.object:type_name -> podlaw.v1.KubernetesObject
-	73,  // 20: podlaw.v1.EvaluatedTemplate.pod_requests:type_name -> podlaw.v1.EvaluatedTemplate.PodRequestsEntry
-	74,  // 21: podlaw.v1.EvaluatedTemplate.pod_limits:type_name -> podlaw.v1.EvaluatedTemplate.PodLimitsEntry
-	75,  // 22: podlaw.v1.EvaluatedTemplate.quota_usage:type_name -> podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
-	52,  // 23: podlaw.v1.EvaluatedTemplate.errors:type_name -> podlaw.v1.Finding
-	58,  // 24: podlaw.v1.EvaluatedTemplate.defaults:type_name -> podlaw.v1.Value
-	93,  // 25: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
-	94,  // 26: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
-	95,  // 27: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
-	96,  // 28: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
-	11,  // 29: podlaw.v1.NodeState.node:type_name -> podlaw.v1.KubernetesObject
-	11,  // 30: podlaw.v1.NodeState.pods:type_name -> podlaw.v1.KubernetesObject
-	76,  // 31: podlaw.v1.NodeState.assumed_usage:type_name -> podlaw.v1.NodeState.AssumedUsageEntry
-	13,  // 32: podlaw.v1.NodeState.disk_info:type_name -> podlaw.v1.DiskInfo
-	77,  // 33: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
-	2,   // 34: podlaw.v1.EvaluateResponse.outcome:type_name -> podlaw.v1.Admission
-	48,  // 35: podlaw.v1.EvaluateResponse.verdict:type_name -> podlaw.v1.Verdict
-	46,  // 36: podlaw.v1.EvaluateResponse.orders:type_name -> podlaw.v1.Orders
-	26,  // 37: podlaw.v1.EvaluateResponse.answers:type_name -> podlaw.v1.Answer
-	27,  // 38: podlaw.v1.EvaluateResponse.node_report:type_name -> podlaw.v1.NodeReport
-	48,  // 39: podlaw.v1.EvaluateResponse.after_changes:type_name -> podlaw.v1.Verdict
-	48,  // 40: podlaw.v1.EvaluateResponse.without_cuts:type_name -> podlaw.v1.Verdict
-	6,   // 41: podlaw.v1.BatchEvaluateRequest.requests:type_name -> podlaw.v1.EvaluateRequest
-	11,  // 42: podlaw.v1.BatchEvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	17,  // 43: podlaw.v1.BatchEvaluateResponse.results:type_name -> podlaw.v1.BatchResult
-	14,  // 44: podlaw.v1.BatchResult.response:type_name -> podlaw.v1.EvaluateResponse
-	97,  // 45: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
-	19,  // 46: podlaw.v1.EvaluateManifestsRequest.files:type_name -> podlaw.v1.ManifestFile
-	1,   // 47: podlaw.v1.EvaluateManifestsRequest.trace:type_name -> podlaw.v1.TraceLevel
-	12,  // 48: podlaw.v1.EvaluateManifestsRequest.node:type_name -> podlaw.v1.NodeState
-	10,  // 49: podlaw.v1.EvaluateManifestsRequest.user:type_name -> podlaw.v1.User
-	22,  // 50: podlaw.v1.EvaluateManifestsResponse.objects:type_name -> podlaw.v1.ObjectAnswer
-	78,  // 51: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
-	27,  // 52: podlaw.v1.EvaluateManifestsResponse.node_report:type_name -> podlaw.v1.NodeReport
-	2,   // 53: podlaw.v1.EvaluateManifestsResponse.outcome:type_name -> podlaw.v1.Admission
-	21,  // 54: podlaw.v1.EvaluateManifestsResponse.not_checked:type_name -> podlaw.v1.Notice
-	21,  // 55: podlaw.v1.EvaluateManifestsResponse.warnings:type_name -> podlaw.v1.Notice
-	56,  // 56: podlaw.v1.Notice.place:type_name -> podlaw.v1.Place
-	56,  // 57: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
-	48,  // 58: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
-	46,  // 59: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
-	25,  // 60: podlaw.v1.ObjectAnswer.edits:type_name -> podlaw.v1.TextEdit
-	26,  // 61: podlaw.v1.ObjectAnswer.answers:type_name -> podlaw.v1.Answer
-	23,  // 62: podlaw.v1.ObjectAnswer.comparison:type_name -> podlaw.v1.VersionComparison
-	2,   // 63: podlaw.v1.ObjectAnswer.outcome:type_name -> podlaw.v1.Admission
-	24,  // 64: podlaw.v1.VersionComparison.differences:type_name -> podlaw.v1.VerdictDifference
-	49,  // 65: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
-	56,  // 66: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
-	48,  // 67: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
-	30,  // 68: podlaw.v1.NodeReport.pods:type_name -> podlaw.v1.PodOnNode
-	52,  // 69: podlaw.v1.NodeReport.findings:type_name -> podlaw.v1.Finding
-	28,  // 70: podlaw.v1.NodeReport.pressures:type_name -> podlaw.v1.Pressure
-	29,  // 71: podlaw.v1.Pressure.pods:type_name -> podlaw.v1.Consumer
-	29,  // 72: podlaw.v1.Pressure.outside_pods:type_name -> podlaw.v1.Consumer
-	29,  // 73: podlaw.v1.Consumer.parts:type_name -> podlaw.v1.Consumer
-	54,  // 74: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
-	34,  // 75: podlaw.v1.PodOnNode.qos:type_name -> podlaw.v1.QualityOfService
-	79,  // 76: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
-	80,  // 77: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
-	35,  // 78: podlaw.v1.PodOnNode.fit:type_name -> podlaw.v1.Fit
-	38,  // 79: podlaw.v1.PodOnNode.cgroup:type_name -> podlaw.v1.Cgroup
-	37,  // 80: podlaw.v1.PodOnNode.containers:type_name -> podlaw.v1.ContainerOnNode
-	81,  // 81: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
-	39,  // 82: podlaw.v1.PodOnNode.storage:type_name -> podlaw.v1.LocalStorage
-	43,  // 83: podlaw.v1.PodOnNode.eviction:type_name -> podlaw.v1.Eviction
-	45,  // 84: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
-	52,  // 85: podlaw.v1.PodOnNode.findings:type_name -> podlaw.v1.Finding
-	33,  // 86: podlaw.v1.PodOnNode.unknown:type_name -> podlaw.v1.Unknown
-	30,  // 87: podlaw.v1.PodOnNode.after_fix:type_name -> podlaw.v1.PodOnNode
-	32,  // 88: podlaw.v1.PodOnNode.remarks:type_name -> podlaw.v1.Remark
-	31,  // 89: podlaw.v1.PodOnNode.usage_thresholds:type_name -> podlaw.v1.UsageThreshold
-	3,   // 90: podlaw.v1.UsageThreshold.can_be_first:type_name -> podlaw.v1.Decision
-	3,   // 91: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
-	36,  // 92: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
-	38,  // 93: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
-	82,  // 94: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
-	83,  // 95: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
-	40,  // 96: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
-	41,  // 97: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
-	40,  // 98: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
-	42,  // 99: podlaw.v1.LocalStorage.checks:type_name -> podlaw.v1.StorageCheck
-	3,   // 100: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
-	3,   // 101: podlaw.v1.Eviction.first_cycle:type_name -> podlaw.v1.Decision
-	44,  // 102: podlaw.v1.Eviction.victims:type_name -> podlaw.v1.Victim
-	84,  // 103: podlaw.v1.Eviction.to_reclaim:type_name -> podlaw.v1.Eviction.ToReclaimEntry
-	3,   // 104: podlaw.v1.Victim.evicted:type_name -> podlaw.v1.Decision
-	47,  // 105: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
-	52,  // 106: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
-	58,  // 107: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
-	59,  // 108: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
-	52,  // 109: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
-	58,  // 110: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
-	59,  // 111: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
-	11,  // 112: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
-	61,  // 113: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
-	11,  // 114: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
-	11,  // 115: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	62,  // 116: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
-	30,  // 117: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
-	58,  // 118: podlaw.v1.Verdict.removed:type_name -> podlaw.v1.Value
-	85,  // 119: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
-	4,   // 120: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
-	49,  // 121: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
-	51,  // 122: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
-	50,  // 123: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
-	54,  // 124: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
-	55,  // 125: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
-	56,  // 126: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
-	53,  // 127: podlaw.v1.Finding.alternative_steps:type_name -> podlaw.v1.AlternativeStep
-	56,  // 128: podlaw.v1.AlternativeStep.place:type_name -> podlaw.v1.Place
-	5,   // 129: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
-	49,  // 130: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
-	57,  // 131: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
-	56,  // 132: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
-	57,  // 133: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
-	86,  // 134: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
-	87,  // 135: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
-	88,  // 136: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	89,  // 137: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	90,  // 138: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
-	91,  // 139: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
-	49,  // 140: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
-	92,  // 141: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
-	50,  // 142: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
-	49,  // 143: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
-	51,  // 144: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
-	50,  // 145: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
-	65,  // 146: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
-	69,  // 147: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
-	70,  // 148: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
-	71,  // 149: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
-	66,  // 150: podlaw.v1.PolicyDescription.field_reads:type_name -> podlaw.v1.FieldReads
-	67,  // 151: podlaw.v1.FieldReads.fields:type_name -> podlaw.v1.FieldRead
-	68,  // 152: podlaw.v1.FieldRead.uses:type_name -> podlaw.v1.FieldUse
-	60,  // 153: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
-	6,   // 154: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
-	15,  // 155: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
-	18,  // 156: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
-	63,  // 157: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
-	14,  // 158: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
-	16,  // 159: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
-	20,  // 160: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
-	64,  // 161: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
-	158, // [158:162] is the sub-list for method output_type
-	154, // [154:158] is the sub-list for method input_type
-	154, // [154:154] is the sub-list for extension type_name
-	154, // [154:154] is the sub-list for extension extendee
-	0,   // [0:154] is the sub-list for field type_name
+	11,  // 12: podlaw.v1.EvaluateRequest.default_storage_class:type_name -> podlaw.v1.KubernetesObject
+	11,  // 13: podlaw.v1.EvaluateRequest.resource_quotas:type_name -> podlaw.v1.KubernetesObject
+	8,   // 14: podlaw.v1.EvaluateRequest.objects:type_name -> podlaw.v1.NamespaceObject
+	7,   // 15: podlaw.v1.EvaluateRequest.manifest_variables:type_name -> podlaw.v1.ManifestVariables
+	72,  // 16: podlaw.v1.ManifestVariables.written_names:type_name -> podlaw.v1.ManifestVariables.WrittenNamesEntry
+	11,  // 17: podlaw.v1.NamespaceObject.object:type_name -> podlaw.v1.KubernetesObject
+	9,   // 18: podlaw.v1.NamespaceObject.templates:type_name -> podlaw.v1.EvaluatedTemplate
+	8,   // 19: podlaw.v1.NamespaceObject.stored:type_name -> podlaw.v1.NamespaceObject
+	11,  // 20: podlaw.v1.EvaluatedTemplate.object:type_name -> podlaw.v1.KubernetesObject
+	73,  // 21: podlaw.v1.EvaluatedTemplate.pod_requests:type_name -> podlaw.v1.EvaluatedTemplate.PodRequestsEntry
+	74,  // 22: podlaw.v1.EvaluatedTemplate.pod_limits:type_name -> podlaw.v1.EvaluatedTemplate.PodLimitsEntry
+	75,  // 23: podlaw.v1.EvaluatedTemplate.quota_usage:type_name -> podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
+	52,  // 24: podlaw.v1.EvaluatedTemplate.errors:type_name -> podlaw.v1.Finding
+	58,  // 25: podlaw.v1.EvaluatedTemplate.defaults:type_name -> podlaw.v1.Value
+	93,  // 26: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
+	94,  // 27: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
+	95,  // 28: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
+	96,  // 29: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
+	11,  // 30: podlaw.v1.NodeState.node:type_name -> podlaw.v1.KubernetesObject
+	11,  // 31: podlaw.v1.NodeState.pods:type_name -> podlaw.v1.KubernetesObject
+	76,  // 32: podlaw.v1.NodeState.assumed_usage:type_name -> podlaw.v1.NodeState.AssumedUsageEntry
+	13,  // 33: podlaw.v1.NodeState.disk_info:type_name -> podlaw.v1.DiskInfo
+	77,  // 34: podlaw.v1.NodeState.memories:type_name -> podlaw.v1.NodeState.MemoriesEntry
+	2,   // 35: podlaw.v1.EvaluateResponse.outcome:type_name -> podlaw.v1.Admission
+	48,  // 36: podlaw.v1.EvaluateResponse.verdict:type_name -> podlaw.v1.Verdict
+	46,  // 37: podlaw.v1.EvaluateResponse.orders:type_name -> podlaw.v1.Orders
+	26,  // 38: podlaw.v1.EvaluateResponse.answers:type_name -> podlaw.v1.Answer
+	27,  // 39: podlaw.v1.EvaluateResponse.node_report:type_name -> podlaw.v1.NodeReport
+	48,  // 40: podlaw.v1.EvaluateResponse.after_changes:type_name -> podlaw.v1.Verdict
+	48,  // 41: podlaw.v1.EvaluateResponse.without_cuts:type_name -> podlaw.v1.Verdict
+	6,   // 42: podlaw.v1.BatchEvaluateRequest.requests:type_name -> podlaw.v1.EvaluateRequest
+	11,  // 43: podlaw.v1.BatchEvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	17,  // 44: podlaw.v1.BatchEvaluateResponse.results:type_name -> podlaw.v1.BatchResult
+	14,  // 45: podlaw.v1.BatchResult.response:type_name -> podlaw.v1.EvaluateResponse
+	97,  // 46: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
+	19,  // 47: podlaw.v1.EvaluateManifestsRequest.files:type_name -> podlaw.v1.ManifestFile
+	1,   // 48: podlaw.v1.EvaluateManifestsRequest.trace:type_name -> podlaw.v1.TraceLevel
+	12,  // 49: podlaw.v1.EvaluateManifestsRequest.node:type_name -> podlaw.v1.NodeState
+	10,  // 50: podlaw.v1.EvaluateManifestsRequest.user:type_name -> podlaw.v1.User
+	22,  // 51: podlaw.v1.EvaluateManifestsResponse.objects:type_name -> podlaw.v1.ObjectAnswer
+	78,  // 52: podlaw.v1.EvaluateManifestsResponse.skipped:type_name -> podlaw.v1.EvaluateManifestsResponse.SkippedEntry
+	27,  // 53: podlaw.v1.EvaluateManifestsResponse.node_report:type_name -> podlaw.v1.NodeReport
+	2,   // 54: podlaw.v1.EvaluateManifestsResponse.outcome:type_name -> podlaw.v1.Admission
+	21,  // 55: podlaw.v1.EvaluateManifestsResponse.not_checked:type_name -> podlaw.v1.Notice
+	21,  // 56: podlaw.v1.EvaluateManifestsResponse.warnings:type_name -> podlaw.v1.Notice
+	56,  // 57: podlaw.v1.Notice.place:type_name -> podlaw.v1.Place
+	56,  // 58: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
+	48,  // 59: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
+	46,  // 60: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
+	25,  // 61: podlaw.v1.ObjectAnswer.edits:type_name -> podlaw.v1.TextEdit
+	26,  // 62: podlaw.v1.ObjectAnswer.answers:type_name -> podlaw.v1.Answer
+	23,  // 63: podlaw.v1.ObjectAnswer.comparison:type_name -> podlaw.v1.VersionComparison
+	2,   // 64: podlaw.v1.ObjectAnswer.outcome:type_name -> podlaw.v1.Admission
+	24,  // 65: podlaw.v1.VersionComparison.differences:type_name -> podlaw.v1.VerdictDifference
+	49,  // 66: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
+	56,  // 67: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
+	48,  // 68: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
+	30,  // 69: podlaw.v1.NodeReport.pods:type_name -> podlaw.v1.PodOnNode
+	52,  // 70: podlaw.v1.NodeReport.findings:type_name -> podlaw.v1.Finding
+	28,  // 71: podlaw.v1.NodeReport.pressures:type_name -> podlaw.v1.Pressure
+	29,  // 72: podlaw.v1.Pressure.pods:type_name -> podlaw.v1.Consumer
+	29,  // 73: podlaw.v1.Pressure.outside_pods:type_name -> podlaw.v1.Consumer
+	29,  // 74: podlaw.v1.Consumer.parts:type_name -> podlaw.v1.Consumer
+	54,  // 75: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
+	34,  // 76: podlaw.v1.PodOnNode.qos:type_name -> podlaw.v1.QualityOfService
+	79,  // 77: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
+	80,  // 78: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
+	35,  // 79: podlaw.v1.PodOnNode.fit:type_name -> podlaw.v1.Fit
+	38,  // 80: podlaw.v1.PodOnNode.cgroup:type_name -> podlaw.v1.Cgroup
+	37,  // 81: podlaw.v1.PodOnNode.containers:type_name -> podlaw.v1.ContainerOnNode
+	81,  // 82: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
+	39,  // 83: podlaw.v1.PodOnNode.storage:type_name -> podlaw.v1.LocalStorage
+	43,  // 84: podlaw.v1.PodOnNode.eviction:type_name -> podlaw.v1.Eviction
+	45,  // 85: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
+	52,  // 86: podlaw.v1.PodOnNode.findings:type_name -> podlaw.v1.Finding
+	33,  // 87: podlaw.v1.PodOnNode.unknown:type_name -> podlaw.v1.Unknown
+	30,  // 88: podlaw.v1.PodOnNode.after_fix:type_name -> podlaw.v1.PodOnNode
+	32,  // 89: podlaw.v1.PodOnNode.remarks:type_name -> podlaw.v1.Remark
+	31,  // 90: podlaw.v1.PodOnNode.usage_thresholds:type_name -> podlaw.v1.UsageThreshold
+	3,   // 91: podlaw.v1.UsageThreshold.can_be_first:type_name -> podlaw.v1.Decision
+	3,   // 92: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
+	36,  // 93: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
+	38,  // 94: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
+	82,  // 95: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
+	83,  // 96: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
+	40,  // 97: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
+	41,  // 98: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
+	40,  // 99: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
+	42,  // 100: podlaw.v1.LocalStorage.checks:type_name -> podlaw.v1.StorageCheck
+	3,   // 101: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
+	3,   // 102: podlaw.v1.Eviction.first_cycle:type_name -> podlaw.v1.Decision
+	44,  // 103: podlaw.v1.Eviction.victims:type_name -> podlaw.v1.Victim
+	84,  // 104: podlaw.v1.Eviction.to_reclaim:type_name -> podlaw.v1.Eviction.ToReclaimEntry
+	3,   // 105: podlaw.v1.Victim.evicted:type_name -> podlaw.v1.Decision
+	47,  // 106: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
+	52,  // 107: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
+	58,  // 108: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
+	59,  // 109: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
+	52,  // 110: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
+	58,  // 111: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
+	59,  // 112: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
+	11,  // 113: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
+	61,  // 114: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
+	11,  // 115: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
+	11,  // 116: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	62,  // 117: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
+	30,  // 118: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
+	58,  // 119: podlaw.v1.Verdict.removed:type_name -> podlaw.v1.Value
+	85,  // 120: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
+	4,   // 121: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
+	49,  // 122: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
+	51,  // 123: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
+	50,  // 124: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
+	54,  // 125: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
+	55,  // 126: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
+	56,  // 127: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
+	53,  // 128: podlaw.v1.Finding.alternative_steps:type_name -> podlaw.v1.AlternativeStep
+	56,  // 129: podlaw.v1.AlternativeStep.place:type_name -> podlaw.v1.Place
+	5,   // 130: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
+	49,  // 131: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
+	57,  // 132: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
+	56,  // 133: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
+	57,  // 134: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
+	86,  // 135: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
+	87,  // 136: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
+	88,  // 137: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	89,  // 138: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	90,  // 139: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
+	91,  // 140: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
+	49,  // 141: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
+	92,  // 142: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
+	50,  // 143: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
+	49,  // 144: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
+	51,  // 145: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
+	50,  // 146: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
+	65,  // 147: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
+	69,  // 148: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
+	70,  // 149: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
+	71,  // 150: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
+	66,  // 151: podlaw.v1.PolicyDescription.field_reads:type_name -> podlaw.v1.FieldReads
+	67,  // 152: podlaw.v1.FieldReads.fields:type_name -> podlaw.v1.FieldRead
+	68,  // 153: podlaw.v1.FieldRead.uses:type_name -> podlaw.v1.FieldUse
+	60,  // 154: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
+	6,   // 155: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
+	15,  // 156: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
+	18,  // 157: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
+	63,  // 158: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
+	14,  // 159: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
+	16,  // 160: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
+	20,  // 161: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
+	64,  // 162: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
+	159, // [159:163] is the sub-list for method output_type
+	155, // [155:159] is the sub-list for method input_type
+	155, // [155:155] is the sub-list for extension type_name
+	155, // [155:155] is the sub-list for extension extendee
+	0,   // [0:155] is the sub-list for field type_name
 }
 
 func init() { file_podlaw_v1_policy_proto_init() }

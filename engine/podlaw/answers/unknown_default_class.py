@@ -15,10 +15,10 @@ from dataclasses import replace
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion
 from podlaw.answers.namespace_findings import shortages_among
 from podlaw.answers.namespaces import Namespaces
-from podlaw.manifests.classes import CLASSES, STORAGE_CLASS, default_class, limited_storage_classes
+from podlaw.manifests.classes import CLASSES, STORAGE_CLASS, limited_storage_classes
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import changed
-from podlaw.manifests.state import ClusterState
+from podlaw.manifests.state import ClusterState, find_possible_defaults
 from podlaw.messages.requests.request_builder import request_for
 from podlaw.messages.responses.outcome import rejections_among
 from podlaw.v1 import policy_pb2 as pb
@@ -43,7 +43,7 @@ def find_doubtful_claims(
         return sum(bool(rejections_among(member.findings) or shortages_among(member.findings)) for member in members)
 
     for (namespace, name), positions in _find_trials(answers, state).items():
-        if not _may_be_default(name, documents):
+        if not find_possible_defaults([unit.state for unit in documents.units]).includes(name):
             continue
         trials = {position: _ask_with_class(answers[position], name, state, ask) for position in positions}
         doubtful = {position for position in positions if trials[position].refused}
@@ -69,17 +69,6 @@ def _find_trials(answers: Sequence[Answer], state: ClusterState) -> dict[tuple[s
             for name in sorted({name for quota in answer.quotas for name in limited_storage_classes(quota.value)}):
                 trials[answer.subject.namespace, name].append(position)
     return trials
-
-
-def _may_be_default(name: str, documents: Documents) -> bool:
-    """Whether the StorageClasses of all units, or of the cluster, leave open that a class is the default."""
-    if any(STORAGE_CLASS in unit.state.listed_classes for unit in documents.units):
-        return False  # a cluster has listed all its classes, so its default is known
-    by_unit = [unit.state.classes_of(STORAGE_CLASS) for unit in documents.units]
-    defaults = {default_class(STORAGE_CLASS, classes) for classes in by_unit} - {""}
-    if defaults:
-        return name in defaults
-    return all(name not in classes for classes in by_unit)  # a class in the files would be marked as the default
 
 
 def _ask_with_class(answer: Answer, name: str, state: ClusterState, ask: Ask) -> Answer:

@@ -8,7 +8,7 @@ podlaw therefore evaluates the object a second time, without them, and warns if 
 from collections.abc import Sequence
 from dataclasses import replace
 
-from podlaw.engine.verdict import WARNING, Finding, RuleReference
+from podlaw.engine.verdict import WARNING, Finding, Request, RuleReference
 
 ASSUMED = RuleReference("defaults", "", "assumed", 0, "", 0, house=True)
 """Takes the place of a rule in the warning, which it gives the name ``defaults/assumed``."""
@@ -18,6 +18,21 @@ MUTATIONS = "mutations"
 
 HOUSE_DENIAL = "houseDenial"
 """A key of the warning's explanation: the message with which a house rule rejects the object without the values."""
+
+
+def lacks_house_values(request: Request) -> bool:
+    """Whether house rules set no values in the object of a request.
+
+    The API server gives a new object its UID after the mutating webhooks, so nothing will apply a default to an object
+    that has one. In an update, the UID says nothing about that.
+    """
+    if request.without_house_values is not None:
+        return request.without_house_values
+    if request.operation == "UPDATE":
+        return False
+    subject = request.inputs.get("pod") or request.inputs.get("persistentVolumeClaim")
+    metadata = subject.get("metadata") if isinstance(subject, dict) else None
+    return isinstance(metadata, dict) and bool(metadata.get("uid"))
 
 
 def assumed_defaults(rules: Sequence[RuleReference], rejection: Finding) -> Finding:

@@ -15,4 +15,4 @@ def find_house_inputs(policy: SoundPolicy) -> tuple[str, ...]:
     for name in tree.replacements:
         words = words_in(*policy.digests.needed_for(name))
         inputs |= words.intersection(tree.fact_schema.inputs)
-    return tuple(sorted(inputs))
+    return tuple(sorted(name for name in inputs if not tree.fact_schema.inputs[name].guess_for))

@@ -18,7 +18,7 @@ from podlaw.engine.verdict import WARNING, Finding, Request, RuleReference
 
 NOT_CHECKED = RuleReference("inputs", "", "not checked", 0, "", 0)
 
-CONTEXT = frozenset({"operation", "namespace", "time", "user", "owner", "priorityClass"})
+CONTEXT = frozenset({"operation", "namespace", "time", "user", "owner", "priorityClass", "defaultStorageClass"})
 """Inputs that callers add in case house rules need them. They are dropped without a warning."""
 
 

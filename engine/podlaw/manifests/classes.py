@@ -3,7 +3,7 @@
 The section ``classes`` of ``rules/kinds.yaml`` is the table behind this module. It explains keys such as ``defaultIf``.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Set
 from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.json_path import at, steps_of
@@ -36,6 +36,23 @@ CLASSES: Final = {
     RUNTIME_CLASS: ClassKind("node.k8s.io", POD, "runtimeClassName", "runtimeClass"),
     STORAGE_CLASS: ClassKind("storage.k8s.io", CLAIM, "storageClassName", ""),
 }
+
+
+class PossibleDefaults(NamedTuple):
+    """The StorageClasses that may be the default: ``only`` these, or else any that is not ``ruled_out``."""
+
+    only: Set[str] | None = None
+    ruled_out: Set[str] = frozenset()
+
+    def includes(self, name: str) -> bool:
+        """Whether a class may be the default."""
+        return name not in self.ruled_out if self.only is None else name in self.only
+
+    def as_input(self) -> dict[str, Any] | None:
+        """Return the input ``defaultStorageClass`` of the rules; None if nothing is known."""
+        if self.only is not None:
+            return {"podlaw": {"only": sorted(self.only)}} if self.only else {}
+        return {"podlaw": {"ruledOut": sorted(self.ruled_out)}} if self.ruled_out else None
 
 
 def default_class(kind: str, classes: Mapping[str, Any]) -> str:

@@ -24,6 +24,7 @@ from podlaw.answers.updates.regressions import Regression, Tracer, find_regressi
 from podlaw.answers.updates.violations import Revision, house_findings
 from podlaw.engine.verdict import UNDECIDED_RULE
 from podlaw.manifests.json_path import at, steps_of
+from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import POD
 from podlaw.messages.responses.undecided import find_undecided_checks, is_about_unreadable_field
 from podlaw.messages.responses.verdict_digest import MAX_FINDINGS
@@ -179,6 +180,7 @@ class HouseCheck(ABC):
         self, value: Any, late: Collection[LateDefault], *, without_house_values: bool = False
     ) -> pb.Verdict:
         request = self._build_creation(value, without_house_values=without_house_values)
+        request.repeats_mutation = not without_house_values and is_stored(value)
         if self._is_pod_update:
             remove_late_defaults(request, late)
             keep_overhead(request)

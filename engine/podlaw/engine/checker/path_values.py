@@ -38,7 +38,8 @@ def find_path(term: Term, checker: CheckerBase) -> Term | None:
     """Return the path that a term is, or that it names through `let` or a definition."""
     if term.definition is not None:
         return find_path(term.definition, checker)
-    if term.operation == "apply" and (definition := checker.definitions.get(term.data)):
+    is_view = term.operation == "apply" and checker.fact_schema.find_view(term.data)
+    if term.operation == "apply" and not is_view and (definition := checker.definitions.get(term.data)):
         is_replacement = checker.sources[term.data].replaces  # built-in rules test these, and expect no change
         return None if is_replacement else find_path(definition.body, checker)
     return term if term.tree.api_field else None
@@ -61,6 +62,8 @@ def _drop_empty_value(term: Term, checker: CheckerBase) -> Term:
         return term if fallback is written_fallback else replace(term, optional=True, parts=(first, fallback))
 
     path = find_path(term, checker)
+    if path is not None and path.operation == "apply":  # the field is `seen as` a definition
+        _owner, path = path.parts
     if path is None or path.operation != "field":
         return term
     kind, name = path.data

@@ -17,4 +17,8 @@ the input is open for that rule. A case that only warns raises no doubt, because
 - It is not checked if a stand-in gets it rejected or causes an error, or if the doubt of a rule with an open input
   matches.
 - If it is rejected as it was sent, it stays rejected, with a remark if some value of the input may admit it.
+
+A class is different, because built-in rules would take a stand-in for the real one. What a class adds to a field has
+an input of its own, a *guess*, which only the ``seen as`` of that field reads. A guess that admits the object also
+turns its rejection into "not checked".
 """

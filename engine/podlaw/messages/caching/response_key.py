@@ -78,6 +78,8 @@ class ReducedRequest(NamedTuple):
 def reduce_request(message: pb.EvaluateRequest, request: Request, policy: Policy) -> ReducedRequest:
     """Leave out all that cannot change the response; ``request`` is the engine's request for the message."""
     settings = _collect_settings(message, policy)
+    if request.without_house_values:  # a UID has the same effect as the field
+        settings["without_house_values"] = True
     facets = settings.get("facets", ())
 
     # Objects in the response must be whole. We can restore only the Pod of the main verdict, and no typed one.

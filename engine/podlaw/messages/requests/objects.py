@@ -31,7 +31,11 @@ _USE_MANIFESTS: Final = "for a Deployment, another workload or a list, call Eval
 
 _MAX_CACHED_BYTES: Final = 4096
 
-_VERSIONS: Final = {"PriorityClass": "scheduling.k8s.io/v1", "RuntimeClass": "node.k8s.io/v1"}
+_VERSIONS: Final = {
+    "PriorityClass": "scheduling.k8s.io/v1",
+    "RuntimeClass": "node.k8s.io/v1",
+    "StorageClass": "storage.k8s.io/v1",
+}
 
 
 def read_limit(sent: pb.KubernetesObject, path: str, kind: str, errors: list[FieldViolation]) -> Any:

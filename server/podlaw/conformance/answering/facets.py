@@ -124,7 +124,7 @@ class CaseEvaluator:
             operation=self.given.get("operation", "CREATE"),
             subresource=self.given.get("subresource", ""),
             question=question,
-            without_house_values=self.given.get("withoutHouseValues") is True,
+            without_house_values=self.given.get("withoutHouseValues"),
         )
         return self.ask(request)
 

@@ -30,7 +30,16 @@ class Case(Protocol):
     def answer_to(self, inputs: Mapping[str, Any], question: str) -> HasConclusions: ...  # noqa: D102
 
 
-SURROUNDINGS: Final = ("namespace", "time", "user", "owner", "priorityClass", "runtimeClass", "resourceQuotas")
+SURROUNDINGS: Final = (
+    "namespace",
+    "time",
+    "user",
+    "owner",
+    "priorityClass",
+    "runtimeClass",
+    "defaultStorageClass",
+    "resourceQuotas",
+)
 """The inputs beside the object that admission can depend on."""
 
 _STORED_POD_INPUTS: Final = ("pod", "node", "kubeletConfig")

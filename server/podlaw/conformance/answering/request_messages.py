@@ -21,6 +21,7 @@ _OBJECT_FIELDS: Final = {
     "owner": "owner",
     "priorityClass": "priority_class",
     "runtimeClass": "runtime_class",
+    "defaultStorageClass": "default_storage_class",
 }
 _DOCUMENTS: Final = {
     "summary": "summary",
@@ -57,7 +58,8 @@ def _build_message(request: Request) -> pb.EvaluateRequest:
         operation=_OPERATIONS[request.operation],
         subresource=request.subresource,
         question=request.question,
-        without_house_values=request.without_house_values,
+        without_house_values=request.without_house_values is True,
+        repeats_mutation=request.without_house_values is False,
         limit_ranges=_objects(request, "limitRanges"),
         resource_quotas=_objects(request, "resourceQuotas"),
         time=request.inputs.get("time", ""),

@@ -13,7 +13,7 @@ from podlaw.analysis.node_aliases import HOST_NODE, SELECTION_ALIASES
 from podlaw.engine import Policy
 from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.types import TEXT, Type
-from podlaw.manifests.json_path import changed, text_at
+from podlaw.manifests.json_path import at, changed, text_at
 
 ANY_VALUE: Final = "masked 0"
 """A mask that does not even show which other values are equal."""
@@ -25,6 +25,9 @@ _NAMES: Final = "names"
 
 _NODE_NAME: Final = ("spec", "nodeName")
 _NODE_INPUTS: Final = frozenset({"node", "nodePods", HOST_NODE})
+
+_SELECTOR_FIELD: Final = "Pod", "selectedLabels"
+"""Built-in rules read it only if a RuntimeClass has a node selector too. The Pod is then masked as it is for a node."""
 
 
 class _Field(NamedTuple):
@@ -70,7 +73,8 @@ class Masking:
     def masked(self, inputs: Mapping[str, Any], reduced: Container[str] = ()) -> dict[str, Any]:
         """Return the inputs of one request with masks; those in ``reduced`` lose the fields that no rule can read."""
         masks: dict[Any, str] = {}
-        roots = {name: self._root_of(name, has_node=bool(inputs.get("node"))) for name in inputs}
+        selects_nodes = bool(inputs.get("node") or at(inputs, ("runtimeClass", "scheduling", "nodeSelector")))
+        roots = {name: self._root_of(name, has_node=selects_nodes) for name in inputs}
         inputs = {
             name: self._drop_unread(value, roots[name]) if name in reduced else value for name, value in inputs.items()
         }
@@ -162,7 +166,7 @@ class Masking:
             yield _Field(schema_index, steps, type_)
             return
         for field in self._schemas[schema_index].kinds[element.name].fields.values():
-            if field.path and _NAMES not in field.reading:
+            if field.path and _NAMES not in field.reading and (element.name, field.name) != _SELECTOR_FIELD:
                 yield _Field(schema_index, field.path, field.type)
 
 

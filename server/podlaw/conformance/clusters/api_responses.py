@@ -21,7 +21,7 @@ _STAGES: Final = {
     "limitRanger": rf"\[?{_LIMIT_ERROR}",
     "resourceQuota": "(?:exceeded|failed|status unknown for) quota: ",
     "priorityClass": "no PriorityClass with name |the integer value of priority ",
-    "runtimeClass": "pod rejected: (?:Pod's Overhead|RuntimeClass )",
+    "runtimeClass": "pod rejected: (?:Pod's Overhead|RuntimeClass )|conflict: runtimeClass[.]scheduling",
     "claimResize": "only dynamically provisioned pvc can be resized",
     "podResize": "node didn't have enough allocatable resources|pod resize is only supported on linux",
     "runtimeClassCheck": "pod rejected: Pod Overhead",

@@ -190,8 +190,8 @@ def _request_settings(logged: LoggedRequest) -> dict[str, Any]:
     settings: dict[str, Any] = {}
     if "summary" in logged.inputs and "diskInfo" not in logged.inputs:
         settings["detectLayout"] = True  # otherwise a replay assumes one file system for everything
-    if request.without_house_values:
-        settings["withoutHouseValues"] = True
+    if request.without_house_values is not None:
+        settings["withoutHouseValues"] = request.without_house_values
     if checks_as_new(logged.api_request):
         settings["checkAsNew"] = True
     if request.operation not in ("", "CREATE"):

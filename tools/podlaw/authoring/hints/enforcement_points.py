@@ -107,6 +107,7 @@ def _describe_needs(tree: PolicyTree, inputs: set[str]) -> str:
     """Name those of the inputs that only the webhook always has."""
     inputs = inputs - {"time"}  # every point supplies the time
     declared = tree.fact_schema.inputs
+    inputs -= {name for name in declared if declared[name].guess_for}
     names = [name for name in declared if name in inputs and declared[name].unknown_when_absent]
     return f"needs {' and '.join(names)}" if names else ""
 

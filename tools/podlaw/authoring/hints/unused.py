@@ -39,7 +39,7 @@ def problems(
         places = [rule.place for rule in rule_set.rules] + [definition.place for definition in rule_set.definitions]
         if any(is_own(place.file) for place in places):
             unused += _check_lets(rule_set)
-    unused += _check_definitions(rule_sets)
+    unused += _check_definitions(fact_schema, rule_sets)
     unused += _check_tables(rule_sets, names_read)
     unused += _check_notes(fact_schema, names_read, names_written)
     unused += _check_memories(fact_schema, names_read, names_written)
@@ -76,9 +76,9 @@ def _check_lets(rule_set: RuleSet) -> Iterator[Problem]:
             yield place.problem(f"nothing uses `{name}`", "use it, or leave it out of `let`")
 
 
-def _check_definitions(rule_sets: list[RuleSet]) -> Iterator[Problem]:
+def _check_definitions(fact_schema: FactSchema, rule_sets: list[RuleSet]) -> Iterator[Problem]:
     versions_by_name: dict[str, list[Definition]] = {}
-    roots: set[str] = set()
+    roots = fact_schema.definitions_of_fields()
     for rule_set in rule_sets:
         roots |= words_in(rule_set.rules, rule_set.explain)
         for definition in rule_set.definitions:

@@ -11,6 +11,7 @@ from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.errors import EvaluationFault, Problem, RequestError, UnsupportedRequest
 from podlaw.engine.evaluator import CHANGED_RULE_SETS
 from podlaw.engine.loading.policy_tree import PolicyTree
+from podlaw.engine.missing_inputs.trials import without_guesses
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.rule_tree import Example, Rule, Source
@@ -61,6 +62,7 @@ def example_problems(
         return
     if CHANGED_RULE_SETS in fact_schema.inputs:  # an example is about its own rule, whatever else was changed
         inputs = {CHANGED_RULE_SETS: [], **inputs}
+    inputs = without_guesses(inputs, fact_schema)
 
     operation, _, subresource = (example.on or default_operation(source.rule, policy.operations)).partition("/")
     try:

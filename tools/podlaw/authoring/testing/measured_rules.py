@@ -24,8 +24,7 @@ def find_measured_rules(digests: RuleDigests) -> Iterator[Rule]:
 
 
 def _has_own_field_definition(digests: RuleDigests) -> bool:
-    """Whether the folder changes the ``set to`` or ``set if`` of a field, which rules use without naming it."""
+    """Whether the folder changes a definition that a field names, which rules use without naming it."""
     tree = digests.tree
-    fields = [field for kind in tree.fact_schema.kinds.values() for field in kind.fields.values()]
-    names = {name for field in fields for name in (field.set_to, field.set_if)} & digests.definitions.keys()
+    names = tree.fact_schema.definitions_of_fields() & digests.definitions.keys()
     return any(tree.is_own(definition.place.file) for name in names for definition in digests.needed_for(name))

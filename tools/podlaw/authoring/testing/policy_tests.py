@@ -18,6 +18,7 @@ from podlaw.conformance.cases.earlier_warnings import worded_as_expected
 from podlaw.engine.errors import EvaluationFault, Place, PolicyError, Problem, RequestError, UnsupportedRequest
 from podlaw.engine.house_defaults import ASSUMED
 from podlaw.engine.loading.parsed_files import is_test_file
+from podlaw.engine.missing_inputs.trials import without_guesses
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax import schema_errors
 from podlaw.engine.syntax.minors import EMPTY_HINT
@@ -183,6 +184,8 @@ def _run_case(  # noqa: PLR0913 - the test, and where it comes from
 
 def _evaluate(policy: Policy, case: Mapping[str, Any], inputs: Mapping[str, Any], minor: str) -> Verdict:
     operation, _, subresource = case.get("on", policy.operations[0]).partition("/")
+    if not case.get("question"):
+        inputs = without_guesses(inputs, policy.outline.fact_schema)
     return policy.evaluate(Request(inputs, minor, operation, subresource, case.get("question", "")))
 
 
