@@ -88,3 +88,12 @@ def test_an_old_review_keeps_its_defaults(request_id, setting):
     line = {"id": "a", "time": "2026-12-24T18:00:00.000000Z", "requestId": request_id, "kubernetes": "1.35"}
     case = build_case(line | {"input": inputs, "expect": {"qosClass": "Burstable"}}, "log", 1)
     assert case.input.get("withoutHouseValues") is setting
+
+
+def test_an_audit_gives_defaults_to_what_is_created_again(podlaw, tmp_path):
+    logged = {"input": {"pod": with_metadata(pod(), uid="3"), "withoutHouseValues": False}, "expect": {}}
+    objects = with_metadata(pod(), uid="1"), with_metadata(claim(), uid="2"), logged
+    (tmp_path / "all.jsonl").write_text("\n".join(map(json.dumps, objects)))
+    folder = house(tmp_path / "house", *CHECKS, defaults=DEFAULTS)
+    ran = podlaw("audit", "--rules", folder, "-f", tmp_path / "all.jsonl")
+    assert "defaults/assumed 3" in ran.out, ran
