@@ -16,7 +16,6 @@ _WEBHOOK: Final = ("service.enabled=false", "webhook.certificate.certManager=tru
 _HOUSE_RULES: Final = ("rules.configMap=podlaw-rules", "rules.locked=false")  # existing ConfigMaps can lack a lock
 _WEBHOOK_FILE: Final = "webhook/webhook.yaml"
 _OTHER_FILES: Final = {
-    "MutatingWebhookConfiguration": "webhook-defaults/defaults.yaml",
     "Issuer": "webhook-with-cert-manager/certificate.yaml",
     "Certificate": "webhook-with-cert-manager/certificate.yaml",
 }
@@ -27,14 +26,21 @@ def manifests(helm: Path) -> dict[str, str]:
     """Return the text of each generated file, by its path in ``deploy/``."""
     # Whoever administers a namespace can install the service there, so it names no namespace and no PriorityClass.
     service = _rendered(helm, "webhook.enabled=false", "priorityClass.create=false")
+    service = [re.sub(r" *- --control-plane=.*\n", "", text) for text in service]  # Helm has seen no cluster here
     files = {
         "service/service.yaml": [text.replace("  namespace: podlaw\n", "") for text in service],
         _WEBHOOK_FILE: [_NAMESPACE],
     }
     webhook = _rendered(helm, *_WEBHOOK)
     for text in webhook:
-        files.setdefault(_OTHER_FILES.get(yaml.safe_load(text)["kind"], _WEBHOOK_FILE), []).append(text)
-    patch = _additions(_pod_spec(webhook), _pod_spec(_rendered(helm, *_WEBHOOK, *_HOUSE_RULES)))
+        kind = yaml.safe_load(text)["kind"]
+        if kind != "MutatingWebhookConfiguration":
+            files.setdefault(_OTHER_FILES.get(kind, _WEBHOOK_FILE), []).append(text)
+
+    with_rules = _rendered(helm, *_WEBHOOK, *_HOUSE_RULES)
+    files["webhook-defaults/defaults.yaml"] = [_of_kind(with_rules, "MutatingWebhookConfiguration")]
+    files["house-rules/registration.yaml"] = [_of_kind(with_rules, "ValidatingWebhookConfiguration")]
+    patch = _additions(_pod_spec(webhook), _pod_spec(with_rules))
     files["house-rules/mount.yaml"] = [yaml.safe_dump(patch, sort_keys=False)]
     return {path: _HEADER + "---\n".join(documents) for path, documents in files.items()}
 
@@ -46,9 +52,13 @@ def _rendered(helm: Path, *values: str) -> list[str]:
     return [f"{text.strip()}\n" for text in re.split(r"(?m)^---\n# Source: .*\n", output) if text.strip()]
 
 
+def _of_kind(documents: list[str], kind: str) -> str:
+    (found,) = (text for text in documents if yaml.safe_load(text)["kind"] == kind)
+    return found
+
+
 def _pod_spec(documents: list[str]) -> Any:
-    (deployment,) = (one for one in map(yaml.safe_load, documents) if one["kind"] == "Deployment")
-    return deployment["spec"]["template"]["spec"]
+    return yaml.safe_load(_of_kind(documents, "Deployment"))["spec"]["template"]["spec"]
 
 
 def _additions(old: Any, new: Any) -> list[dict[str, Any]]:

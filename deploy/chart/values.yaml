@@ -23,7 +23,8 @@ webhook:
   # Apply the values that house rules set to new Pods and claims. This adds the mutating webhook.
   houseDefaults: false
   # What the API server does under deny if it gets no answer: Ignore admits the object, Fail rejects it.
-  failurePolicy: Ignore
+  # By default Fail if there are house rules, and otherwise Ignore.
+  failurePolicy: ""
   # Never checked. Neither is the namespace of the release: podlaw could not start again after an outage.
   excludedNamespaces: [kube-system]
   # Mutating webhooks and admission policies that change no amount or image, besides those that podlaw knows.
@@ -52,7 +53,7 @@ webhook:
 
 service:
   enabled: true
-  # The Kubernetes version of your API server, in quotes, such as "1.37". It applies to calls that name no version.
+  # The Kubernetes version for calls that name none, in quotes, such as "1.37". By default that of the cluster.
   controlPlane: ""
   # Who may call, as the `from` of a NetworkPolicy. By default, the Pods in the namespace of the release.
   callers:

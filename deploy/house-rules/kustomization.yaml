@@ -7,3 +7,4 @@ resources:
 patches:
 - path: mount.yaml
   target: {kind: Deployment}
+- path: registration.yaml # rejects objects under deny while the webhook is down

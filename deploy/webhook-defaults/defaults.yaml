@@ -6,20 +6,44 @@ metadata:
   labels:
     app.kubernetes.io/name: podlaw
     app.kubernetes.io/instance: "podlaw"
+    app.kubernetes.io/component: registration
   annotations:
+    argocd.argoproj.io/sync-wave: "1" # after the rollout
     admissions.enforcer/disabled: "true" # or AKS changes the namespaceSelector, and the next upgrade conflicts with that
     cert-manager.io/inject-ca-from: podlaw/podlaw-webhook # without cert-manager: set caBundle
 webhooks:
 - name: defaults.podlaw.dev # podlaw tells itself from other mutating webhooks by this name
   admissionReviewVersions: [v1]
   clientConfig:
-    service: {name: podlaw-webhook, namespace: podlaw, path: /mutate}
+    service: # the webhook writes the path, which is a secret
+      name: podlaw-webhook
+      namespace: podlaw
+  failurePolicy: Fail
+  timeoutSeconds: 3 # podlaw answers within a second; the rest is for the transfer of a large object
+  sideEffects: None
+  namespaceSelector:
+    matchExpressions:
+    - {key: podlaw.dev/mode, operator: In, values: ["deny"]}
+    - {key: kubernetes.io/metadata.name, operator: NotIn, values: ["podlaw","kube-system"]}
+  reinvocationPolicy: IfNeeded # for containers that later webhooks add
+  rules:
+  - apiGroups: [""]
+    apiVersions: [v1]
+    resources: [pods, persistentvolumeclaims]
+    operations: [CREATE]
+    scope: Namespaced
+- name: warn.defaults.podlaw.dev # podlaw tells itself from other mutating webhooks by this name
+  admissionReviewVersions: [v1]
+  clientConfig:
+    service: # the webhook writes the path, which is a secret
+      name: podlaw-webhook
+      namespace: podlaw
   failurePolicy: Ignore
   timeoutSeconds: 3 # podlaw answers within a second; the rest is for the transfer of a large object
   sideEffects: None
   namespaceSelector:
     matchExpressions:
-    - {key: podlaw.dev/mode, operator: NotIn, values: ["off"]}
+    - {key: podlaw.dev/mode, operator: NotIn, values: ["off","deny"]}
     - {key: kubernetes.io/metadata.name, operator: NotIn, values: ["podlaw","kube-system"]}
   reinvocationPolicy: IfNeeded # for containers that later webhooks add
   rules:

@@ -14,7 +14,7 @@ metadata:
 value: 1000000
 description: Keeps podlaw running on full nodes, because the admission of other Pods depends on it.
 ---
-# No selector can name an API server. Add its addresses as `from` and `to` with an ipBlock, if you know them.
+# No selector can name an API server, so the webhook recognizes it by a secret path.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -59,7 +59,7 @@ metadata:
     app.kubernetes.io/name: podlaw
     app.kubernetes.io/instance: "podlaw"
 ---
-# The webhook can read what this role names, and change nothing.
+# The webhook can read what this role names, and change only its own registration.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -88,10 +88,15 @@ rules:
 - apiGroups: [admissionregistration.k8s.io]
   resources: [mutatingadmissionpolicies]
   verbs: [list]
-# To tell whether new labels bring a namespace into the scope of this webhook.
+# To tell whether new labels bring a namespace into the scope of this webhook, and to follow its secret path.
 - apiGroups: [admissionregistration.k8s.io]
   resources: [validatingwebhookconfigurations]
-  verbs: [list]
+  verbs: [list, watch]
+# To write that path.
+- apiGroups: [admissionregistration.k8s.io]
+  resources: [validatingwebhookconfigurations, mutatingwebhookconfigurations]
+  resourceNames: ["podlaw"]
+  verbs: [update]
 # To read a scaled workload, the owner of a Pod, and a claim that a StatefulSet may reuse.
 - apiGroups: [apps]
   resources: [replicasets]
@@ -123,6 +128,37 @@ metadata:
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
+  name: podlaw-webhook
+subjects:
+- kind: ServiceAccount
+  name: podlaw-webhook
+  namespace: podlaw
+---
+# To keep the plain path while Pods run that know no other.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  name: podlaw-webhook
+  namespace: podlaw
+  labels:
+    app.kubernetes.io/name: podlaw
+    app.kubernetes.io/instance: "podlaw"
+rules:
+- apiGroups: [""]
+  resources: [pods]
+  verbs: [list]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  name: podlaw-webhook
+  namespace: podlaw
+  labels:
+    app.kubernetes.io/name: podlaw
+    app.kubernetes.io/instance: "podlaw"
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
   name: podlaw-webhook
 subjects:
 - kind: ServiceAccount
@@ -178,6 +214,7 @@ spec:
         - --listen=0.0.0.0:8443
         - --tls-cert=/certificate/tls.crt
         - --tls-key=/certificate/tls.key
+        - --registration=podlaw
         - --workers=2
         - --delay=5
         image: podlaw:0.16.0
@@ -213,14 +250,18 @@ metadata:
   labels:
     app.kubernetes.io/name: podlaw
     app.kubernetes.io/instance: "podlaw"
+    app.kubernetes.io/component: registration
   annotations:
+    argocd.argoproj.io/sync-wave: "1" # after the rollout
     admissions.enforcer/disabled: "true" # or AKS changes the namespaceSelector, and the next upgrade conflicts with that
     cert-manager.io/inject-ca-from: podlaw/podlaw-webhook # without cert-manager: set caBundle
 webhooks:
 - name: resources.podlaw.dev
   admissionReviewVersions: [v1]
   clientConfig:
-    service: {name: podlaw-webhook, namespace: podlaw, path: /review}
+    service: # the webhook writes the path, which is a secret
+      name: podlaw-webhook
+      namespace: podlaw
   failurePolicy: Ignore
   timeoutSeconds: 3 # podlaw answers within a second; the rest is for the transfer of a large object
   sideEffects: None
@@ -268,7 +309,9 @@ webhooks:
 - name: namespaces.podlaw.dev
   admissionReviewVersions: [v1]
   clientConfig:
-    service: {name: podlaw-webhook, namespace: podlaw, path: /review}
+    service: # the webhook writes the path, which is a secret
+      name: podlaw-webhook
+      namespace: podlaw
   failurePolicy: Ignore
   timeoutSeconds: 2 # podlaw answers within a second; the rest is for the transfer of a large object
   sideEffects: None

@@ -59,44 +59,62 @@ tests:
   - {expr: *firing, eval_time: 42m, exp_samples: *open}
   - {expr: *firing, eval_time: 55m}
 
-- name: a controller retries every 17 minutes until its Pods are mended; one denial, a short series and another release do not count
+- name: a controller retries every 17 minutes until its Pods are mended; another release does not count
   interval: 1m
   input_series:
-  - series: 'podlaw_controller_pods_denied_total{namespace="policy", app="podlaw-webhook", pod="a", pod_namespace="shop"}'
+  - series: 'podlaw_controller_pods_denied_total{namespace="policy", app="podlaw-webhook", pod="a"}'
     values: _x10 14x4 17x10 18x16 19x16 20x60
-  - series: 'podlaw_controller_pods_denied_total{namespace="policy", app="podlaw-webhook", pod="a", pod_namespace="once"}'
-    values: _x10 1x110
-  - series: 'podlaw_controller_pods_denied_total{namespace="policy", app="podlaw-webhook", pod="a", pod_namespace="mended"}'
-    values: 5x40 19 20 21x80
-  - series: 'podlaw_controller_pods_denied_total{namespace="policy", app="podlaw-test", pod="b", pod_namespace="other"}'
+  - series: 'podlaw_controller_pods_denied_total{namespace="policy", app="podlaw-test", pod="b"}'
     values: 0+1x120
   promql_expr_test:
-  - {expr: &denied 'count by (pod_namespace) (ALERTS{alertstate="firing", alertname="PodlawPodsDenied"})', eval_time: 34m}
-  - {expr: *denied, eval_time: 42m, exp_samples: &shop [{labels: '{pod_namespace="shop"}', value: 1}]}
-  - {expr: *denied, eval_time: 59m, exp_samples: *shop}
-  - {expr: *denied, eval_time: 67m, exp_samples: *shop}
+  - {expr: &denied 'count by (namespace) (ALERTS{alertstate="firing", alertname="PodlawPodsDenied"})', eval_time: 34m}
+  - {expr: *denied, eval_time: 42m, exp_samples: &own [{labels: '{namespace="policy"}', value: 1}]}
+  - {expr: *denied, eval_time: 59m, exp_samples: *own}
+  - {expr: *denied, eval_time: 67m, exp_samples: *own}
   - {expr: *denied, eval_time: 85m}
   alert_rule_test:
   - alertname: PodlawPodsDenied
     eval_time: 36m
     exp_alerts:
-    - exp_labels: {severity: warning, namespace: policy, pod_namespace: shop}
+    - exp_labels: {severity: warning, namespace: policy}
       exp_annotations:
-        summary: The webhook keeps denying the Pods of a controller in namespace shop.
+        summary: The webhook keeps denying the Pods of a controller.
         description: >-
           A workload lacks Pods. Find it, and the rule that it breaks, with
-          `kubectl get events -n shop --field-selector reason=FailedCreate`.
+          `kubectl get events --all-namespaces --field-selector reason=FailedCreate`.
+
+- name: one denial does not count
+  interval: 1m
+  input_series:
+  - series: 'podlaw_controller_pods_denied_total{namespace="policy", app="podlaw-webhook", pod="a"}'
+    values: _x10 1x110
+  promql_expr_test:
+  - {expr: *denied, eval_time: 36m}
+  - {expr: *denied, eval_time: 42m}
+  - {expr: *denied, eval_time: 59m}
+  - {expr: *denied, eval_time: 67m}
+
+- name: a short series of denials does not count
+  interval: 1m
+  input_series:
+  - series: 'podlaw_controller_pods_denied_total{namespace="policy", app="podlaw-webhook", pod="b"}'
+    values: 5x40 19 20 21x80
+  promql_expr_test:
+  - {expr: *denied, eval_time: 36m}
+  - {expr: *denied, eval_time: 42m}
+  - {expr: *denied, eval_time: 59m}
+  - {expr: *denied, eval_time: 67m}
 
 - name: the retries reach one webhook Pod after the other, and one scrape fails
   interval: 1m
   input_series:
-  - series: 'podlaw_controller_pods_denied_total{namespace="policy", app="podlaw-webhook", pod="a", pod_namespace="shop"}'
+  - series: 'podlaw_controller_pods_denied_total{namespace="policy", app="podlaw-webhook", pod="a"}'
     values: _x5 1x14 stale
-  - series: 'podlaw_controller_pods_denied_total{namespace="policy", app="podlaw-webhook", pod="b", pod_namespace="shop"}'
+  - series: 'podlaw_controller_pods_denied_total{namespace="policy", app="podlaw-webhook", pod="b"}'
     values: _x20 1x16 2x5 stale 2x60
   promql_expr_test:
-  - {expr: *denied, eval_time: 35m, exp_samples: *shop}
-  - {expr: *denied, eval_time: 50m, exp_samples: *shop}
+  - {expr: *denied, eval_time: 35m, exp_samples: *own}
+  - {expr: *denied, eval_time: 50m, exp_samples: *own}
   - {expr: *denied, eval_time: 63m}
 
 - name: a certificate has 13 days left, and another 15

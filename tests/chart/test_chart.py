@@ -182,6 +182,47 @@ def test_each_namespace_is_called_once_and_only_deny_can_fail(default, ignores, 
             assert failure_policies(called, "namespaces") == (["Ignore"] if gets_labels else []), (label, name)
 
 
+@pytest.mark.parametrize(
+    ("values", "expected"),
+    [
+        ({}, ["Ignore"]),
+        ({"rules": {"files": FILES}}, ["Fail", "Ignore"]),
+        ({"rules": {"configMap": "ours"}}, ["Fail", "Ignore"]),
+        ({"webhook": {"extraArgs": ["--rules=/ours"]}}, ["Fail", "Ignore"]),
+        ({"webhook": {"extraArgs": ["--rules", "/ours"]}}, ["Fail", "Ignore"]),
+        ({"webhook": {"extraArgs": ["--waiting=7"]}}, ["Ignore"]),
+        ({"rules": {"configMap": "ours"}, "webhook": {"failurePolicy": "Ignore"}}, ["Ignore"]),
+    ],
+)
+def test_deny_fails_closed_with_house_rules(values, expected):
+    (configuration,) = of_kind(rendered(**values), "ValidatingWebhookConfiguration")
+    assert failure_policies(configuration["webhooks"], "pods") == expected
+
+
+@pytest.mark.parametrize(
+    ("cluster", "values", "expected"),
+    [
+        ("1.37.0", {}, "1.37"),
+        ("v1.37.2-gke.100", {}, "1.37"),
+        ("v1.33.5-eks-113cf36", {}, "1.33"),
+        ("v1.36.1+k3s1", {}, "1.36"),
+        ("v1.30.4", {}, "1.33"),
+        ("v1.100.0", {}, "1.38"),
+        ("v1.37.2", {"service": {"controlPlane": "1.34"}}, "1.34"),
+        ("v1.38.0", {"rules": {"files": FILES}}, "1.38"),
+        ("v1.38.0", {"rules": {"files": FILES | {"policy.yaml": 'kubernetes: ["1.35", "1.37", "1.36"]'}}}, "1.37"),
+    ],
+)
+def test_the_service_gets_the_nearest_version_to_that_of_the_cluster(cluster, values, expected):
+    ran = helm("template", "--show-only=templates/service.yaml", f"--kube-version={cluster}", values=values)
+    assert f"- --control-plane={expected}\n" in ran.stdout, ran.stderr
+
+
+def test_the_chart_knows_the_versions_of_the_rules(policy):
+    annotations = yaml.safe_load((CHART / "Chart.yaml").read_text())["annotations"]
+    assert annotations["podlaw.dev/kubernetes"].split() == sorted(policy.minors)
+
+
 def test_cert_manager_issues_the_secret_that_the_pods_mount():
     objects = rendered(webhook=CERT_MANAGER, service={"enabled": False})
     (certificate,), (configuration,) = (

@@ -1,9 +1,10 @@
 """A release of the chart in the namespace `policy` of a control plane, whose webhook runs on this machine.
 
-It needs the values `webhook.houseDefaults=true` and `webhook.port=10250`.
+It needs the value `webhook.houseDefaults=true`.
 """
 
 import json
+import re
 from base64 import b64decode
 
 from tests.chart.helm import CHART, helm, volume_files
@@ -20,8 +21,9 @@ AKS_EXPRESSIONS = [
 ]
 
 
-def release(cluster, *words, values=None, chart=CHART, fails=False):
-    ran = helm(*words, "--namespace=policy", f"--kubeconfig={cluster.kubeconfig}", "podlaw", values=values, chart=chart)
+def release(cluster, *words, values=None, chart=CHART, fails=False, revision=None):
+    target = ("podlaw",) if revision is None else ("podlaw", str(revision))
+    ran = helm(*words, "--namespace=policy", f"--kubeconfig={cluster.kubeconfig}", *target, values=values, chart=chart)
     assert bool(ran.returncode) == fails, ran.stderr
 
 
@@ -45,16 +47,23 @@ def lead_to_this_machine(cluster, port):
 
 def webhook_of(cluster, folder, port, secret):
     spec = cluster.items(f"{OWN}/pods?labelSelector=app=podlaw-webhook")[0]["spec"]
-    (config_map,) = cluster.items(f"{OWN}/configmaps?labelSelector=app.kubernetes.io/name=podlaw")
-    mount(folder / "house", volume_files(spec, config_map))
+    return start_webhook(cluster, folder, port, secret, spec)
+
+
+def start_webhook(cluster, folder, port, secret, spec, *, own=OWN, is_patient=False):  # noqa: PLR0913
+    """Start a process with the arguments, volumes and rights of a Pod in the namespace at the path ``own``."""
+    for source in (volume["configMap"] for volume in spec["volumes"] if "configMap" in volume):
+        config_map = cluster.call("GET", f"{own}/configmaps/{source['name']}")[1]
+        mount(folder / "house", volume_files(spec, config_map) if "items" in source else config_map["data"])
     mount(folder / "certificate", secret)
     config = json.loads(cluster.kubeconfig.read_text())
-    token = cluster.kubectl("create", "token", spec["serviceAccountName"], "--namespace=policy").stdout.strip()
-    config["users"][0]["user"] = {"token": token}
+    account = (spec["serviceAccountName"], "--namespace", own.rpartition("/")[2])
+    config["users"][0]["user"] = {"token": cluster.kubectl("create", "token", *account).stdout.strip()}
     (folder / "account").write_text(json.dumps(config))
     command, *words = (
         part
         for word in spec["containers"][0]["args"]
-        for part in word.replace("=/", f"={folder}/").replace("0.0.0.0:10250", f"127.0.0.1:{port}").split("=", 1)
+        for part in re.sub(r"0\.0\.0\.0:\d+", f"127.0.0.1:{port}", word.replace("=/", f"={folder}/")).split("=", 1)
     )
-    return started(*words, "--kubeconfig", folder / "account", command=command)
+    module = "tests.webhook.patient" if is_patient else "podlaw"
+    return started(*words, "--kubeconfig", folder / "account", command=command, module=module)

@@ -130,14 +130,14 @@ def replay_log(podlaw, running, folder):
     assert ran.status == 0, ran
 
 
-def webhook_response(client, memory):
+def webhook_response(client, path, memory):
     """Post the review of a Deployment with a memory limit until the webhook answers it, and return the response."""
     review = review_of(within("shop", deployment(container(limits={"memory": memory}))))
     last_answer = None
 
     def is_answered():
         nonlocal last_answer
-        last_answer = client.request("POST", "/review", json=review)
+        last_answer = client.request("POST", path, json=review)
         return last_answer.status == 200
 
     try:
@@ -174,6 +174,7 @@ def test_the_webhook_enforces_the_house_rules(objects, podlaw, tmp_path):
     with api_server(tmp_path, "--authorization-mode=RBAC") as server:
         rights = (one for one in objects if one["kind"] in ("ServiceAccount", "ClusterRole", "ClusterRoleBinding"))
         server.apply(namespace("policy"), namespace("shop"), *rights)
+        server.apply(*of_kind(objects, "ValidatingWebhookConfiguration"))
         token = server.kubectl("create", "token", "podlaw-webhook", "--namespace=policy").stdout.strip()
         account = {"token": token, "namespace": "policy", "ca.crt": server.authority.cert_pem.bytes().decode()}
         options = (
@@ -182,6 +183,8 @@ def test_the_webhook_enforces_the_house_rules(objects, podlaw, tmp_path):
             f"--env=KUBERNETES_SERVICE_PORT={server.port}",
         )
         with ready_container(objects, "podlaw-webhook", tmp_path, *options) as (running, _, client):
-            assert webhook_response(client, "256Mi")["allowed"]
-            assert "more than 8Gi" in webhook_response(client, "9Gi")["status"]["message"]
+            query = "--output=jsonpath={.webhooks[0].clientConfig.service.path}"
+            path = wait_until(lambda: server.kubectl("get", "validatingwebhookconfiguration/podlaw", query).stdout)
+            assert webhook_response(client, path, "256Mi")["allowed"]
+            assert "more than 8Gi" in webhook_response(client, path, "9Gi")["status"]["message"]
             replay_log(podlaw, running, tmp_path)

@@ -3,6 +3,7 @@
 import json
 from collections import namedtuple
 from contextlib import contextmanager
+from copy import deepcopy
 
 import yaml
 
@@ -32,8 +33,11 @@ class Enforcing(Cluster):
         """Run the webhook with its shipped configurations."""
         validating = configuration(f"https://{self.address}/review", self.authority)
         defaults = yaml.safe_load((ROOT / "deploy/webhook-defaults/defaults.yaml").read_text("utf-8"))
-        url = f"https://{self.address}{defaults['webhooks'][0]['clientConfig']['service']['path']}"
-        defaults["webhooks"][0]["clientConfig"] = validating["webhooks"][0]["clientConfig"] | {"url": url}
+        first = deepcopy(validating["webhooks"][0])  # one entry for both modes
+        client = first["clientConfig"] | {"url": f"https://{self.address}/mutate"}
+        defaults["webhooks"] = [
+            defaults["webhooks"][0] | {"clientConfig": client, "namespaceSelector": first["namespaceSelector"]}
+        ]
         configurations = [validating, defaults] if mutating else [validating]
         for value in configurations:
             value["webhooks"][0] |= {"failurePolicy": "Fail", "objectSelector": _without(UNREVIEWED)}

@@ -2,7 +2,6 @@
 
 import json
 from dataclasses import replace
-from functools import partial
 
 import pytest
 
@@ -64,9 +63,5 @@ def test_only_denied_new_pods_of_controllers_are_counted():
     denied_pods.add(review, AdmissionResponse())
     for change in ({"value": pod()}, {"old": owned}, {"is_dry_run": True}, {"kind": "ReplicaSet"}):
         denied_pods.add(replace(review, **change), denial)
-    for number in range(501):
-        denied_pods.add(replace(review, namespace=f"n{number}"), denial)
 
-    count = partial(metrics.registry.get_sample_value, "podlaw_controller_pods_denied_total")
-    assert count({"pod_namespace": "shop"}) == 1
-    assert count({"pod_namespace": "(other)"}) == 2
+    assert metrics.registry.get_sample_value("podlaw_controller_pods_denied_total") == 1

@@ -28,11 +28,22 @@ their volume, so ca.crt keeps the previous authority.
 name: {{ .Release.Name }}
 labels:
   {{- include "podlaw.labels" . | nindent 2 }}
+  app.kubernetes.io/component: registration
 annotations:
+  argocd.argoproj.io/sync-wave: "1" # after the rollout
   admissions.enforcer/disabled: "true" # or AKS changes the namespaceSelector, and the next upgrade conflicts with that
 {{- if .Values.webhook.certificate.certManager }}
   cert-manager.io/inject-ca-from: {{ .Release.Namespace }}/{{ .Release.Name }}-webhook # without cert-manager: set caBundle
 {{- end }}
+{{- end }}
+
+{{/* Without house rules, nothing gets past a webhook that is down: Kubernetes rejects the same Pods itself. */}}
+{{- define "podlaw.failurePolicy" -}}
+{{- $default := ternary "Ignore" "Fail" (empty (include "podlaw.rulesConfigMap" .)) }}
+{{- range .Values.webhook.extraArgs }}
+{{- if regexMatch "^--rules(=|$)" . }}{{ $default = "Fail" }}{{ end }}
+{{- end }}
+{{- .Values.webhook.failurePolicy | default $default }}
 {{- end }}
 
 {{/*
@@ -40,7 +51,7 @@ The entries of a webhook configuration, as a JSON list: the prefix of the name, 
 Fail is only for namespaces under deny, because warn never blocks, not even while podlaw is down.
 */}}
 {{- define "podlaw.entries" -}}
-{{- if eq .Values.webhook.failurePolicy "Ignore" }}
+{{- if eq (include "podlaw.failurePolicy" .) "Ignore" }}
 {{- list (dict "prefix" "" "failurePolicy" "Ignore" "modes" (list "warn" "deny")) | toJson }}
 {{- else }}
 {{- $entries := list (dict "prefix" "" "failurePolicy" "Fail" "modes" (list "deny")) }}
@@ -74,13 +85,26 @@ Fail is only for namespaces under deny, because warn never blocks, not even whil
 {{- end }}
 {{- end }}
 
-{{/* The fields that all entries have. Takes the root, the entry, the path and the caBundle. */}}
+{{/* The path that the API server calls now, or nothing. An upgrade keeps it, and gives it to new entries. */}}
+{{- define "podlaw.currentPath" -}}
+{{- with (lookup "admissionregistration.k8s.io/v1" "ValidatingWebhookConfiguration" "" .Release.Name).webhooks }}
+{{- dig "clientConfig" "service" "path" "" (first .) }}
+{{- end }}
+{{- end }}
+
+{{/* The fields that all entries have. Takes the root, the entry, the plain path and the caBundle. */}}
 {{- define "podlaw.webhook" -}}
 {{- $ := index . 0 }}
-{{- $entry := index . 1 -}}
+{{- $entry := index . 1 }}
+{{- $plainPath := index . 2 -}}
 admissionReviewVersions: [v1]
 clientConfig:
-  service: {name: {{ $.Release.Name }}-webhook, namespace: {{ toYaml $.Release.Namespace }}, path: {{ index . 2 }}}
+  service: # the webhook writes the path, which is a secret
+    name: {{ $.Release.Name }}-webhook
+    namespace: {{ toYaml $.Release.Namespace }}
+    {{- with include "podlaw.currentPath" $ }}
+    path: {{ replace "/review" $plainPath . | quote }}
+    {{- end }}
   {{- with index . 3 }}
   caBundle: {{ . }}
   {{- end }}

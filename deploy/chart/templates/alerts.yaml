@@ -1,5 +1,5 @@
 {{- define "podlaw.whileUnavailable" }}
-          {{- if eq .Values.webhook.failurePolicy "Fail" }}
+          {{- if eq (include "podlaw.failurePolicy" .) "Fail" }}
           The API server rejects new Pods under deny. To admit them unchecked, run
           `kubectl delete validatingwebhookconfiguration,mutatingwebhookconfiguration {{ .Release.Name }} --ignore-not-found`.
           {{- end }}
@@ -87,17 +87,17 @@ spec:
     {{- $denied := printf "podlaw_controller_pods_denied_total{%s}" $own }}
     - alert: PodlawPodsDenied
       # A controller retries at least every 1000 seconds. One denial matches for 20 minutes, so it does not fire.
-      # The counter of a namespace appears at the first denial, which increase() does not see.
+      # A new Pod can deny before its first scrape, which increase() does not see.
       expr: >-
-        count by (namespace, pod_namespace) (increase({{ $denied }}[20m]) > 0
+        count by (namespace) (increase({{ $denied }}[20m]) > 0
         or ({{ $denied }} > 0 unless last_over_time({{ $denied }}[10m] offset 20m)))
       for: 25m
       labels: {severity: warning}
       annotations:
-        summary: {{`"The webhook keeps denying the Pods of a controller in namespace {{ $labels.pod_namespace }}."`}}
+        summary: The webhook keeps denying the Pods of a controller.
         description: >-
           A workload lacks Pods. Find it, and the rule that it breaks, with
-          `kubectl get events -n {{`{{ $labels.pod_namespace }}`}} --field-selector reason=FailedCreate`.
+          `kubectl get events --all-namespaces --field-selector reason=FailedCreate`.
     {{- $open := `apiserver_admission_webhook_fail_open_count{name=~"(warn[.])?(resources|defaults)[.]podlaw[.]dev"}` }}
     - alert: PodlawFailedOpen
       # The API server creates its counter at the first failure, which increase() does not see.

@@ -5,7 +5,7 @@ kind: ServiceAccount
 metadata:
   {{- include "podlaw.metadata" (list . $name) | nindent 2 }}
 ---
-# The webhook can read what this role names, and change nothing.
+# The webhook can read what this role names, and change only its own registration.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
@@ -33,10 +33,15 @@ rules:
 - apiGroups: [admissionregistration.k8s.io]
   resources: [mutatingadmissionpolicies]
   verbs: [list]
-# To tell whether new labels bring a namespace into the scope of this webhook.
+# To tell whether new labels bring a namespace into the scope of this webhook, and to follow its secret path.
 - apiGroups: [admissionregistration.k8s.io]
   resources: [validatingwebhookconfigurations]
-  verbs: [list]
+  verbs: [list, watch]
+# To write that path.
+- apiGroups: [admissionregistration.k8s.io]
+  resources: [validatingwebhookconfigurations{{ if .Values.webhook.houseDefaults }}, mutatingwebhookconfigurations{{ end }}]
+  resourceNames: [{{ quote .Release.Name }}]
+  verbs: [update]
 # To read a scaled workload, the owner of a Pod, and a claim that a StatefulSet may reuse.
 - apiGroups: [apps]
   resources: [replicasets]
@@ -67,6 +72,29 @@ metadata:
 roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ClusterRole
+  name: {{ $name }}
+subjects:
+- kind: ServiceAccount
+  name: {{ $name }}
+  namespace: {{ toYaml .Release.Namespace }}
+---
+# To keep the plain path while Pods run that know no other.
+apiVersion: rbac.authorization.k8s.io/v1
+kind: Role
+metadata:
+  {{- include "podlaw.metadata" (list . $name) | nindent 2 }}
+rules:
+- apiGroups: [""]
+  resources: [pods]
+  verbs: [list]
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  {{- include "podlaw.metadata" (list . $name) | nindent 2 }}
+roleRef:
+  apiGroup: rbac.authorization.k8s.io
+  kind: Role
   name: {{ $name }}
 subjects:
 - kind: ServiceAccount

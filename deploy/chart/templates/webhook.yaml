@@ -33,6 +33,7 @@ spec:
         - --listen=0.0.0.0:{{ $port }}
         - --tls-cert=/certificate/tls.crt
         - --tls-key=/certificate/tls.key
+        - --registration={{ .Release.Name }}
         {{- if ne .Values.webhook.defaultMode "warn" }}
         - --default-mode={{ .Values.webhook.defaultMode }}
         {{- end }}
@@ -72,7 +73,7 @@ spec:
 ---
 {{ include "podlaw.disruptionBudget" (list . $name) }}
 ---
-# No selector can name an API server. Add its addresses as `from` and `to` with an ipBlock, if you know them.
+# No selector can name an API server, so the webhook recognizes it by a secret path.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata: {{- $metadata }}

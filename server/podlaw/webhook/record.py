@@ -20,33 +20,22 @@ _MAX_NAMES: Final = 20
 _MAX_TEXT: Final = 253
 _NOTABLE_RESULTS: Final = ("denied", "unchecked")
 
-_MAX_NAMESPACES: Final = 500
-_OTHER_NAMESPACES: Final = "(other)"
-
 
 class DeniedPods:
     """Counts the new Pods of controllers that are denied. No user sees these denials, so an alert has to."""
 
     def __init__(self, metrics: Metrics) -> None:
-        """Register the counter. Its label is not called "namespace", because Prometheus sets that to podlaw's own."""
+        """Register the counter. It names no namespace, because any Pod can read the metrics."""
         self._counter = Counter(
-            "podlaw_controller_pods_denied",
-            "New Pods of controllers that were denied, by their namespace.",
-            ("pod_namespace",),
-            registry=metrics.registry,
+            "podlaw_controller_pods_denied", "New Pods of controllers that were denied.", registry=metrics.registry
         )
-        self._namespaces: set[str] = set()
 
     def add(self, review: Review, answer: AdmissionResponse) -> None:
         """Count the answer to a review if it denies such a Pod."""
         if not answer.denied or review.kind != POD or review.old is not None or review.is_dry_run:
             return
-        if not controller_references(review.value):
-            return
-
-        if len(self._namespaces) < _MAX_NAMESPACES:
-            self._namespaces.add(review.namespace)
-        self._counter.labels(review.namespace if review.namespace in self._namespaces else _OTHER_NAMESPACES).inc()
+        if controller_references(review.value):
+            self._counter.inc()
 
 
 class ReviewRecorder:

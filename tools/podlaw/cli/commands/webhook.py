@@ -61,4 +61,5 @@ def _create_webhook(options: argparse.Namespace) -> "Webhook":
         raise ValueError(missing_extra("this command", "webhook")) from None
     tls = https_context(options.tls_cert, options.tls_key)
     modes = Modes(options.default_mode, options.ignore_looser_labels, tuple(options.ignore_mutator))
-    return Webhook(options.listen, tls, connection_for(options), modes, options.log_every)
+    cluster = connection_for(options)
+    return Webhook(options.listen, tls, cluster, modes, log_every=options.log_every, registration=options.registration)

@@ -30,6 +30,13 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         help="a mutating webhook or admission policy that changes no request, limit or image; unless you list it, "
         "deny mode only warns about workloads whose Pods it might fix; can be repeated",
     )
+    parser.add_argument(
+        "--registration",
+        default="",
+        metavar="NAME",
+        help="the name of the webhook configurations; the webhook keeps a secret path in them, so that only the API "
+        "server can send reviews",
+    )
     serve_options.listen(parser, "127.0.0.1:8443")
     serve_options.certificate(parser, required=True)
     options.cluster(parser)
