@@ -33,7 +33,9 @@ def compression_of(head: bytes) -> Compression | None:
 
 @contextmanager
 def decompressed(stream: Any) -> Iterator[io.BufferedIOBase]:
-    """Yield the content of a buffered binary stream. Reading it raises :class:`OSError` if it is damaged."""
+    """Yield the content of a binary stream. Reading it raises :class:`OSError` if it is damaged."""
+    if isinstance(stream, io.BytesIO):  # it cannot peek
+        stream = io.BufferedReader(stream)
     compression = compression_of(stream.peek(4))
     if compression is None:
         yield stream
@@ -49,7 +51,7 @@ def decompressed(stream: Any) -> Iterator[io.BufferedIOBase]:
 
 
 def read_lines(stream: Any, max_length: int = -1) -> Iterator[bytes]:
-    """Yield the lines of a buffered binary stream in UTF-8, with their ends; one above ``max_length`` comes in pieces.
+    """Yield the lines of a binary stream in UTF-8, with their ends; one above ``max_length`` comes in pieces.
 
     Invalid bytes stay, so that a parser can report them with their line.
     """
