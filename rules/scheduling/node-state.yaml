@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: node-state
-version: 0.1.0
+version: 0.2.0
 about: >-
   Whether the labels of a node keep a Pod away. The scheduler checks the Pod's node selector and required node affinity, and the
   kubelet checks them again before it starts the Pod.
@@ -73,9 +73,12 @@ define:
     is: candidateNode.labels is not empty and not hasArrived
   excludingSetting:
     about: The setting of the Pod that excludes the node. Empty if there is none.
+    let:
+      ofRuntimeClass: if pod.getsClassSelector and pod.usesRuntimeClass then (runtimeClass.addedSelector otherwise {}) else {}
     is: >-
       if not matchesSelector(waitingPod.nodeSelector, candidateNode.labels) then "nodeSelector"
       else if not matchesTerms(waitingPod.terms, candidateNode.labels, node.nodeName) then "required node affinity"
+      else if not matchesSelector(ofRuntimeClass, candidateNode.labels) then "RuntimeClass"
       else ""
 
   # The subpolicy `diagnosis` shares the following definitions.

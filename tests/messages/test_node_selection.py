@@ -89,6 +89,14 @@ def test_a_selector_that_cannot_be_read_leaves_only_the_fit_unknown(policy):
     assert response.verdict.on_node.unknown[0].input == "pod.spec.nodeSelector"
 
 
+@pytest.mark.parametrize(("pool", "fits"), [("gpu", NO), ("web", YES)])
+def test_the_selector_of_the_runtime_class_counts(policy, pool, fits):
+    request = request_for(pod(runtimeClassName="kata"), {"node": WORKER})
+    runtime_class = {"metadata": {"name": "kata"}, "scheduling": {"nodeSelector": {"pool": pool}}}
+    request.runtime_class.text = json.dumps(runtime_class)
+    assert fit_of(policy, request) == fits
+
+
 def test_an_incomplete_node_is_excluded_too(policy):
     assert fit_of(policy, request_for(pod(**ON_GPU), {"node": {"metadata": WORKER["metadata"]}})) == NO
 

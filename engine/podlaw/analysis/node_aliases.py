@@ -24,6 +24,8 @@ ORIGINALS: Final = {HOST_NODE: "node"} | {alias: name for name, alias in SELECTI
 POD_OPERATION: Final = "podOperation"
 """The input with the operation of the request, because a report asks about a node as for a creation."""
 
+_SELECTING_FIELDS: Final = ("nodeSelector", "affinity", "runtimeClassName")
+
 
 def with_host_node(policy: Policy, admission: Request, node: Any) -> Request:
     """Return the request for the admission of an update with its Node, if the rules read one."""
@@ -35,7 +37,7 @@ def with_host_node(policy: Policy, admission: Request, node: Any) -> Request:
 def selection_inputs(inputs: Mapping[str, Any], operation: str) -> dict[str, Any]:
     """Return the inputs for comparing the Pod with the labels of the Node; none if nothing selects by labels."""
     spec = at(inputs, ("pod", "spec"))
-    if "node" not in inputs or not (at(spec, ("nodeSelector",)) or at(spec, ("affinity",))):
+    if "node" not in inputs or not any(at(spec, (field,)) for field in _SELECTING_FIELDS):
         return {}
     return {alias: inputs[name] for name, alias in SELECTION_ALIASES.items()} | {POD_OPERATION: operation}
 

@@ -24,6 +24,7 @@ from podlaw.answers.placing.node_trials import NodeTrials
 from podlaw.answers.placing.rollout import RolloutSimulator
 from podlaw.answers.placing.running_replicas import Replica, RunningReplicas
 from podlaw.answers.placing.shown_result import ResultChooser
+from podlaw.manifests.json_path import text_at
 from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import Owner, Subject
 from podlaw.messages.responses.outcome import has_room
@@ -108,7 +109,9 @@ class DaemonPlacer:
     def _add_pods(self, pod: Subject, nodes: Sequence[Node], room: SharedRoom) -> _Additions:
         """Take room for one new Pod on each node."""
         nodes_with_room, full_nodes = [], []
-        may_share = len(nodes) > 1 and self._trials.shortcuts.may_share_fits  # one trial for nodes that are alike
+        # One trial serves the nodes that are alike, unless a RuntimeClass may select among them by their labels.
+        has_runtime_class = bool(text_at(pod.value, "spec", "runtimeClassName"))
+        may_share = len(nodes) > 1 and not has_runtime_class and self._trials.shortcuts.may_share_fits
         fits = find_fits(nodes, partial(self._trials.try_on, pod), may_share=may_share)
         for node, result in zip(nodes, fits, strict=True):
             placed = room.take(result, count=1)
