@@ -257,7 +257,8 @@ scenes:
       - {apiVersion: v1, kind: PersistentVolumeClaim, metadata: *meta, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 5Gi}}}}
       namespace.yaml: [{apiVersion: v1, kind: Namespace, metadata: {name: shop, labels: {team: shop}}}]
       priority.yaml: [{apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: high}, value: 1000, globalDefault: false}]
-      runtime.yaml: [{apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: sandbox}, handler: sandbox, overhead: {podFixed: {cpu: 100m}}}]
+      runtime.yaml: [{apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: sandbox}, handler: sandbox, overhead: {podFixed: {cpu: 100m}},
+        scheduling: {nodeSelector: {pool: sandbox}}}]
       storage.yaml:
       - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: fast, annotations: {storageclass.kubernetes.io/is-default-class: "true"}}, provisioner: example.com/disk}
   node:
