@@ -47,7 +47,7 @@ def printed(podlaw, tmp_path):
 def test_github(printed):
     *lines, version = printed("github").splitlines()
     assert version == "::notice title=podlaw::For Kubernetes 1.35 (the default)."
-    assert lines[-1] == f"::error file=all.yaml,line=20,col=13,title=limit-range/maximum::{LIMIT}"
+    assert lines[-1] == f"::error file=all.yaml,line=20,col=13,title=limit-range/maximum::{LIMIT} (all.yaml:20)"
     assert sum("file=all.yaml,line=7,col=11,title=limit-range-values/min-above-max::" in line for line in lines) == 1
 
 

@@ -44,17 +44,23 @@ def sarif_log(results: Sequence[Result], notes: Iterable[str]) -> str:
     located = [result for result in results if result.notice.file]
     errors = [result.message for result in results if result.level is Level.ERROR]
     unlocated = [result.message for result in results if result.level is not Level.ERROR and not result.notice.file]
-    notifications = [{"message": {"text": text}, "level": "error"} for text in errors]
-    notifications += ({"message": {"text": text}, "level": "note"} for text in (*unlocated, *notes))
+    notifications = [{"message": _message(text), "level": "error"} for text in errors]
+    notifications += ({"message": _message(text), "level": "note"} for text in (*unlocated, *notes))
 
     rules = {result.notice.name: _rule(result) for result in located}
     windows_of = cache(_windows_of_file)
     run = {
         "tool": {"driver": {"name": "podlaw", "rules": list(rules.values())}},
+        "columnKind": "unicodeCodePoints",
         "results": [_result(result, windows_of) for result in located],
         "invocations": [{"executionSuccessful": not errors, "toolExecutionNotifications": notifications}],
     }
     return printable_json(json.dumps({"$schema": SCHEMA, "version": "2.1.0", "runs": [run]}, indent=2)) + "\n"
+
+
+def _message(text: str) -> dict[str, str]:
+    """Return a text as a message, in which a single brace would begin or end a placeholder."""
+    return {"text": text.replace("{", "{{").replace("}", "}}")}
 
 
 def _rule(result: Result) -> dict[str, Any]:
@@ -62,8 +68,8 @@ def _rule(result: Result) -> dict[str, Any]:
     meaning, advice = _DESCRIPTIONS[result.level]
     return {
         "id": name,
-        "shortDescription": {"text": result.rule or name},
-        "fullDescription": {"text": f"{name}: {meaning}"},
+        "shortDescription": _message(result.rule or name),
+        "fullDescription": _message(f"{name}: {meaning}"),
         "help": {"text": advice},
     }
 
@@ -83,7 +89,7 @@ def _result(result: Result, windows_of: Callable[[str], list[tuple[str, int]]]) 
     return {
         "ruleId": notice.name,
         "level": _LEVELS[result.level],
-        "message": {"text": result.message},
+        "message": _message(result.message),
         "locations": [{"physicalLocation": {"artifactLocation": {"uri": _uri(notice.file)}, "region": region}}],
         "partialFingerprints": {"primaryLocationLineHash": fingerprint},
     }
