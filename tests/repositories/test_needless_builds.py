@@ -80,11 +80,21 @@ def test_a_parent_that_patches_the_releases_of_all_children(repository, patched_
         (merge_patch(chart=LOCAL_CHART), True),
         (release_patch(manifest(HELM, "HelmRelease", "any", "", {}) | {"$patch": "delete"}), True),
         ({"target": {"kind": "Ingress"}, "patch": "[broken"}, True),
+        ({"target": {"kind": "Ingress"}, "patch": "spec: {ingressClassName: public}"}, True),
+        (json_patch("HelmRelease", ".*", "/spec/install/remediation/retries", 3), True),
+        (release_patch([{"op": "replace", "path": "/spec/timeout", "value": "9m"}]), True),
+        (release_patch([{"op": "remove", "path": "/spec/timeout"}]), True),
     ],
 )
 def test_which_patches_need_a_build(repository, patched_folders, patch, is_built):
     repository(cluster("flux", deploy("app", patches=[TIMEOUT, patch])) | app(REMOTE_RELEASE, web("1Gi")))
     assert patched_folders == (["app"] if is_built else [])
+
+
+@pytest.mark.parametrize(("path", "fails"), [("/spec/install/remediation/retries", True), ("/spec/maxHistory", False)])
+def test_a_patch_that_fails_is_reported(repository, path, fails):
+    files = cluster("flux", deploy("app", patches=[json_patch("HelmRelease", ".*", path, 3)]))
+    assert ("cannot build" in words(repository(files | app(REMOTE_RELEASE, web("1Gi"))))) == fails
 
 
 def test_a_base_is_built_once_for_all_clusters(repository, patched_folders):

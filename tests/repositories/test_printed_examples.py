@@ -122,4 +122,4 @@ def test_the_hook_accepts_the_arguments(repository):
     hooks = {hook["id"]: hook for hook in yaml.safe_load((ROOT / ".pre-commit-hooks.yaml").read_bytes())}
     _, command, *arguments = hooks[shown["id"]]["entry"].split()
     files = {"web.yaml": deployment(), "limits.yaml": limit_range()}
-    assert ABOVE_MAX in words(repository(files, *arguments, *shown["args"], "web.yaml", command=command))
+    assert ABOVE_MAX in words(repository(files, *arguments, *shown["args"], command=command))

@@ -9,8 +9,8 @@ from functools import cache
 from pathlib import Path
 from typing import Any, Final
 
-from podlaw.manifests.json_path import at
-from podlaw.repositories.delivery.patch_entries import list_patched_fields, list_selectors
+from podlaw.manifests.json_path import at, items_at, text_at
+from podlaw.repositories.delivery.patch_entries import decode_patch, list_patched_fields, list_selectors
 from podlaw.repositories.inputs.files import mentions
 from podlaw.repositories.renderers.discovery import Discovery
 from podlaw.repositories.renderers.kustomizations import Kustomization
@@ -45,14 +45,17 @@ class PatchFilter:
         if at(patch, ("target",)) is None:  # the build then fails if the object is missing
             return False
         ((kind, _),) = list_selectors(patch)
-        fields = list_patched_fields(patch)
-        if not kind or not fields:  # it may select any kind, or Kustomize may reject it
+        documents = decode_patch(text_at(patch, "patch"))
+        if not kind or len(documents) != 1:  # it may select any kind, or Kustomize rejects it
+            return False
+        operations = items_at(documents[0])
+        if not operations and not _is_merge_patch(documents[0]):
             return False
         if not self._may_have(folder, kind):
             return True
         if kind != "HelmRelease" or self._may_have(folder, "GitRepository"):
             return False
-        return fields <= _UNREAD_FIELDS
+        return list_patched_fields(patch) <= _UNREAD_FIELDS and all(map(_adds_unread_field, operations))
 
     def _find_kustomizations(self, folder: Path) -> list[Kustomization]:
         return self._discovery.kustomizations.as_flux_builds(folder, (), self._discovery.settings.excludes)
@@ -62,6 +65,15 @@ class PatchFilter:
             return True
         files = (file for kustomization in self._list_kustomizations(folder) for file in kustomization.paths)
         return any(mentions(file, [kind]) for file in files)
+
+
+def _is_merge_patch(document: Any) -> bool:
+    return bool(text_at(document, "kind") and text_at(document, "metadata", "name"))
+
+
+def _adds_unread_field(operation: Any) -> bool:
+    """Whether an operation adds a whole field. Any other makes the build fail if its path does not exist."""
+    return text_at(operation, "op") == "add" and text_at(operation, "path") in _UNREAD_FIELDS
 
 
 def _shows_all_objects(kustomization: Kustomization) -> bool:
