@@ -85,3 +85,16 @@ def test_an_older_log_without_a_configuration_keeps_its_meaning(podlaw, policy, 
     ran = podlaw("cases", "replay", str(tmp_path / "log.jsonl"))
 
     assert ran.out == NO_DIFFERENCE
+
+
+def test_a_masked_file_mode_is_no_change_of_a_volume(podlaw, policy, tmp_path):
+    """Up to 0.15.0, a log masked the default that the stored Pod has and the request lacks."""
+    volume = {"name": "settings", "configMap": {"name": "settings"}}
+    old, new = (pod(container(requests={"cpu": cpu}), volumes=[volume]) for cpu in ("1", "2"))
+    update = {"operation": pb.OPERATION_UPDATE, "subresource": "resize", "old_object": text(old)}
+    request = pb.EvaluateRequest(pod=text(new), kubernetes="1.38", **update)
+    (case,) = write_log(tmp_path / "log.jsonl", policy, [exchange(policy, request)])
+    case = changed(case, ("input", "oldPod", "spec", "volumes", 0, "configMap", "defaultMode"), "masked 9")
+    (tmp_path / "log.jsonl").write_text(json.dumps(case))
+
+    assert podlaw("cases", "replay", str(tmp_path / "log.jsonl")).out == NO_DIFFERENCE
