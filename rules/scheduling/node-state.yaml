@@ -45,14 +45,32 @@ rules:
   - given: {container: {}, waitingPod.spec.nodeSelector: {pool: gpu}, node: {}, candidateNode.metadata.labels: {pool: gpu}}
     silent: true
 
-- name: unread affinity
-  about: A typed Pod message keeps its node affinity only as unknown fields.
+- name: unknown selection
+  about: The request does not show all that the Pod requires of the labels.
   source: podlaw
-  when: mustSelectNode and waitingPod.unreadAffinity is not empty
-  conclude:
-    missingForFit: '"pod.spec.affinity.nodeAffinity"'
-    whyMissingForFit: '"cannot be read from a typed Pod: send the Pod as text"'
+  first:
+  - when: mustSelectNode and waitingPod.unreadAffinity is not empty
+    conclude:
+      missingForFit: '"pod.spec.affinity.nodeAffinity"'
+      whyMissingForFit: '"cannot be read from a typed Pod: send the Pod as text"'
+  - when: mustSelectNode and selectsByVariable
+    conclude:
+      missingForFit: '"pod.spec"'
+      whyMissingForFit: '"has a variable in its node selector or affinity: replace it"'
+  - when: mustSelectNode and awaitsSelector
+    conclude:
+      missingForFit: '"runtimeClass"'
+      whyMissingForFit: '"is missing"'
   examples:
+  - given: {container: {}, waitingPod.spec.nodeSelector: {pool: $POOL}, candidateNode.metadata.labels: {pool: web}, allocatable: {pods: 9}}
+    concludes: {missingForFit: pod.spec}
+  - given:
+      container: {}
+      pod.spec: {runtimeClassName: kata, overhead: {cpu: 1m}}
+      waitingPod: {}
+      candidateNode.metadata.labels: {pool: web}
+      allocatable: {pods: 9}
+    concludes: {missingForFit: runtimeClass}
   - given: {container: {}, waitingPod.spec.affinity: {podlaw unknown: 0a00}, candidateNode.metadata.labels: {pool: web}, allocatable: {pods: 9}}
     concludes: {missingForFit: pod.spec.affinity.nodeAffinity}
   - given: {container: {}, waitingPod.spec.affinity: {podAffinity: {}}, node: {}, candidateNode.metadata.labels: {pool: web}}
@@ -75,19 +93,37 @@ define:
     about: The setting of the Pod that excludes the node. Empty if there is none.
     let:
       ofRuntimeClass: if pod.getsClassSelector and pod.usesRuntimeClass then (runtimeClass.addedSelector otherwise {}) else {}
+      # The kubelet sets these labels from the same values as `nodeInfo`.
+      ofKubelet: >-
+        map of key: (if key = "kubernetes.io/os" then candidateNode.system else candidateNode.architecture)
+        for key in ["kubernetes.io/os", "kubernetes.io/arch"]
+      labels: >-
+        map of key: (candidateNode.labels[key] otherwise ofKubelet[key] otherwise "") for key in keys of candidateNode.labels, ofKubelet
+        where key in candidateNode.labels or (ofKubelet[key] otherwise "") is not empty
     is: >-
-      if not matchesSelector(waitingPod.nodeSelector, candidateNode.labels) then "nodeSelector"
-      else if not matchesTerms(waitingPod.terms, candidateNode.labels, node.nodeName) then "required node affinity"
-      else if not matchesSelector(ofRuntimeClass, candidateNode.labels) then "RuntimeClass"
+      if not matchesSelector(waitingPod.nodeSelector, labels) then "nodeSelector"
+      else if not matchesTerms(waitingPod.terms, labels, node.nodeName) then "required node affinity"
+      else if not matchesSelector(ofRuntimeClass, labels) then "RuntimeClass"
       else ""
+  selectsByVariable:
+    about: Whether the node selector or the required node affinity has a variable of a manifest.
+    is: >-
+      (any key in keys of waitingPod.nodeSelector where hasVariable([key, waitingPod.nodeSelector[key]]))
+      or (any term in waitingPod.terms where (any one in term.matchExpressions where hasVariable([one.key] + one.values)))
 
   # The subpolicy `diagnosis` shares the following definitions.
   matchesSelector:
-    about: Whether a node selector matches. A node without a label that every kubelet sets was written by hand, and may have any value.
+    about: Whether a node selector can match.
     given: {selector: map of text, labels: map of text}
-    is: >-
-      every key in unmatchedKeys(selector, labels)
-      where key in ["kubernetes.io/os", "kubernetes.io/arch"] and valuesOfLabel(labels, key) is empty
+    is: every key in unmatchedKeys(selector, labels) where isOpenLabel(labels, key, valuesOfLabel(selector, key))
+  isOpenLabel:
+    about: Whether a requirement on a label may hold or not. A node that was written by hand can lack the labels of every kubelet.
+    given: {labels: map of text, key: text, wanted: list of text}
+    is: hasVariable([key] + wanted) or (key in ["kubernetes.io/os", "kubernetes.io/arch"] and key not in labels)
+  hasVariable:
+    about: Whether a key or value has a variable, such as $POOL. No label can have these characters.
+    given: {texts: list of text}
+    is: any one in texts where contains(one, "$") or contains(one, "{")
   unmatchedKeys:
     about: The keys of a node selector that a node lacks, or has with a different value.
     given: {selector: map of text, labels: map of text}
@@ -105,7 +141,8 @@ define:
     given: {term: NodeTerm, labels: map of text, name: text}
     is: >-
       (term.matchExpressions + term.matchFields) is not empty
-      and (every requirement in term.matchExpressions where meetsRequirement(requirement, valuesOfLabel(labels, requirement.key)))
+      and (every requirement in term.matchExpressions
+      where meetsRequirement(requirement, valuesOfLabel(labels, requirement.key)) or isOpenLabel(labels, requirement.key, requirement.values))
       and (name is empty or (every requirement in term.matchFields where meetsRequirement(requirement, [name])))
   meetsRequirement:
     about: Whether a requirement holds for the value of its label or field.

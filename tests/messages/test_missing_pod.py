@@ -26,12 +26,19 @@ NODE = {"node": {"text": json.dumps(node())}}
         ({"resource_quotas": QUOTAS, "facets": ["podRequests"]}, "the facet 'podRequests'"),
         ({"limit_ranges": RANGES, "node": NODE}, "the field `node`"),
         ({"limit_ranges": RANGES, "owner": {"text": "kind: Job"}}, "the field `owner`"),
+        ({"resource_quotas": QUOTAS, "default_storage_class": {"text": "{}"}}, "the field `defaultStorageClass`"),
     ],
 )
 def test_a_part_that_needs_a_pod(policy, fields, part):
     with pytest.raises(RequestError, match=f"pod: is missing: send it, or leave out {part} to"):
         evaluate(pb.EvaluateRequest(**fields), policy)
     assert evaluate(pb.EvaluateRequest(pod=POD, **fields), policy).outcome == pb.ADMISSION_ADMITTED
+
+
+def test_an_update_that_has_lost_both_objects(policy):
+    request = pb.EvaluateRequest(limit_ranges=RANGES, operation=pb.OPERATION_UPDATE, subresource="resize")
+    with pytest.raises(RequestError, match="pod: is missing: send it, or leave out the field `subresource`"):
+        evaluate(request, policy)
 
 
 @pytest.mark.parametrize(

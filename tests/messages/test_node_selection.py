@@ -97,6 +97,40 @@ def test_the_selector_of_the_runtime_class_counts(policy, pool, fits):
     assert fit_of(policy, request) == fits
 
 
+@pytest.mark.parametrize(("target", "fits"), [(WORKER, UNKNOWN), (node(), YES)])
+def test_an_unsent_runtime_class_may_exclude_the_node(policy, target, fits):
+    subject = pod(runtimeClassName="kata", overhead={"cpu": "1m"})
+    assert fit_of(policy, request_for(subject, {"node": target})) == fits
+
+
+def requiring(key, value):
+    term = {"matchExpressions": [{"key": key, "operator": "In", "values": [value]}]}
+    required = {"requiredDuringSchedulingIgnoredDuringExecution": {"nodeSelectorTerms": [term]}}
+    return pod(affinity={"nodeAffinity": required})
+
+
+@pytest.mark.parametrize("select", [requiring, lambda key, value: pod(nodeSelector={key: value})])
+@pytest.mark.parametrize(
+    ("label", "node_info", "fits"),
+    [
+        (("kubernetes.io/arch", "arm64"), {"architecture": "amd64"}, NO),
+        (("kubernetes.io/arch", "arm64"), {"architecture": "arm64"}, YES),
+        (("kubernetes.io/arch", "arm64"), {}, YES),
+        (("kubernetes.io/os", "windows"), {"operatingSystem": "linux"}, NO),
+        (("kubernetes.io/os", "linux"), {}, YES),
+        (("pool", "${POOL}"), {}, UNKNOWN),
+        (("pool", "{{ pool }}"), {}, UNKNOWN),
+    ],
+)
+def test_labels_that_the_input_does_not_spell_out(policy, select, label, node_info, fits):
+    target = WORKER | {"status": WORKER["status"] | {"nodeInfo": node_info}}
+    assert fit_of(policy, request_for(select(*label), {"node": target})) == fits
+
+
+def test_a_variable_does_not_hide_another_mismatch(policy):
+    assert fit_of(policy, request_for(pod(nodeSelector={"zone": "$ZONE", "pool": "gpu"}), {"node": WORKER})) == NO
+
+
 def test_an_incomplete_node_is_excluded_too(policy):
     assert fit_of(policy, request_for(pod(**ON_GPU), {"node": {"metadata": WORKER["metadata"]}})) == NO
 

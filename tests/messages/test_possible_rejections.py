@@ -28,10 +28,17 @@ def defaults(*cpus):
     return [limit_range(f"range-{number}", default={"cpu": cpu}) for number, cpu in enumerate(cpus)]
 
 
+def resize(old, new, hard):
+    old_pod, new_pod = (marked(pod(container(requests={"cpu": cpu}), nodeName="a"), uid="a") for cpu in (old, new))
+    return {"pod": new_pod, "oldPod": old_pod, "resourceQuotas": [new_quota({"requests.cpu": hard})]}
+
+
+GOLD_STORAGE = "gold.storageclass.storage.k8s.io/requests.storage"
 HALF = pod(container(requests={"cpu": "500m"}))
 CAP = [limit_range(max={"cpu": "1"})]
 MESH = namespace(**{"istio-injection": "enabled"})
 LINKERD = marked(HALF, annotations={"linkerd.io/inject": "enabled"})
+GOLD = {"persistentVolumeClaim": claim("2Gi"), "resourceQuotas": [quota({GOLD_STORAGE: "1Gi"})]}
 
 NOT_CHECKED = {
     "two orders": ({"pod": HALF, "limitRanges": defaults("1", "200m")}, "in the order range-1, range-0"),
@@ -46,6 +53,7 @@ NOT_CHECKED = {
         {"persistentVolumeClaim": claim("2Gi"), "resourceQuotas": [new_quota({"requests.storage": "1Gi"})]},
         "has no status",
     ),
+    "unknown default class": (GOLD, "if the default is gold"),
     "invalid type": ({"pod": HALF, "limitRanges": [limit_range(type="container")]}, 'invalid type "container"'),
     "no type": ({"pod": HALF, "limitRanges": [limit_range_of({"max": {"cpu": "1m"}})]}, "invalid type"),
     "invalid type for a claim": (
@@ -62,6 +70,10 @@ ADMITTED = {
     "all seven pass": {"pod": HALF, "limitRanges": defaults(*"1234567")},
     "own limit": {"pod": pod(container(limits={"cpu": "500m"})), "limitRanges": defaults("1", "200m")},
     "new quota with room": {"pod": HALF, "resourceQuotas": [new_quota({"requests.cpu": "500m"})]},
+    "another default class": GOLD | {"defaultStorageClass": {"metadata": {"name": "silver"}}},
+    "no default class": GOLD | {"defaultStorageClass": {}},
+    "a claim with a class": GOLD | {"persistentVolumeClaim": claim("2Gi", storageClassName="")},
+    "room in the unknown class": GOLD | {"persistentVolumeClaim": claim("1Gi")},
     "qualified type": {"pod": HALF, "limitRanges": [limit_range(type="example.com/thing", max={"cpu": "1m"})]},
     "repeated type": {"pod": HALF, "limitRanges": [limit_range_of({"type": "Pod"}, {"type": "Pod"})]},
     "nothing limits the sidecar": {"pod": LINKERD},
@@ -109,6 +121,18 @@ def test_the_short_answer_on_a_node(policy, name):
     response = ask(policy, NOT_CHECKED[name][0], facets=["onNode"])
     assert (response.outcome, response.verdict.allowed) == (pb.ADMISSION_NOT_CHECKED, False)
     assert response.verdict.on_node.qos.qos_class == "Burstable"
+
+
+@pytest.mark.parametrize(
+    ("old", "new", "outcome"),
+    [("3", "5", pb.ADMISSION_NOT_CHECKED), ("3", "4", pb.ADMISSION_ADMITTED), ("6", "5", pb.ADMISSION_ADMITTED)],
+)
+def test_a_new_quota_counts_the_object_of_an_update(policy, old, new, outcome):
+    inputs = resize(old, new, hard="4")
+    request = request_with({"pod": inputs["pod"], "resourceQuotas": inputs["resourceQuotas"]}, pb.EvaluateRequest())
+    request.old_object.manifest = json.dumps(inputs["oldPod"]).encode()
+    request.operation, request.subresource = pb.OPERATION_UPDATE, "resize"
+    assert evaluate(request, policy).outcome == outcome
 
 
 def test_a_rejection_stands(policy):

@@ -472,12 +472,12 @@ type EvaluateRequest struct {
 	// The workload that creates the Pod, such as a Deployment. Default: the kind and the name of the owner in the
 	// metadata of the Pod.
 	Owner *KubernetesObject `protobuf:"bytes,19,opt,name=owner,proto3" json:"owner,omitempty"`
-	// The PriorityClass that the Pod names. If it does not exist in the cluster, send an empty object.
+	// The PriorityClass that the Pod names. If it does not exist in the cluster, send the text `{}`.
 	PriorityClass *KubernetesObject `protobuf:"bytes,20,opt,name=priority_class,json=priorityClass,proto3" json:"priority_class,omitempty"`
 	// The RuntimeClass that the Pod names, whose overhead is added to the Pod's requests. If it does not exist in the
-	// cluster, send an empty object.
+	// cluster, send the text `{}`.
 	RuntimeClass *KubernetesObject `protobuf:"bytes,21,opt,name=runtime_class,json=runtimeClass,proto3" json:"runtime_class,omitempty"`
-	// The default StorageClass, for a PVC that names no class. If the cluster has none, send an empty object.
+	// The default StorageClass, for a PVC that names no class. If the cluster has none, send the text `{}`.
 	DefaultStorageClass *KubernetesObject `protobuf:"bytes,50,opt,name=default_storage_class,json=defaultStorageClass,proto3" json:"default_storage_class,omitempty"`
 	// The ResourceQuotas of the namespace, in the order in which they apply. Include status.hard and status.used, because
 	// Kubernetes enforces those. Without them, an object that spec.hard would reject is not checked. An entry can be a
@@ -1257,7 +1257,7 @@ type NodeState struct {
 	// the assumed usage. If nothing can be deleted, send a copy of `summary`. By default, podlaw treats the freed space
 	// as unknown, or as zero when it evaluates a single cycle.
 	SummaryAfterReclaim string `protobuf:"bytes,8,opt,name=summary_after_reclaim,json=summaryAfterReclaim,proto3" json:"summary_after_reclaim,omitempty"`
-	// Advanced. Whether to add the kubelet's default eviction settings to kubelet_config.
+	// Advanced. Whether to add the kubelet's default eviction settings to kubelet_config. Without one, they always apply.
 	FillIn bool `protobuf:"varint,9,opt,name=fill_in,json=fillIn,proto3" json:"fill_in,omitempty"`
 	// Advanced. The state of the previous cycle: the JSON of its conclusions "history", "conditionsSeen" and
 	// "observationsSeen", by name. The server stores nothing between cycles.

@@ -17,7 +17,8 @@ from podlaw.engine.inspection import inputs_needed
 from podlaw.manifests.json_path import at
 
 HOST_NODE: Final = "hostNode"
-SELECTION_ALIASES: Final = {"pod": "waitingPod", "node": "candidateNode"}
+WAITING_POD: Final = "waitingPod"
+SELECTION_ALIASES: Final = {"pod": WAITING_POD, "node": "candidateNode"}
 ORIGINALS: Final = {HOST_NODE: "node"} | {alias: name for name, alias in SELECTION_ALIASES.items()}
 """The input that each alias stands for."""
 

@@ -19,6 +19,7 @@ from podlaw.manifests.classes import CLASSES, STORAGE_CLASS, limited_storage_cla
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.state import ClusterState, find_possible_defaults
+from podlaw.messages.doubts.possible_rejections import describe_failing_class
 from podlaw.messages.requests.request_builder import request_for
 from podlaw.messages.responses.outcome import rejections_among
 from podlaw.v1 import policy_pb2 as pb
@@ -54,11 +55,7 @@ def find_doubtful_claims(
         if exceed_quota_together:
             doubtful.update(positions)
 
-        reason = (
-            f"it names no StorageClass, and if the default is {name}, the quota of that class is too small: "
-            "set storageClassName, or add the default StorageClass to the input"
-        )
-        yield from ((position, reason) for position in doubtful)
+        yield from ((position, describe_failing_class(name)) for position in doubtful)
 
 
 def _find_trials(answers: Sequence[Answer], state: ClusterState) -> dict[tuple[str, str], list[int]]:

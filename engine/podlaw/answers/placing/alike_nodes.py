@@ -13,6 +13,7 @@ FIELDS_OF_FIT: Final = (
     ("spec", "unschedulable"),
     ("status", "allocatable"),
     ("status", "capacity"),
+    ("status", "nodeInfo", "architecture"),
     ("status", "nodeInfo", "kubeletVersion"),
     ("status", "nodeInfo", "operatingSystem"),
 )

@@ -45,7 +45,7 @@ _SHIPPED_EXTRAS: Final = frozenset(
 """Internal facts that a message lacks. The shipped rules then go by its unknown fields, or leave the answer open."""
 
 _NOMINATION: Final = "status.nominatedNodeName"
-"""Older clients lack this field, so a Pod that does not set it may still be nominated."""
+"""A client with an earlier core.proto lacks this field, so a Pod that does not set it may still be nominated."""
 
 _SHIPPED_NOMINATION: Final = "nominatedNode"
 """The shipped fact for that field. Its loss does no harm, because the shipped rules warn about each waiting Pod."""

@@ -24,9 +24,6 @@ WHOLE_VERDICT: Final = "wholeVerdict"
 """All parts of the verdict, and nothing about the other Pods on a node. This is the default for a Pod."""
 
 OFFERED: Final = (ON_NODE, WHOLE_VERDICT, NODE_REPORT, ANSWERS, DECISION, "values", "object", "jsonPatch")
-"""The facets that the manual and errors name."""
-
-PARTS: Final = OFFERED
 """The parts that every policy has; the others are the names of its conclusions."""
 
 MAX_FACETS: Final = 100
@@ -43,7 +40,7 @@ Wanted = Callable[[str], bool]
 
 def known_facets(policy: Policy) -> tuple[str, ...]:
     """Return the names of all parts."""
-    return (*PARTS, *policy.conclusions)
+    return (*OFFERED, *policy.conclusions)
 
 
 def internal_facets(policy: Policy) -> tuple[str, ...]:
@@ -65,7 +62,7 @@ def check_facets(message: pb.EvaluateRequest, policy: Policy, errors: list[Field
         errors.append(FieldViolation("facets", text, TOO_MANY))
         return
     for number, facet in enumerate(facets):
-        if facet not in PARTS and facet not in policy.conclusions:
+        if facet not in OFFERED and facet not in policy.conclusions:
             text = f"{facet[:60]!r} is not known; known facets: {', '.join(OFFERED)}, qosClass"
             errors.append(FieldViolation(f"facets[{number}]", text, INVALID))
         elif facet == ON_NODE and (message.question or not message.HasField("pod")):

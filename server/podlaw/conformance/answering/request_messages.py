@@ -9,6 +9,7 @@ from podlaw.analysis.handover import PRESENCE
 from podlaw.engine import FieldViolation, Request, RequestError
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.json_path import at, items_at, text_at
+from podlaw.messages.requests.lost_pod import POD_FIELDS
 from podlaw.messages.requests.node_state import needs_default_settings
 from podlaw.v1 import policy_pb2 as pb
 
@@ -89,8 +90,10 @@ def _build_message(request: Request) -> pb.EvaluateRequest:
 
 def _drop_signs_of_pod(message: pb.EvaluateRequest) -> None:
     """Remove what has no effect without a Pod. A case may have it, but the service would miss the Pod."""
-    unused: tuple[Any, ...] = ("limit_ranges", "resource_quotas") if message.HasField("node") else ()
-    for field in (*unused, "owner", "priority_class", "runtime_class"):
+    unused: list[Any] = [field for field in POD_FIELDS if field != "node"]
+    if message.HasField("node"):
+        unused += ["limit_ranges", "resource_quotas"]
+    for field in unused:
         message.ClearField(field)
 
 
