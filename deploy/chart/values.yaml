@@ -11,7 +11,7 @@ rules:
   files: {}
   # Or the name of a ConfigMap of yours. Running Pods load its changes.
   configMap: ""
-  # Load only rules that match their policy.lock, so that no damaged or missing file can remove a rule.
+  # Load only rules that have a policy.lock, so that no damaged or missing file can remove a rule.
   locked: true
 
 webhook:

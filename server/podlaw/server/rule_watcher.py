@@ -29,7 +29,6 @@ class FolderState(NamedTuple):
     """A summary of a reading. Folders with equal states load the same rules, or fail for the same reason."""
 
     folder: Path
-    locked: bool
     content: Hashable
 
 
@@ -37,29 +36,27 @@ class FolderReading(NamedTuple):
     """All that decides whether a folder loads, as it was at one time."""
 
     folder: Path
-    locked: bool
-    """Whether the rules must match the lock file."""
     files: RuleFiles | Exception
     """The rule files, or why the folder cannot be read."""
     lock: bytes | None = None
-    """The lock file, if there is one and the rules must match it."""
+    """The lock file, if there is one."""
 
     @property
     def state(self) -> FolderState:
         """The summary. It covers skipped files and the lock, because a change of those can repair a folder."""
         if isinstance(self.files, Exception):
-            return FolderState(self.folder, self.locked, str(self.files))
+            return FolderState(self.folder, str(self.files))
         layers = (*self.files.extended, self.files)
         left_out = tuple((layer.skipped, layer.unfollowed) for layer in layers)
-        return FolderState(self.folder, self.locked, (self.files.digest(), left_out, self.lock))
+        return FolderState(self.folder, (self.files.digest(), left_out, self.lock))
 
 
-def read_folder(folder: Path, locked: bool) -> FolderReading:
+def read_folder(folder: Path) -> FolderReading:
     """Read a rules folder. An error is part of the result: the loader raises it, and the watcher only compares it."""
     try:
-        return FolderReading(folder, locked, rule_files(folder), _read_lock_file(folder) if locked else None)
+        return FolderReading(folder, rule_files(folder), _read_lock_file(folder))
     except Exception as error:
-        return FolderReading(folder, locked, error)
+        return FolderReading(folder, error)
 
 
 def _read_lock_file(folder: Path) -> bytes | None:
@@ -106,7 +103,7 @@ def look_again(last: Look) -> Look:
         return last
 
     old_enough = time.time_ns() - _RECENT_NANOSECONDS
-    reading = read_folder(last.state.folder, last.state.locked)
+    reading = read_folder(last.state.folder)
     state, files = reading.state, reading.files
     if isinstance(files, Exception) or any(isinstance(file.data, Problem) for file in (*files.base, *files.files)):
         return Look(state, {})  # an error can end although no file changes

@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Final
 
 from podlaw.engine import PolicyError
-from podlaw.engine.syntax.rule_files import MANIFEST, rule_files, shipped_folder
+from podlaw.engine.syntax.rule_files import MANIFEST, folder_named, rule_files, shipped_folder
 
 VARIABLE: Final = "PODLAW_RULES"
 
@@ -34,7 +34,7 @@ def folder_in_force(options: argparse.Namespace) -> Path:
 
 def rules_folder(option: Path | None) -> Path:
     """Return the folder in the option, else in ``PODLAW_RULES``, else the one of this installation."""
-    named = option or (Path(os.environ[VARIABLE]) if os.environ.get(VARIABLE) else None)
+    named = option or (folder_named(os.environ[VARIABLE]) if os.environ.get(VARIABLE) else None)
     if named is not None:
         if named.is_file() or _holds_only_manifests(named):
             hint = f"To check manifests, run: podlaw evaluate -f {shlex.quote(str(named))}"

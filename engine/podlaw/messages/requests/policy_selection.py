@@ -12,8 +12,8 @@ _MAX_TEXT = 80
 def select_policy(policies: Sequence[Policy], requested: str) -> Policy:
     """Return the policy with a digest, or the highest version in a range; the first one if nothing is asked for.
 
-    A policy that lists a version of the range under ``also serves`` is a *successor*, and is the second choice. A
-    simulation is not chosen if the first policy can answer and is no simulation itself.
+    Only if no policy has such a version does one answer that lists it under ``also serves``. If a range covers the
+    first policy, and that is no simulation, then no simulation takes over its callers.
 
     :raises RequestError: if none matches.
     """
@@ -24,17 +24,18 @@ def select_policy(policies: Sequence[Policy], requested: str) -> Policy:
     matches = [
         policy for policy in policies if requested == policy.digest or is_in_range(policy.version, version_range)
     ]
-    successors = [policy for policy in policies if _also_serves(policy, version_range)]
+    if default in matches and not default.rules.simulations:
+        matches = [policy for policy in matches if not policy.rules.simulations]
 
-    if default in matches or default in successors:
-        if not default.rules.simulations:
-            matches = [policy for policy in matches if not policy.rules.simulations]
-        matches = matches or [default]
-    if not matches and not successors:
+    if not matches:
+        if _also_serves(default, version_range):
+            return default
+        matches = [policy for policy in policies if _also_serves(policy, version_range)]
+    if not matches:
         served = "; ".join(f"version {policy.version}, digest {policy.digest}" for policy in policies)
         message = f"{requested[:_MAX_TEXT]!r} is not served; served is {served}"
         raise RequestError([FieldViolation("policy", message, INVALID)])
-    return max(matches or successors, key=lambda policy: version_number(policy.version))
+    return max(matches, key=lambda policy: version_number(policy.version))
 
 
 def _also_serves(policy: Policy, version_range: str) -> bool:

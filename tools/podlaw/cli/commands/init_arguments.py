@@ -15,7 +15,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "folder",
         metavar="FOLDER",
         nargs="?",
-        type=options.path,
+        type=options.policy,
         default=folder,
         help="a new folder (default: %(default)s)",
     )

@@ -11,6 +11,7 @@ from podlaw.cli.rules_folder import rules_folder
 from podlaw.cluster.errors import ClusterError
 from podlaw.installation import missing_extra
 from podlaw.server.calls import Call, CallLog
+from podlaw.server.jobs import Locks
 from podlaw.server.log import log_to
 from podlaw.server.process import Settings
 from podlaw.server.tls import https_context
@@ -40,7 +41,7 @@ def run(options: argparse.Namespace) -> int:
         grace_seconds=options.grace,
         observers=(_log_failure, webhook.observe),
         prepares_changes=True,  # a review has no time to compile rules, and its object could pass unchecked
-        locked=options.locked,
+        locks=Locks.REQUIRE if options.locked else Locks.ENFORCE,
         simulates=False,
     )
     with log_to(sys.stderr, options.log_level.upper()):
