@@ -142,7 +142,7 @@ SIZED = {
         pytest.param({"valueFiles": ["/sizes/small.yaml"]}, "", id="values from the root"),
         pytest.param({"valueFiles": ["../../outside.yaml"]}, "does not apply helm.valueFiles", id="values outside"),
         pytest.param(
-            {"parameters": [{"name": "memory", "value": "9"}]}, "does not apply helm.parameters", id="parameters"
+            {"fileParameters": [{"name": "memory", "path": "a"}]}, "does not apply helm.fileParameters", id="files"
         ),
     ],
 )

@@ -15,7 +15,6 @@ from itertools import chain, count
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
-from podlaw.manifests.json_path import items_at
 from podlaw.manifests.subjects import Subject
 from podlaw.repositories.delivery.deployed import Deployed
 from podlaw.repositories.delivery.deployer_follower import DeployerFollower
@@ -79,7 +78,7 @@ class FluxUnits:
         deployed = self._follower.follow(units)
         needless, needed = set(), set()
         for deployer, top, target in deployed.all_targets():
-            if not target.overlay.settings:
+            if not target.overlay.digest:
                 continue
             if self._can_skip_build(deployer, top, target, deployed):
                 needless.add(target.overlay.digest)
@@ -93,8 +92,7 @@ class FluxUnits:
         paths = deployed.list_target(top, target)
         if not paths or not all(map(self._is_in_input, paths)):  # only a build shows a folder that is partly missing
             return False
-        patches = items_at(deployer.value, "spec", "patches")
-        return self._patch_filter.are_needless(patches, deployed.target_folder(top, target))
+        return self._patch_filter.are_needless(deployer.value.get("spec"), deployed.target_folder(top, target))
 
     def _note_written_deployers(self, deployed: Deployed) -> None:
         for deployer, content in deployed.deployers:
@@ -125,7 +123,7 @@ class FluxUnits:
         if any(is_within(path, self._declared) for path in paths):
             return False
         in_input = [path for path in paths if self._is_in_input(path)]
-        if target.overlay.settings:
+        if target.overlay.digest:
             return bool(in_input)
         return in_input == paths and any(path not in known and path.suffix != ".json" for path in paths)
 

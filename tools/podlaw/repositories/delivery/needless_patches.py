@@ -4,13 +4,13 @@ That holds for a patch of a kind that the folder does not have, and for one that
 HelmReleases whose charts are elsewhere. podlaw then need not build the folder again. In any doubt, it builds it.
 """
 
-from collections.abc import Sequence
 from functools import cache
 from pathlib import Path
 from typing import Any, Final
 
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.repositories.delivery.patch_entries import decode_patch, list_patched_fields, list_selectors
+from podlaw.repositories.deployers.flux_overlays import variables_of
 from podlaw.repositories.inputs.files import mentions
 from podlaw.repositories.renderers.discovery import Discovery
 from podlaw.repositories.renderers.kustomizations import Kustomization
@@ -32,14 +32,16 @@ class PatchFilter:
     def __init__(self, discovery: Discovery) -> None:
         self._discovery = discovery
         self._list_kustomizations = cache(self._find_kustomizations)
-        self._may_have = cache(self._search_for_kind)
+        self._may_have = cache(self._search_for)
 
-    def are_needless(self, patches: Sequence[Any], folder: Path) -> bool:
-        """Whether none of the ``patches`` of a Flux Kustomization matters for its folder."""
+    def are_needless(self, spec: Any, folder: Path) -> bool:
+        """Whether none of the patches and variables of a Flux Kustomization matters for its folder."""
         kustomizations = self._list_kustomizations(folder)
         if not kustomizations or not all(map(_shows_all_objects, kustomizations)):
             return False
-        return all(self._is_needless(patch, folder) for patch in patches)
+        if any(self._may_have(folder, "${" + name) for name in variables_of(spec)):
+            return False
+        return all(self._is_needless(patch, folder) for patch in items_at(spec, "patches"))
 
     def _is_needless(self, patch: Any, folder: Path) -> bool:
         if at(patch, ("target",)) is None:  # the build then fails if the object is missing
@@ -60,11 +62,11 @@ class PatchFilter:
     def _find_kustomizations(self, folder: Path) -> list[Kustomization]:
         return self._discovery.kustomizations.as_flux_builds(folder, (), self._discovery.settings.excludes)
 
-    def _search_for_kind(self, folder: Path, kind: str) -> bool:
-        if kind in _GENERATED_KINDS:
+    def _search_for(self, folder: Path, word: str) -> bool:
+        if word in _GENERATED_KINDS:
             return True
         files = (file for kustomization in self._list_kustomizations(folder) for file in kustomization.paths)
-        return any(mentions(file, [kind]) for file in files)
+        return any(mentions(file, [word]) for file in files)
 
 
 def _is_merge_patch(document: Any) -> bool:

@@ -1,14 +1,15 @@
-"""Builds a folder as Flux does: with the ``patches`` and ``components`` of a Flux Kustomization.
+"""Builds a folder as Flux does: with the ``patches``, ``components`` and variables of a Flux Kustomization.
 
-Flux appends both to the kustomization of the folder, which it first generates if the folder has none. An overlay on top
+Flux appends the first two to the kustomization of the folder, which it generates if there is none. An overlay on top
 would give other objects, because the folder's own patches and namespace also apply to the added components. So podlaw
 edits the kustomization too, but in a temporary folder that only links to the files of the checkout.
 """
 
-from collections.abc import Iterable, Sequence
+import re
+from collections.abc import Iterable, Mapping, Sequence
 from hashlib import sha256
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.decoder import encode
@@ -17,12 +18,15 @@ from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.subjects import FieldInFile, Subject
 from podlaw.repositories.inputs.files import real
 
+_VARIABLE: Final = re.compile(r"\$\$|\$\{(\w+)(?:(?::-|:?=)([^{}]*))?\}")
+"""An escaped dollar sign, or a variable with its default, if any. Forms such as ``${NAME^^}`` are left alone."""
+
 
 class FluxOverlay(NamedTuple):
     """Identifies what a Flux Kustomization adds to its folder. The default stands for no additions."""
 
     settings: tuple[str, ...] = ()
-    """Which of ``patches`` and ``components`` it sets."""
+    """Which of ``patches`` and ``components`` it sets. Without its variables, a folder is only less well known."""
     digest: str = ""
     """It differs between Flux Kustomizations, so that a patch can be traced to its own file."""
 
@@ -39,9 +43,28 @@ def is_needless(overlay: FluxOverlay, units: Iterable[Documents]) -> bool:
 def overlay_of(deployer: Subject) -> FluxOverlay:
     """Return what a Flux Kustomization adds."""
     additions = {key: value for key in ("components", "patches") if (value := at(deployer.value, ("spec", key)))}
-    if not additions:
+    variables = variables_of(deployer.value.get("spec"))
+    if not additions and not variables:
         return FluxOverlay()
-    return FluxOverlay(tuple(additions), sha256(ascii((deployer.place, additions)).encode()).hexdigest())
+    return FluxOverlay(tuple(additions), sha256(ascii((deployer.place, additions, variables)).encode()).hexdigest())
+
+
+def variables_of(spec: Any) -> dict[str, str]:
+    """Return the variables that a Flux Kustomization sets itself. They win over those from ConfigMaps and Secrets."""
+    variables = at(spec, ("postBuild", "substitute"))
+    if not isinstance(variables, dict):
+        return {}
+    return {name: value.replace("\n", "") for name, value in variables.items() if isinstance(value, str)}
+
+
+def substitute(text: str, variables: Mapping[str, str]) -> str:
+    """Replace variables as Flux does (``SubstituteVariables``). Others stay, because a ConfigMap may set them."""
+
+    def find_value(match: re.Match[str]) -> str:
+        name, default = match.groups("")
+        return (variables[name] or default) if name and name in variables else match[0]
+
+    return _VARIABLE.sub(find_value, text)
 
 
 class FluxPatch(NamedTuple):
@@ -59,6 +82,7 @@ class FluxBuild(NamedTuple):
     overlay: FluxOverlay
     patches: Sequence[FluxPatch]
     components: Sequence[Any]
+    variables: Mapping[str, str]
 
 
 def describe_build(deployer: Subject, top: Path, overlay: FluxOverlay | None = None) -> FluxBuild:
@@ -66,8 +90,8 @@ def describe_build(deployer: Subject, top: Path, overlay: FluxOverlay | None = N
     file = real(deployer.file)
     if overlay is None:
         overlay = overlay_of(deployer)
-    if not overlay.settings:
-        return FluxBuild(top, file, overlay, patches=(), components=())
+    if not overlay.digest:
+        return FluxBuild(top, file, overlay, patches=(), components=(), variables={})
     patches = []
     for number, entry in enumerate(items_at(deployer.value, "spec", "patches")):
         path = (*deployer.path, "spec", "patches", number, "patch")
@@ -75,7 +99,8 @@ def describe_build(deployer: Subject, top: Path, overlay: FluxOverlay | None = N
         # Like Flux, take only these two keys. A `path` could name any file.
         kept = {"patch": text_at(entry, "patch"), "target": at(entry, ("target",))}
         patches.append(FluxPatch(kept, traced or FieldInFile(file, path)))
-    return FluxBuild(top, file, overlay, patches, items_at(deployer.value, "spec", "components"))
+    spec = deployer.value.get("spec")
+    return FluxBuild(top, file, overlay, patches, items_at(spec, "components"), variables_of(spec))
 
 
 def write_kustomization(build: FluxBuild, folder: Path, fields: dict[str, Any], copy_of_top: Path) -> Path:

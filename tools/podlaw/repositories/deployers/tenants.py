@@ -52,6 +52,8 @@ class Tenant:
 
     def includes(self, other: "Tenant") -> bool:
         """Whether this unit renders the templates of the other, a chart that ``podlaw.yaml`` does not list."""
+        if other.unit.tried_chart:
+            return any(PurePosixPath(file).is_relative_to(other.unit.tried_chart) for file in self.files)
         templates = PurePosixPath(other.unit.name, "templates")
         return not other.is_declared and any(file.startswith(f"{templates}/") for file in self.files & other.files)
 

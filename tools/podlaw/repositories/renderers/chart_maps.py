@@ -18,7 +18,8 @@ from podlaw.manifests.json_path import at, items_at
 from podlaw.manifests.positions import FieldPath
 from podlaw.manifests.subjects import FieldInFile, Source
 from podlaw.repositories.inputs.files import Files, real
-from podlaw.repositories.renderers.chart_values import ChartValues, ValuesFile
+from podlaw.repositories.inputs.settings import UnitSettings
+from podlaw.repositories.renderers.chart_values import ChartValues, ValuesFile, find_lookalikes
 from podlaw.repositories.renderers.charts import CHART, dependencies, local_folder
 from podlaw.repositories.renderers.source_maps import (
     Location,
@@ -66,11 +67,12 @@ class _Position(NamedTuple):
 
 
 class ChartMap(SourceMap):
-    """Traces the output of Helm to values files, else to templates. Of the unit's ``values``, the last one wins."""
+    """Traces the output of Helm to values files, else to templates. Of the unit's values files, the last one wins."""
 
-    def __init__(self, files: Files, values: Sequence[str]) -> None:
+    def __init__(self, files: Files, settings: UnitSettings) -> None:
         super().__init__(files)
-        self._values = [ValuesFile(real(name)) for name in reversed(values)]
+        self._values = [ValuesFile(real(name)) for name in reversed(settings.values)]
+        self._application = settings.inline.application if settings.inline else None
 
     def sources(self, output: bytes, chart: Path) -> Iterator[Source]:
         """Yield each object of a rendering, with the functions that trace its fields."""
@@ -119,6 +121,8 @@ class ChartMap(SourceMap):
             written = self._trace(template, text, path) or self._find_value(template, text, field)
             if written:
                 return self._location(written)
+            if location := self._locate_in_application(text, field):
+                return location
 
         label = self._files.label(template.file)
         section = self._section_of(template, text)
@@ -126,6 +130,17 @@ class ChartMap(SourceMap):
             return label, 1, 1
         position = _follow_field(section, text, field)
         return label, position.line, position.column
+
+    def _locate_in_application(self, text: bytes, field: FieldPath) -> Location | None:
+        """Return where the Application of a release has the amount of a field among its own values."""
+        application = self._application
+        if application is None or application.source is None:
+            return None
+        spec = {FieldInFile(real(application.file), (*application.path, "spec")): application.value.get("spec")}
+        for place in find_lookalikes(spec, str(at(decode_object(text), field)), field):
+            origin = application.source.origin  # the Application may itself be rendered
+            return origin(place.path) if origin else self._location(place)
+        return None
 
     def _trace(self, template: _Template, text: bytes, path: FieldPath) -> FieldInFile | None:
         """Return the value that a fix has to change or add."""
@@ -135,14 +150,14 @@ class ChartMap(SourceMap):
         """Return the values and lines that look like an amount. Only rendering can tell which one sets it."""
         rendered = decode_object(text)
 
-        def find_lookalikes(field: FieldPath) -> Iterator[FieldInFile]:
+        def find_similar(field: FieldPath) -> Iterator[FieldInFile]:
             amount = str(at(rendered, field))
             yield from islice(ChartValues(self._files, template.layers).guesses(amount, field), _MAX_GUESSES)
             if template.file.name != CHART:
                 partials = sorted(template.file.parent.glob("_*"))  # such as _helpers.tpl
                 yield from islice(literal_lines([template.file, *partials], field, amount), _MAX_GUESSES)
 
-        return list(dict.fromkeys(find_places(find_lookalikes, rendered, path[1:])))
+        return list(dict.fromkeys(find_places(find_similar, rendered, path[1:])))
 
     def _find_value(self, template: _Template, text: bytes, field: FieldPath) -> FieldInFile | None:
         """Return the value that sets a field, or else the nearest one above it."""

@@ -1,7 +1,7 @@
 """Traces a field of a rendered chart to the values file that sets it."""
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from string import ascii_letters
 from typing import Any, Final, NamedTuple
@@ -58,25 +58,9 @@ class ChartValues:
         return settings[0] if len(settings) == 1 else None
 
     def guesses(self, amount: str, path: Steps) -> list[FieldInFile]:
-        """Return the values that may set an amount: for ``512Mi``, those that are ``512Mi`` or ``512``.
-
-        Those whose keys resemble the end of ``path`` come first.
-        """
-        number = amount.rstrip(ascii_letters)
-        places = []
-        for file in dict.fromkeys(layer.file for layer in self._layers):
-            for steps, inner, text in _scalars(self._files.mapping(file)):
-                if text in (amount, number):
-                    places.append(FieldInFile(file, (0, *steps), inner, suffix=amount.removeprefix(text)))
-
-        # Without its plural, `limits.cpu` also resembles `cpuLimit`.
-        words = [str(step).lower().removesuffix("s") for step in path[-2:]]
-
-        def resemblance(place: FieldInFile) -> int:
-            keys = str((place.path, place.inner)).lower()
-            return sum(word in keys for word in words)
-
-        return sorted(places, key=resemblance, reverse=True)
+        """Return the values that may set the amount at a path, the likeliest first."""
+        files = dict.fromkeys(layer.file for layer in self._layers)
+        return find_lookalikes({FieldInFile(file, (0,)): self._files.mapping(file) for file in files}, amount, path)
 
     def _find_equal(self, paths: set[Steps], rendered_value: Any) -> list[Setting]:
         """Return the values at these paths that equal a rendered one, which the template may have quoted."""
@@ -89,6 +73,28 @@ class ChartValues:
             if value is not None:
                 return Setting(layer.file, (*layer.prefix, *path), value)
         return None
+
+
+def find_lookalikes(values_by_place: Mapping[FieldInFile, Any], amount: str, path: Steps) -> list[FieldInFile]:
+    """Return the values that may set an amount: for ``512Mi``, those that are ``512Mi`` or ``512``.
+
+    Those whose keys resemble the end of ``path`` come first.
+    """
+    number = amount.rstrip(ascii_letters)
+    places = []
+    for outer, values in values_by_place.items():
+        for steps, inner, text in _scalars(values):
+            if text in (amount, number):
+                places.append(FieldInFile(outer.file, (*outer.path, *steps), inner, suffix=amount.removeprefix(text)))
+
+    # Without its plural, `limits.cpu` also resembles `cpuLimit`.
+    words = [str(step).lower().removesuffix("s") for step in path[-2:]]
+
+    def resemblance(place: FieldInFile) -> int:
+        keys = str((place.path, place.inner)).lower()
+        return sum(word in keys for word in words)
+
+    return sorted(places, key=resemblance, reverse=True)
 
 
 def _referenced_paths(template: str, rest: Steps) -> set[Steps]:

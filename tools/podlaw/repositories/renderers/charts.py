@@ -107,9 +107,13 @@ def render_chart(chart: Path, settings: UnitSettings, cluster: Capabilities, fil
     if cluster.version:
         command += [f"--kube-version={cluster.version}", f"--api-versions={','.join(cluster.apis)}"]
     # Helm splits the name of a values file at commas, and fetches what looks like a URL, so it gets copies.
-    for number, name in enumerate(settings.values):
+    values = [(name, files.data(real(name))) for name in settings.values]
+    if settings.inline:
+        values.append(("the values of the Application", settings.inline.text.encode(errors="replace")))
+        command += settings.inline.options
+    for number, (_, data) in enumerate(values):
         copy = runner.folder / f"podlaw-values-{number}.yaml"
-        copy.write_bytes(files.data(real(name)))
+        copy.write_bytes(data)
         command.append(f"--values={copy.name}")
     if not runner.allow_remote and may_fetch_schema(chart):
         command.append(_SKIP_SCHEMA)
@@ -117,7 +121,7 @@ def render_chart(chart: Path, settings: UnitSettings, cluster: Capabilities, fil
     try:
         output = runner.run([*command, "--", settings.release or "release-name", str(chart)], _FAILS)
     except RenderError as error:
-        raise _explain_failure(error, settings.values) from None
+        raise _explain_failure(error, [name for name, _ in values]) from None
     require_served(output, [chart], cluster)
     return output
 

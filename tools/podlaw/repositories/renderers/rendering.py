@@ -137,7 +137,7 @@ class Renderer:
 
         require_inside(self.inputs(job), roots)
         output = render_chart(job.folder, job.settings, self._capabilities(), self._files, runner)
-        return list(ChartMap(self._files, job.settings.values).sources(output, job.folder))
+        return list(ChartMap(self._files, job.settings).sources(output, job.folder))
 
     def _has_repository(self, folder: Path) -> bool:
         """Whether the repository of a folder is known. It is not for a named one outside Git and the current folder."""
