@@ -12,7 +12,7 @@ import pytest
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import claim, container, pod
 from tests.conformance.audit_logs import NAMESPACE, event
-from tests.conformance.logged_calls import exchange, text, write_log
+from tests.conformance.logged_calls import exchange, seeded_exchanges, text, write_log
 from tests.paths.houses import house, rule
 from tests.places import CASES, ROOT
 from tests.rule_folders import write
@@ -165,7 +165,7 @@ def test_cases_are_read_as_people_save_them(podlaw, tmp_path, name, content):
         ("cases.jsonl", json.dumps(case("a", {"qos": "Burstable"})).encode(), "cases.jsonl:1: expect: "),
         ("cases.jsonl", json.dumps(OUTDATED, ensure_ascii=False).encode("cp1252"), "cases.jsonl:1: is not UTF-8"),
         ("cases.jsonl.gz", gzip.compress(LINES.encode(), mtime=0)[:-20], "cases.jsonl.gz: cannot be decompressed"),
-        ("cases.json", json.dumps(RIGHT, indent=2).encode(), "cases.json: this JSON spans several lines"),
+        ("cases.json", json.dumps(RIGHT, indent=2).encode(), "cases.json:1: this JSON spans several lines"),
     ],
     ids=["unknown key", "unknown facet", "not UTF-8", "cut off", "indented"],
 )
@@ -182,12 +182,40 @@ def test_cases_are_written_in_utf_8_in_any_locale(podlaw, tmp_path):
     assert '"note":"café"'.encode() in output.buffer.getvalue()
 
 
-def test_a_decision_log_is_rejected_once(podlaw, policy, tmp_path):
-    exchanges = [exchange(policy, pb.EvaluateRequest(pod=text(pod(name=name)))) for name in ("a", "b")]
-    write_log(tmp_path / "log.jsonl", policy, exchanges)
-    ran = podlaw("cases", "record", "--requests", tmp_path / "log.jsonl")
-    assert ran.err.count("podlaw: ") == 1
-    assert "log.jsonl:1: a decision log has masked values" in ran.err
+def test_a_decision_log_is_recorded_again_with_its_masks(podlaw, policy, tmp_path):
+    log, rules = tmp_path / "log.jsonl", house_rule(tmp_path / "new", 'pod.name != "call-1" and container.name != ""')
+    before = write_log(log, policy, seeded_exchanges(policy, seed=1))
+    assert podlaw("cases", "replay", log, "--rules", rules).status == 1
+
+    ran = podlaw("cases", "record", "--requests", log, "--rules", rules)
+    assert ran.status == 0, ran.err
+    after = [json.loads(line) for line in ran.out.splitlines()]
+    replaced = {"expect": None, "policy": None}
+    assert [case | replaced for case in after] == [case | replaced for case in before]
+    assert "masked 1" in ran.out
+    assert json.dumps(next(case for case in before if "call-1" in json.dumps(case))) in ran.out.splitlines()
+
+    log.write_text(ran.out)
+    assert podlaw("cases", "replay", log, "--rules", rules).status == 0
+    assert podlaw("cases", "replay", log).status == 1
+
+
+def test_the_output_of_kubectl_logs_is_recorded(podlaw, policy, tmp_path):
+    write_log(tmp_path / "log.jsonl", policy, [exchange(policy, pb.EvaluateRequest(pod=text(pod())))])
+    call = (tmp_path / "log.jsonl").read_text()
+    event = '{"time":"2026-01-05T10:00:00Z","level":"info","event":"serving"}\n'
+    printed = "".join(f"[pod/podlaw-0/service] {line}" for line in (event, call, call[:50]))
+    ran = record_again(podlaw, tmp_path / "printed.log", printed.encode())
+    assert (ran.status, ran.out) == (0, call)
+    assert "1 call is missing from the decision log" in ran.err
+
+
+def test_a_logged_call_is_not_recorded_for_rules_that_read_a_masked_value(podlaw, policy, tmp_path):
+    sent = pod(container() | {"workingDir": "/root"})
+    write_log(tmp_path / "log.jsonl", policy, [exchange(policy, pb.EvaluateRequest(pod=text(sent)))])
+    rules = house_rule(tmp_path / "new", '(container.workingDir otherwise "") = "/root"')
+    ran = podlaw("cases", "record", "--requests", tmp_path / "log.jsonl", "--rules", rules)
+    assert "the rules read pod.spec.containers.workingDir, which the log has masked" in ran.err
     assert (ran.status, ran.out) == (2, "")
 
 

@@ -9,14 +9,16 @@ replayed, but one that only asks whether the Pod has a selector can.
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
-from functools import cache, cached_property
+from functools import cache, cached_property, partial
 from typing import Any, Final
 
 from podlaw.conformance.answering.node_facets import NODE_FACETS
 from podlaw.conformance.answering.whole_call import CALL_FACETS, NODE_OBJECTS
 from podlaw.conformance.cases.format import Case
 from podlaw.conformance.cases.masking import ANY_VALUE, Masking, has_mask
+from podlaw.conformance.replaying import CaseResult, Target, replay_on_service
 from podlaw.engine import Policy
+from podlaw.engine.earlier_digests import earlier_digests
 from podlaw.engine.policy import shipped_policy
 from podlaw.manifests.json_path import at
 from podlaw.manifests.names import owner_of
@@ -106,6 +108,18 @@ class MaskedReads:
         """Whether any line from the rules with a digest has a field, which shows that they declared it."""
         inputs = (case.input.get(input_name) for case in self._cases if case.policy == digest)
         return any(not has_mask(value) for given in inputs for value in _values_at(given, path))
+
+
+def local_target(policy: Policy, cases: Sequence[Case]) -> Target:
+    """Return a function that replays one of the cases in this process, unless the rules read a masked value."""
+    masked_reads = MaskedReads.for_policy(policy, cases)
+
+    def replay(case: Case, facets: list[str]) -> CaseResult:
+        if reason := describe_masked(masked_reads.find_paths(case)):
+            return CaseResult(case, facets, unchecked=reason)
+        return replay_on_service(case, facets, policy, partial(earlier_digests, policy))
+
+    return replay
 
 
 def _with_masked_owner(case: Case) -> Case:

@@ -14,7 +14,7 @@ from podlaw.conformance.replaying import CaseResult
 from podlaw.manifests.decoder import encode
 from podlaw.manifests.names import counted
 
-_REPEATED_OPTIONS: Final = ("server", "rules", "facets", "program", "context", "kubeconfig")
+_REPEATED_OPTIONS: Final = ("server", "policy", "rules", "facets", "program", "context", "kubeconfig")
 """The options that are repeated in the command that replays a single case."""
 _MAX_TEXT_LENGTH: Final = 400
 _MAX_ANNOTATION_LENGTH: Final = 4000

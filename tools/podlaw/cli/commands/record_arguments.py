@@ -17,7 +17,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "--requests",
         metavar="FILE",
         type=options.text,
-        help="cases to answer again, or requests (`id`, `input`, `facets`), as JSON Lines; - is standard input",
+        help="cases, a decision log, or requests (`id`, `input`, `facets`) as JSON Lines; - is standard input",
     )
     what.add_argument(
         "--audit-log",

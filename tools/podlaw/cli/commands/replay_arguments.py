@@ -11,6 +11,8 @@ from podlaw.cli.command import Command
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments to the parser."""
     options.where(parser)
+    what = "the policy version, range or digest to ask the server for (default: the one that answered a logged call)"
+    parser.add_argument("--policy", metavar="VERSION", action=options.StoreGiven, default="", help=what)
     parser.add_argument(
         "cases",
         metavar="CASES",

@@ -1,0 +1,77 @@
+"""``podlaw cases replay`` for a test runner such as pytest, one case at a time. See docs/conformance.md."""
+
+import argparse
+from collections.abc import Sequence
+from dataclasses import dataclass, field
+from os import PathLike
+from pathlib import Path
+
+from podlaw.api import Policy, load_rules
+from podlaw.cli.cases.failures import failure_details
+from podlaw.cli.cases.remote import ServerTarget, UnreachableError
+from podlaw.cli.remote_client import RemoteClient
+from podlaw.conformance.cases.format import Case, CasesError, read_corpus
+from podlaw.conformance.logs.masked_reads import local_target
+from podlaw.conformance.replaying import CaseResult, TargetError
+
+__all__ = ["CasesError", "RecordedCase", "Server", "read_cases", "replay"]
+
+_Path = str | PathLike[str]
+
+
+@dataclass(frozen=True, slots=True)
+class RecordedCase:
+    """A case, with the ``id`` and ``tags`` by which tests are named and selected."""
+
+    id: str
+    tags: frozenset[str] = field(repr=False)
+    content: Case = field(repr=False)
+    corpus: Sequence[Case] = field(repr=False, compare=False)
+    """All cases that were read with it. Only together do they show which fields of a node a log has kept."""
+
+
+@dataclass(frozen=True, slots=True)
+class Server:
+    """A running server. The fields have the meanings of the options of ``podlaw cases replay``."""
+
+    address: str
+    policy: str = ""
+    ca: _Path | None = None
+    cert: _Path | None = None
+    key: _Path | None = None
+    token: _Path | None = None
+
+
+def read_cases(*paths: _Path) -> list[RecordedCase]:
+    """Return the cases in files, folders or decision logs. "shipped" names the cases that come with podlaw.
+
+    :raises CasesError: if a file cannot be read, has a line that is no case, or if there is no case at all.
+    """
+    cases = read_corpus(map(Path, paths)).cases
+    return [RecordedCase(case.id, case.tags, case, cases) for case in cases]
+
+
+def replay(case: RecordedCase, target: Policy | Server | _Path | None = None) -> list[str]:
+    """Return a line for each difference between a case and the answer of some rules or a server.
+
+    The list is empty only if the case passes. If the answers cannot be compared, a line says why.
+
+    :raises OSError: if the server does not answer, or does not have the policy version.
+    """
+    facets = sorted(case.content.expect)
+    if isinstance(target, Server):
+        result = _replay_on_server(case, facets, target)
+    else:
+        policy = target if isinstance(target, Policy) else load_rules(target)
+        result = local_target(policy, case.corpus)(case.content, facets)
+    return [result.failure] if result.unchecked else list(failure_details(result))
+
+
+def _replay_on_server(case: RecordedCase, facets: list[str], server: Server) -> CaseResult:
+    files = {"ca": server.ca, "cert": server.cert, "key": server.key, "token": server.token}
+    paths = {name: Path(file) if file else None for name, file in files.items()}
+    try:
+        with RemoteClient.of(argparse.Namespace(server=server.address, **paths)) as client:
+            return ServerTarget(client, case.corpus, policy=server.policy).outcome(case.content, facets)
+    except (TargetError, UnreachableError) as error:
+        raise OSError(f"{server.address}: {error}") from None
