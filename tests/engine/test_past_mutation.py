@@ -97,3 +97,13 @@ def test_an_audit_gives_defaults_to_what_is_created_again(podlaw, tmp_path):
     folder = house(tmp_path / "house", *CHECKS, defaults=DEFAULTS)
     ran = podlaw("audit", "--rules", folder, "-f", tmp_path / "all.jsonl")
     assert "defaults/assumed 3" in ran.out, ran
+
+
+@pytest.mark.parametrize(("defaults", "effect"), [(DEFAULTS, "with other details"), ((), "now rejected")])
+def test_a_diff_gives_defaults_to_what_is_created_again(podlaw, tmp_path, monkeypatch, defaults, effect):
+    monkeypatch.setattr("podlaw.cli.commands.rules_diff.counterexamples", lambda *_: ())  # they are tested elsewhere
+    objects = with_metadata(pod(), uid="1"), with_metadata(claim(), uid="2")
+    (tmp_path / "all.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
+    folder = house(tmp_path / "house", *CHECKS, defaults=defaults)
+    ran = podlaw("rules", "diff", "shipped", folder, "-f", tmp_path / "all.json")
+    assert ran.out.count(f"1 {effect}") == 2, ran
