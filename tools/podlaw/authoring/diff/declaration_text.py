@@ -120,17 +120,27 @@ def _format_case(case: Case[Tree], *, is_in_warn_mode: bool) -> Iterator[str]:
         yield f"message: {_join_texts(effect)}"
     elif isinstance(effect, Rank):
         yield f"rank: {_join_texts((effect.value, effect.into, effect.ties))}"
-        for direction, key, name, wording in effect.labelled():
-            line = f"by {direction}: {key}"
-            if name:
-                line += f", name: {name}"
-            if wording:
-                line += f", says: {wording}"
-            yield line
+        yield from _format_sort_keys(effect)
     elif isinstance(effect, Take):
         yield f"take: {effect.into}, from: {effect.value}, {'but' if effect.but else 'at'}: {effect.paths}"
     else:
         yield f"{effect.kind}: {_join_texts(effect)}"
+
+
+def _format_sort_keys(ranking: Rank[Tree]) -> list[str]:
+    """Return a line with the order of the keys, and one for each key. Moving a key changes only the first line."""
+    names = [name for _, _, name, _ in ranking.labelled()]
+    order = []
+    lines = []
+    for direction, key, name, wording in ranking.labelled():
+        order.append(name if name and names.count(name) == 1 else f"{direction} {key}")
+        line = f"by {direction}: {key}"
+        if name:
+            line += f", name: {name}"
+        if wording:
+            line += f", says: {wording}"
+        lines.append(line)
+    return [f"order: {', '.join(order)}", *sorted(lines)]
 
 
 def _format_options(options: dict[str, object]) -> Iterator[str]:

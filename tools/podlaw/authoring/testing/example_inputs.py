@@ -40,6 +40,13 @@ def given_inputs(fact_schema: FactSchema, given: Keys) -> tuple[dict[str, Any], 
     return inputs, None
 
 
+def sidecar_hint(fact_schema: FactSchema, given: Keys) -> str:
+    """Return the hint for a failed example or test that uses the shorthand with a misleading name; else ""."""
+    if given.get("initContainer") is None or "plainInitContainer" not in fact_schema.shorthands:
+        return ""
+    return "`initContainer` is a sidecar; for one that runs to completion, write `plainInitContainer`"
+
+
 def _collect_bases(fact_schema: FactSchema, given: Keys) -> dict[str, Any]:
     """Return the fields that an example need not write, such as a container's name, by the path of their object."""
     bases = {name: plain_value(base) for name, base in fact_schema.bases.items()}

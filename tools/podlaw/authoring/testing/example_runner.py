@@ -4,7 +4,7 @@ from collections.abc import Container, Iterator
 from dataclasses import replace
 
 from podlaw.authoring.testing import unread
-from podlaw.authoring.testing.example_inputs import default_operation, given_inputs
+from podlaw.authoring.testing.example_inputs import default_operation, given_inputs, sidecar_hint
 from podlaw.authoring.testing.example_policies import ExamplePolicies
 from podlaw.authoring.testing.expectations import RuleResult, check_expectation
 from podlaw.engine.checker.dependencies import words_in
@@ -15,7 +15,6 @@ from podlaw.engine.missing_inputs.trials import without_guesses
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.rule_tree import Example, Rule, Source
-from podlaw.engine.syntax.yaml_nodes import Mapping as Keys
 from podlaw.engine.syntax.yaml_nodes import plain_value
 from podlaw.engine.verdict import Request
 
@@ -82,7 +81,8 @@ def example_problems(
     for keyword, node in example.expected:
         if mismatch := check_expectation(result, keyword, plain_value(node)):
             advice = mismatch.hint or advice  # a later mismatch may have the same cause
-            hint = unread.hint(fact_schema, example.given) or advice or _sidecar_hint(fact_schema, example.given)
+            hints = unread.hint(fact_schema, example.given) or advice, sidecar_hint(fact_schema, example.given)
+            hint = "; ".join(filter(None, hints))
             hint = hint or ("" if result.firings else _unknown_input_hint(fact_schema, source.rule, inputs))
             yield node.place.problem(f"rule `{source.rule.name}` {mismatch.message}", hint)
 
@@ -102,9 +102,3 @@ def _unknown_input_hint(fact_schema: FactSchema, rule: Rule, inputs: Container[s
         if declared and declared.unknown_when_absent and declared.type.kind and name not in inputs:
             return f"the rule reads `{name}`, which is unknown in this example: add `{name}: {{}}` under `given`"
     return ""
-
-
-def _sidecar_hint(fact_schema: FactSchema, given: Keys) -> str:
-    if given.get("initContainer") is None or "plainInitContainer" not in fact_schema.shorthands:
-        return ""
-    return "`initContainer` is a sidecar; for one that runs to completion, write `plainInitContainer`"

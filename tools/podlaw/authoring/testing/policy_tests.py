@@ -7,7 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from podlaw.authoring.testing.equal_amounts import ActualValues
-from podlaw.authoring.testing.example_inputs import given_inputs
+from podlaw.authoring.testing.example_inputs import given_inputs, sidecar_hint
 from podlaw.authoring.testing.example_versions import BOTH_KINDS_OF_VERSIONS, needs_later_version
 from podlaw.authoring.testing.expectations import as_texts, describe_difference, same_messages
 from podlaw.authoring.testing.failure_text import describe_rejections, list_messages, quote_all
@@ -179,6 +179,8 @@ def _run_case(  # noqa: PLR0913 - the test, and where it comes from
         failures += list_undecided_checks(verdict)
     if failures and verdict.refusals:
         failures.append(describe_rejections(verdict.refusals))
+    if failures and (hint := sidecar_hint(fact_schema, given)):
+        failures.append(hint)
     return "; ".join(failures)
 
 
