@@ -2,8 +2,6 @@
 
 import re
 import shlex
-import shutil
-import subprocess
 import textwrap
 
 import pytest
@@ -16,6 +14,7 @@ from tests.rule_folders import edit, write
 from tests.serving import started, wait_until
 
 PAGE = (ROOT / "docs" / "change-a-rule.md").read_text("utf-8")
+FILES = "policy.yaml", "class.yaml", "pod.yaml", "tests.yaml"
 
 
 def blocks(language):
@@ -24,15 +23,15 @@ def blocks(language):
 
 def test_the_files_on_the_page_are_those_of_the_example():
     folder = ROOT / "examples" / "qos-by-memory"
-    assert blocks("yaml") == [(folder / f"{name}.yaml").read_text() for name in ("policy", "class", "tests")]
+    texts = [(folder / name).read_text() for name in FILES]
+    assert blocks("yaml") == [re.sub(r"\A#.*\n", "", text) for text in texts]
 
 
 @pytest.mark.long
 @pytest.mark.slowest
 def test_the_steps_work_in_their_order(podlaw, tmp_path, monkeypatch, capsys):
-    (tmp_path / "examples").symlink_to(ROOT / "examples")
     monkeypatch.chdir(tmp_path)
-    shutil.copytree(*re.search(r"\$ cp -r (\S+) (\S+)", PAGE).groups())
+    write(tmp_path / "my-qos", dict(zip(FILES, blocks("yaml"), strict=True)))
 
     def run_as_shown(command, output):
         ran = podlaw(*shlex.split(command))
@@ -41,7 +40,7 @@ def test_the_steps_work_in_their_order(podlaw, tmp_path, monkeypatch, capsys):
             assert part in ran.err + ran.out
         return ran.status
 
-    *steps, replay = re.findall(r"^ {4}\$ podlaw (.+)\n((?: {4}.*\n)+)", PAGE, re.MULTILINE)
+    _copy, *steps, replay = re.findall(r"^ {4}\$ podlaw (.+)\n((?: {4}.*\n)+)", PAGE, re.MULTILINE)
     assert [run_as_shown(*step) for step in steps] == [0, 0, 0, 0, 1]
 
     with started(*re.search("podlaw serve (.+)", PAGE)[1].split()) as server:
@@ -71,10 +70,10 @@ def test_the_test_of_a_protected_pod_passes_only_with_the_replacement(policy, tm
 
 
 @pytest.mark.long
-def test_a_rule_is_copied_and_switched_off_as_shown(podlaw, tmp_path):
-    (tmp_path / "rules").symlink_to(ROOT / "rules")
-    commands = re.search(r"^ {4}mkdir .*\n(?: {4}.*\n)+", PAGE, re.MULTILINE)[0]
-    subprocess.run(["/bin/sh", "-ec", commands], cwd=tmp_path, check=True)
+def test_a_rule_is_copied_and_switched_off_as_shown(podlaw, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    command, output = re.search(r"\$ podlaw (rules copy .+)\n((?: {4}.*\n)+)", PAGE).groups()
+    assert podlaw(*command.split()).out.startswith(textwrap.dedent(output))
     folder = tmp_path / "my-bounds"
     edit(folder / "limit-range.yaml", "comparedLimit > comparedMax", "limit > max * 1.5")
     assert podlaw("rules", "list", "--rules", folder).err == re.search("podlaw: .*my-bounds.*\n", PAGE)[0]

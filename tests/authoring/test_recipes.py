@@ -7,6 +7,7 @@ import shutil
 import grpc
 import pytest
 
+from podlaw.authoring.copying import copy_into, find_original
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.v1.policy_pb2_grpc import PolicyServiceStub
 from tests.builders import container, limit_range, pod
@@ -91,11 +92,12 @@ def folder(tmp_path_factory):
             rule_set = {"ruleset": name.lower(), "version": VERSION, "replace": replacement}
             write(folder, {f"{name}.yaml": json.dumps(rule_set)})
             continue
-        original = ROOT / re.search(r"\(\.\./(.+?)\)", recipe)[1]
-        if not (folder / original.name).exists():
-            write(folder, {original.name: original.read_text()})
+        original = find_original(re.search("Copy the rule (?:set )?`(.+?)`", recipe)[1])
+        file = folder / next(iter(original.files))
+        if not file.exists():
+            copy_into(folder, original)
         for old, new in pairs:
-            edit(folder / original.name, old, new)
+            edit(file, old, new)
     return folder
 
 
@@ -144,8 +146,8 @@ def test_the_server_names_only_the_edits(served):
 @pytest.mark.long
 @pytest.mark.slowest
 def test_the_check_passes_once_the_contradicted_examples_are_updated(podlaw, folder, tmp_path):
-    copy = shutil.copytree(folder, tmp_path / "mine")
-    edit(copy / "eviction-settings.yaml", "100Mi", "500Mi")
+    copy = shutil.copytree(folder, tmp_path / "mine", ignore=shutil.ignore_patterns("*.examples.yaml"))
+    edit(copy / "node/eviction-settings.yaml", "100Mi", "500Mi")
     edit(copy / "limit-range.yaml", "1Gi", "2Gi")
     edit(copy / "limit-range-injection.yaml", "fills: {container.limits.cpu: 300m}", "silent: true")
     edit(copy / "limit-range-injection.yaml", "cpu, memory limit", "memory limit")

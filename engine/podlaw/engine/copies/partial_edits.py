@@ -24,7 +24,7 @@ from podlaw.engine.copies.varying_units import check_varying_units
 from podlaw.engine.errors import Problem
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.effects import Conclude, Fill
-from podlaw.engine.syntax.rule_tree import Definition, Rule
+from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet
 from podlaw.engine.syntax.tables import Table
 
 FULL_COPY: Final = "see `A copy of all rules` in docs/extending.md"
@@ -154,7 +154,7 @@ def _check_repeated_defaults(tree: PolicyTree, declarations: Sequence[CopiedDecl
     """
     unedited = find_unedited_rules(declarations)
     changed = {off.name: off.replaced_at for off in tree.switched_off if off.replaced_at and off.name not in unedited}
-    for names in _group_defaults(tree):
+    for names in group_defaults(rule_set for rule_set in tree.written if not tree.is_added(rule_set.place.file)):
         touched = [name for name in names if name in changed]
         touched_sets = {name.partition("/")[0] for name in touched}
         others = [name for name in names if name.partition("/")[0] not in touched_sets]
@@ -163,12 +163,10 @@ def _check_repeated_defaults(tree: PolicyTree, declarations: Sequence[CopiedDecl
             yield changed[touched[0]].problem(message, f"make the same change to {', '.join(others)}")
 
 
-def _group_defaults(tree: PolicyTree) -> Iterable[list[str]]:
-    """Return the names of the shipped rules that set values, grouped by their source and their kind of effect."""
+def group_defaults(rule_sets: Iterable[RuleSet]) -> Iterable[list[str]]:
+    """Return the names of the rules that set values, grouped by their source and their kind of effect."""
     groups: dict[tuple[str, str], list[str]] = {}
-    for rule_set in tree.written:
-        if tree.is_added(rule_set.place.file):
-            continue
+    for rule_set in rule_sets:
         for rule in rule_set.rules:
             if not rule.source:
                 continue

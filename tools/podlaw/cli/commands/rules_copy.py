@@ -1,0 +1,39 @@
+"""``podlaw rules copy``: copies the file of a built-in rule into a rules folder, where it replaces the original."""
+
+import argparse
+import sys
+from collections.abc import Iterator
+from pathlib import Path
+
+from podlaw.authoring.copying import CopyError, Original, copy_into, find_original
+from podlaw.cli.output.style import Style
+from podlaw.cli.output.text import printable, quoted, write_errors
+
+
+def run(options: argparse.Namespace) -> int:
+    """Copy the files and say what to edit; return 0, or 2 if nothing was copied."""
+    try:
+        original = find_original(options.name)
+        written = copy_into(options.destination, original)
+    except CopyError as error:
+        write_errors([str(error)])
+        return 2
+
+    sys.stdout.writelines(f"{line}\n" for line in _report_lines(original, written, options.destination))
+    return 0
+
+
+def _report_lines(original: Original, written: list[Path], folder: Path) -> Iterator[str]:
+    for file in written:
+        yield f"Wrote {printable(str(file))}"
+
+    if original.repeated_in:
+        text = "Other rules set the same default at other steps, and need the same edit. Copy them too:"
+        yield from Style.of(sys.stdout).paragraph(text, 0)
+        for rule_set, rules in original.repeated_in.items():
+            yield f"  podlaw rules copy {rule_set} {quoted(str(folder))}"
+            yield from (f"    {rule}" for rule in rules)
+
+    subject = f"the rule `{original.rule}`" if original.rule else "the rules"
+    yield f"Edit {subject}, then run:"
+    yield f"  podlaw rules check {quoted(str(folder))}"
