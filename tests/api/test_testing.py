@@ -1,5 +1,6 @@
 """``podlaw.testing``, and the recipe that replays cases in pytest."""
 
+import json
 import re
 import subprocess
 import sys
@@ -44,6 +45,14 @@ def test_a_file_without_cases_is_an_error_instead_of_an_empty_suite(tmp_path):
         read_cases(tmp_path / "empty.jsonl")
 
 
+@pytest.mark.parametrize("inputs", [{"pod": {"metadata": "web"}}, {"limitRanges": []}])
+def test_a_case_with_an_invalid_input_is_read_and_fails(tmp_path, inputs):
+    line = {"id": "a", "kubernetes": "1.35", "input": inputs, "expect": {"qosClass": "BestEffort"}}
+    (tmp_path / "cases.jsonl").write_text(json.dumps(line))
+    (case,) = read_cases(tmp_path / "cases.jsonl")
+    assert replay(case)[0].startswith("qosClass: ")
+
+
 def test_a_policy_version_needs_a_server(podlaw, log):
     ran = podlaw("cases", "replay", log, "--policy", "1.0.0")
     assert "--policy needs --server" in ran.err
@@ -76,4 +85,5 @@ def test_the_recipe_has_one_test_for_each_case(log, tmp_path):
         command, cwd=tmp_path, env=environment(), capture_output=True, text=True, timeout=DEADLINE, check=False
     )
     assert "1 failed, 1 passed" in ran.stdout
+    assert re.search("title='Pod .*web'", ran.stdout)
     assert 'outcome: recorded "admitted", answered "rejected"' in ran.stdout

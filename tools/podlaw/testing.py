@@ -7,6 +7,7 @@ from os import PathLike
 from pathlib import Path
 
 from podlaw.api import Policy, load_rules
+from podlaw.cli.cases.changes import title
 from podlaw.cli.cases.failures import failure_details
 from podlaw.cli.cases.remote import ServerTarget, UnreachableError
 from podlaw.cli.remote_client import RemoteClient
@@ -24,6 +25,8 @@ class RecordedCase:
     """A case, with the ``id`` and ``tags`` by which tests are named and selected."""
 
     id: str
+    title: str
+    """The object, such as "Pod shop/web". The id of a logged call does not name it."""
     tags: frozenset[str] = field(repr=False)
     content: Case = field(repr=False)
     corpus: Sequence[Case] = field(repr=False, compare=False)
@@ -48,7 +51,7 @@ def read_cases(*paths: _Path) -> list[RecordedCase]:
     :raises CasesError: if a file cannot be read, has a line that is no case, or if there is no case at all.
     """
     cases = read_corpus(map(Path, paths)).cases
-    return [RecordedCase(case.id, case.tags, case, cases) for case in cases]
+    return [RecordedCase(case.id, title(case.input), case.tags, case, cases) for case in cases]
 
 
 def replay(case: RecordedCase, target: Policy | Server | _Path | None = None) -> list[str]:
