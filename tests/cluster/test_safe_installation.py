@@ -184,6 +184,7 @@ def test_upgrades_from_the_last_release_and_rollbacks_lose_no_review(cluster, pr
         with every_pod_is_reviewed(cluster):
             release(cluster, "upgrade", "--wait", values=values)
             first = wait_for_secrets(cluster)
+            release(cluster, "upgrade", "--wait", values=values)  # so that the rollback restores no plain path
             wait_for_reviews(cluster, new)
             release(cluster, "upgrade", "--wait", values=values | {"podLabels": {"revision": "later"}})
             later = new_pods.enter_context(serving_pod(cluster, proxy, tmp_path))
@@ -195,7 +196,9 @@ def test_upgrades_from_the_last_release_and_rollbacks_lose_no_review(cluster, pr
 
         wait_until(lambda: send(new.port, "POST", "/review", INVENTED)[0] == 403)
         assert_tells_nothing(new)
-        release(cluster, "rollback", "--wait", revision=1)
+        with every_pod_is_reviewed(cluster):
+            release(cluster, "rollback", "--wait", revision=1)
+            wait_for_reviews(cluster, new, later)
         assert registered_paths(cluster) == {"/review", "/mutate"}
 
 
@@ -217,6 +220,41 @@ def test_house_rules_hold_in_an_outage_until_it_is_ended_as_the_manual_says(clus
         assert register == "helm upgrade podlaw deploy/chart -n podlaw --reset-then-reuse-values"
         release(cluster, "upgrade", "--reset-then-reuse-values", values={})
         wait_until(lambda: "more than 8Gi" in creation(cluster))
+
+
+@pytest.mark.parametrize("options", [(), ("--server-side=false",)], ids=["server-side", "client-side"])
+def test_a_rollback_to_the_first_revision_loses_no_review(cluster, proxy, tmp_path, options):
+    values = {"rules": house_rules(tmp_path), "webhook": {"houseDefaults": True}}
+    release(cluster, "install", "--wait", *options, values=values)
+    with serving_pod(cluster, proxy, tmp_path) as webhook:
+        webhook.wait_for("path renewed", 2)
+        wait_until(lambda: "more than 8Gi" in creation(cluster))
+        with every_pod_is_reviewed(cluster):
+            release(cluster, "upgrade", "--wait", values=values)
+            release(cluster, "rollback", "--wait", revision=1)
+            wait_for_reviews(cluster, webhook)
+        assert not webhook.log("not registered")
+
+
+def test_a_plain_path_that_is_written_back_stays_closed(cluster, proxy, tmp_path):
+    release(cluster, "install", values={})
+    with serving_pod(cluster, proxy, tmp_path) as webhook:
+        webhook.wait_for("path renewed")
+        patch = [{"op": "add", "path": "/webhooks/0/clientConfig/service/path", "value": "/review"}]
+        ran = cluster.kubectl("patch", "validatingwebhookconfiguration/podlaw", "--type=json", "-p", json.dumps(patch))
+        assert ran.returncode == 0, ran.stderr
+        assert_tells_nothing(webhook)
+        wait_for_secrets(cluster)
+        assert not webhook.log("not registered")  # the mutating webhook is optional
+
+
+def test_an_emulated_version_must_be_set_because_helm_does_not_see_it(tmp_path):
+    with control_plane(tmp_path, "--emulated-version=1.33") as cluster:
+        cluster.apply(namespace("policy"))
+        for values in ({}, {"service": {"controlPlane": "1.33"}}):
+            release(cluster, "upgrade", "--install", values=values)
+            service = cluster.call("GET", "/apis/apps/v1/namespaces/policy/deployments/podlaw")[1]
+            assert ("--control-plane=1.33" in json.dumps(service)) == bool(values)
 
 
 def kustomization(cluster, _):
@@ -254,11 +292,12 @@ def test_applied_manifests_need_no_secret_and_keep_it(cluster, proxy, tmp_path, 
         assert_tells_nothing(webhook)
 
 
-def test_rendered_manifests_replace_those_of_the_last_release_in_two_waves(cluster, proxy, tmp_path):
+@pytest.mark.parametrize("options", [(), ("--server-side",)], ids=["client-side", "server-side"])
+def test_rendered_manifests_replace_those_of_the_last_release_in_two_waves(cluster, proxy, tmp_path, options):
     webhook = {"certificate": {"certManager": True}, "houseDefaults": True, "failurePolicy": "Fail"}
     values = {"rules": house_rules(tmp_path), "webhook": webhook}
     released = helm("template", "podlaw", "--namespace=policy", values=values, chart=RELEASED).stdout
-    apply(cluster, filter(None, yaml.safe_load_all(released)), "--server-side")
+    apply(cluster, filter(None, yaml.safe_load_all(released)), *options)
     certificate = issue_as_cert_manager(cluster, "podlaw-webhook.policy.svc")
     objects = rendered(**values)
     for value in objects:
@@ -269,15 +308,28 @@ def test_rendered_manifests_replace_those_of_the_last_release_in_two_waves(clust
         old_pod.enter_context(serving_pod(cluster, proxy, tmp_path, certificate=certificate))
         wait_until(lambda: "more than 8Gi" in creation(cluster))
         with every_pod_is_reviewed(cluster):
-            apply(cluster, objects, "--server-side", "--selector=app.kubernetes.io/component!=registration")
+            apply(cluster, objects, *options, "--selector=app.kubernetes.io/component!=registration")
         old_pod.close()  # the stand-in for the kubelet has replaced its Pod at once
         new = new_pod.enter_context(serving_pod(cluster, proxy, tmp_path, certificate=certificate))
         wait_until(lambda: "more than 8Gi" in creation(cluster))
         with every_pod_is_reviewed(cluster):
             paths = wait_for_secrets(cluster)
-            apply(cluster, objects, "--server-side")
+            apply(cluster, objects, *options)
             wait_for_reviews(cluster, new)
         assert registered_paths(cluster) == paths
+
+
+def test_a_new_entry_gets_the_authority_that_the_operator_has_entered(cluster, proxy, tmp_path):
+    values = {"rules": house_rules(tmp_path), "webhook": {"certificate": {"certManager": True}, "houseDefaults": True}}
+    released = helm("template", "podlaw", "--namespace=policy", values=values, chart=RELEASED).stdout
+    apply(cluster, filter(None, yaml.safe_load_all(released)))
+    certificate = issue_as_cert_manager(cluster, "podlaw-webhook.policy.svc")  # only this once, as by hand
+    apply(cluster, rendered(**values))
+    with serving_pod(cluster, proxy, tmp_path, certificate=certificate) as webhook:
+        wait_for_secrets(cluster)
+        entries = [entry for path in CONFIGURATIONS for entry in cluster.items(path)[0]["webhooks"]]
+        assert [entry["name"] for entry in entries if "caBundle" not in entry["clientConfig"]] == []
+        wait_until(lambda: creation(cluster, "payroll") and webhook.log("mutation") and webhook.log("review"))
 
 
 def apply(cluster, objects, *options):

@@ -85,10 +85,19 @@ Fail is only for namespaces under deny, because warn never blocks, not even whil
 {{- end }}
 {{- end }}
 
-{{/* The path that the API server calls now, or nothing. An upgrade keeps it, and gives it to new entries. */}}
+{{/*
+The path that the API server calls now: an upgrade keeps it, and gives it to new entries. An installation gets a random
+one, because a rollback would delete a path that its revision lacks. Without a cluster, the result is empty.
+*/}}
 {{- define "podlaw.currentPath" -}}
-{{- with (lookup "admissionregistration.k8s.io/v1" "ValidatingWebhookConfiguration" "" .Release.Name).webhooks }}
-{{- dig "clientConfig" "service" "path" "" (first .) }}
+{{- with lookup "admissionregistration.k8s.io/v1" "ValidatingWebhookConfiguration" "" "" }}
+{{- $path := "" }}
+{{- range .items }}
+{{- if and (eq .metadata.name $.Release.Name) .webhooks }}
+{{- $path = dig "clientConfig" "service" "path" "" (first .webhooks) }}
+{{- end }}
+{{- end }}
+{{- $path | default (print "/review/" (randBytes 32 | sha256sum | trunc 32)) }}
 {{- end }}
 {{- end }}
 

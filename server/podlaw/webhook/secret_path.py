@@ -7,23 +7,25 @@ The webhook writes the path itself: a kustomization cannot create a secret, and 
 import asyncio
 import json
 import logging
+import math
+import re
 import secrets
 import time
-from copy import deepcopy
 from datetime import UTC, datetime
 from http import HTTPStatus
 from threading import Event, Thread
 from typing import Any, Final
 
 from podlaw.cluster.connection import Connection
-from podlaw.cluster.errors import ClusterError
+from podlaw.cluster.errors import ClusterError, NoReadAccessError, NotFoundError
 from podlaw.cluster.resources import PODS, Resource
 from podlaw.cluster.watch import Watch
 from podlaw.manifests.json_path import items_at, text_at
 from podlaw.server.log import log_event
-from podlaw.webhook.view import log_read_error
+from podlaw.webhook.view import VALIDATING_WEBHOOKS, log_read_error
 
 _FIELD_MANAGER: Final = "podlaw"
+_LAST_APPLIED: Final = "kubectl.kubernetes.io/last-applied-configuration"
 
 _RENEWAL_SECONDS: Final = 600
 """How often the secret is replaced. If a call fails under ``failurePolicy: Fail``, the error shows its URL."""
@@ -34,8 +36,10 @@ _OVERLAP_SECONDS: Final = 5
 _WAIT_SECONDS: Final = 1
 """How long a call to an unknown path waits: the webhook can learn of the change later than an API server."""
 
-_POLL_SECONDS: Final = 0.02
-_RETRY_SECONDS: Final = 2
+_POLL_SECONDS: Final = 0.05
+
+_READ_SECONDS: Final = 5
+"""How often the configuration is read if neither the watch nor a call to an unknown path asks for that."""
 
 
 class SecretPath:
@@ -48,92 +52,135 @@ class SecretPath:
         self._name = name
         self._plain_path = plain_path
         self._watch = Watch(cluster, resource, self._note_change, log_read_error)
-        self._replaced: dict[str, float] = {}
-        """Until when each earlier path still works."""
-        self._stopped = Event()
+        self._working: dict[str, float] = {}
+        """Until when each path works."""
+        self._renewal_time = 0.0
+        self._has_listed_pods = self._is_complete = self._is_stopped = False
+        self._outdated = Event()
 
     def is_complete(self) -> bool:
-        """Whether the configuration has been looked for. It need not exist."""
-        return self._watch.is_complete
+        """Whether a path works, or the configuration is known to be missing: it can come after the rollout."""
+        return self._is_complete
 
     async def is_registered(self, path: str) -> bool:
-        """Whether the API server has been told to call a path."""
-        for _ in range(round(_WAIT_SECONDS / _POLL_SECONDS)):
-            if path in _paths_in(self._configuration) or time.monotonic() < self._replaced.get(path, 0):
-                return True
+        """Whether the API server has been told to call a path, and the webhook may answer there."""
+        deadline = time.monotonic() + _WAIT_SECONDS
+        while time.monotonic() >= self._working.get(path, 0):
+            if time.monotonic() > deadline:
+                return False
+            self._outdated.set()
             await asyncio.sleep(_POLL_SECONDS)
-        return False
+        return True
 
     def start(self) -> None:
         """Start to read and write."""
         self._watch.start()
-        Thread(target=self._keep_secret, name=f"renew {self._resource.plural}", daemon=True).start()
+        Thread(target=self._follow, name=f"renew {self._resource.plural}", daemon=True).start()
 
     async def stop(self, _: float) -> None:
-        """Stop writing. The watch goes on, because the last reviews still need it."""
-        self._stopped.set()
+        """Stop writing. Reading goes on, because the last reviews still need it."""
+        self._is_stopped = True
 
-    @property
-    def _configuration(self) -> Any:
-        return self._watch.within("").get(self._name)
+    def _note_change(self, configuration: Any) -> bool | None:
+        """Have the configuration read again, and let the watch keep the names of those that call any podlaw."""
+        self._outdated.set()
+        return any(entry["name"].endswith(".podlaw.dev") for entry in items_at(configuration, "webhooks")) or None
 
-    def _note_change(self, configuration: Any) -> Any:
-        """Return a configuration if the watch is to keep it, and note the paths of the one that it replaces."""
-        if configuration["metadata"]["name"] != self._name:
-            return None
-        now = time.monotonic()
-        still_working = {path: end for path, end in self._replaced.items() if now < end}
-        self._replaced = still_working | dict.fromkeys(_paths_in(self._configuration), now + _OVERLAP_SECONDS)
-        return configuration
-
-    def _keep_secret(self) -> None:
-        """Write a new secret at the start, at intervals, and whenever an entry has none."""
-        renewal_time = retry_time = 0.0
-        tried = None
-        while not self._stopped.wait(_POLL_SECONDS):
-            now = time.monotonic()
-            configuration = self._configuration
-            paths = _paths_in(configuration)
-            has_secrets = all(path.startswith(f"{self._plain_path}/") for path in paths)
-            if not paths or (has_secrets and now < renewal_time):
-                continue
-            if configuration is tried and now < retry_time:
-                continue
-
-            tried, retry_time = configuration, now + _RETRY_SECONDS
+    def _follow(self) -> None:
+        """Read and write until the process ends, and log each problem when it begins."""
+        problem = ""
+        while True:
+            self._outdated.clear()
             try:
-                self._renew(configuration)
-            except (ClusterError, ValueError) as error:
-                log_event("path not renewed", logging.WARNING, resource=self._resource.plural, message=str(error))
-            else:
-                log_event("path renewed", resource=self._resource.plural)
-                renewal_time = now + _RENEWAL_SECONDS
+                self._synchronize()
+                problem = ""
+            except Exception as error:  # also an answer of something that is no API server: the thread goes on
+                if problem != str(error):
+                    problem = str(error)
+                    event = "not registered" if isinstance(error, NotFoundError) else "path not renewed"
+                    log_event(event, logging.WARNING, resource=self._resource.plural, message=problem)
+            time.sleep(_POLL_SECONDS)  # anyone can call an unknown path
+            self._outdated.wait(_READ_SECONDS)
 
-    def _renew(self, configuration: Any) -> None:
-        """Give all entries a new path; raise :class:`ClusterError` if that is not possible now."""
-        renewed = deepcopy(configuration)
-        services = _services_in(renewed)
-        if self._plain_path in _paths_in(configuration):
-            self._require_current_pods(services[0])
+    def _synchronize(self) -> None:
+        """Read the paths. Write a new secret at the start, at intervals, and whenever an entry has none."""
+        page = next(self._cluster.pages(self._resource, fieldSelector=f"metadata.name={self._name}"))
+        configuration: Any = next(iter(page["items"]), {})
+        services = _services_in(configuration)
+        if not services:
+            self._answer_on(set())
+            self._is_complete = True
+            self._report_missing()
+            return
 
+        paths = {service.get("path", "") for service in services}
+        secret_paths = {path for path in paths if re.fullmatch(f"{self._plain_path}/[0-9a-f]{{32}}", path)}
+        self._answer_on(secret_paths)
+        if paths != secret_paths or time.monotonic() > self._renewal_time:
+            if (older := self._find_older_pod(services[0])) and self._plain_path in paths:
+                self._answer_on(secret_paths | {self._plain_path})
+                raise ClusterError(f"{older} answers only on {self._plain_path}: let the rollout finish")
+            if not self._is_stopped:
+                configuration = self._renew(configuration)
+
+        # Give up the ownership of the fields, or `helm rollback` would fail with a conflict.
+        owners = items_at(configuration, "metadata", "managedFields")
+        others = [owner for owner in owners if owner.get("manager") != _FIELD_MANAGER]
+        if len(others) < len(owners):
+            configuration["metadata"]["managedFields"] = others
+            self._store(configuration)
+
+    def _answer_on(self, paths: set[str]) -> None:
+        """Make these paths work, and those that work now only a little longer."""
+        now = time.monotonic()
+        ending = {path: min(end, now + _OVERLAP_SECONDS) for path, end in self._working.items() if now < end}
+        self._working = ending | dict.fromkeys(paths, math.inf)
+        self._is_complete |= bool(paths)
+
+    def _report_missing(self) -> None:
+        """Raise :class:`NotFoundError`, unless the cluster merely has no house defaults."""
+        names = " or ".join(sorted(self._watch.within("").keys() - {self._name}))
+        if names or self._resource is VALIDATING_WEBHOOKS:
+            raise NotFoundError(
+                f"{self._resource.plural}/{self._name} does not exist or calls no Service, so its reviews are not "
+                f"answered: create it, or set --registration to {names or 'the name of your configuration'}"
+            )
+
+    def _renew(self, configuration: Any) -> Any:
+        """Give all entries a new path, and return the stored configuration; raise :class:`ClusterError`."""
         path = f"{self._plain_path}/{secrets.token_hex(16)}"
-        for service in services:
-            service["path"] = path
-        stored = self._store(renewed)
+        clients = _clients_in(configuration)
+        bundle = next((client["caBundle"] for client in clients if "caBundle" in client), None)
+        for client in clients:
+            client["service"]["path"] = path
+            client.setdefault("caBundle", bundle)  # whoever sets it by hand does not know of an upgrade's new entries
 
-        # Give up the ownership of the field, or `helm rollback` would fail with a conflict.
-        owners = items_at(stored, "metadata", "managedFields")
-        stored["metadata"]["managedFields"] = [owner for owner in owners if owner.get("manager") != _FIELD_MANAGER]
-        self._store(stored)
+        # `kubectl apply` deletes a field that is in this annotation, and no longer in the manifest.
+        annotations = configuration["metadata"].get("annotations", {})
+        applied = json.loads(annotations.get(_LAST_APPLIED) or "{}")
+        if [service.pop("path") for service in _services_in(applied) if "path" in service]:
+            annotations[_LAST_APPLIED] = json.dumps(applied)
 
-    def _require_current_pods(self, service: Any) -> None:
-        """Raise :class:`ClusterError` if a Pod of a Service knows only the plain path, even one that terminates."""
-        for page in self._cluster.pages(PODS, service["namespace"], labelSelector=f"app={service['name']}"):
-            for pod in page["items"]:
-                arguments = [word for container in pod["spec"]["containers"] for word in container.get("args", ())]
-                if not any(word.startswith("--registration") for word in arguments) and not _has_ended(pod):
-                    name = pod["metadata"]["name"]
-                    raise ClusterError(f"Pod {name} answers only on {self._plain_path}: let the rollout finish")
+        stored = self._store(configuration)
+        self._answer_on({path})
+        self._renewal_time = time.monotonic() + _RENEWAL_SECONDS
+        log_event("path renewed", resource=self._resource.plural)
+        return stored
+
+    def _find_older_pod(self, service: Any) -> str:
+        """Name a Pod of a Service that knows only the plain path, even one that terminates; "" if there is none."""
+        try:
+            pages = list(self._cluster.pages(PODS, service["namespace"], labelSelector=f"app={service['name']}"))
+        except NoReadAccessError:
+            if self._has_listed_pods:  # a rollback to 0.15.0 takes this permission away
+                return "the release whose role cannot list Pods"
+            raise
+        self._has_listed_pods = True
+        for pod in (pod for page in pages for pod in page["items"] if not _has_ended(pod)):
+            commands = [one.get("command", []) + one.get("args", []) for one in pod["spec"]["containers"]]
+            if not any("--registration" in word for command in commands for word in command):
+                return f"Pod {pod['metadata']['name']}"
+        return ""
 
     def _store(self, configuration: Any) -> Any:
         """Update the configuration, and return it as it is stored; raise :class:`ClusterError`."""
@@ -142,18 +189,20 @@ class SecretPath:
         if status == HTTPStatus.CONFLICT:
             raise ClusterError(f"{self._name} has just changed: the webhook tries again")
         if status != HTTPStatus.OK:  # the server's message could quote the path
-            raise ClusterError(f"the update of {self._name} failed with status {status}: check the webhook's role")
+            raise ClusterError(
+                f"the update of {self._name} failed with status {status}: check the webhook's role and --registration"
+            )
         return json.loads(data)
 
 
-def _services_in(configuration: Any) -> list[dict[str, Any]]:
-    """Return the Service reference of each entry."""
+def _clients_in(configuration: Any) -> list[dict[str, Any]]:
+    """Return the ``clientConfig`` of each entry that calls a Service."""
     clients = [entry["clientConfig"] for entry in items_at(configuration, "webhooks")]
-    return [client["service"] for client in clients if "service" in client]
+    return [client for client in clients if "service" in client]
 
 
-def _paths_in(configuration: Any) -> set[str]:
-    return {service.get("path", "") for service in _services_in(configuration)}
+def _services_in(configuration: Any) -> list[dict[str, Any]]:
+    return [client["service"] for client in _clients_in(configuration)]
 
 
 def _has_ended(pod: Any) -> bool:
