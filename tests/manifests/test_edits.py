@@ -95,3 +95,9 @@ def test_all_objects_of_a_text_together():
     first, second = ({(number, "cpu"): "3"} for number in (0, 1))
     found = edits(b"cpu: 1\n---\ncpu: 2\n", [first, second])
     assert [edit.line for (edit,) in found] == [1, 3]
+
+
+def test_a_value_that_several_fields_share_gets_one_edit():
+    text = "first: &shared {memory: 64Mi}\nsecond: *shared\n"
+    (found,) = edits(text.encode(), [{(0, "first", "memory"): "128Mi", (0, "second", "memory"): "128Mi"}])
+    assert applied(text, found) == "first: &shared {memory: 128Mi}\nsecond: *shared\n"

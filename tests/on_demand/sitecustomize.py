@@ -5,7 +5,7 @@ It compiles another version when a call needs it. The shipped rules are prepared
 
 import sys
 
-if "podlaw.server.worker" in sys.orig_argv:
+if {"podlaw.server.worker", "podlaw.cli.page.loader"} & set(sys.orig_argv):
     from copy import copy
 
     from podlaw.server import preparation

@@ -38,3 +38,14 @@ def tab(browser, url) -> Iterator:
     yield found
     context.close()
     assert errors == []
+
+
+@pytest.fixture
+def unwatched_tab(browser, url) -> Iterator:
+    """Yield a tab in which requests may fail."""
+    with browser.new_context(permissions=["clipboard-read", "clipboard-write"]) as context:
+        context.set_default_timeout(TIMEOUT)
+        found = context.new_page()
+        found.goto(url)
+        found.locator(".card").first.wait_for()
+        yield found

@@ -61,6 +61,20 @@ def write(tab, text):
     tab.get_by_role("textbox", name="Manifests").press("Control+v")
 
 
+def text_of(tab):
+    return tab.get_by_role("textbox", name="Manifests").input_value()
+
+
+def drop(tab, *texts):
+    """Drop a file with each text on the page."""
+    files = """texts => {
+      const dropped = new DataTransfer();
+      for (const text of texts) dropped.items.add(new File([text], "dropped.yaml"));
+      return dropped;
+    }"""
+    tab.dispatch_event("#sheet", "drop", {"dataTransfer": tab.evaluate_handle(files, list(texts))})
+
+
 def heading(tab, text):
     """Wait until the heading contains a text, and no call is left: half-typed texts get answers, too."""
     tab.locator("#answer:not([aria-busy=true]) #summary", has_text=text).wait_for()

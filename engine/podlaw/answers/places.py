@@ -57,12 +57,18 @@ def quota_places(answer: Answer, findings: Iterable[pb.Finding]) -> list[pb.Plac
 
 
 def origin_fields(answer: Answer) -> Iterator[Field]:
-    """Yield the field that each value comes from: its own, or one of a LimitRange."""
+    """Yield the field that each value comes from: its own, or the one of a LimitRange that its author wrote."""
     if answer.verdict is None:
         return
     for value in answer.verdict.values:
-        source = value.origin.source or value.path
+        source = _first_source(value.origin) or value.path
         yield subject_at(answer, source), steps_of(_ROOT.sub("", source, count=1)), value.origin.place
+
+
+def _first_source(origin: pb.Origin) -> str:
+    """Return the field that a value was first copied from, such as the ``max`` that became a ``default``."""
+    earlier_source = _first_source(origin.earlier) if origin.HasField("earlier") else ""
+    return earlier_source or origin.source
 
 
 def fill_places(fields: Iterable[Field]) -> None:

@@ -121,7 +121,7 @@ class _Editor:
 
         for path, entries in additions.items():
             result.append(self._add_entries(path, entries))
-        return tuple(result)
+        return tuple(dict.fromkeys(result))  # through aliases, several fields lead to one place
 
     def _index(self, position: Position) -> int:
         return self._starts[position.line - 1] + position.column - 1

@@ -60,7 +60,10 @@ export function groups({ kind: kindOfObject, verdict: { values, findings, checks
   };
   for (const one of values) Object.assign(amount(one.path, one.subject, ""), { value: one.value, origin: one.origin });
   for (const one of findings.filter((finding) => isRefusal(finding) && finding.explanation)) {
-    amount(one.explanation.at, one.explanation.subject, one.explanation.observed).refusals.push(one);
+    const { at, subject, observed } = one.explanation;
+    const written = findings.flatMap(({ changes }) => changes).find(({ path }) => path === at)?.before;
+    const unreadable = one.name === "quantities/unreadable" ? written || "invalid" : "";
+    amount(at, subject, observed || unreadable).refusals.push(one);
   }
   for (const one of checks)
     amount(one.explanation.at, one.explanation.subject, one.explanation.observed).passed.push(one);

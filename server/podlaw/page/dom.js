@@ -11,6 +11,27 @@ export function h(name, attributes, ...children) {
   return element;
 }
 
+const openedByKey = new Map();
+
+/** Returns a `details` element, opened or closed as a person has left the one that had its key. */
+export function remembered(key, details) {
+  let wasOpen = (details.open = openedByKey.get(key) ?? details.open);
+  details.addEventListener("toggle", () => {
+    if (details.open !== wasOpen) openedByKey.set(key, details.open);
+    wasOpen = details.open;
+  });
+  return details;
+}
+
+/** Replaces the children of an element. The focus moves to the new control with the same name, in the same card. */
+export function redraw(container, children) {
+  const nameOf = (control) => `${control.closest(".card")?.dataset.title} ${control.ariaLabel ?? control.textContent}`;
+  const focused = container.contains(document.activeElement) && nameOf(document.activeElement);
+  container.replaceChildren(...children);
+  const controls = focused ? [...container.querySelectorAll("button, select, summary, [tabindex]")] : [];
+  controls.find((control) => nameOf(control) === focused)?.focus({ preventScroll: true });
+}
+
 /** Returns a bar or a mark that is `at` percent from the left and `size` percent wide. */
 export function bar(kind, at, size = 0) {
   const element = h("span", { class: kind });

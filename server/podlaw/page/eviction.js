@@ -63,6 +63,7 @@ function rankedPod({ pod, rank, reason, resource, request, usage, limit, priorit
   const format = (amount) => (isCount ? `${amount} ${resource}` : roundedBytes(Number(amount)));
   const within = isCount ? Number(usage ?? 0) : Math.min(usage ?? 0, request);
   const excess = (usage ?? 0) - within;
+  const isKilled = resource === "memory" && Number(usage) > Number(limit);
   const traits = [pod.qos?.qosClass, `priority ${priority}`, pod.eviction?.isProtected && "never evicted"];
   return h(
     "li",
@@ -88,6 +89,7 @@ function rankedPod({ pod, rank, reason, resource, request, usage, limit, priorit
         !isCount && h("li", { class: "cap" }, limit === undefined ? "no limit" : `limit ${format(limit)}`),
       ),
       h("p", { class: "reason" }, sentence(reason)),
+      isKilled && h("p", { class: "evicted" }, "The usage is above the limit: the kernel kills a container first (OOMKilled)."),
       isEvicted(pod) && h("p", { class: "evicted" }, `Evicted now: ${pod.eviction.message}`),
     ),
   );

@@ -1,6 +1,6 @@
 // The rules of the server: notices when their files are saved, and shows their errors and their text.
 
-import { counted, h } from "./dom.js";
+import { counted, h, remembered } from "./dom.js";
 
 const LOOK_AFTER = 500; // milliseconds
 const texts = new Map();
@@ -59,7 +59,7 @@ function shown(cases) {
   const place = `${file}:${line}`;
   const code = h("pre", { class: "code", tabindex: "0" });
   const summary = h("summary", {}, h("span", {}, `${ruleset}: ${rule}`), h("small", {}, place));
-  const element = h("details", { open: house }, summary, code);
+  const element = remembered(`rule ${ruleset} ${rule}`, h("details", { open: house }, summary, code));
   element.addEventListener("toggle", async () => {
     if (!element.open || code.childElementCount) return;
     if (!texts.has(place)) texts.set(place, read(`rules/text?${new URLSearchParams({ file, line })}`));
