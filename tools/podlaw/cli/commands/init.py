@@ -17,6 +17,7 @@ import yaml
 
 from podlaw.engine.syntax.rule_files import MANIFEST
 from podlaw.manifests.names import counted
+from podlaw.saving import replace_files
 
 _SUFFIX: Final = ".yaml"
 _SCHEMAS: Final = ".schemas"
@@ -155,6 +156,7 @@ def _schema_line(schema: str) -> str:
 
 def _write_schemas(folder: Path) -> None:
     (folder / _SCHEMAS).mkdir(exist_ok=True)
-    for file in (files("podlaw.engine") / "syntax" / "schema").iterdir():
-        if file.name.endswith(".schema.json"):
-            (folder / _SCHEMAS / file.name).write_bytes(file.read_bytes())
+    schemas = (files("podlaw.engine") / "syntax" / "schema").iterdir()
+    replace_files(
+        {folder / _SCHEMAS / file.name: file.read_bytes() for file in schemas if file.name.endswith(".schema.json")}
+    )
