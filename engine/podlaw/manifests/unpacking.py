@@ -48,6 +48,11 @@ class Unpacker:
         self._object_count = 0
         self._templates = Templates()
 
+    @property
+    def is_over_limit(self) -> bool:
+        """Whether there are too many objects. No further ones are unpacked then."""
+        return self._object_count > self._max_objects
+
     def start_file(self) -> None:
         """Forget the Templates of the previous file."""
         self._templates = Templates()
@@ -59,9 +64,7 @@ class Unpacker:
             return
 
         self._object_count += 1
-        if self._object_count == self._max_objects + 1:
-            yield ReadResult(error=place.make_error(f"is the object after {self._max_objects}: more are not read"))
-        if self._object_count > self._max_objects:
+        if self.is_over_limit:
             return
 
         kind = text_at(value, "kind") or default_kind or kubelet_kind(value)
@@ -79,6 +82,10 @@ class Unpacker:
             return
         if not isinstance(content.items, list):
             yield ReadResult(error=place.make_error("items is not a list"))
+            return
+
+        if self._object_count + len(content.items) > self._max_objects:
+            self._object_count += len(content.items)  # known without reading them
             return
 
         old_revisions = set() if place.source.is_live else find_old_revisions(content.items)
