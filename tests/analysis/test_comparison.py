@@ -9,7 +9,7 @@ import pytest
 
 from podlaw.analysis.comparison import compare
 from podlaw.analysis.policy_differences import answer, are_alike, difference
-from podlaw.cli.cases.changes import changes
+from podlaw.cli.cases.changes import LogChanges
 from podlaw.cli.output.style import Style
 from podlaw.conformance.cases.format import Case
 from podlaw.conformance.replaying import compare_answers
@@ -57,7 +57,9 @@ def test_a_rule_that_draws_several_conclusions_is_named_as_the_cause(policy):
 
 def replayed(recorded, answered):
     case = Case("a", "1.35", dict(REQUEST.inputs), recorded, "log", 1)
-    return list(changes([compare_answers(case, list(recorded), answered)], Style.of(io.StringIO()), 1))
+    changes = LogChanges()
+    changes.add(compare_answers(case, list(recorded), answered))
+    return list(changes.report(Style.of(io.StringIO()), 1))
 
 
 def test_replay_sees_a_repeated_rejection():

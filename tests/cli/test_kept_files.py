@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from podlaw.server.decision_log import append
-from tests.conformance.test_log_gaps import decision
+from tests.conformance.log_samples import decision
 from tests.rule_folders import house
 
 EXAMPLES = [

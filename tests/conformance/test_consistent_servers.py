@@ -13,7 +13,7 @@ from google.rpc import code_pb2
 
 from podlaw.cli.cases.remote import ServerTarget
 from podlaw.conformance.call_forms import Form
-from podlaw.conformance.cases.format import read_corpus
+from podlaw.conformance.cases.format import read_cases
 from podlaw.conformance.cases.profiles import PROFILES
 from podlaw.conformance.servers.reference import Reference
 from podlaw.engine import Policy
@@ -37,10 +37,8 @@ OBJECT_FORM = "the form of the returned object"
 
 @cache
 def shipped(name, prefix, minor="1.35"):
-    def is_chosen(case):
-        return case.kubernetes == minor and case.id.startswith(prefix)
-
-    return [case for case in read_corpus([Path(f"shipped/{name}.jsonl")], is_chosen).cases if is_chosen(case)]
+    cases = read_cases([Path(f"shipped/{name}.jsonl")], lambda case_id: case_id.startswith(prefix))
+    return [case for case in cases if case.kubernetes == minor]
 
 
 def profile(name, minor="1.35"):
@@ -631,7 +629,7 @@ def test_the_class_must_follow_the_defaults(policy):
 
 
 def test_own_cases_are_not_compared_with_the_built_in_rules(policy):
-    (case,) = [case for case in read_corpus([CASES / "statements.jsonl"]).cases if case.id == DEFAULTED]
+    (case,) = [case for case in read_cases([CASES / "statements.jsonl"]) if case.id == DEFAULTED]
     house_rule = patching({"op": "add", "path": "/spec/containers/0/image", "value": "mirror/app"})
     (result,) = replay(changing(policy, rejecting(lambda request: request.pod.text), house_rule), [case])
     assert (result.agrees, result.doubts) == (True, {})

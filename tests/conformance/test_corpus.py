@@ -162,11 +162,12 @@ def test_the_shipped_cases_need_none_of_the_checks_that_they_skip():
         assert repr((quick.input, quick.expect)) == repr((checked.input, checked.expect)), quick.id
 
 
-def test_only_the_needed_inputs_of_shipped_cases_are_decoded():
-    whole = read_corpus([Path(FEW)])
-    part = read_corpus([Path(FEW)], needs_input=lambda case: case.line == 3)
-    assert [case for case in part.cases if case.input] == [whole.cases[2]]
-    assert (len(part.cases), part.digest) == (11, whole.digest)
+def test_cases_that_are_not_wanted_are_only_counted():
+    cases, wanted = [], []
+    whole = read_corpus([Path(FEW)], cases.append)
+    part = read_corpus([Path(FEW)], wanted.append, lambda case_id: case_id == cases[2].id)
+    assert wanted == [cases[2]]
+    assert (len(part.ids), part.digest) == (11, whole.digest)
 
 
 def test_a_damaged_shipped_file_is_reported(podlaw, file, monkeypatch):
@@ -177,8 +178,17 @@ def test_a_damaged_shipped_file_is_reported(podlaw, file, monkeypatch):
     assert "shipped/cases.jsonl:3: " in ran.err
 
 
-@pytest.mark.parametrize("selection", ["--id=plain", "--tags=overhead"])
-@pytest.mark.parametrize("damage", ['{"id": "cut', '{"id": "a"}', '{"id": "twice", ' + json.dumps(case("a"))[1:]])
+@pytest.mark.parametrize(
+    ("selection", "damage"),
+    [
+        ("--id=plain", '{"id": "cut'),
+        ("--id=plain", '{"id": "plain"}'),
+        ("--id=plain", '{"name": "a"}'),
+        ("--tags=overhead", '{"id": "cut'),
+        ("--tags=overhead", '{"id": "a"}'),
+        ("--tags=overhead", '{"id": "twice", ' + json.dumps(case("a"))[1:]),
+    ],
+)
 def test_a_damaged_line_of_the_user_is_reported_although_it_is_not_selected(podlaw, file, selection, damage):
     file.write_text(f"{json.dumps(case('plain'))}\n{damage}\n")
     ran = podlaw("cases", "replay", FEW, file, selection)

@@ -6,16 +6,7 @@ import pytest
 
 from podlaw.conformance.cases.format import LINE, CasesError, read_corpus
 from podlaw.server.decision_gaps import Gap, format_gap
-from tests.builders import container, pod
-
-TIME = "2027-01-01T16:03:54.970706Z"
-STOPPED = f'{{"time": "{TIME}", "level": "info", "event": "stopped"}}\n'
-
-
-def decision(name, **spec):
-    inputs = {"pod": pod(container(limits={"cpu": "1", "memory": "1Gi"}), **spec)}
-    case = {"id": f"{TIME}/{name}", "time": TIME, "kubernetes": "1.35", "input": inputs}
-    return json.dumps(case | {"expect": {"outcome": "admitted"}}, separators=(",", ":"), ensure_ascii=False) + "\n"
+from tests.conformance.log_samples import STOPPED, TIME, decision
 
 
 def gap(count, total, server="a"):
@@ -65,8 +56,8 @@ def log(tmp_path):
 )
 def test_each_missing_call_counts_once(log, lines, missing):
     log.write_text("".join(lines))
-    corpus = read_corpus([log])
-    assert len(corpus.cases) == 2
+    corpus = read_corpus([log], [].append)
+    assert len(corpus.ids) == 2
     assert corpus.missing_calls == missing
 
 
@@ -75,7 +66,7 @@ def test_a_line_can_be_cut_off_at_any_byte(log):
     last = decision("2", values=[-1.5e-20, True, False, None, 'ü"\x1e']).rstrip().encode()
     for length in range(1, len(last)):
         log.write_bytes(FIRST.encode() + last[:length])
-        assert read_corpus([log]).missing_calls == 1, last[:length]
+        assert read_corpus([log], [].append).missing_calls == 1, last[:length]
 
 
 @pytest.mark.parametrize(
@@ -90,20 +81,20 @@ def test_a_line_can_be_cut_off_at_any_byte(log):
 def test_other_broken_lines_are_errors(log, lines):
     log.write_text("".join(lines))
     with pytest.raises(CasesError, match=r"log\.jsonl:2: "):
-        read_corpus([log])
+        read_corpus([log], [].append)
 
 
 @pytest.mark.long
 def test_a_line_that_is_too_long_does_not_pass_for_the_end_of_the_log(log):
     log.write_text(FIRST + decision("3", hostname="x" * LINE.size) + SECOND)
     with pytest.raises(CasesError, match=r"log\.jsonl:2: "):
-        read_corpus([log])
+        read_corpus([log], [].append)
 
 
 def test_a_log_that_has_lost_everything_says_so(log):
     log.write_text(gap(28, 28))
     with pytest.raises(CasesError, match="28 calls are missing"):
-        read_corpus([log])
+        read_corpus([log], [].append)
 
 
 @pytest.mark.parametrize(

@@ -161,9 +161,9 @@ def test_the_digest_covers_content_but_not_compression(tmp_path):
     plain, packed = tmp_path / "a.jsonl", tmp_path / "a.jsonl.gz"
     plain.write_bytes(first)
     packed.write_bytes(gzip.compress(first))
-    assert read_corpus([plain]).digest == read_corpus([packed]).digest
+    assert read_corpus([plain], [].append).digest == read_corpus([packed], [].append).digest
     plain.write_bytes(second)
-    assert read_corpus([plain]).digest != read_corpus([packed]).digest
+    assert read_corpus([plain], [].append).digest != read_corpus([packed], [].append).digest
 
 
 @pytest.mark.long

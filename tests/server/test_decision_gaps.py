@@ -45,7 +45,7 @@ def test_a_gap_is_recorded_when_writing_resumes(tmp_path, policy):
             await until(lambda: file.exists() and "expect" in file.read_text())
 
     asyncio.run(run())
-    assert read_corpus([file]).missing_calls == 3
+    assert read_corpus([file], [].append).missing_calls == 3
     assert "expect" in file.read_text().splitlines()[-1]
 
 

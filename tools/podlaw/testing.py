@@ -11,7 +11,8 @@ from podlaw.cli.cases.changes import title
 from podlaw.cli.cases.failures import failure_details
 from podlaw.cli.cases.remote import ServerTarget, UnreachableError
 from podlaw.cli.remote_client import RemoteClient
-from podlaw.conformance.cases.format import Case, CasesError, read_corpus
+from podlaw.conformance.cases.format import Case, CasesError
+from podlaw.conformance.cases.format import read_cases as read_plain_cases
 from podlaw.conformance.logs.masked_reads import local_target
 from podlaw.conformance.replaying import CaseResult, TargetError
 
@@ -50,7 +51,7 @@ def read_cases(*paths: _Path) -> list[RecordedCase]:
 
     :raises CasesError: if a file cannot be read, has a line that is no case, or if there is no case at all.
     """
-    cases = read_corpus(map(Path, paths)).cases
+    cases = read_plain_cases(map(Path, paths))
     return [RecordedCase(case.id, title(case.input), case.tags, case, cases) for case in cases]
 
 

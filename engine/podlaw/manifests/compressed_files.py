@@ -24,6 +24,8 @@ class Compression(NamedTuple):
 
 GZIP: Final = Compression(b"\x1f\x8b", ".gz", "gzip")
 COMPRESSIONS: Final = (GZIP, Compression(b"\x28\xb5\x2f\xfd", ".zst", "zstd"))
+_OTHER_ARCHIVES: Final = (b"BZh9", b"\xfd7zX", b"\x04\x22\x4d\x18", b"PK\x03\x04")
+"""How bzip2, xz, LZ4 and ZIP files begin."""
 
 
 def compression_of(head: bytes) -> Compression | None:
@@ -36,6 +38,8 @@ def decompressed(stream: Any) -> Iterator[io.BufferedIOBase]:
     """Yield the content of a binary stream. Reading it raises :class:`OSError` if it is damaged."""
     if isinstance(stream, io.BytesIO):  # it cannot peek
         stream = io.BufferedReader(stream)
+    if stream.peek(4).startswith(_OTHER_ARCHIVES):
+        raise OSError("is compressed with something other than gzip or Zstandard: unpack it")
     compression = compression_of(stream.peek(4))
     if compression is None:
         yield stream

@@ -50,6 +50,11 @@ def describe_missing(calls: int) -> str:
     )
 
 
+def has_decision(text: bytes) -> bool:
+    """Whether a part of a file shows that it is a decision log."""
+    return bool(_DECISION.search(text))
+
+
 def entries_and_gaps(lines: Iterable[Line]) -> Iterator[Line | Gap]:
     """Yield the lines that the caller has to decode, and a gap wherever calls are missing."""
     has_uncounted_cut = False
@@ -94,8 +99,8 @@ def _classify(lines: Iterable[Line]) -> Iterator[Line | Gap]:
 
 def _find_continuation(decision: bytes) -> bytes:
     """Return what another process has appended to a cut-off decision, which lacks its line break; b"" if nothing."""
-    start = _ANY_START.search(decision, 1)
-    return decision[start.start() :] if start and _json_error(decision) else b""
+    start = _ANY_START.search(decision, 1) if _json_error(decision) else None
+    return decision[start.start() :] if start else b""
 
 
 def _is_cut_off(text: bytes) -> bool:

@@ -89,6 +89,11 @@ def facets_showing(tag: str, expect: Mapping[str, Any], compared: Collection[str
     return ["admission"] if tag in _ADMISSION_TAGS and "admission" in compared else []
 
 
+def outline_of(expect: Mapping[str, Any]) -> dict[str, Any]:
+    """Return as much of the answers as :func:`facets_showing` reads."""
+    return {facet: answer if facet == "onNode" else None for facet, answer in expect.items()}
+
+
 def _checked_paths(expect: Mapping[str, Any]) -> Iterator[str]:
     """Yield the facets that a case expects, and the fields of ``onNode``, named as in ``_CHECKS``."""
     yield from expect

@@ -7,7 +7,7 @@ For example, a log has ``"nodeSelector": {"pool": "masked 1"}``. A rule that rea
 replayed, but one that only asks whether the Pod has a selector can.
 """
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from functools import cache, cached_property, partial
 from typing import Any, Final
@@ -45,14 +45,14 @@ def may_lack_values(case: Case) -> bool:
 class MaskedReads:
     """Compares what a policy reads with what the lines of a log lack."""
 
-    def __init__(self, reads_for: Callable[[Case], pb.FieldReads], cases: Sequence[Case]) -> None:
-        """All ``cases`` together show which fields of a node were logged."""
+    def __init__(self, reads_for: Callable[[Case], pb.FieldReads], cases: Iterable[Case]) -> None:
+        """All ``cases`` together show which fields of a node were logged. They are read several times."""
         self._reads_for = reads_for
         self._cases = cases
         self._log_has_field = cache(self._search_log)
 
     @classmethod
-    def for_policy(cls, policy: Policy, cases: Sequence[Case]) -> "MaskedReads":
+    def for_policy(cls, policy: Policy, cases: Iterable[Case]) -> "MaskedReads":
         """Compare with rules in this process. A line that they answered themselves has all that they read."""
 
         def reads_for(case: Case) -> pb.FieldReads:
@@ -110,7 +110,7 @@ class MaskedReads:
         return any(not has_mask(value) for given in inputs for value in _values_at(given, path))
 
 
-def local_target(policy: Policy, cases: Sequence[Case]) -> Target:
+def local_target(policy: Policy, cases: Iterable[Case]) -> Target:
     """Return a function that replays one of the cases in this process, unless the rules read a masked value."""
     masked_reads = MaskedReads.for_policy(policy, cases)
 

@@ -3,9 +3,10 @@
 import argparse
 from difflib import get_close_matches
 
+from podlaw.cli.cases.spool import Spool
 from podlaw.conformance.answering.own_facets import OWN_FACETS, companions_of
 from podlaw.conformance.cases.field_selectors import decides_any, facet_of, list_selectors
-from podlaw.conformance.cases.format import FACETS, TAGS, Case, CasesError, Corpus, unknown_tag
+from podlaw.conformance.cases.format import FACETS, TAGS, Case, CasesError, Corpus, in_shard, read_corpus, unknown_tag
 from podlaw.conformance.cases.profiles import PROFILES, Profile
 
 Asked = tuple[Case, list[str]]
@@ -28,7 +29,7 @@ def is_by_value(options: argparse.Namespace) -> bool:
     return bool(options.by_value or (options.profile and PROFILES[options.profile].by_value))
 
 
-def find_profile(name: str | None) -> Profile | None:
+def _find_profile(name: str | None) -> Profile | None:
     """Return the profile that ``--profile`` names, if any; raise :class:`CasesError` for an unknown one."""
     if name is None:
         return None
@@ -37,56 +38,90 @@ def find_profile(name: str | None) -> Profile | None:
     return PROFILES[name]
 
 
-def cases_of_profile(corpus: Corpus, profile: Profile | None) -> list[Asked]:
-    """Return the cases and facets of the profile, or all of them."""
-    if profile is None:
-        return [(case, sorted(case.expect)) for case in corpus.cases]
-    if not corpus.is_shipped:
-        raise CasesError(
-            [f"a profile needs all shipped cases, and no others: `replay shipped --profile {profile.name}`"]
-        )
+class Selection:
+    """Narrows down the cases while they are read, so that a large log need not fit into memory."""
 
-    offered = []
-    for case in corpus.cases:
-        if facets := profile.facets_of(case):
-            offered.append((case, sorted(facets)))
-    return offered
+    def __init__(self, options: argparse.Namespace) -> None:
+        """Raise :class:`CasesError` for an unknown profile or facet."""
+        self._options = options
+        self._profile = _find_profile(options.profile)
+        self._selectors = named_selectors(options)
+        if unknown := sorted(set(map(facet_of, self._selectors)) - FACETS):
+            raise CasesError([f"no facet is called {', '.join(unknown)}; facets: {', '.join(sorted(FACETS))}"])
+        self._paths = self._selectors - FACETS
+        self._known_paths: set[str] = set()
+        self._known_tags = set(TAGS)
+
+        self.of_profile: list[Asked] = []
+        """All that the profile offers."""
+        self.chosen_count = 0
+        """How many cases the options choose, in all shards."""
+        self.shard: Spool[Case] = Spool()
+        self.is_log = True
+        """Whether all cases of the shard come from decision logs."""
+
+    def read(self) -> Corpus:
+        """Read the cases; raise :class:`CasesError` if that fails, or if the options do not suit them."""
+        options = self._options
+        needs_all = self._profile or self._paths or options.tags or options.exclude_tags
+        skips_by_id = (options.id or options.prefix) and not needs_all
+        corpus = read_corpus(options.cases, self._add, self._is_chosen_id if skips_by_id else None)
+
+        if self._profile and not corpus.is_shipped:
+            advice = f"`replay shipped --profile {self._profile.name}`"
+            raise CasesError([f"a profile needs all shipped cases, and no others: {advice}"])
+        _check_selectors(self._paths, self._known_paths)
+        _check_tags(self._known_tags, options)
+        if self._profile:
+            _check_minors({case.kubernetes for case, _ in self.of_profile}, options)
+        if not self.chosen_count:
+            raise CasesError(
+                ["no recorded request matches the options, such as --prefix (times are in UTC), --id and --tags"]
+            )
+        return corpus
+
+    def compared_facets(self, case: Case) -> list[str]:
+        """Return the facets of a case that the profile offers and the options select."""
+        offered = self._offered_facets(case)
+        return [facet for facet in offered if decides_any(facet, case.expect[facet], self._selectors)]
+
+    def _offered_facets(self, case: Case) -> list[str]:
+        return sorted(self._profile.facets_of(case) if self._profile else case.expect)
+
+    def _add(self, case: Case) -> None:
+        if self._profile:
+            if not (offered := self._offered_facets(case)):
+                return
+            self.of_profile.append((case, offered))
+
+        self._known_tags |= case.tags
+        for facet in case.expect.keys() & map(facet_of, self._paths):
+            self._known_paths.update(list_selectors(facet, case.expect[facet]))
+
+        if self._is_chosen(case) and self.compared_facets(case):
+            self.chosen_count += 1
+            if in_shard(case, *self._options.shard):
+                self.shard.append(case)
+                self.is_log &= case.is_logged
+
+    def _is_chosen_id(self, case_id: str) -> bool:
+        return case_id.startswith(self._options.prefix) and case_id == (self._options.id or case_id)
+
+    def _is_chosen(self, case: Case) -> bool:
+        options = self._options
+        if options.operation and case.operation != options.operation:
+            return False
+        if options.kubernetes and case.kubernetes not in options.kubernetes:
+            return False
+        if options.tags and case.tags.isdisjoint(options.tags):
+            return False
+        return self._is_chosen_id(case.id) and case.tags.isdisjoint(options.exclude_tags)
 
 
-def select_cases(offered: list[Asked], options: argparse.Namespace) -> list[Asked]:
-    """Return the cases and facets that the options select, in all shards."""
-    selectors = named_selectors(options)
-    if unknown := sorted(set(map(facet_of, selectors)) - FACETS):
-        raise CasesError([f"no facet is called {', '.join(unknown)}; facets: {', '.join(sorted(FACETS))}"])
-    _check_selectors([case for case, _ in offered], selectors - FACETS)
-    _check_tags([case for case, _ in offered], options)
-    if options.profile:
-        _check_minors({case.kubernetes for case, _ in offered}, options)
-
-    chosen = []
-    for case, facets in offered:
-        if not _is_chosen(case, options):
-            continue
-        if compared := [facet for facet in facets if decides_any(facet, case.expect[facet], selectors)]:
-            chosen.append((case, compared))
-    if not chosen:
-        raise CasesError(
-            ["no recorded request matches the options, such as --prefix (times are in UTC), --id and --tags"]
-        )
-    return chosen
-
-
-def _check_selectors(cases: list[Case], selectors: frozenset[str]) -> None:
+def _check_selectors(selectors: frozenset[str], known: set[str]) -> None:
     """Reject a selector that no case has: every answer would pass for a misspelled one."""
-    errors = []
-    for facet in sorted(set(map(facet_of, selectors))):
-        recorded = (case.expect[facet] for case in cases if facet in case.expect)
-        known = {selector for answer in recorded for selector in list_selectors(facet, answer)}
-        for selector in sorted(selectors - known):
-            if facet_of(selector) == facet:
-                errors.append(f"--facets: no case has the part {selector}{_suggest_selector(selector, known)}")
-    if errors:
-        raise CasesError(errors)
+    if unknown := sorted(selectors - known):
+        raise CasesError([f"--facets: no case has the part {path}{_suggest_selector(path, known)}" for path in unknown])
 
 
 def _suggest_selector(selector: str, known: set[str]) -> str:
@@ -94,8 +129,7 @@ def _suggest_selector(selector: str, known: set[str]) -> str:
     return f"; did you mean {closest[0]}?" if closest else ""
 
 
-def _check_tags(cases: list[Case], options: argparse.Namespace) -> None:
-    known = set(TAGS).union(*(case.tags for case in cases))
+def _check_tags(known: set[str], options: argparse.Namespace) -> None:
     errors = [f"--tags: {unknown_tag(tag)}" for tag in options.tags if tag not in known]
     errors += [f"--exclude-tags: {unknown_tag(tag)}" for tag in options.exclude_tags if tag not in known]
     if errors:
@@ -107,24 +141,3 @@ def _check_minors(covered: set[str], options: argparse.Namespace) -> None:
     if absent := ", ".join(minor for minor in options.kubernetes if minor not in covered):
         choice = ",".join(sorted(covered))
         raise CasesError([f"--kubernetes: the profile has no cases for {absent}; choose from {choice}"])
-
-
-def _is_chosen(case: Case, options: argparse.Namespace) -> bool:
-    if options.operation and case.operation != options.operation:
-        return False
-    return may_be_chosen(case, options)
-
-
-def may_be_chosen(case: Case, options: argparse.Namespace) -> bool:
-    """Whether the options select a case, as far as that does not depend on its input."""
-    if options.profile and not PROFILES[options.profile].facets_of(case):
-        return False
-    if not case.id.startswith(options.prefix):
-        return False
-    if options.id and case.id != options.id:
-        return False
-    if options.kubernetes and case.kubernetes not in options.kubernetes:
-        return False
-    if options.tags and case.tags.isdisjoint(options.tags):
-        return False
-    return case.tags.isdisjoint(options.exclude_tags)
