@@ -85,7 +85,7 @@ def test_no_command_decides_for_one_tool(podlaw, save, command, name):
     file = save(SCENES[name].objects)
     before = file.read_text()
     ran = podlaw(*command.split(), "-f", file)
-    assert ran.status == 0
+    assert ran.status == (1 if command in ("evaluate --fix", "explain") else 0)
     assert re.search(r"depends\s+on\s+the\s+tool", ran.out + ran.err)
     assert file.read_text() == before
 

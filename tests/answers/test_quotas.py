@@ -38,7 +38,7 @@ def evaluate(podlaw, tmp_path):
 @pytest.mark.parametrize("status", ["", "status: {}\n", "status: null\n"])
 def test_a_quota_without_a_status_is_unused(evaluate, status):
     ran = evaluate(QUOTA.replace("---", f"{status}---") + DEPLOYMENT)
-    assert ran.status == 0
+    assert ran.status == 1
     assert "  ResourceQuota team allows 4 of 6 replicas. Raise" in ran.out
 
 
@@ -62,8 +62,8 @@ def test_the_claims_of_a_stateful_set_need_room(evaluate):
     claim = "{accessModes: [ReadWriteOnce], resources: {requests: {storage: 10Gi}}}"
     claims = f"  volumeClaimTemplates: [{{metadata: {{name: data}}, spec: {claim}}}]\n"
     ran = evaluate(QUOTA.replace("requests.cpu: 4", "requests.storage: 25Gi") + stateful_set + claims)
-    assert ran.status == 0
-    assert "! StatefulSet default/web" in ran.out
+    assert ran.status == 1
+    assert "✗ StatefulSet default/web" in ran.out
     assert "  ResourceQuota team allows 2 of 5 replicas. Raise requests.storage" in ran.out
 
 
@@ -75,7 +75,7 @@ def test_an_exceeded_quota_shrinks_no_pod(evaluate):
 
 
 def test_quotas_of_other_namespaces(evaluate):
-    ran = evaluate(USED.replace("name: team", "name: team, namespace: other") + DEPLOYMENT)
+    ran = evaluate(USED.replace("name: team", "name: team, namespace: other") + DEPLOYMENT, "-n", "default")
     assert ran.status == 0
     assert "ResourceQuota team applies to nothing: it is in namespace other" in ran.out
 
@@ -172,7 +172,7 @@ def test_objects_that_fit_only_alone(evaluate, cpu, is_enough):
     first = DEPLOYMENT.replace("replicas: 6", "replicas: 2").replace("cpu: 1", f"cpu: {cpu}")
     second = first.replace("name: web", "name: api")
     ran = evaluate(QUOTA + "---\n".join([first, second]))
-    assert ran.status == 0
+    assert ran.status == (0 if is_enough else 1)
     text = "All objects together need"
     assert (text in " ".join(ran.out.split())) is not is_enough, ran.out
 

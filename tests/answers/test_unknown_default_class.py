@@ -42,4 +42,5 @@ def test_a_claim_under_the_quota_of_a_class(podlaw, tmp_path, command, objects, 
     file.write_text("\n---\n".join(map(json.dumps, objects)))
     ran = podlaw(command, "-f", str(file))
     assert ("not checked" in ran.out) == (expected == "not checked")
-    assert ran.status == int(expected == "rejected")
+    failing = ("rejected", "not checked") if command == "evaluate" else ("rejected",)
+    assert ran.status == int(expected in failing)

@@ -100,8 +100,8 @@ def test_skipped_files_have_a_plural(podlaw, tmp_path):
 @pytest.mark.parametrize(
     ("objects", "counts"),
     [
-        ([deployment(replicas=3)], "! 1 admitted (1 short of quota)"),
-        ([deployment(name=name) for name in "abc"], "! 3 admitted (3 short of quota)"),
+        ([deployment(replicas=3)], "✗ 1 admitted (1 short of quota)"),
+        ([deployment(name=name) for name in "abc"], "✗ 3 admitted (3 short of quota)"),
         ([deployment(replicas=2)], "! 1 workload would be admitted (1 with warnings)"),  # only its update lacks room
     ],
 )
@@ -109,7 +109,7 @@ def test_the_closing_line_says_if_pods_will_be_missing(podlaw, tmp_path, objects
     (tmp_path / "all.yaml").write_text(yaml.dump_all([*objects, quota({"pods": "2"})]))
     text = words(podlaw("evaluate", "-f", tmp_path / "all.yaml"))
     assert counts in text
-    assert ("--strict fails" in text) == ("short" in counts), text
+    assert ("quota is too small" in text) == ("short" in counts), text
 
 
 def test_the_table_of_one_quota_fits_a_terminal(podlaw, tmp_path):
@@ -178,11 +178,11 @@ def test_claims_beyond_a_quota_are_told_with_their_amounts_and_not_again(podlaw,
 def test_an_unchecked_stateful_set_is_listed_as_it_is_counted(podlaw, tmp_path):
     (tmp_path / "all.yaml").write_text(yaml.dump_all([STATEFUL, limit_range(max={"memory": "${M}"})]))
     text = words(podlaw("evaluate", "-f", tmp_path / "all.yaml"))
-    assert "? 1 not checked" in text
+    assert "✗ 1 not checked" in text
     assert "and 2 more" not in text
 
 
 def test_a_shortage_is_listed_before_other_warnings(podlaw, tmp_path):
     slip = pod(container(requests={"cpu": "250"})) | {"metadata": ELSEWHERE["metadata"]}
     (tmp_path / "all.yaml").write_text(yaml.dump_all([slip, quota({"pods": "1"}), deployment(replicas=2)]))
-    assert podlaw("evaluate", "-f", tmp_path / "all.yaml").out.startswith("! Deployment")
+    assert podlaw("evaluate", "-f", tmp_path / "all.yaml").out.startswith("✗ Deployment")

@@ -24,7 +24,7 @@ def test_no_warning_if_it_does_not(podlaw, tmp_path):
 
 def test_every_answer_on_request(podlaw):
     ran = podlaw("evaluate", "-f", EXAMPLE, "--orders")
-    assert ran.status == 0
+    assert ran.status == 1
     text = " ".join(ran.out.split())
     assert "small, large: admitted, with spec.containers[0].resources.requests[memory] 256Mi" in text
     refused = "the memory limit of the pod is 1Gi, but LimitRange large allows at most 768Mi"

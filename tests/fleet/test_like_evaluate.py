@@ -37,7 +37,7 @@ REMARKS = {
     "two readings": "depends on the tool that applies it",
     "version": "rules do not cover Kubernetes",
     "does not fit": "not fit",
-    "rejection": "✗",
+    "rejection": "✗(?![^✗!?]*not checked)",
 }
 ONCE = {"no LimitRange", "other LimitRanges", "some without", "version"}
 

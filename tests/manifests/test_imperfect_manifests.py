@@ -20,6 +20,8 @@ spec: {replicas: 1, template: {spec: {containers: [{name: app, image: app, resou
   metadata: {labels: {a: b}}}, selector: {matchLabels: {a: b}}}
 """
 ADMITTED, NOT_CHECKED, REJECTED = (0, 0), (0, 1), (1, 1)
+FAILS = (1, 1)
+"""The statuses of a workload that a variable keeps a LimitRange or quota from checking."""
 
 
 def read(text, is_discovered=True):
@@ -32,7 +34,7 @@ def read(text, is_discovered=True):
     ("documents", "statuses"),
     [
         *(
-            pytest.param([LIMITS, POD.replace("3Gi", text)], NOT_CHECKED, id=text)
+            pytest.param([LIMITS, POD.replace("3Gi", text)], FAILS, id=text)
             for text in ("${M}", "${M:=3Gi}", "$(m)", "$M", "${M}Mi")
         ),
         pytest.param([POD.replace("3Gi", "${M}")], NOT_CHECKED, id="no LimitRange"),
@@ -40,20 +42,18 @@ def read(text, is_discovered=True):
         pytest.param(
             [LIMITS, QUOTA, POD.replace("3Gi", "3Gi, cpu: ${CPU}")], REJECTED, id="rejected for another amount"
         ),
+        pytest.param([LIMITS, QUOTA, POD.replace("3Gi", "1Gi, cpu: ${CPU}")], FAILS, id="quota on the variable amount"),
+        pytest.param([LIMITS.replace("1Gi", "${M}"), POD], FAILS, id="variable max"),
         pytest.param(
-            [LIMITS, QUOTA, POD.replace("3Gi", "1Gi, cpu: ${CPU}")], NOT_CHECKED, id="quota on the variable amount"
-        ),
-        pytest.param([LIMITS.replace("1Gi", "${M}"), POD], NOT_CHECKED, id="variable max"),
-        pytest.param(
-            [LIMITS.replace("1Gi", "1Gi, cpu: ${CPU}"), QUOTA, SMALL], NOT_CHECKED, id="variable bound under a quota"
+            [LIMITS.replace("1Gi", "1Gi, cpu: ${CPU}"), QUOTA, SMALL], FAILS, id="variable bound under a quota"
         ),
         pytest.param([LIMITS.replace("1Gi", "1Gi, cpu: ${CPU}"), POD], REJECTED, id="rejected by the known max"),
-        pytest.param([QUOTA.replace(": 1", ": ${CPU}"), DEPLOYMENT], NOT_CHECKED, id="variable quota"),
+        pytest.param([QUOTA.replace(": 1", ": ${CPU}"), DEPLOYMENT], FAILS, id="variable quota"),
         pytest.param(
             [LIMITS, SMALL.replace("checkout", "${APP_NAME}").replace("app", "${APP}")], ADMITTED, id="variable names"
         ),
         pytest.param([LIMITS, POD.replace("checkout", "${APP}")], REJECTED, id="variable name of a large Pod"),
-        pytest.param([LIMITS, POD.replace("checkout", "a, namespace: ${TEAM}")], NOT_CHECKED, id="variable namespace"),
+        pytest.param([LIMITS, POD.replace("checkout", "a, namespace: ${TEAM}")], FAILS, id="variable namespace"),
         pytest.param(
             [DEPLOYMENT.replace("replicas: 1", "replicas: ${N}").replace("web", "${APP}")],
             ADMITTED,
@@ -61,7 +61,7 @@ def read(text, is_discovered=True):
         ),
         pytest.param(
             [QUOTA, DEPLOYMENT.replace("replicas: 1", "replicas: ${N}")],
-            NOT_CHECKED,
+            FAILS,
             id="variable replicas under a quota",
         ),
     ],

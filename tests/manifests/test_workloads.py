@@ -215,7 +215,7 @@ def test_the_namespace_of_what_has_none(podlaw, tmp_path):
     document = workload("Deployment", "apps/v1")
     del document["metadata"]["namespace"]
     elsewhere = bounds("Container", "shop", max={"cpu": "500m"})
-    for arguments, status, namespace in (((), 0, "default"), (("-n", "shop"), 1, "shop")):
+    for arguments, status, namespace in (((), 1, "default"), (("-n", "shop"), 1, "shop")):
         data = answered(podlaw, tmp_path, document, elsewhere, status=status, arguments=arguments)
         assert data["pods"][0]["namespace"] == namespace
         assert data["pods"][0]["verdict"]["pod"]["metadata"]["namespace"] == namespace

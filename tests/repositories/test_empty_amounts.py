@@ -17,6 +17,7 @@ NEEDS_HELM = WEB | {
 }
 RELEASE = "units: [{paths: [chart], release: shop}]"
 IGNORE = "ignore: [{finding: manifest/empty-amount, reason: We use Helm.}]"
+STATUS_OF_DOUBT = {"evaluate": 1, "audit": 0}
 BOTH = pytest.mark.parametrize("command", ["evaluate", "audit"])
 
 
@@ -52,7 +53,7 @@ def test_a_rejection_with_another_cause_keeps_its_fix(repository):
 def test_a_pod_that_only_helm_gets_admitted_is_not_checked(repository, command):
     ran = repository(NEEDS_HELM, command=command)
     assert "depends on the tool that applies it" in words(ran)
-    assert ran.status == 0
+    assert ran.status == STATUS_OF_DOUBT[command]
     assert repository({}, "--strict", command=command).status == 1
     assert "Write 0" in words(repository({}))
     assert repository({"chart/values.yaml": "limit: 0"}, "--strict", command=command).status == 0
@@ -97,7 +98,7 @@ def test_a_release_says_nothing_about_another_chart(repository):
     other = {name.replace("chart/", "other/"): text for name, text in NEEDS_HELM.items()}
     text = words(repository(NEEDS_HELM | other | {"podlaw.yaml": RELEASE}))
     assert "✓ chart 1 admitted" in text
-    assert "? other 1 not checked" in text
+    assert "✗ other 1 not checked" in text
 
 
 def helm_release(chart="./chart", source="GitRepository", **spec):
@@ -155,8 +156,8 @@ def test_a_harmless_zero_gets_no_warning(repository, command):
 )
 def test_a_chart_that_argo_deploys_has_two_readings(repository, command, more):
     ran = repository(WEB | more, command=command)
-    assert "✗" not in ran.out
-    assert ran.status == 0
+    assert "1 rejected" not in ran.out
+    assert ran.status == STATUS_OF_DOUBT[command]
 
 
 @BOTH
@@ -167,4 +168,4 @@ def test_a_kustomization_has_two_readings(repository, command):
     }
     ran = repository(files, command=command)
     assert "depends on the tool that applies it" in words(ran)
-    assert ran.status == 0
+    assert ran.status == STATUS_OF_DOUBT[command]

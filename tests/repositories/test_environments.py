@@ -24,7 +24,6 @@ layouts = pytest.mark.parametrize(
         ("apps/dev/a.yaml", "apps/prod/a.yaml", "ranges/dev/a.yaml", "quotas/prod/a.yaml"),
         ("apps/web/dev/a.yaml", "apps/web/prod/a.yaml", "limits/dev/shop/a.yaml", "limits/prod/shop/a.yaml"),
         ("dev/apps/dev/a.yaml", "dev/apps/prod/a.yaml", "dev/limits/dev/a.yaml", "dev/limits/prod/a.yaml"),
-        ("apps/test/a.yaml", "apps/live/a.yaml", "limits/test/a.yaml", "limits/live/a.yaml"),
     ],
 )
 
@@ -34,9 +33,8 @@ def without_requests(name="web"):
 
 
 def rejected_files(repository, files):
-    """Return the files with a rejected object, provided that all objects were checked."""
-    assert "not checked" not in words(repository(files))
-    return sorted(file for file, _ in rejections(repository({}, "-o", "sarif")))
+    """Return the files with an object that is rejected, or that fails the run because it could be."""
+    return sorted(file for file, _ in rejections(repository(files, "-o", "sarif")))
 
 
 @layouts
@@ -65,6 +63,13 @@ def test_the_workloads_have_other_names_too(repository, app, limits, large):
     files = {app.format(name): deployment(name=name) for name in ("dev", "prod")}
     files |= {limits.format("dev"): SMALL, limits.format("prod"): large}
     assert rejected_files(repository, files) == [app.format("dev")]
+
+
+def test_other_names_choose_the_rejection_but_prove_nothing(repository):
+    files = {"apps/test/a.yaml": deployment(), "apps/live/a.yaml": deployment()}
+    text = words(repository(files | {"limits/test/a.yaml": SMALL, "limits/live/a.yaml": LARGE}))
+    assert "✗ apps/test 1 rejected" in text
+    assert "✗ apps/live 1 not checked" in text
 
 
 def test_a_common_folder_applies_to_all(repository):
@@ -189,8 +194,8 @@ def charts(folders):
 )
 def test_rendered_production_gets_no_defaults_from_development(repository, render, dev, prod, limits):
     files = render({f"apps/{dev}": [without_requests()], f"apps/{prod}": [without_requests()]})
-    (rejected,) = rejected_files(repository, files | limits)
-    assert rejected.startswith(f"apps/{prod}/")
+    assert f"✗ apps/{prod} 1 rejected" in words(repository(files | limits))
+    assert "✗ 1 rejected" in words(repository({}))
 
 
 @pytest.mark.renderers
@@ -210,7 +215,14 @@ def test_each_region_has_its_own_environments(repository):
     files = {f"{region}/apps/{name}/a.yaml": deployment() for region in ("eu", "us") for name in ("dev", "prod")}
     files |= {"eu/limits/dev/a.yaml": SMALL, "eu/limits/prod/a.yaml": LARGE}
     files |= {"us/limits/dev/a.yaml": LARGE, "us/limits/prod/a.yaml": SMALL}
-    assert rejected_files(repository, files) == ["eu/apps/dev/a.yaml", "us/apps/prod/a.yaml"]
+    pods = json.loads(repository(files, "-o", "json").out)["pods"]
+    assert {pod["place"]: pod["outcome"] for pod in pods} == {
+        "eu/apps/dev/a.yaml:1": "rejected",
+        "us/apps/prod/a.yaml:1": "rejected",
+        # Nothing proves that the regions are two clusters.
+        "eu/apps/prod/a.yaml:1": "not checked",
+        "us/apps/dev/a.yaml:1": "not checked",
+    }
 
 
 @pytest.mark.parametrize("example", ["nothing-declared", "ratio-nine", "at-the-maximum"])

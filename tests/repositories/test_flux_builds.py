@@ -129,7 +129,8 @@ def unrendered(constraint, **fields):
         (unrendered(LIMITS), web("1Gi"), "admitted"),
         (unrendered(LIMITS), web("2Gi", "blog"), "admitted"),
         (unrendered(LIMITS, patches=[SMALLER_MAXIMUM]), web("1Gi"), "not checked"),
-        (unrendered(QUOTA), web("1Gi"), "not checked"),
+        (unrendered(QUOTA), web("9Gi"), "not checked"),
+        (unrendered(QUOTA), web("1Gi"), "admitted"),
         (unrendered(manifest("v1", "ConfigMap", "notes", "", {})), web("2Gi"), "admitted"),
     ],
 )
@@ -143,7 +144,7 @@ def test_the_limit_range_applies_once_its_folder_renders(repository):
     files = cluster("flux", "web", deploy("limits", targetNamespace="shop")) | unrendered(LIMITS)
     ran = repository(files | {"web/all.yaml": dump(web(), deployment("small", "shop", "1Gi"))})
     assert "LimitRange bounds in limits/all.yaml may apply to it" in words(ran)
-    assert ran.status == 0
+    assert ran.status == 1
     assert repository({}, "--strict", command="audit").status == 1
     assert outcomes(repository, {"limits/kustomization.yaml": "resources: [all.yaml]"}) == ["admitted", "rejected"]
 
@@ -232,21 +233,22 @@ UNRENDERED_CRDS = {"crds/kustomization.yaml": dump(REMOTE)}
 
 
 @pytest.mark.renderers
-@pytest.mark.parametrize("cause", DOUBTED)
-def test_an_advisory_doubt_changes_no_status(repository, cause):
-    files = DOUBTED[cause] | UNRENDERED_CRDS | {"web/all.yaml": dump(web())}
+@pytest.mark.parametrize(("cause", "status"), [("quota", 1), ("limit range", 1), ("namesakes", 1), ("fork", 0)])
+def test_a_doubt_fails_the_run_if_a_constraint_could_reject(repository, cause, status):
+    files = DOUBTED[cause] | UNRENDERED_CRDS | {"web/all.yaml": dump(web("9Gi"))}
     assert outcomes(repository, files) == ["not checked"]
-    assert repository({}).status == 0
+    ran = repository({})
+    assert (ran.status, ran.err) == (status, "")
     assert repository({}, "--strict").status == 1
     audit = repository({}, command="audit")
     assert (audit.status, "shop/web" in audit.out) == (0, True), audit
 
 
 @pytest.mark.renderers
-@pytest.mark.parametrize("limits", [{}, unrendered(LIMITS), unrendered(QUOTA)])
-def test_an_advisory_doubt_does_not_hide_a_missing_verdict(repository, limits):
+@pytest.mark.parametrize(("limits", "status"), [({}, 0), (unrendered(LIMITS), 1), (unrendered(QUOTA), 1)])
+def test_an_unapplied_patch_fails_the_run_under_a_constraint(repository, limits, status):
     files = cluster("flux", deploy("web", **sized("3Gi")), deploy("limits", targetNamespace="shop")) | NO_ORIGIN
-    assert repository(files | limits | UNRENDERED_CRDS | {"web/all.yaml": dump(web())}).status == 2
+    assert repository(files | limits | UNRENDERED_CRDS | {"web/all.yaml": dump(web("1Gi"))}).status == status
 
 
 @pytest.mark.renderers
@@ -258,8 +260,8 @@ def test_a_folder_of_another_repository_raises_no_doubt(repository, checkout, ex
     )
     tenant = flux_kustomization("team", path, targetNamespace="shop", **settings)
     tenant["spec"]["sourceRef"] = {"kind": "GitRepository", "name": "team"}
-    files = cluster("flux", "web", source, tenant) | unrendered(QUOTA) | checkout
-    assert outcomes(repository, files | {"web/all.yaml": dump(web())}) == [expected]
+    files = cluster("flux", "web", source, tenant) | unrendered(QUOTA, namespace="base") | checkout
+    assert outcomes(repository, files | {"web/all.yaml": dump(web("9Gi"))}) == [expected]
 
 
 MOVE = json_patch("LimitRange", "bounds", "/metadata/namespace", "shop")
@@ -267,7 +269,7 @@ ELSEWHERE = {"limits/all.yaml": dump(LIMITS | {"metadata": {"name": "bounds", "n
 
 
 @pytest.mark.renderers
-@pytest.mark.parametrize("limits", [ELSEWHERE, unrendered(LIMITS)], ids=["read", "unrendered"])
+@pytest.mark.parametrize("limits", [ELSEWHERE, unrendered(LIMITS, namespace="base")], ids=["read", "unrendered"])
 @pytest.mark.parametrize(
     ("spec", "memory", "expected"),
     [
@@ -287,7 +289,7 @@ def test_an_unapplied_patch_moves_the_limit_range_of_a_child(repository, limits,
 
 
 @pytest.mark.renderers
-@pytest.mark.parametrize("limits", [ELSEWHERE | FORK, unrendered(LIMITS)], ids=["fork", "unrendered"])
+@pytest.mark.parametrize("limits", [ELSEWHERE | FORK, unrendered(LIMITS, namespace="base")], ids=["fork", "unrendered"])
 @pytest.mark.parametrize(
     ("settings", "expected"),
     [
@@ -304,7 +306,7 @@ def test_an_unapplied_patch_moves_a_limit_range(repository, limits, settings, ex
 @pytest.mark.renderers
 @pytest.mark.parametrize(("patch", "expected"), [(MOVE, "not checked"), (SMALLER_MAXIMUM, "admitted")])
 def test_a_folder_that_does_not_render_moves_its_limit_range(repository, patch, expected):
-    files = cluster("flux", "web", "limits") | unrendered(LIMITS, patches=[patch])
+    files = cluster("flux", "web", "limits") | unrendered(LIMITS, namespace="base", patches=[patch])
     assert outcomes(repository, files | {"web/all.yaml": dump(web())}) == [expected]
 
 
@@ -351,7 +353,8 @@ def test_a_patch_that_is_a_list_of_objects(repository, kind, source, name, expec
 def test_a_patch_without_a_target_fails_if_its_object_is_missing(repository, kind, fails):
     patch = {"patch": dump(manifest("apps/v1", kind, "web", "shop", {"replicas": 2}))}
     ran = repository(cluster("flux", deploy("web", patches=[patch])) | {"web/all.yaml": dump(web("1Gi"))})
-    assert ("cannot build its folder" in " ".join(ran.out.split())) is fails
+    assert ("cannot build its folder" in words(ran)) is fails
+    assert ran.status == (2 if fails else 0)
 
 
 @pytest.mark.renderers
@@ -387,7 +390,7 @@ def test_a_patch_reaches_the_base_of_an_overlay_that_does_not_render(repository,
     files |= {"base/kustomization.yaml": "resources: [all.yaml]", "base/all.yaml": dump(web("1Gi"))}
     files["web/kustomization.yaml"] = dump({"resources": ["../base", *REMOTE["resources"]]})
     assert outcomes(repository, files) == [expected]
-    assert repository({}).status == 0
+    assert repository({}).status == (0 if expected == "admitted" else 1)
 
 
 OWN_NAMESPACE = {"name": "NAMESPACE", "valueFrom": {"fieldRef": {"fieldPath": "metadata.namespace"}}}
@@ -406,5 +409,5 @@ COPIED_NAMESPACE = {"select": {"kind": "LimitRange"}, "fieldPaths": ["metadata.n
     ],
 )
 def test_what_moves_the_limit_range_of_an_unrendered_folder(repository, fields, settings, expected):
-    files = cluster("flux", "web", deploy("limits", **settings)) | unrendered(LIMITS, **fields)
+    files = cluster("flux", "web", deploy("limits", **settings)) | unrendered(LIMITS, namespace="base", **fields)
     assert outcomes(repository, files | {"web/all.yaml": dump(web())}) == [expected]

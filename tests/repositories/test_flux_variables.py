@@ -26,8 +26,8 @@ def test_a_limit_range(repository, namespace, memory, expected):
     files = cluster("flux", "web", "limits") | folders(web(memory), limit_range(namespace))
     assert outcomes(repository, files) == [expected]
     ran = repository({})
-    assert ran.status == 0
-    assert ("replace the variable" in words(ran)) == (expected == "not checked")
+    assert ran.status == (0 if expected == "admitted" else 1)
+    assert ("Replace the variable" in words(ran)) == (expected == "not checked")
 
 
 @pytest.mark.parametrize(

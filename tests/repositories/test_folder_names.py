@@ -38,12 +38,11 @@ def test_workloads_form_a_unit_with_the_limits_of_their_environment(repository, 
 
 
 @pytest.mark.renderers
-@pytest.mark.parametrize(("sibling", "status"), [("prod", 0), ("production", 0), ("products", 1)])
-def test_a_sibling_without_limits_shows_that_an_environment_has_none(repository, sibling, status):
+@pytest.mark.parametrize(("folder", "status"), [("prod", 0), ("production", 0), ("products", 1)])
+def test_only_the_whole_name_of_a_folder_rules_out_another_environment(repository, folder, status):
     folders = {
-        "web/prod": [deployment(namespace="shop")],
+        f"web/{folder}": [deployment(namespace="shop")],
         "platform/dev": [limit_range(namespace="shop")],
-        f"platform/{sibling}": ["{apiVersion: v1, kind: ConfigMap, metadata: {name: a}}"],
     }
     ran = repository(kustomizations(folders), "--strict")
     assert ran.status == status, ran.out

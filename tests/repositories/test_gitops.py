@@ -161,14 +161,8 @@ def test_a_declared_release_must_be_that_of_the_application(repository):
 
 
 @pytest.mark.renderers
-@pytest.mark.parametrize(
-    "broken",
-    [
-        pytest.param({"broken/Chart.yaml": CHART, "broken/templates/a.yaml": '{{ fail "no" }}'}, id="chart"),
-        pytest.param({"broken/kustomization.yaml": "resources: [missing.yaml]"}, id="kustomization"),
-    ],
-)
-def test_what_does_not_render_is_told_once(repository, broken):
+def test_a_chart_that_does_not_render_is_told_once(repository):
+    broken = {"broken/Chart.yaml": CHART, "broken/templates/a.yaml": '{{ fail "no" }}'}
     ran = repository(FILES | broken | {"app.yaml": json.dumps(argo(path="broken"))})
     assert "? 1 unit not rendered" in words(ran)
     assert words(ran).count("not checked") == 1
@@ -177,11 +171,20 @@ def test_what_does_not_render_is_told_once(repository, broken):
     assert ran.status == 1
 
 
+@pytest.mark.renderers
+def test_a_kustomization_that_does_not_build_is_told_once(repository):
+    broken = {"broken/kustomization.yaml": "resources: [missing.yaml]"}
+    ran = repository(FILES | broken | {"app.yaml": json.dumps(argo(path="broken"))})
+    assert words(ran).count("not checked") == 1
+    assert ran.status == 2
+
+
 @pytest.mark.parametrize(("limited", "is_open"), [("a", True), ("shop", True), (None, False)])
 def test_a_workload_meets_the_limits_that_move_with_it(repository, limited, is_open):
     files = FILES | {
         "app.yaml": json.dumps(flux(targetNamespace="shop")),
         "apps/shop/web.yaml": deployment(namespace="b"),
+        "bare/web.yaml": deployment("1Gi", "bare"),
     }
     files |= {"apps/shop/limits.yaml": limit_range(namespace=limited)} if limited else {}
     pods = json.loads(repository(files, "-o", "json").out)["pods"]

@@ -99,8 +99,6 @@ RIVALS = {"api/dev": [deployment("4Gi", "api", "shop")], "api/prod": [deployment
         ("apps/prod", {"limits/dev.yaml": TIGHT, "limits/prod.yaml": ROOMY}),
         ("apps/production", {"limits/dev.yaml": TIGHT}),
         ("apps/prod", kustomizations({"limits/dev": [TIGHT], "limits/prod": [ROOMY]})),
-        ("apps/eu", kustomizations({"limits/us": [TIGHT], "limits/eu": [ROOMY]})),
-        ("apps/eu", {"limits/us.yaml": TIGHT, "limits/eu.yaml": ROOMY}),
         ("apps/prod", kustomizations(RIVALS) | {"quota.yaml": quota("5Gi", "shop")}),
     ],
 )
@@ -108,6 +106,16 @@ def test_another_environment_does_not_fail_a_release(repository, folder, files):
     ran = repository(released_from(folder) | files)
     assert ran.status == 0, ran.out
     assert "? HelmRelease" in words(ran), ran.out
+
+
+@pytest.mark.parametrize(
+    "files",
+    [kustomizations({"limits/us": [TIGHT], "limits/eu": [ROOMY]}), {"limits/us.yaml": TIGHT, "limits/eu.yaml": ROOMY}],
+)
+def test_another_region_may_reject_a_release(repository, files):
+    ran = repository(released_from("apps/eu") | files)
+    assert "LimitRange tight allows at most 1Gi" in words(ran)
+    assert "✗ chart 1 not checked" in words(ran)
 
 
 @pytest.mark.parametrize(

@@ -52,7 +52,7 @@ def kyverno(**rule):
 )
 def test_limits_that_will_be_created(repository, files):
     text = words(repository(WEB | files, "-v"))
-    assert "? Deployment shop/web" in text
+    assert "✗ Deployment shop/web web.yaml:1 not checked" in text
     assert "✓" not in text
 
 

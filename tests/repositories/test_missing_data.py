@@ -38,4 +38,4 @@ def test_an_empty_file_reveals_the_rejection(repository, fields):
 def test_a_file_that_matters_is_not_replaced(repository, fields):
     text = words(repository(overlay(fields)))
     assert "correct or exclude it" in text
-    assert "--no-render" not in text
+    assert "create an empty one" not in text

@@ -30,9 +30,9 @@ def test_other_limits_are_no_sign_of_pods(repository, version, spec):
     ("arguments", "status"),
     [pytest.param((), 2, id="by default"), pytest.param(("--allow-empty",), 0, id="with --allow-empty")],
 )
-def test_a_broken_unit_fails_a_run_that_checks_nothing(repository, arguments, status):
-    broken = {"policy/kustomization.yaml": "resources: [limits.yaml, gone.yaml]", "policy/limits.yaml": BOUNDS}
-    ran = repository(broken | {"app.yaml": LARGE}, *arguments)
+def test_an_unrendered_unit_fails_a_run_that_checks_nothing(repository, arguments, status):
+    remote = {"web/kustomization.yaml": "resources: ['https://git.example/web.yaml']", "limits.yaml": BOUNDS}
+    ran = repository(remote, *arguments)
     assert ("nothing to evaluate" in words(ran)) == bool(status), ran.out
     assert ran.status == status
     assert repository({"other.yaml": LARGE.replace("shop", "other")}, *arguments).status == 0
@@ -49,20 +49,12 @@ def test_unused_limits_count_as_limits(repository):
 
 
 @pytest.mark.renderers
-@pytest.mark.parametrize(
-    ("arguments", "status"),
-    [
-        pytest.param((), 2, id="by default"),
-        pytest.param(("--strict",), 1, id="with --strict"),
-        pytest.param(("--changed", "app.yaml"), 0, id="with --changed"),
-    ],
-)
-def test_limits_of_no_unit_for_all_workloads_fail_the_run(repository, arguments, status):
+@pytest.mark.parametrize("arguments", [(), ("--strict",), ("--changed", "app.yaml")])
+def test_limits_of_no_unit_for_all_workloads_fail_the_run(repository, arguments):
     unused = {"policy/kustomization.yaml": "resources: []", "policy/limits.yaml": BOUNDS}
     ran = repository(unused | {"app.yaml": LARGE}, *arguments)
-    if status:
-        assert "no kustomization deploys it" in words(ran)
-    assert ran.status == status
+    assert "No kustomization deploys it" in words(ran)
+    assert (ran.status, ran.err) == (1, "")
 
 
 @pytest.mark.renderers
@@ -82,7 +74,7 @@ def test_a_base_is_not_rejected_for_what_a_broken_overlay_may_patch(repository, 
     files = {
         "base/kustomization.yaml": "resources: [a.yaml]",
         "base/a.yaml": f"{LARGE}---\n{BOUNDS}",
-        "live/kustomization.yaml": f"resources: [../base, gone.yaml]\n{patches}",
+        "live/kustomization.yaml": f"resources: [../base, 'https://git.example/a.yaml']\n{patches}",
         "other.yaml": LARGE.replace("shop", "other"),
     }
     ran = repository(files)
@@ -99,9 +91,9 @@ def test_a_base_is_evaluated_only_if_nothing_that_includes_it_renders(repository
         "middle/kustomization.yaml": "resources: [../base, gone.yaml]",
         "prod/kustomization.yaml": "resources: [../middle]",
     }
-    assert "✗ base 1 rejected ✗ 1 rejected, 1 unit not rendered" in words(repository(files))
+    assert "✗ base 1 rejected ✗ 1 error, 1 rejected" in words(repository(files))
     text = words(repository({"dev/kustomization.yaml": "resources: [../base]"}))
-    assert "✗ dev 1 rejected ✗ 1 rejected, 1 unit not rendered" in text
+    assert "✗ dev 1 rejected ✗ 1 error, 1 rejected" in text
 
 
 @pytest.mark.renderers

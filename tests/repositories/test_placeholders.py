@@ -21,11 +21,15 @@ def evaluated(repository, *objects):
     return repository({"all.yaml": yaml.dump_all([*objects, deployment(name="other"), quota({"pods": "9"})])})
 
 
-@pytest.mark.parametrize("build", OBJECTS.values(), ids=OBJECTS)
-def test_a_placeholder_is_not_checked(repository, build):
+@pytest.mark.parametrize(
+    ("field", "status"),
+    [("name", 0), ("part of a name", 0), ("container", 0), ("memory", 1), ("storage", 1), ("count", 1)],
+)
+def test_a_placeholder_is_not_checked(repository, field, status):
+    build = OBJECTS[field]
     ran = evaluated(repository, *(with_suffix(build(text), number) for number, text in enumerate(FORMS)))
-    assert f"? {len(FORMS)} not checked, 1 admitted" in words(ran)
-    assert ran.status == 0, ran.out
+    assert f" {len(FORMS)} not checked, 1 admitted" in words(ran)
+    assert ran.status == status, ran.out
 
 
 def with_suffix(value, number):

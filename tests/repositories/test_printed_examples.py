@@ -48,7 +48,7 @@ def test_listed_units_replace_the_match_by_name(repository):
         "platform/qa": [limit_range("4Gi", "shop")],
         "platform/prod": [limit_range("1Gi", "shop")],
     }
-    assert repository(kustomizations(folders)).status == 0
+    assert "✗ apps/qa-dashboard 1 not checked" in words(repository(kustomizations(folders)))
     assert ABOVE_MAX in words(repository({"podlaw.yaml": example("repositories.md", "qa-dashboard")}))
 
 
@@ -89,7 +89,7 @@ def test_a_saved_quota_replaces_the_excluded_policy(repository):
         "quota.json": quota(),
         "web.yaml": deployment("1Gi"),
     }
-    assert "? Deployment default/web" in words(repository(files))
+    assert "✗ Deployment default/web" in words(repository(files))
     assert repository({"podlaw.yaml": example("manifests.md", "exclude:")}, "--strict").status == 0
 
 

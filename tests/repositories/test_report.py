@@ -87,7 +87,7 @@ def test_an_unseen_sidecar_is_an_open_question_and_gets_no_tick(repository):
     meshed = annotated(pod(ONE), **{"linkerd.io/inject": "enabled"})
     ran = repository({"all.yaml": yaml.dump_all([meshed, quota({"cpu": 5})])})
     assert "? Pod shop/web" in ran.out
-    assert "? 1 workload would be admitted (1 checked only in part)" in ran.out
+    assert "? 1 not checked" in ran.out
     assert ran.status == 0
     ran = repository({}, "--strict")
     assert "Linkerd will add a container" in words(ran)

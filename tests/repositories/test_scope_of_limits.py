@@ -19,7 +19,7 @@ def test_the_only_limits_of_a_namespace_apply_to_its_charts(repository):
     assert ABOVE_MAX in words(ran)
     assert ran.status == 1
     other = {"other/kustomization.yaml": "resources: [a.yaml]", "other/a.yaml": BOUNDS.replace("1Gi", "4Gi")}
-    assert "is for its namespace, but not in its unit" in words(repository(other))
+    assert "List both under `units` in podlaw.yaml" in words(repository(other))
 
 
 @pytest.mark.renderers
@@ -36,16 +36,16 @@ def test_named_limits_do_not_take_the_only_ones_away(repository, folder):
 
 @pytest.mark.renderers
 @pytest.mark.parametrize(
-    ("namespace", "others", "status"), [("shop", [], 1), ("shop", ["platform-dev"], 0), ("default", [], 0)]
+    ("namespace", "others", "outcome"),
+    [("shop", [], "rejected"), ("shop", ["platform-dev"], "not checked"), ("default", [], "not checked")],
 )
-def test_the_only_limits_apply_also_if_their_chart_has_a_workload(repository, namespace, others, status):
+def test_the_only_limits_apply_also_if_their_chart_has_a_workload(repository, namespace, others, outcome):
     small = yaml.dump(deployment(container(limits={"memory": "1Gi"}), name="agent"))
     files = WEB | {"platform/templates/limits.yaml": BOUNDS}
     for name in ("platform", *others):
         files |= {f"{name}/Chart.yaml": CHART, f"{name}/templates/a.yaml": small}
     ran = repository({name: text.replace("shop", namespace) for name, text in files.items()})
-    assert (ABOVE_MAX in words(ran)) == bool(status), ran.out
-    assert ran.status == status
+    assert f"✗ 1 {outcome}" in words(ran)
 
 
 @pytest.mark.renderers

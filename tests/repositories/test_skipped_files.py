@@ -149,7 +149,7 @@ def test_the_data_of_tests_is_read_only_if_it_is_named(repository, folder, named
     [
         ("image: app:1", "image: {REGISTRY}/app", 0),
         ("image: app:1", "image: {a: b}/app", 2),
-        ("replicas: 1", "replicas: NUM_NODES", 0),
+        ("replicas: 1", "replicas: NUM_NODES", 1),
         ("replicas: 1", "replicas: three", 1),
     ],
 )

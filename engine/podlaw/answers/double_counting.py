@@ -9,9 +9,11 @@ finds too little room. That finding is prefixed with its assumption, and the run
 
 import json
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from typing import Final
 
 from podlaw.answers.answer import Answer
+from podlaw.answers.namespace_findings import is_shortage
 from podlaw.answers.namespace_request import AMOUNTS
 from podlaw.engine.values.quantity import QuantityError, parse
 from podlaw.manifests.contents import Documents
@@ -37,14 +39,16 @@ _FIX_NOTES: Final = tuple(
 def with_double_counting_notes(answers: Iterable[Answer], documents: Documents) -> Iterator[Answer]:
     """Yield the answers. Findings about such a lack of room begin with the assumption, and the run gets a note."""
     at_risk = {unit.name: namespaces_at_risk(unit) for unit in documents.units}
+    existing = {(unit.name, item.place) for unit in documents.units for item in unit.subjects if item.may_exist}
     for answer in answers:
         subject = answer.subject
         is_affected = may_be_deployed(subject) or subject.namespace in at_risk.get(answer.unit, ())
-        if is_affected:
-            has_prefix = _prefix_findings_and_fixes(answer)
-            if has_prefix and DOUBLE_COUNTING_ADVICE not in documents.remarks:
-                documents.remarks.append(DOUBLE_COUNTING_ADVICE)
-        yield answer
+        has_prefix = is_affected and _prefix_findings_and_fixes(answer)
+        if has_prefix and DOUBLE_COUNTING_ADVICE not in documents.remarks:
+            documents.remarks.append(DOUBLE_COUNTING_ADVICE)
+        # The status of a DaemonSet may show its Pods, and a StatefulSet may have kept its claims.
+        may_exist = (answer.unit, subject.place) in existing and any(map(is_shortage, answer.warnings))
+        yield replace(answer, may_count_twice=True) if has_prefix or may_exist else answer
 
 
 def namespaces_at_risk(unit: Documents) -> set[str]:

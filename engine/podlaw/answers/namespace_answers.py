@@ -21,6 +21,7 @@ from podlaw.answers.scopes import Scope, scopes
 from podlaw.answers.single_objects import empty_answer
 from podlaw.answers.unknown_default_class import find_doubtful_claims
 from podlaw.manifests.contents import Documents
+from podlaw.manifests.state import NOT_CHECKED
 from podlaw.manifests.subjects import Subject
 from podlaw.v1 import policy_pb2 as pb
 
@@ -40,10 +41,11 @@ class _Draft:
         known = self.answer.findings
         self.answer = self.answer.with_findings(finding for finding in findings if finding not in known)
 
-    def leave_unchecked(self, reason: str) -> None:
-        """Say why the object is not checked, unless the answer has a reason already."""
-        if reason and not self.answer.why_not_checked:
-            self.answer = replace(self.answer, why_not_checked=reason)
+    def leave_unchecked(self, reason: str, doubt: str) -> None:
+        """Say why the object is not checked. An earlier reason stays, unless only this one has a named ``doubt``."""
+        is_weightier = doubt and not self.answer.doubt
+        if reason and (is_weightier or not self.answer.why_not_checked):
+            self.answer = replace(self.answer, why_not_checked=reason, doubt=doubt)
 
 
 class _Drafts:
@@ -110,7 +112,7 @@ def _check_scope(scope: Scope, all_drafts: _Drafts, all_units: Documents, ask: A
         _add_results(member, member_drafts, scope, all_drafts)
 
     for index, reason in find_doubtful_claims(answers, scope.documents.state, all_units, ask, group_by_namespace):
-        drafts[index].leave_unchecked(reason)
+        drafts[index].leave_unchecked(reason, NOT_CHECKED)
     return autoscalers
 
 
@@ -128,7 +130,7 @@ def _add_results(member: Member, drafts: list[_Draft], scope: Scope, all_drafts:
     drop_repeated_need(target.answer.findings, member)
     target.add_findings(findings)
     for draft in drafts:
-        draft.leave_unchecked(member.why_not_checked)
+        draft.leave_unchecked(member.why_not_checked, member.doubt)
 
 
 def _count_as_used(objects: Iterable[Subject], documents: Documents) -> None:

@@ -4,11 +4,14 @@ import re
 from collections.abc import Iterable
 from typing import Final, NamedTuple
 
+from podlaw.messages.responses.topics import TOPIC, FindingTopic
 from podlaw.v1 import policy_pb2 as pb
 
 APPLY: Final = "apply"
 CONTROLLERS: Final = "controllers"
 """The stages of the findings: what the API server rejects at once, and what runs short later."""
+SHOWN_AS: Final = "shownAs"
+"""The key in the explanation of a warning that is minor, or only an open question."""
 
 _PATH: Final = re.compile(r"(objects|resourceQuotas|limitRanges)\[(\d+)\]\.?(.*)", re.DOTALL)
 _SHORTAGE: Final = "shortage"
@@ -26,6 +29,12 @@ def parse_request_path(text: str) -> RequestPath | None:
     """Parse the root of a finding or the field of an error; return None if it names no single object."""
     match = _PATH.match(text)
     return RequestPath(input=match[1], position=int(match[2]), field=match[3]) if match else None
+
+
+def is_shortage(finding: pb.Finding) -> bool:
+    """Whether a warning says that a quota has no room for what is applied, even before any update or scaling."""
+    more = finding.explanation.more  # older copies of the rules do not say which of these are only open questions
+    return more.get(TOPIC) in (FindingTopic.REPLICAS, FindingTopic.ROOM) and SHOWN_AS not in more
 
 
 def shortages_among(findings: Iterable[pb.Finding]) -> list[str]:

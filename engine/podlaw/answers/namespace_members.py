@@ -36,6 +36,8 @@ class Member:
     """Where the caller's list has those answers."""
     findings: list[pb.Finding] = field(default_factory=list)
     why_not_checked: str = ""
+    doubt: str = ""
+    """As in :class:`Answer`."""
     is_undecodable: bool = False
 
     @property

@@ -65,7 +65,10 @@ def report_finding(finding: pb.Finding, member: Member, ignored: Mapping[str, st
     is_undecided |= is_about_variable and UNDECIDED_RULE in explanation  # but a variable is no error
     if not is_undecided and _NOT_CHECKED not in explanation:
         member.add_finding(finding)
-    elif is_undecided or not is_ignored(finding.name, ignored):  # no setting hides an undecided check
+    elif is_undecided and not member.doubt:  # no setting hides an undecided check
+        member.why_not_checked = finding.summary
+        member.doubt = finding.name
+    elif not is_ignored(finding.name, ignored):
         member.why_not_checked = member.why_not_checked or finding.summary
 
 

@@ -7,6 +7,7 @@ against the quota. Each finding then goes back to the member that it is about (:
 
 import json
 from collections.abc import Collection, Iterable, Iterator
+from copy import deepcopy
 from itertools import chain
 from typing import Final
 
@@ -19,7 +20,6 @@ from podlaw.manifests.contents import Documents
 from podlaw.manifests.state import EVERYWHERE
 from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import CLAIM, QUOTA, Subject
-from podlaw.messages.responses.notes import as_note
 
 _NEEDS: Final = "quotaNeeds"
 
@@ -122,12 +122,12 @@ class Namespaces:
 
 
 def _note_sidecars(members: Iterable[Member]) -> None:
-    """Tell the Pods of a namespace that needs no check about their sidecars, without affecting the exit status."""
+    """Tell the Pods of a namespace that needs no check about their sidecars."""
     for member in members:
         for answer in member.answers:
             if not is_stored(answer.subject.value):
                 for warning in answer.sidecar_warnings:
-                    member.add_finding(as_note(warning))
+                    member.add_finding(deepcopy(warning))
 
 
 def _mark_all_unchecked(members: Iterable[Member], refused: RefusedQuestion) -> None:

@@ -114,7 +114,7 @@ def _describe_unread(source: Source) -> ReadResult:
     reason = f"{source.label} was not read, and may contain LimitRanges or quotas"
     return ReadResult(
         unchecked=[Notice("path", source.unread, source.label)],
-        missing_constraints=[MissingConstraints(EVERYWHERE, reason, source.label)],
+        missing_constraints=[MissingConstraints(EVERYWHERE, reason, source.label, is_evident=False)],
     )
 
 

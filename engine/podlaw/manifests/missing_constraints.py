@@ -24,6 +24,10 @@ class MissingConstraints(NamedTuple):
     namespace: str
     reason: str
     file: str = ""
+    is_evident: bool = True
+    """Whether the input shows that there are constraints. A folder that was not read only may have some."""
+    advice: str = ""
+    """How to make them known, if correcting the file is not the way."""
 
 
 def may_be_same(namespace: str, other: str) -> bool:

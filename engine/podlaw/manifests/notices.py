@@ -10,6 +10,13 @@ UNUSED_CONSTRAINTS: Final = "unit/not-deployed"
 UNUSED_PATCH: Final = "unit/not-included"
 """The name of a notice about a manifest or Component that no kustomization includes."""
 
+# The names of the doubts about a workload that its LimitRanges and quotas leave.
+UNKNOWN_NAMESPACE: Final = "unit/unknown-namespace"
+OTHER_UNIT: Final = "unit/rejected-by-other-unit"
+REJECTED_IN_ENVIRONMENT: Final = "unit/rejected-in-environment"
+UNAPPLIED_CONSTRAINTS: Final = "unit/unapplied-constraints"
+UNAPPLIED_PATCH: Final = "unit/unapplied-patch"
+
 
 @dataclass(frozen=True, slots=True)
 class Notice:
@@ -32,6 +39,10 @@ class Notice:
     """For a chart that is not rendered, the text without the output of Helm."""
     identity: tuple[str, ...] = field(default=(), compare=False)
     """For an object that is not checked, its ``Subject.identity``."""
+    is_error: bool = field(default=False, compare=False)
+    """Whether a folder is not rendered because a program is missing, or because its kustomization does not build."""
+    fails: bool = field(default=False, compare=False)
+    """Whether it fails the run of a command."""
 
     def data(self) -> dict[str, Any]:
         """Return the notice for JSON and YAML output, which omits the fields with ``compare=False``."""

@@ -33,6 +33,8 @@ export function summary(objects, { errors = [], notChecked = [], suggestedNamesp
   if (refused.length > 1) return `Kubernetes rejects ${refused.length} of ${counted(objects.length, "object")}`;
   if (refused.length) return `Kubernetes rejects ${named(refused[0])}`;
   if (errors.length) return "Not checked: part of the input cannot be read";
+  const failures = [...objects, ...notChecked].filter(({ fails }) => fails).length;
+  if (failures) return `The check fails: Kubernetes may reject ${counted(failures, "object")}`;
   const unchecked = notChecked.length + objects.filter((object) => stateOf(object) === "failed").length;
   if (unchecked) return `Not checked: ${unchecked} of ${counted(objects.length + notChecked.length, "object")}`;
   if (!objects.length) return "Nothing to evaluate yet";
@@ -86,7 +88,7 @@ export function notes({ errors, notes: remarks, skipped, notChecked = [], warnin
   const kinds = Object.entries(skipped).map(([kind, count]) => `${count} ${count === 1 ? kind : plural(kind)}`);
   const about = ({ place, title }) => `${place.file}${place.line ? `:${place.line}` : ""}: ${title}`;
   const notices = [
-    ...notChecked.map((notice) => `${about(notice)}: not checked: ${notice.text}`),
+    ...notChecked.map((notice) => `${notice.fails ? "✗ " : ""}${about(notice)}: not checked: ${notice.text}`),
     ...warnings.map((notice) => `${about(notice)}: ${notice.text}`),
   ];
   return [...errors, ...notices, ...remarks, ...(kinds.length ? [`Skipped: ${kinds.join(", ")}`] : [])];

@@ -15,7 +15,7 @@ const tools = (object) => ({
   place: (place) =>
     place &&
     h("span", {}, `${place.file === object.place.file ? "line " : `${place.file.split("/").at(-1)}:`}${place.line}`),
-  isOpen: () => ["failed", "refused"].includes(stateOf(object)),
+  isOpen: () => object.fails || ["failed", "refused"].includes(stateOf(object)),
 });
 
 function change(key, value) {

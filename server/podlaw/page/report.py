@@ -5,11 +5,11 @@ import hashlib
 import json
 import re
 import zlib
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from pathlib import Path
 from typing import Any, Final
 
-from google.protobuf.json_format import MessageToJson
+from google.protobuf.json_format import MessageToDict
 
 from podlaw.v1 import policy_pb2 as pb
 
@@ -56,15 +56,25 @@ _PAGE: Final = """\
 """
 
 
-def report(answers: pb.EvaluateManifestsResponse) -> str:
-    """Return the HTML report on some answers. This removes the manifests from ``answers``."""
+def report(
+    answers: pb.EvaluateManifestsResponse, failing_objects: Iterable[int] = (), failing_notices: Iterable[int] = ()
+) -> str:
+    """Return the HTML report on some answers. This removes the manifests from ``answers``.
+
+    What fails the run is given by its positions in ``answers.objects`` and ``answers.not_checked``.
+    """
     # Manifests can contain secrets, and reports are passed on.
     for answer in answers.objects:
         if answer.HasField("verdict"):
             for name in _MANIFEST_FIELDS:
                 answer.verdict.ClearField(name)
 
-    text = MessageToJson(answers, indent=None, always_print_fields_with_no_presence=True, ensure_ascii=False)
+    data = MessageToDict(answers, always_print_fields_with_no_presence=True)
+    for position in failing_objects:
+        data["objects"][position]["fails"] = True
+    for position in failing_notices:
+        data["notChecked"][position]["fails"] = True
+    text = json.dumps(data, ensure_ascii=False)
     return _render_page(text, ("yaml", "answers", "old_rules", "views", "report"))
 
 

@@ -1,6 +1,5 @@
 """A *note* is a warning that changes no exit status, even with `--strict`. A rule sets ``isNote`` under ``explain``."""
 
-from copy import deepcopy
 from typing import Final
 
 from podlaw.engine.verdict import WARNING, Finding
@@ -14,10 +13,3 @@ def is_note(finding: pb.Finding | Finding) -> bool:
     if isinstance(finding, Finding):
         return finding.severity == WARNING and finding.explanation.get(_IS_NOTE) == "true"
     return finding.severity == pb.SEVERITY_WARNING and finding.explanation.more.get(_IS_NOTE) == "true"
-
-
-def as_note(warning: pb.Finding) -> pb.Finding:
-    """Return a copy of a warning that `--strict` lets pass."""
-    note = deepcopy(warning)
-    note.explanation.more[_IS_NOTE] = "true"
-    return note

@@ -6,6 +6,7 @@ from typing import Final
 
 from podlaw.answers.unit_versions import nodes_of_units
 from podlaw.cli.audits.collected import Inputs
+from podlaw.cli.audits.environments import has_doubts
 from podlaw.cli.audits.plain_files import expand_names, find_plain_files
 from podlaw.cli.audits.units import export_units, read_repository, unanswered_rows
 from podlaw.cli.nodes.files import NodeFiles
@@ -24,9 +25,7 @@ def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
     """
     collected = Inputs()
     repository = read_repository(options)
-    collected.units_of_no_environment.extend(
-        unit for unit in repository.documents.units if unit.possible_environments or unit.doubtful_constraints
-    )
+    collected.units_of_no_environment.extend(filter(has_doubts, repository.documents.units))
     rendered = repository.documents if repository.paths else Documents()
     plain_files = find_plain_files(options.filename or (), repository.paths, folder)
 

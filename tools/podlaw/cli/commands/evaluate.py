@@ -19,7 +19,7 @@ EXPLAIN: Final = 2
 
 
 def run(options: argparse.Namespace) -> int:
-    """Print the answers; return 0 if all is admitted, 1 if an object is rejected, 2 if one has no answer."""
+    """Print the answers; return 1 if the input can get an object rejected, 2 if podlaw cannot do its work, else 0."""
     if getattr(options, "diff", False):
         from podlaw.cli.fixing import show_diff
 

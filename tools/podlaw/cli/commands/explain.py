@@ -45,7 +45,7 @@ def _text_lines(
     options: argparse.Namespace, answers: Sequence[Answer], documents: Documents, style: Style
 ) -> Iterator[str]:
     """Yield the whole screen: errors, the explanations, and remarks about the input."""
-    advice = namespace_advice(documents)
+    advice = namespace_advice(answers, documents)
     yield from error_lines(answers, style)
 
     answered = [answer for answer in answers if answer.verdict is not None]
@@ -73,7 +73,9 @@ def _find_kubelet_config(unit: Documents) -> str:
 def _heading(answer: Answer, style: Style, *, has_doubt: bool) -> str:
     """Return the line that names an object. ``has_doubt`` says that some objects were checked without constraints."""
     sign = _SIGNS[answer.outcome]
-    if answer.outcome is Outcome.ADMITTED and (answer.warnings or has_doubt):
+    if answer.fails:
+        sign = "refused"
+    elif answer.outcome is Outcome.ADMITTED and (answer.warnings or has_doubt):
         sign = "warning"
     return style.heading(sign, answer.label, answer.subject.place)
 

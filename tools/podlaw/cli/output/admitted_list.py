@@ -18,7 +18,9 @@ def admitted_lines(answers: Sequence[Answer], documents: Documents, style: Style
         if answer.verdict is None or answer.outcome is not Outcome.ADMITTED:
             continue
 
-        if answer.warnings:
+        if answer.fails:
+            sign = "refused"
+        elif answer.warnings:
             sign = sign_of(answer.warnings)
         elif may_lack_namespace and answer.subject.namespace == "default":
             sign = "warning"  # the constraints in the input were not applied to it

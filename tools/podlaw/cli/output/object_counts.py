@@ -10,7 +10,9 @@ from enum import StrEnum
 from typing import Final
 
 from podlaw.answers.answer import Answer, Outcome
-from podlaw.cli.output.weights import is_open, is_shortage
+from podlaw.answers.namespace_findings import is_shortage
+from podlaw.answers.outcomes import as_reported
+from podlaw.cli.output.weights import is_open
 from podlaw.manifests.names import counted
 from podlaw.manifests.notices import Notice
 from podlaw.manifests.subjects import CLAIM, LIMITING, POD
@@ -43,21 +45,25 @@ class Tally:
     """All other admitted objects that have one."""
     classes: Counter[str] = field(default_factory=Counter)
     """The admitted Pod templates, by QoS class."""
+    has_failure: bool = False
+    """Whether one of the objects fails the run."""
 
     @classmethod
     def of(cls, answers: Iterable[Answer], unchecked: Iterable[Notice]) -> "Tally":
         """Count the objects that have answers, and the objects and files that were not checked."""
         answers_by_object: dict[tuple[str, ...], list[Answer]] = {}
-        for answer in answers:
+        tally = cls()
+        for answer in map(as_reported, answers):
+            tally.has_failure |= answer.fails
             unit = "" if answer.subject.kind in LIMITING else answer.unit  # one file can limit many units
             answers_by_object.setdefault((unit, *answer.subject.identity), []).append(answer)
 
         notice_by_object: dict[tuple[str, ...], Notice] = {}
         for notice in unchecked:
+            tally.has_failure |= notice.fails
             identity = notice.identity or (notice.place, notice.title)
             notice_by_object[notice.unit, *identity] = notice
 
-        tally = cls()
         for key, object_answers in answers_by_object.items():
             outcomes = {answer.outcome for answer in object_answers}
             if key in notice_by_object:

@@ -7,6 +7,7 @@ from typing import Final, NamedTuple
 
 from podlaw.answers.advice import settle_advice
 from podlaw.answers.answer import AFTER_ERROR, Answer
+from podlaw.answers.namespace_findings import is_shortage
 from podlaw.answers.outcomes import input_warnings
 from podlaw.cli.output.advice_text import fix_text
 from podlaw.cli.output.causes import causes_of
@@ -39,7 +40,9 @@ class Result(NamedTuple):
     notice: Notice
     rule: str = ""
     is_note: bool = False
-    """Whether it is a warning that `--strict` lets pass."""
+    """Whether `--strict` lets it pass, as it does a note or a doubt that the settings ignore."""
+    fails: bool = False
+    """Whether it gives the run the exit status 1, even without `--strict`."""
 
     @property
     def message(self) -> str:
@@ -53,11 +56,11 @@ def results(answers: Sequence[Answer], documents: Documents) -> Iterator[Result]
     """Yield all results with their places. An error of reading is not repeated for each object."""
     settle_advice(answers)
     for answer in answers:
-        yield from (result for result in answer_results(answer) if result.notice.text != AFTER_ERROR)
+        yield from (result for result in answer_results(answer, documents) if result.notice.text != AFTER_ERROR)
     yield from input_results(documents)
 
 
-def answer_results(answer: Answer) -> Iterator[Result]:
+def answer_results(answer: Answer, documents: Documents) -> Iterator[Result]:
     """Yield the results about one object: its rejections, its warnings, and why it was not checked."""
     for finding in _without_repeats(causes_of(answer)):
         yield _finding_result(Level.REJECTION, answer, finding)
@@ -65,7 +68,9 @@ def answer_results(answer: Answer) -> Iterator[Result]:
         yield _finding_result(Level.WARNING, answer, finding)
     if answer.reason:
         level = Level.ERROR if answer.has_error else Level.NOT_CHECKED
-        yield Result(level, _object_notice(answer, answer.reason, _NOT_CHECKED))
+        notice = _object_notice(answer, answer.reason, answer.doubt or _NOT_CHECKED)
+        is_settled = level is Level.NOT_CHECKED and notice.name in documents.ignored
+        yield Result(level, notice, is_note=is_settled, fails=answer.fails_for_doubt)
 
 
 def _without_repeats(findings: Sequence[pb.Finding]) -> Iterator[pb.Finding]:
@@ -85,7 +90,8 @@ def _finding_result(level: Level, answer: Answer, finding: pb.Finding) -> Result
     place = finding.place
     if place.file:
         notice = replace(notice, file=place.file, line=place.line, column=place.column)
-    return Result(level, notice, finding.rule.rule, is_note(finding))
+    fails = level is Level.REJECTION or (answer.fails_for_quota and is_shortage(finding))
+    return Result(level, notice, finding.rule.rule, is_note(finding), fails)
 
 
 def _object_notice(answer: Answer, text: str, name: str) -> Notice:
@@ -97,7 +103,10 @@ def input_results(documents: Documents) -> Iterator[Result]:
     """Yield the errors and warnings about the input, and the parts of it that were not checked."""
     yield from (Result(Level.ERROR, _error_notice(ReadError.of(error))) for error in documents.errors)
     yield from (Result(Level.WARNING, notice) for notice in input_warnings(documents))
-    yield from (Result(Level.NOT_CHECKED, replace(notice, name=_NOT_CHECKED)) for notice in documents.unchecked)
+    for notice in documents.unchecked:
+        name = notice.name if notice.fails else _NOT_CHECKED
+        is_settled = name in documents.ignored or notice.name in documents.ignored
+        yield Result(Level.NOT_CHECKED, replace(notice, name=name), is_note=is_settled, fails=notice.fails)
 
 
 def finding_text(answer: Answer, finding: pb.Finding) -> str:
@@ -112,6 +121,6 @@ def _error_notice(error: ReadError) -> Notice:
 
 def is_clean(answers: Sequence[Answer], documents: Documents) -> bool:
     """Whether everything is checked and admitted, without a warning other than notes."""
-    if any(input_results(documents)):
+    if not all(result.is_note for result in input_results(documents)):
         return False
-    return all(result.is_note for answer in answers for result in answer_results(answer))
+    return all(result.is_note for answer in answers for result in answer_results(answer, documents))

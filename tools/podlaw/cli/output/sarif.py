@@ -88,7 +88,7 @@ def _result(result: Result, windows_of: Callable[[str], list[tuple[str, int]]]) 
 
     return {
         "ruleId": notice.name,
-        "level": _LEVELS[result.level],
+        "level": "error" if result.fails else _LEVELS[result.level],
         "message": _message(result.message),
         "locations": [{"physicalLocation": {"artifactLocation": {"uri": _uri(notice.file)}, "region": region}}],
         "partialFingerprints": {"primaryLocationLineHash": fingerprint},

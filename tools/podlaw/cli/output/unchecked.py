@@ -29,6 +29,7 @@ def unchecked_notices(answers: Iterable[Answer], documents: Documents, detail: i
     # Unused constraints come first, because other notices follow from them.
     unchecked = sorted(documents.unchecked, key=lambda notice: notice.name != UNUSED_CONSTRAINTS)
     unchecked += _notices_of_answers(list(answers), documents, detail)
+    unchecked.sort(key=lambda notice: not notice.fails)  # the end of the list may be cut
     return [replace(notice, text=f"not checked: {notice.text}") for notice in unchecked]
 
 
@@ -47,7 +48,8 @@ def _notices_of_answers(answers: Sequence[Answer], documents: Documents, detail:
         seen.add(key)
 
         unit = "" if id(answer) in ids_without_unit else answer.unit
-        yield Notice(answer.title, answer.reason, subject.place, unit=unit, identity=subject.identity)
+        notice = Notice(answer.title, answer.reason, subject.place, unit=unit, identity=subject.identity)
+        yield replace(notice, name=answer.doubt, fails=answer.fails_for_doubt)
 
 
 def left_open_by_neighbours(answers: Sequence[Answer], documents: Documents) -> set[int]:
@@ -85,6 +87,7 @@ def notice_section(sign: str, notices: Iterable[Notice], style: Style, detail: i
 
 def _group_lines(sign: str, group: list[Notice], style: Style, detail: int) -> Iterator[str]:
     first = group[0]
+    sign = "refused" if first.fails else sign
     if detail:
         for notice in group:
             yield style.heading(sign, notice.label, notice.place)

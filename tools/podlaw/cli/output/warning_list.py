@@ -11,6 +11,7 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from podlaw.answers.answer import Answer
+from podlaw.answers.namespace_findings import is_shortage
 from podlaw.cli.output.blocks import Block, Section, and_more, fitted
 from podlaw.cli.output.budget import budget_lines
 from podlaw.cli.output.causes import WarningGroup, warning_groups
@@ -18,7 +19,7 @@ from podlaw.cli.output.finding_text import capitalize, detail_lines, finding_tab
 from podlaw.cli.output.orders import order_lines
 from podlaw.cli.output.repeats import Line, RepeatFilter
 from podlaw.cli.output.style import Style
-from podlaw.cli.output.weights import is_shortage, sign_of
+from podlaw.cli.output.weights import sign_of
 from podlaw.messages.responses.findings import beside_table
 
 MAX_WARNED: Final = 10
@@ -50,6 +51,8 @@ def warning_entry(group: WarningGroup, style: Style, detail: int) -> Iterator[Li
     """Yield the heading and the warnings of the object that stands for a group."""
     answer = group.answer
     sign = "warning" if answer.why_not_checked and not group.findings else sign_of(group.findings)
+    if answer.fails_for_quota and any(map(is_shortage, group.findings)):
+        sign = "refused"
     yield style.heading(sign, answer.label + and_more(group.other_count), answer.subject.place)
 
     for finding in group.findings:

@@ -6,24 +6,15 @@ only says what podlaw cannot check.
 
 from collections.abc import Iterable
 from dataclasses import replace
-from typing import Final
 
 from podlaw.answers.answer import Answer
-from podlaw.messages.responses.topics import TOPIC, FindingTopic
+from podlaw.answers.namespace_findings import SHOWN_AS
 from podlaw.v1 import policy_pb2 as pb
-
-_SHOWN_AS: Final = "shownAs"
 
 
 def is_open(finding: pb.Finding) -> bool:
     """Whether a warning only says what podlaw cannot see of an object."""
-    return finding.explanation.more.get(_SHOWN_AS) == "open"
-
-
-def is_shortage(finding: pb.Finding) -> bool:
-    """Whether a warning says that a quota has no room for what is applied, even before any update or scaling."""
-    more = finding.explanation.more  # older copies of the rules do not say which of these are only open questions
-    return more.get(TOPIC) in (FindingTopic.REPLICAS, FindingTopic.ROOM) and _SHOWN_AS not in more
+    return finding.explanation.more.get(SHOWN_AS) == "open"
 
 
 def sign_of(warnings: Iterable[pb.Finding]) -> str:
@@ -36,7 +27,7 @@ def sign_of(warnings: Iterable[pb.Finding]) -> str:
 
 def without_minor_warnings(answer: Answer) -> Answer:
     """Return an answer without the warnings that most people have reason to leave as they are."""
-    minor = [finding for finding in answer.warnings if finding.explanation.more.get(_SHOWN_AS) == "minor"]
+    minor = [finding for finding in answer.warnings if finding.explanation.more.get(SHOWN_AS) == "minor"]
     if not minor:
         return answer
     verdict = pb.Verdict()

@@ -11,8 +11,8 @@ other deployer applies, and passes their cluster on to all that they deploy. A r
 A root that belongs to none, such as an Application of Argo CD, may be in any cluster. With fewer than two such folders,
 there is only the cluster ``in-cluster``.
 
-Two clusters are certainly different only if each has a Flux Kustomization of the same name, but with another path, as
-after ``flux bootstrap``: one cluster cannot hold both. Otherwise, their folders may just as well be applied to one.
+Two clusters are certainly different only if each has its own bootstrap Kustomization, as after ``flux bootstrap``:
+these have the same name, so one cluster cannot hold both. Otherwise, their folders may just as well be applied to one.
 """
 
 from collections import defaultdict
@@ -63,10 +63,11 @@ class _Namesakes:
         return {link.source for link in self.first} != {link.source for link in self.second}
 
     @cached_property
-    def have_different_paths(self) -> bool:
-        """Whether one cluster cannot hold both. Variables could make their names differ, or their paths equal."""
-        if any(VARIABLE.search(f"{link.key} {link.folder}") for link in (*self.first, *self.second)):
-            return False
+    def bootstrap_two_clusters(self) -> bool:
+        """Whether each deploys its own folder. Variables could make their names differ, or their paths equal."""
+        for link in (*self.first, *self.second):
+            if VARIABLE.search(f"{link.key} {link.folder}") or not link.source.is_relative_to(link.folder):
+                return False
         first_folders = {link.folder for link in self.first}
         return first_folders.isdisjoint(link.folder for link in self.second)
 
@@ -78,8 +79,6 @@ class FluxClusters:
         self._links = _group_by_source(links)
         descendants = {source: _find_descendants(source, self._links) for source in self._links}
         roots = _find_roots(descendants)
-        self.is_bootstrapped = bool(roots) and all(root in descendants[root] for root in roots)
-        """Whether each root deploys itself, so that the input shows all that Flux applies."""
 
         names_by_root = _name_clusters(roots, self._links)
         names = set(names_by_root.values())
@@ -103,9 +102,9 @@ class FluxClusters:
         """Whether the deployers of a path are in one of :meth:`clusters_of` for more than the lack of a clue."""
         return cluster not in self.names or cluster in self._clusters_by_source.get(source, ())
 
-    def may_be_same(self, cluster: str, other: str) -> bool:
-        """Whether nothing proves that two of the ``names`` are different clusters."""
-        return not any(namesakes.have_different_paths for namesakes in self._namesakes(cluster, other))
+    def are_different(self, cluster: str, other: str) -> bool:
+        """Whether the input proves that two of the ``names`` are different clusters."""
+        return any(namesakes.bootstrap_two_clusters for namesakes in self._namesakes(cluster, other))
 
     def seem_different(self, cluster: str, other: str) -> bool:
         """Whether two of the ``names`` each define their own Flux Kustomization of one name, whatever its path is."""

@@ -4,6 +4,7 @@ Compare folder names only through this module, so that ``production`` is ``prod`
 """
 
 import re
+from collections.abc import Iterable
 from typing import Final
 
 _SYNONYMS: Final = {"development": "dev", "stage": "staging", "production": "prod"}
@@ -42,6 +43,15 @@ def split_path(path: str) -> list[str]:
     """Return the names in ``limits/production.yaml`` or ``charts/web:prod``; the last is ``prod`` in both."""
     without_suffix = re.sub(r"\.(ya?ml|json)$", "", path)
     return re.split("[/:]", without_synonyms(without_suffix))
+
+
+def find_common_prefix(paths: Iterable[str]) -> list[str]:
+    """Return the names that all paths begin with."""
+    prefix, *others = map(split_path, paths)
+    for names in others:
+        while names[: len(prefix)] != prefix:
+            prefix.pop()
+    return prefix
 
 
 def closeness(path: str, other: str, *, counts_words: bool = False) -> int:

@@ -36,12 +36,16 @@ _INHERITED: Final = ("XDG_", "ASDF_", "MISE_", "AQUA_")
 
 
 class RenderError(Exception):
-    """Why a unit cannot be rendered, with the remedy; ``detail`` is what a program said."""
+    """Why a unit cannot be rendered, with the remedy; ``detail`` is what a program said.
 
-    def __init__(self, reason: str, detail: str = "") -> None:
+    It ``is_error`` if a program is missing, or a kustomization does not build. A chart may need values on purpose.
+    """
+
+    def __init__(self, reason: str, detail: str = "", *, is_error: bool = False) -> None:
         super().__init__(f"{reason} ({detail})" if detail else reason)
         self.reason = reason
         self.detail = detail
+        self.is_error = is_error
 
 
 def _search_path() -> str:
@@ -81,7 +85,8 @@ class Runner:
                     start_new_session=True,
                 )
             except (OSError, ValueError) as error:
-                raise RenderError(f"{name} does not start: repair it, or use --no-render", str(error)) from None
+                reason = f"{name} does not start: repair it, or use --no-render"
+                raise RenderError(reason, str(error), is_error=True) from None
 
             try:
                 _limit_resources(process.pid)

@@ -99,7 +99,7 @@ def render_chart(chart: Path, settings: UnitSettings, cluster: Capabilities, fil
     """Return what ``helm template`` prints; raise :class:`RenderError`."""
     helm = installed("helm")
     if helm is None:
-        raise RenderError("install helm")
+        raise RenderError("install helm, or use --no-render", is_error=True)
     if _missing_dependencies(chart, files):
         chart = _copy_with_dependencies(chart, helm, files, runner)
 
@@ -129,10 +129,10 @@ def render_chart(chart: Path, settings: UnitSettings, cluster: Capabilities, fil
 def _explain_failure(error: RenderError, values: Sequence[str]) -> RenderError:
     """Return an error of Helm in the user's terms, without the option and the copies that podlaw has added."""
     if _SKIP_SCHEMA in error.detail:
-        return RenderError("install helm 3.16 or newer, or use --allow-remote")
+        return RenderError("install helm 3.16 or newer, or use --allow-remote", is_error=True)
     originals = {str(number): name for number, name in enumerate(values)}
     detail = _COPIED_VALUES.sub(lambda match: originals.get(match[1], match[0]), error.detail)
-    return RenderError(error.reason, detail)
+    return RenderError(error.reason, detail, is_error=error.is_error)
 
 
 def require_served(output: bytes, charts: Sequence[Path], cluster: Capabilities) -> None:

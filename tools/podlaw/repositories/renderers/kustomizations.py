@@ -42,12 +42,19 @@ _HARMLESS_FIELDS: Final = frozenset(
 """The fields of a kustomization that cannot put a URL into the objects that it includes."""
 _TEMPLATE: Final = re.compile(rb"^[^#\n]*(\{\{|\{%|<%)", re.MULTILINE)
 _PIPE: Final = "pipe its output to `-f -`"
-_FAILS: Final = "`kustomize build` fails here: correct or exclude it"
-_LACKS_DATA: Final = "a generator reads a file that does not exist: if it is kept out of Git, create an empty one"
+_SETS_NAMESPACE: Final = re.compile(rb"metadata[./]namespace|(?<!\w)/metadata(?![/\w])|NamespaceTransformer")
+"""How a JSON patch, a replacement or a transformer names the namespace of an object."""
+_READS_NAMESPACE: Final = re.compile(rb"field[Pp]ath\W+metadata\.namespace")
+"""The downward API, or the source of a replacement. The targets of a replacement are ``fieldPaths``."""
+_FAILS: Final = "`kustomize build` fails here: correct or exclude it, or use --no-render"
+_LACKS_DATA: Final = (
+    "a generator reads a file that does not exist: if it is kept out of Git, create an empty one, or use --no-render"
+)
 _IS_TEMPLATE: Final = "it is a template: render it and pipe the result to `-f -`, or exclude it"
+_TOO_OLD: Final = "install kustomize 5.5 or newer"
 _REASONS_BY_MESSAGE: Final = {
     "is not in or below": f"may read files outside of the repository: {_PIPE}",
-    "unknown flag: --helm": "install kustomize 5.5 or newer",
+    "unknown flag: --helm": _TOO_OLD,
     "--enable-helm": f"needs --enable-helm: {_PIPE}",
 }
 """Why Kustomize rejects a valid kustomization, by the words of its message."""
@@ -83,6 +90,20 @@ class Kustomization:
         """Whether it may change the amounts in the objects that it includes."""
         used_keys = (key for key, value in self.fields.items() if value)
         return any(key.startswith(("patches", "components", "replacements", "transformers")) for key in used_keys)
+
+    @property
+    def may_move_objects(self) -> bool:
+        """Whether it may give objects a namespace by other means than the ``namespace`` of an overlay."""
+        if self.is_component and self.fields.get("namespace"):  # it also moves those of its parent
+            return True
+        files = (self.file, *self.other_files)
+        return any(_SETS_NAMESPACE.search(_READS_NAMESPACE.sub(b"", Files.data(file))) for file in files)
+
+    @property
+    def may_move_objects_last(self) -> bool:
+        """Whether it may do so after Kustomize has set the ``targetNamespace`` of Flux."""
+        has_late_steps = any(self.fields.get(key) for key in ("patchesjson6902", "transformers", "replacements"))
+        return has_late_steps and self.may_move_objects
 
     @property
     def may_add_affixes(self) -> bool:
@@ -331,9 +352,10 @@ def build(
     except RenderError as error:
         for words, reason in _REASONS_BY_MESSAGE.items():
             if words in error.detail:
-                raise RenderError(reason, error.detail) from None
+                raise RenderError(reason, error.detail, is_error=reason == _TOO_OLD) from None
         if any(file.name in error.detail for file in _find_missing_data(kustomizations)):
-            raise RenderError(_LACKS_DATA, error.detail) from None
+            raise RenderError(_LACKS_DATA, error.detail, is_error=True) from None
+        error.is_error |= error.reason == _FAILS
         raise
 
     if charts := [chart for kustomization in kustomizations for chart in kustomization.charts]:
@@ -402,7 +424,7 @@ def _program() -> list[str]:
     for name, command in (("kustomize", "build"), ("kubectl", "kustomize")):
         if program := installed(name):
             return [program, command]
-    raise RenderError("install kustomize or kubectl, or use --no-render, which ignores patches")
+    raise RenderError("install kustomize or kubectl, or use --no-render, which ignores patches", is_error=True)
 
 
 def _helm_options(
@@ -425,7 +447,7 @@ def _helm_options(
         raise RenderError(f"could pass any option to Helm: {_PIPE}")
     helm = installed("helm")
     if helm is None:
-        raise RenderError("install helm")
+        raise RenderError("install helm, or use --no-render", is_error=True)
 
     options = ["--enable-helm", f"--helm-command={helm}"]
     capabilities = cluster()

@@ -48,7 +48,7 @@ class Relation(Enum):
     LIKELY = auto()
     """Nothing speaks against it, so the constraint is applied unless a different one competes with it."""
     UNKNOWN = auto()
-    """The constraint is not applied, and counts as missing in the unit."""
+    """The constraint is not applied, and may compete with those that are."""
     APART = auto()
     """The constraint does not concern the unit."""
 

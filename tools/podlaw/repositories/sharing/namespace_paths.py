@@ -8,7 +8,7 @@ then ``deploy/limits/prod-eu.yaml`` has:
 """
 
 from collections import defaultdict
-from collections.abc import Container, Iterable, Mapping, Sequence
+from collections.abc import Container, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
@@ -17,7 +17,7 @@ from podlaw.manifests.missing_constraints import EVERYWHERE
 from podlaw.manifests.subjects import LIMITING, Subject
 from podlaw.repositories.dividing.units import Units
 from podlaw.repositories.inputs.files import real
-from podlaw.repositories.inputs.folder_names import ENVIRONMENTS, environments_in, split_path
+from podlaw.repositories.inputs.folder_names import ENVIRONMENTS, environments_in, find_common_prefix, split_path
 
 
 class Constraint(NamedTuple):
@@ -50,7 +50,7 @@ class NamespacePaths:
         workload_paths = {workload.path for workload in workloads}
         constraint_paths = {constraint.path for constraint in constraints}
         # The folders around all files say nothing, even if one is called `dev`.
-        self._common_prefix = _find_common_prefix(workload_paths | constraint_paths)
+        self._common_prefix = find_common_prefix(workload_paths | constraint_paths)
         self.workload_names = {name for path in workload_paths for name in self.names_in(path)}
         self.constraint_names = {name for path in constraint_paths for name in self.names_in(path)}
         self.words_by_constraint_path = {path: self.words_in(path) for path in constraint_paths}
@@ -67,14 +67,6 @@ class NamespacePaths:
         """Like :meth:`names_in`, but ``prod-eu`` also gives ``prod``."""
         names = self.names_in(path)
         return names.union(*map(environments_in, names))
-
-
-def _find_common_prefix(paths: Iterable[str]) -> list[str]:
-    prefix, *others = map(split_path, paths)
-    for names in others:
-        while names[: len(prefix)] != prefix:
-            prefix.pop()
-    return prefix
 
 
 def locate_by_namespace(

@@ -1,0 +1,137 @@
+"""Names each doubt about the constraints of a workload, and says which flag or setting settles it."""
+
+from collections.abc import Sequence
+from typing import Final
+
+from podlaw.manifests.contents import DoubtfulConstraints
+from podlaw.manifests.missing_constraints import MissingConstraints
+from podlaw.manifests.names import listed
+from podlaw.manifests.notices import (
+    NOT_RENDERED,
+    OTHER_UNIT,
+    REJECTED_IN_ENVIRONMENT,
+    UNAPPLIED_CONSTRAINTS,
+    UNKNOWN_NAMESPACE,
+    UNUSED_CONSTRAINTS,
+)
+from podlaw.manifests.subjects import Subject
+from podlaw.manifests.variables import HAS_VARIABLES, VARIABLE
+from podlaw.repositories.deployers.clusters import are_apart
+from podlaw.repositories.deployers.tenants import is_from_chart
+from podlaw.repositories.dividing.positions import Constraint, Workloads
+
+_LIST_UNITS: Final = "List both under `units` in podlaw.yaml: as one unit if they are deployed together, else as two"
+_SHOW_CLUSTERS: Final = (
+    "The input does not show whether {} and {} are one cluster. Add the bootstrap Kustomization of each, or "
+    "list the folders of the workload's cluster under `units` in podlaw.yaml"
+)
+
+
+def explain_addition(
+    workloads: Workloads,
+    constraint: Constraint,
+    tried: Sequence[Subject],
+    added: Sequence[Subject],
+    *,
+    is_in_unit: bool,
+) -> DoubtfulConstraints:
+    """Return the doubt that workloads get a constraint, with all that are ``tried``. They lack the ``added`` ones."""
+    if is_in_unit and _is_one_of_several_environments(constraint, workloads):
+        return _explain_environment(workloads, constraint, tried)
+
+    files = list(dict.fromkeys(subject.file for subject in added))
+    title = _describe(added[0]) if len(added) == 1 else f"a LimitRange or quota in {listed(files)}"
+    name, advice = _advise(workloads, constraint) if is_in_unit else _advise_on_undeployed(constraint.subject)
+    doubt = _make_doubt(workloads, name, f"{title} may apply to it, and would reject it", advice, tried)
+    return doubt._replace(reason_against_rejection=f"it is rejected unless {title} applies to it. {advice}")
+
+
+def explain_removal(
+    workloads: Workloads, constraint: Constraint, tried: Sequence[Subject], removed: Sequence[Subject]
+) -> DoubtfulConstraints:
+    """Return the doubt that workloads get a constraint without the ``removed`` ones."""
+    if _is_one_of_several_environments(constraint, workloads):
+        return _explain_environment(workloads, constraint, tried)
+    situation = f"{_describe(constraint.subject)} rejects it unless {_describe(removed[0])} is deployed with it"
+    advice = "If it is, name its file with -f, or list all as one unit in podlaw.yaml"
+    return _make_doubt(workloads, OTHER_UNIT, situation, advice, tried)
+
+
+def doubt_unapplied(workloads: Workloads, missing: MissingConstraints) -> DoubtfulConstraints:
+    """Return the doubt that workloads get constraints whose content is unknown."""
+    advice = missing.advice or f"Correct or render {missing.file}, or exclude it in podlaw.yaml"
+    return _make_doubt(workloads, UNAPPLIED_CONSTRAINTS, missing.reason, advice, tried=())
+
+
+def _is_one_of_several_environments(constraint: Constraint, workloads: Workloads) -> bool:
+    """Whether a constraint is for an environment, and only that keeps it from being the workloads' own."""
+    position = workloads.position
+    has_same_namespace = constraint.subject.namespace == workloads.namespace
+    has_no_destination = not position.environments and not position.owner.clusters
+    return bool(constraint.likely_environments) and has_same_namespace and has_no_destination
+
+
+def _explain_environment(workloads: Workloads, constraint: Constraint, tried: Sequence[Subject]) -> DoubtfulConstraints:
+    environment = min(constraint.likely_environments)
+    situation = f"its path names no environment, and the LimitRanges and quotas of {environment} alone reject it"
+    advice = "Correct that, or list it in podlaw.yaml as one unit with the constraints that it is deployed with"
+    return _make_doubt(workloads, REJECTED_IN_ENVIRONMENT, situation, advice, tried)
+
+
+def _advise(workloads: Workloads, constraint: Constraint) -> tuple[str, str]:
+    """Return the name of the doubt about a constraint of a unit, and how to settle it."""
+    subject, unit, owner = constraint.subject, workloads.position.owner, constraint.position.owner
+    if subject.namespace != workloads.namespace:
+        return _advise_on_namespaces(workloads, constraint)
+    if workloads.position.clusters and constraint.position.clusters and are_apart(unit, owner):
+        return OTHER_UNIT, _SHOW_CLUSTERS.format(min(unit.clusters), min(owner.clusters))
+    return OTHER_UNIT, _LIST_UNITS
+
+
+def _advise_on_namespaces(workloads: Workloads, constraint: Constraint) -> tuple[str, str]:
+    subject = constraint.subject
+    for namespace in (subject.namespace, workloads.namespace):
+        if VARIABLE.search(namespace):
+            return (
+                HAS_VARIABLES,
+                f"Replace the variable in the namespace {namespace:.100}, and pipe the result to `-f -`",
+            )
+
+    for workload in workloads.subjects[:1]:
+        if _lacks_namespace(workload):
+            return (
+                UNKNOWN_NAMESPACE,
+                f"The workload names no namespace: pass `-n {subject.namespace}`, or the right one",
+            )
+    if _lacks_namespace(subject):
+        return (
+            UNKNOWN_NAMESPACE,
+            f"The {subject.kind} names no namespace: pass `-n {workloads.namespace}`, or the right one",
+        )
+    is_moved = workloads.position.namespace != workloads.namespace
+    moved, namespace = ("workload", subject.namespace) if is_moved else (subject.kind, workloads.namespace)
+    return UNKNOWN_NAMESPACE, (
+        f"A step that podlaw has not run may move the {moved} to namespace {namespace}: "
+        "pipe what is deployed to `-f -`, or list its unit in podlaw.yaml"
+    )
+
+
+def _lacks_namespace(subject: Subject) -> bool:
+    return subject.has_guessed_namespace or (is_from_chart(subject) and subject.namespace == "default")
+
+
+def _advise_on_undeployed(constraint: Subject) -> tuple[str, str]:
+    if constraint.unchecked:  # the advice about its folder
+        return NOT_RENDERED, constraint.unchecked
+    return UNUSED_CONSTRAINTS, "No kustomization deploys it: if it is applied by hand, name it with -f; else exclude it"
+
+
+def _describe(constraint: Subject) -> str:
+    return f"{constraint.kind} {constraint.name} in {constraint.file}"
+
+
+def _make_doubt(
+    workloads: Workloads, name: str, situation: str, advice: str, tried: Sequence[Subject]
+) -> DoubtfulConstraints:
+    places = {subject.place for subject in (*workloads.subjects, *workloads.left_out)}
+    return DoubtfulConstraints(name, workloads.namespace, places, tried, situation, advice)
