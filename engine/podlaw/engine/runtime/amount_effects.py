@@ -29,7 +29,7 @@ _UNTRACKED_ORIGIN = Origin("filled")
 def set_amount(effects: Effects, run: CaseRun, facts: Facts) -> None:
     """Apply `fill`, `copy` or `overwrite`. If that sets an amount, also leave the case's note."""
     action = run.action
-    if action.reference.file in effects.skipped_files:
+    if action.reference.file in effects.skipped_files or action.reference is effects.skipped_rule:
         return
 
     owner, key, amount, source, note = run.compute(effects.environment, facts)
@@ -78,7 +78,7 @@ def remove_amount(effects: Effects, run: CaseRun, facts: Facts) -> None:
     """Apply `remove`. If there was an amount, record it for the verdict, and leave the case's note."""
     action = run.action
     rule = action.reference
-    if rule.file in effects.skipped_files:
+    if rule.file in effects.skipped_files or rule is effects.skipped_rule:
         return
 
     owner, key, _amount, _source, note = run.compute(effects.environment, facts)

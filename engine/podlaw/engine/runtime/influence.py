@@ -11,12 +11,13 @@ are the rejections about the same container, or about the whole Pod.
 import re
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
+from functools import cache
 from typing import Final
 
 from podlaw.engine.runtime.effects import Effects, PendingDenial
 from podlaw.engine.runtime.facts import FactRecord
 from podlaw.engine.syntax.facts import FactSchema
-from podlaw.engine.verdict import UNDECIDED_DEFAULTS, Finding
+from podlaw.engine.verdict import HOUSE_CAUSES, UNDECIDED_DEFAULTS, Finding, RuleReference
 
 _ELEMENT: Final = re.compile(r"[\w.]+\[\d+\]")
 """The start of a path that leads into an element of a list, such as ``spec.containers[0]``."""
@@ -52,6 +53,29 @@ def mark_doubtful(effects: Effects, influences: Mapping[str, Influence]) -> list
             summary = f"{finding.summary}; the undecided rule {causes[0]} may prevent this"
             explanation = {**finding.explanation, UNDECIDED_DEFAULTS: ", ".join(causes)}
             finding = replace(finding, summary=summary, explanation=explanation)
+        marked.append(replace(denial, finding=finding))
+    return marked
+
+
+def mark_house_causes(effects: Effects, run_without: Callable[[RuleReference | None], Effects]) -> list[PendingDenial]:
+    """Return the denials. One that is due to a value of a house rule names that rule, in its summary and explanation.
+
+    ``run_without`` evaluates the object again, while one house rule sets no values; with None, none of them does.
+    """
+
+    @cache
+    def find_remaining(skipped: RuleReference | None) -> set[tuple[object, ...]]:
+        return set(map(_identify, run_without(skipped).denials))
+
+    marked = []
+    for denial in effects.denials:
+        finding, identity = denial.finding, _identify(denial)
+        if identity not in find_remaining(None):
+            needed = [rule for rule in effects.house_changes if identity not in find_remaining(rule)]
+            causes = needed or effects.house_changes  # none is needed if several lead to the denial on their own
+            names = ", ".join(dict.fromkeys(rule.finding for rule in causes))
+            summary = f"{finding.summary}; caused by the house default {names}"
+            finding = replace(finding, summary=summary, explanation={**finding.explanation, HOUSE_CAUSES: names})
         marked.append(replace(denial, finding=finding))
     return marked
 

@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, Final
 
-from podlaw.engine.verdict import Comparison, Finding, RuleReference
+from podlaw.engine.verdict import HOUSE_CAUSES, Comparison, Finding, RuleReference
 from podlaw.manifests.names import ObjectName, object_name
 from podlaw.messages.responses.fix_notes import CONTRADICTION, add_notes
 from podlaw.messages.responses.outcome import rejections_among
@@ -48,7 +48,8 @@ def _readable_summary(finding: Finding) -> str:
 
 def beside_table(finding: pb.Finding) -> str:
     """Return the summary of a finding for a screen that also shows its table, without what the table repeats."""
-    short = finding.explanation.more.get(SHORT_SUMMARY)
+    more = finding.explanation.more
+    short = "" if HOUSE_CAUSES in more else more.get(SHORT_SUMMARY)  # only the whole summary names the cause
     return labelled(pb.Finding(summary=short, rule=finding.rule) if short else finding)
 
 
