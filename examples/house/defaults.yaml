@@ -4,6 +4,7 @@ stage: houseDefaults
 rules:
 - name: memory request
   for each: {container: pod.containers}
+  when: pod.spec.resources is absent
   fill: container.requests["memory"]
   with: 'if (owner.kind otherwise "") in ["Job", "CronJob"] then 512Mi else 128Mi'
   examples:

@@ -2,7 +2,7 @@ ruleset: house-rules
 version: 1.0.0
 stage: houseRules
 for each: {container: pod.allContainers}
-let: {limit: 'container.limits["memory"]'}
+let: {limit: 'enforcedLimit(pod, container, "memory")'}
 rules:
 - name: memory limit
   # The fallback keeps the rejection if the caller sends no Namespace. Without it, the Pod would be "not checked".
@@ -25,7 +25,7 @@ rules:
   - {given: {container: {limits: {memory: 8Gi}}}, silent: true}
   - {given: {container: {limits: {memory: 9Gi}}, pod.spec: {priorityClassName: memory-heavy}}, silent: true}
 - name: memory ratio
-  when: (amount(limit) / amount(container.requests["memory"]) otherwise 0) > 4
+  when: amount(container.limits["memory"] otherwise 0) > amount(container.requests["memory"]) * 4
   warn: container {container.name} may use more than 4 times the memory that it requests
   examples:
   - given: {container: {limits: {memory: 5Gi}, requests: {memory: 1Gi}}}

@@ -51,6 +51,9 @@ NEAR_MISSES = {
     "requests": {"when": 'pod.totalRequests["memory"] is absent'},
     "device": {"when": 'pod.totalLimits["example.com/gpu"] is absent'},
     "defined-device": {"when": 'not isLimited(pod, "example.com/gpu")'},
+    "storage": {"when": 'pod.totalLimits["ephemeral-storage"] is absent'},
+    "enforced": {"when": 'enforcedPodLimit(pod, "memory") is absent'},
+    "shared-guard": {"when": f"{TOTAL} is present", "first": [{"when": 'pod.name = "a"', "warn": "a"}, {"deny": "no"}]},
     "only-pod-level": {"when": 'pod.podLevelLimits["memory"] is absent'},
     "complete": {"when": f"{TOTAL} is absent or ({EACH})"},
     "defined-complete": {"when": f"{TOTAL} is absent or pod.hasUnlimited"},
@@ -88,7 +91,7 @@ def write_rules(folder, rules, **more):
 def test_only_the_mistakes_get_a_hint(tmp_path):
     tree = Policy.load(write_rules(tmp_path, MISTAKES | NEAR_MISSES, define=DEFINITIONS)).rules.tree
     files = sorted(hint.file.rpartition("/")[2].removesuffix(".yaml") for hint in partial_sum_hints(tree))
-    assert files == sorted([*MISTAKES.keys() - {"defined"}, "words"])  # a hint is where the test is written
+    assert files == sorted([*MISTAKES.keys() - {"defined", "field"}, "words", "words"])  # where the total is read
 
 
 def test_the_shipped_rules_get_none(policy):
@@ -101,7 +104,7 @@ def test_the_condition_of_the_hint_and_of_the_changelog(podlaw, tmp_path):
     (advised,) = re.findall("To reject it, write `(.*?)`", " ".join((ran.out + ran.err).split()))
     assert f"To reject it, write `{advised}`" in (ROOT / "docs/upgrading.md").read_text("utf-8")
 
-    edit(folder / "bound.yaml", json.dumps(MISTAKES["absent"]["when"]), json.dumps(advised))
+    edit(folder / "bound.yaml", json.dumps(MISTAKES["absent"]["when"]), json.dumps(f"{advised} is absent"))
     policy = Policy.load(folder)
     assert list(partial_sum_hints(policy.rules.tree)) == []
     for minor in ("1.35", "1.38"):

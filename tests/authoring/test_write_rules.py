@@ -36,7 +36,7 @@ def test_the_steps_work(podlaw, tmp_path, monkeypatch):
     init, *steps = COMMANDS
     assert run_as_printed(podlaw, *init) == 0
 
-    folder = write(tmp_path / "my-rules", {"disk.yaml": RULE, "tests.yaml": TESTS})
+    folder = write(tmp_path / "my-rules", {"memory.yaml": RULE, "tests.yaml": TESTS})
     set_parameters(folder / "parameters.yaml")
     assert [run_as_printed(podlaw, *step) for step in steps] == [1, 0, 1, 0]
 

@@ -1,5 +1,6 @@
 """Writes folders whose rules read fields by their paths, and objects for them."""
 
+import re
 from pathlib import Path
 
 import pytest
@@ -27,7 +28,7 @@ def rule_set(*rules, name="own", stage="houseRules", **more):
 
 def rule(when, name="wrong", **loops):
     """Return a rule that rejects with its own name. It gets the variable `c` for a container if it needs one."""
-    if " c." in " ".join(("", when, *loops.values())).replace("(", " "):
+    if re.search(r"(?<![^ (])c[.,]", " ".join((when, *loops.values()))):
         loops = {"c": "pod.spec.containers", **loops}
     return {"name": name, **({"for each": loops} if loops else {}), "when": when, "deny": name}
 

@@ -72,6 +72,7 @@ _LARGE, _BOTH = _per_container(_large), _per_container(_large, _hot)
 _EXCEPTION = {"when": 'pod.name = "other"', "until": "2999-01-01", "owner": "shop", "reason": "old"}
 FORMS = {
     "direct": (each(f"{MEMORY} > 8Gi"), _LARGE),
+    "enforced": (each("limit is absent or limit > 8Gi", let={"limit": 'enforcedLimit(pod, c, "memory")'}), _LARGE),
     "mirrored": ({"when": f"any {ALL} where 8Gi < {MEMORY}"}, _LARGE),
     "any": ({"when": f"any {ALL} where {MEMORY} > 8Gi"}, _LARGE),
     "not-every": ({"when": f"not (every {ALL} where {MEMORY} <= 8Gi)"}, _LARGE),
@@ -112,6 +113,10 @@ FORMS = {
     "equal": (each(f"{MEMORY} != {REQUEST}"), _per_container(lambda c: c["memory"] - c["request"])),
     "sum": ({"when": f"(sum of {MEMORY} for {ALL}) > 16Gi"}, _total),
     "total": ({"when": f"{TOTAL.format('totalLimits')} > 16Gi"}, _total),
+    "enforced-total": (
+        {"when": "all is absent or all > 16Gi", "let": {"all": 'enforcedPodLimit(pod, "memory")'}},
+        _total,
+    ),
     "total-not": ({"when": f"not ({TOTAL.format('effectiveLimits')} <= 16Gi)"}, _total),
     "conclusion": ({"when": 'not ((podLimits["memory"] otherwise 0) <= 16Gi)'}, _total),
 }

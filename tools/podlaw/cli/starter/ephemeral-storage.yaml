@@ -9,11 +9,11 @@ rules:
   for each: {container: pod.allContainers}
   let:
     most: parameters[teamOf(pod.metadata.namespace)].maxEphemeralStorage
-    limit: container.resources.limits["ephemeral-storage"] otherwise 0
+    limit: enforcedLimit(pod, container, "ephemeral-storage")
   when: most is present
   explain: {subject: container.name, resource: '"ephemeral-storage"', at: 'entry(container.path + ".resources.limits", "ephemeral-storage")'}
   first:
-  - when: limit = 0
+  - when: limit is absent
     deny: 'container {container.name} needs an ephemeral-storage limit of at most {most}'
   - when: limit > most
     deny: 'the ephemeral-storage limit of container {container.name} is {limit}, more than {most}'

@@ -1,5 +1,5 @@
 ruleset: house-max-limits
-version: 1.1.0
+version: 1.2.0
 about: Every container has limits of at most `maxLimits`.
 stage: houseRules
 "on": [CREATE, UPDATE/resize]
@@ -12,11 +12,10 @@ rules:
     resource: keys of parameters[teamOf(pod.metadata.namespace)].maxLimits
   let:
     most: parameters[teamOf(pod.metadata.namespace)].maxLimits[resource]
-    own: container.resources.limits[resource] otherwise 0
-    limit: if own != 0 then own else pod.spec.resources.limits[resource] otherwise 0
+    limit: enforcedLimit(pod, container, resource)
   explain: {subject: container.name, resource: resource, at: 'entry(container.path + ".resources.limits", resource)'}
   first:
-  - when: limit = 0 and not contains(resource, "/")     # 0 means no limit; of a device, it means none
+  - when: limit is absent
     deny: 'container {container.name} needs a {resource} limit of at most {most}'
   - when: limit > most
     deny: 'the {resource} limit of container {container.name} is {limit}, more than {most}'

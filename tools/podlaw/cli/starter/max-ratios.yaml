@@ -1,5 +1,5 @@
 ruleset: house-max-ratios
-version: 2.0.0
+version: 3.0.0
 about: A container's limit is at most `maxRatios` times its request.
 stage: houseRules
 "on": [CREATE, UPDATE/resize]
@@ -41,7 +41,7 @@ rules:
   when: >-
     limit is present and amount(limit) > amount(request) * amount(ratio)
     and any container in pod.allContainers
-    where container.resources.limits[resource] is absent and not isExempt(pod.metadata.namespace, container.image)
+    where (container.resources.limits[resource] otherwise 0) = 0 and not isExempt(pod.metadata.namespace, container.image)
   deny: 'the pod-level {resource} limit is {limit}, more than {amount(ratio)} times the request of {request}'
   explain:
     resource: resource

@@ -1,5 +1,5 @@
 ruleset: house-request-equals-limit
-version: 2.0.0
+version: 3.0.0
 about: A container's request equals its limit for the resources in `requestEqualsLimit`.
 stage: houseRules
 "on": [CREATE, UPDATE/resize]
@@ -43,7 +43,7 @@ rules:
   # The pod-level amounts are those of each container that has none of its own.
   when: >-
     request is present and any container in pod.allContainers
-    where container.resources.requests[resource] is absent and not isExempt(pod.metadata.namespace, container.image)
+    where container.resources.requests[resource] = 0 and not isExempt(pod.metadata.namespace, container.image)
   explain: {resource: resource, at: 'entry("spec.resources.requests", resource)'}
   first:
   - when: limit is absent

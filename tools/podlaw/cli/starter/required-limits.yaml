@@ -1,5 +1,5 @@
 ruleset: house-required-limits
-version: 3.0.0
+version: 4.0.0
 about: Every container has limits for the resources in `requiredLimits`.
 stage: houseRules
 "on": [CREATE, UPDATE/resize]
@@ -10,12 +10,10 @@ rules:
   for each:
     container: pod.allContainers
     resource: parameters[teamOf(pod.metadata.namespace)].requiredLimits
-  # A resize cannot remove a limit, but it can set one to 0.
+  # A resize cannot remove a limit, but it can set one for cpu or memory to 0.
   when: >-
-    if resource in ["cpu", "memory"]
-    then (container.resources.limits[resource] otherwise 0) = 0 and (pod.spec.resources.limits[resource] otherwise 0) = 0
-    and (operation = "CREATE" or container.resources.limits[resource] is present or pod.spec.resources.limits[resource] is present)
-    else operation = "CREATE" and container.resources.limits[resource] is absent and pod.spec.resources.limits[resource] is absent
+    if container.resources.limits[resource] is absent and pod.spec.resources.limits[resource] is absent then operation = "CREATE"
+    else enforcedLimit(pod, container, resource) is absent and (operation = "CREATE" or resource in ["cpu", "memory"])
   deny: 'container {container.name} has no {resource} limit'
   explain: {subject: container.name, resource: resource, at: container.path}
   example tables: {parameters: {otherwise: {requiredLimits: [cpu]}}}
@@ -32,7 +30,7 @@ rules:
   - about: A pod-level request is not a limit either.
     given: {container: {}, podLevel: {requests: {cpu: 1}}}
     denies: [container app has no cpu limit]
-  - about: For cpu and memory, 0 means no limit.
+  - about: A limit of 0 is no limit.
     given: {container: {limits: {cpu: 0}}, podLevel: {limits: {cpu: 0}}}
     denies: [container app has no cpu limit]
   - about: A resize cannot get around it.
