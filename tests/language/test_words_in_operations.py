@@ -24,6 +24,7 @@ ARGUMENTS = {
     "Container": "pod.containers",
     "Volume": "pod.volumes",
     "LimitRange": "limitRanges",
+    "ClaimTemplate": "(list of volume.claimTemplate for volume in pod.volumes where volume.claimTemplate is present)",
 }
 
 
