@@ -35,6 +35,7 @@ ROUNDED_FOR_READING = {
     "tools/podlaw/cli/nodes/cause_text.py": 3,
     "tools/podlaw/cli/nodes/pod_text.py": 6,
     "tools/podlaw/cli/nodes/text.py": 1,
+    "tools/podlaw/cli/output/short_sizes.py": 1,
 }
 """How often each file rounds a size to a tenth, as in 1.1Gi. All of these report what is used, free or set."""
 

@@ -39,6 +39,17 @@ export function roundedBytes(count) {
   return `${Number((count / 1024 ** unit).toFixed(1))}${BINARY[unit]}`;
 }
 
+/** Whether the amounts of a resource are bytes. */
+export function isInBytes(resource) {
+  return /(memory|storage|hugepages-\w+)$/.test(resource);
+}
+
+/** Returns a quantity of bytes for a table: a long number is rounded, as 2572864000 is to 2.4Gi. */
+export function shortSize(text) {
+  const exact = readable(text);
+  return /^\d{5,}(m|k|Ki)?$/.test(exact) && number(exact) >= 1024 ? roundedBytes(number(exact)) : exact;
+}
+
 /**
  * Returns the amounts in groups, by what they belong to: a container, the Pod, or its totals. An amount has its value
  * and origin, the findings that refuse it, and the checks that it passed. Some are only in a finding: they are missing.

@@ -1,6 +1,6 @@
 // A Pod on a node: its QoS class, whether it fits, and the OOM scores and cgroup values of its containers.
 
-import { number, roundedBytes } from "./amounts.js";
+import { isInBytes, number, roundedBytes, shortSize } from "./amounts.js";
 import { h, table } from "./dom.js";
 
 const optionalBytes = (count) => count && roundedBytes(Number(count));
@@ -8,13 +8,12 @@ const CONTAINER_ROWS = {
   oom_score_adj: ({ oomScoreAdj }) => oomScoreAdj ?? "unknown",
   "cpu.max": ({ cgroup }) => cgroup?.cpuMax ?? "unknown",
   "cpu.weight": ({ cgroup }) => cgroup?.cpuWeight,
-  "memory.max": ({ cgroup }) => cgroup?.memoryMax ?? "unknown",
+  "memory.max": ({ cgroup }) => shortSize(cgroup?.memoryMax ?? "unknown"),
   "memory.high": ({ cgroup }) => optionalBytes(cgroup?.memoryHighBytes),
   "memory.low": ({ cgroup }) => optionalBytes(cgroup?.memoryLowBytes),
   "memory.min": ({ cgroup }) => optionalBytes(cgroup?.memoryMinBytes),
 };
 const FIT_COLUMNS = ["requested", "used", "allocatable", "free"];
-const IN_BYTES = ["memory", "ephemeral-storage"];
 const PLACEMENT_PARTS = ["qos", "oomScoreAdj", "cgroup"];
 
 /** Draws what a node does with a Pod; `assumed` says which node that is, if the input has none. */
@@ -51,7 +50,7 @@ function fitOf({ fits, reasons, resources, isNodeEmpty }, nodeName, title) {
 
 function amountOf(row, column) {
   const count = number(row[column]);
-  return IN_BYTES.includes(row.resource) && count > 0 ? roundedBytes(count) : row[column];
+  return isInBytes(row.resource) && count > 0 ? roundedBytes(count) : row[column];
 }
 
 function namedRows(rows) {

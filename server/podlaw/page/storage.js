@@ -1,6 +1,6 @@
 // The local storage of a Pod: who pays for its budget, who can use it, and the checks of the kubelet.
 
-import { number, roundedBytes } from "./amounts.js";
+import { number, roundedBytes, shortSize } from "./amounts.js";
 import { bar, h, heading, table } from "./dom.js";
 
 /** Draws the local storage of a Pod on a node; returns null if nothing limits or requests any. */
@@ -27,7 +27,7 @@ export function storageOf(pod, title) {
       "p",
       {},
       budget
-        ? `All containers and volumes on disk share ${budget}. The kubelet evicts the Pod if they use more.`
+        ? `All containers and volumes on disk share ${shortSize(budget)}. The kubelet evicts the Pod if they use more.`
         : "The Pod as a whole has no limit on local storage.",
     ),
     table(`Local storage of ${title}`, [], bodies),
@@ -45,14 +45,14 @@ function storageRow(name, amount, remarks, bars) {
     "tr",
     {},
     h("th", { scope: "row" }, name),
-    h("td", {}, h("b", {}, amount), h("small", {}, remarks.filter(Boolean).join("; "))),
+    h("td", {}, h("b", {}, shortSize(amount)), h("small", {}, remarks.filter(Boolean).join("; "))),
     h("td", { class: "bars" }, bars),
   );
 }
 
 function useRow({ part, isCounted, reason, request, limit }, budget, span) {
   const share = number(budget);
-  const compared = (amount) => (number(amount) > share ? `${amount}, more than it can use` : amount);
+  const compared = (amount) => shortSize(amount) + (number(amount) > share ? ", more than it can use" : "");
   const isBelow = !budget || !isCounted || number(limit) <= share;
   const amount = isBelow ? limit : budget;
   const remarks = [
@@ -70,7 +70,7 @@ function memoryVolumeRow({ part, limit }, size, nodeName) {
   const isCapped = number(limit) !== number(size);
   return storageRow(part, size, [
     isCapped && `bounded by the memory of the Pod or the ${nodeName ? "" : "assumed "}node`,
-    isCapped && limit && `its sizeLimit is ${limit}`,
+    isCapped && limit && `its sizeLimit is ${shortSize(limit)}`,
     "a write beyond this size fails",
   ]);
 }
@@ -78,6 +78,6 @@ function memoryVolumeRow({ part, limit }, size, nodeName) {
 function checkRow({ part, limit, used, isOver, toChange }, span) {
   const [most, usage] = [limit, used].map(number);
   const bars = [span("uses", 0, most), span("pays", 0, Math.min(usage, most)), span("above", most, usage)];
-  const amount = `${isOver ? "✗" : "✓"} ${roundedBytes(usage)} of ${limit}`;
+  const amount = `${isOver ? "✗" : "✓"} ${roundedBytes(usage)} of ${shortSize(limit)}`;
   return storageRow(part, amount, [toChange && `needs ${toChange}`], bars);
 }

@@ -7,9 +7,9 @@ from typing import Final
 from podlaw.cli.nodes.details import Details
 from podlaw.cli.nodes.new_pods import NewPod
 from podlaw.cli.nodes.outcomes import TIE_NOTE, RankedPod, order_of, outcome
-from podlaw.cli.nodes.text import IN_BYTES, Row, pod_name, size, table
+from podlaw.cli.nodes.text import Row, pod_name, size, table
+from podlaw.cli.output.short_sizes import is_in_bytes, short_list, short_size
 from podlaw.cli.output.style import Style
-from podlaw.manifests.names import amounts
 from podlaw.v1 import policy_pb2 as pb
 
 _OPTIONAL_FILES: Final = {
@@ -35,8 +35,8 @@ def _pod_row(pod: pb.PodOnNode, report: pb.NodeReport, details: Details) -> Row:
     else:
         state = outcome(pod, report)
         used = size(pod.storage.used) if pod.storage.used else "?"
-        storage = f"{used} of {pod.storage.budget}" if pod.storage.budget else f"{used}, no limit"
-    return name, state, pod.qos.qos_class or "-", amounts(pod.requests) or "-", storage
+        storage = f"{used} of {short_size(pod.storage.budget)}" if pod.storage.budget else f"{used}, no limit"
+    return name, state, pod.qos.qos_class or "-", short_list(pod.requests) or "-", storage
 
 
 def container_table(pods: Sequence[pb.PodOnNode], style: Style, *, name_pods: bool = True) -> Iterator[str]:
@@ -62,7 +62,7 @@ def _is_set_anywhere(file: str, pods: Sequence[pb.PodOnNode]) -> bool:
 def _container_cells(container: pb.ContainerOnNode, optional_files: Sequence[str]) -> Iterator[str]:
     cgroup = container.cgroup
     yield str(container.oom_score_adj) if container.HasField("oom_score_adj") else "unknown"
-    for value in (cgroup.cpu_weight, cgroup.cpu_max, cgroup.memory_max):
+    for value in (cgroup.cpu_weight, cgroup.cpu_max, short_size(cgroup.memory_max)):
         yield str(value or "unknown")
     for file in optional_files:
         byte_count = getattr(cgroup, _OPTIONAL_FILES[file])
@@ -123,7 +123,7 @@ def storage_lines(pod: pb.PodOnNode) -> Iterator[str]:
 
     storage = pod.storage
     yield f"{pod_name(pod)}: {pod.eviction.message}"
-    yield f"  limit {storage.budget or 'none'}:"
+    yield f"  limit {short_size(storage.budget) or 'none'}:"
     yield from _term_lines(storage.budget_terms)
     if storage.usage_terms:
         used = size(storage.used) if storage.used else "an unknown amount"
@@ -132,7 +132,7 @@ def storage_lines(pod: pb.PodOnNode) -> Iterator[str]:
 
     for check in storage.checks:
         change = f", too much. It needs {check.to_change}" if check.is_over else ""
-        yield f"  {check.part} uses {size(check.used)} of {check.limit}{change}"
+        yield f"  {check.part} uses {size(check.used)} of {short_size(check.limit)}{change}"
 
 
 def _term_lines(terms: Sequence[pb.StorageTerm]) -> Iterator[str]:
@@ -157,15 +157,15 @@ def new_pod_lines(new_pod: NewPod, style: Style) -> Iterator[str]:
     yield from container_table([pod], style, name_pods=False)
 
     for volume, capacity in sorted(pod.memory_volumes.items()):
-        yield f"  volume {volume} holds {capacity} in memory"
+        yield f"  volume {volume} holds {short_size(capacity)} in memory"
     yield from (f"  {remark.text}" for remark in pod.remarks)
     if pod.storage.budget:
-        yield f"  local storage of the whole Pod, at most {pod.storage.budget}:"
+        yield f"  local storage of the whole Pod, at most {short_size(pod.storage.budget)}:"
         yield from _term_lines(pod.storage.budget_terms)
 
 
 def _fit_row(fit: pb.ResourceFit) -> Row:
     cells = [fit.requested, fit.used, fit.allocatable, fit.free]
-    if fit.resource in IN_BYTES:
+    if is_in_bytes(fit.resource):
         cells = [size(cell) for cell in cells]
     return [fit.resource, *cells]

@@ -16,7 +16,6 @@ from podlaw.v1 import policy_pb2 as pb
 
 Row = Sequence[str]
 
-IN_BYTES: Final = ("memory", "ephemeral-storage")
 _COLUMN_SEPARATOR: Final = "  "
 _COMMAND: Final = re.compile("`[^`]{1,50}`")
 _GLUE: Final = "\N{OPEN BOX}"

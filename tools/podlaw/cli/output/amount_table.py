@@ -14,6 +14,7 @@ from typing import Final
 
 from podlaw.answers.advice import size_of
 from podlaw.answers.answer import Answer
+from podlaw.cli.output.short_sizes import short_amounts
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import align_columns, printable
 from podlaw.engine.values.finding_names import finding_name
@@ -52,12 +53,17 @@ class _Amount:
         return f"{self.resource} {self.requirement}"
 
     @property
+    def shown(self) -> str:
+        """The value for its cell. One that is rejected is not rounded, which could hide why."""
+        return readable_sizes(self.value) if self.failed else short_amounts(self.resource, self.value)[0]
+
+    @property
     def cells(self) -> list[str]:
         """The row of the amount: its name, and its value in the column of its origin."""
         values = dict.fromkeys(_COLUMNS, "")
         if self.origin is not None:
             column = _COLUMN_BY_ORIGIN.get(self.origin.kind, "added")
-            values[column] = readable_sizes(self.value)
+            values[column] = self.shown
         return [printable(self.name), *values.values()]
 
 
@@ -179,7 +185,7 @@ def _format_rows(title: str, amounts: list[_Amount]) -> list[str]:
     """Return the header and a row for each amount, aligned, up to the column "checked"."""
     if title == _TOTALS:
         rows = [["", "total"]]
-        rows += ([printable(amount.name), readable_sizes(amount.value)] for amount in amounts)
+        rows += ([printable(amount.name), amount.shown] for amount in amounts)
     else:
         rows = [["", *_COLUMNS]]
         rows += (amount.cells for amount in amounts)
@@ -230,6 +236,9 @@ def _describe_bounds(amount: _Amount, results: Sequence[pb.Finding | pb.Check]) 
     minimum = max((bound.at_least for bound in bounds if bound.at_least), key=size_of, default="")
     maximum = min((bound.at_most for bound in bounds if bound.at_most), key=size_of, default="")
     max_ratio = min((ratio.bound for ratio in ratios if ratio.bound), key=size_of, default="")
+
+    if not amount.failed:
+        minimum, maximum = short_amounts(amount.resource, minimum, maximum)
 
     phrases = []
     if minimum and maximum and not amount.failed:

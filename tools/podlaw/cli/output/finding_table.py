@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 
 from podlaw.cli.output.repeats import Line, Once
+from podlaw.cli.output.short_sizes import short_amounts
 from podlaw.cli.output.text import align_columns, printable
 
 
@@ -15,6 +16,10 @@ def table_lines(table: str, namespace: str) -> Iterator[Line]:
     header, *body = rows
     if not body or any(len(row) != len(header) for row in body):
         return
+    # A row has a quota, a resource, and amounts of it. The last is the one to type, so it stays exact.
+    for row in body:
+        if present_amounts := row[2:-1]:
+            row[2:-1] = short_amounts(row[1], *present_amounts)
 
     # A first column that repeats one value is dropped, and that value heads the next column.
     first_column = {row[0] for row in body}

@@ -5,15 +5,14 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from podlaw.answers.answer import Answer, Ask, RefusedQuestion
+from podlaw.cli.output.short_sizes import short_list, short_size
 from podlaw.cli.output.style import Style
 from podlaw.manifests.json_path import at
-from podlaw.manifests.names import amounts
 from podlaw.manifests.subjects import POD, Subject, container_names
 from podlaw.messages.requests.request_builder import request_with
 from podlaw.messages.responses.filling import fill_message
 from podlaw.messages.responses.findings import labelled
 from podlaw.messages.responses.outcome import rejections_among, skipped_ranges
-from podlaw.messages.responses.readable_amounts import readable_sizes
 from podlaw.v1 import policy_pb2 as pb
 
 _BUDGET_QUESTION: Final = "localStorageBudget"
@@ -37,7 +36,7 @@ def total_lines(answer: Answer, verdict: pb.Verdict, style: Style) -> Iterator[s
     yield f"  {style.painted('Totals of the Pod, as the scheduler and quotas count them', 'bold')}"
     for requirement, by_resource in totals.items():
         if by_resource:
-            yield from style.paragraph(f"{requirement}: {readable_sizes(amounts(by_resource))}", 4, 2)
+            yield from style.paragraph(f"{requirement}: {short_list(by_resource)}", 4, 2)
 
 
 def storage_lines(verdict: pb.Verdict, ask: Ask, style: Style, kubelet_config: str = "") -> Iterator[str]:
@@ -67,8 +66,8 @@ def _budget_lines(conclusions: Mapping[str, Any], style: Style) -> Iterator[str]
         return
 
     consequence = "" if "hasOtherStorageRules" in conclusions else ": above it, the kubelet evicts the Pod"
-    yield f"  {style.painted(f'Storage budget {storage.budget}', 'bold')}{consequence}"
-    terms = ", ".join(f"{term.part} {term.amount}" for term in storage.budget_terms if term.is_counted)
+    yield f"  {style.painted(f'Storage budget {short_size(storage.budget)}', 'bold')}{consequence}"
+    terms = ", ".join(f"{term.part} {short_size(term.amount)}" for term in storage.budget_terms if term.is_counted)
     yield from style.paragraph(explain_replaced_budget(storage) or f"from the limits of: {terms}", 4, 2)
     yield from _use_lines(storage, style, is_counted=True)
     yield from _use_lines(storage, style, is_counted=False)
@@ -105,7 +104,7 @@ def default_lines(answer: Answer, verdict: pb.Verdict, ask: Ask, style: Style) -
     title = "A container without amounts gets" if defaults else "A container without amounts gets nothing"
     yield f"  {style.painted(title, 'bold')}"
     for requirement in sorted(defaults, reverse=True):  # requests, then limits
-        yield from style.paragraph(f"{requirement}: {readable_sizes(amounts(defaults[requirement]))}", 4, 2)
+        yield from style.paragraph(f"{requirement}: {short_list(defaults[requirement])}", 4, 2)
     for finding in rejections_among(pod_verdict.findings):
         if finding.reported and not finding.rule.house:
             yield from style.paragraph(f"Its Pod is rejected: {labelled(finding)}", 4, 2)
