@@ -18,17 +18,20 @@ from podlaw.answers.ignoring import is_ignored
 from podlaw.answers.placing.shipped_questions import ask_shipped_rules
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.events import happened_before, has_created_since, last_seen
-from podlaw.manifests.json_path import items_at, text_at
+from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.kinds import shipped_kinds
+from podlaw.manifests.names import amounts
 from podlaw.manifests.pod_groups import has_ended, replica_failure
 from podlaw.manifests.rollouts import has_expired_without_pods, may_be_creating
 from podlaw.manifests.state import ClusterState
 from podlaw.manifests.stored_pods import is_stored
 from podlaw.manifests.subjects import POD, Owner, Subject
+from podlaw.messages.responses.readable_amounts import readable_sizes
 from podlaw.v1 import policy_pb2 as pb
 
 SAVED_FAILURE: Final = "status/rejected"
 SAVED_SHORTAGE: Final = "status/unschedulable"
+SAVED_RESIZE: Final = "status/resize-stuck"
 DIED: Final = "status/died"
 _CREATED: Final = "SuccessfulCreate"
 """The reason of the event in which a built-in controller reports a new Pod or Job."""
@@ -37,11 +40,20 @@ _DETAILS: Final = re.compile(" (?:no new claims to deallocate|preemption:)")
 
 
 def find_saved_failure(value: Any, kind: str) -> pb.Finding | None:
-    """Return the warning about a workload whose Pod was rejected, or about a Pod for which no node had room."""
+    """Return the warning about a workload whose Pod was rejected, or about a Pod that waits for a node or a resize."""
     if kind != POD:
         return _quote_rejection("its status", replica_failure(value))
-    message = _find_shortage(value)
-    return _quote(SAVED_SHORTAGE, "its status says that no node had room", message, "it is still pending")
+    if message := _find_shortage(value):
+        return _quote(SAVED_SHORTAGE, "its status says that no node had room", message, "it is still pending")
+    return _find_stuck_resize(value)
+
+
+def describe_running_amounts(pod: Any) -> Iterator[str]:
+    """Yield a sentence for each container whose status says which requests it has while a resize waits."""
+    for status in items_at(pod, "status", "initContainerStatuses") + items_at(pod, "status", "containerStatuses"):
+        requests = at(status, ("resources", "requests"))
+        if requests and isinstance(requests, dict) and not at(status, ("state", "terminated")):
+            yield readable_sizes(f"Container {text_at(status, 'name')} still runs with requests {amounts(requests)}.")
 
 
 def is_rejection_event(value: Any, kind: str) -> bool:
@@ -105,6 +117,23 @@ def _find_shortage(pod: Any) -> str:
             message = _DETAILS.split(text_at(condition, "message"))[0]
             return message if _find_topic(text_at(condition, "reason"), message) == "scheduling" else ""
     return ""
+
+
+def _find_stuck_resize(pod: Any) -> pb.Finding | None:
+    """Return the warning about a running Pod whose resize the kubelet has put off, or cannot carry out."""
+    if has_ended(pod) or text_at(pod, "metadata", "deletionTimestamp"):
+        return None
+    reports = [item for item in items_at(pod, "status", "conditions") if text_at(item, "type").startswith("PodResize")]
+    if state := text_at(pod, "status", "resize"):  # this field preceded the conditions
+        reports.append({"type": "resize", "status": state, "reason": state})
+
+    for report in reports:
+        reported = {key: text_at(report, key) for key in ("type", "status", "reason")}
+        if ask_shipped_rules("failureState", {"reportedState": reported}).get("failureTopic"):
+            words = ": ".join(filter(None, (reported["reason"], text_at(report, "message")))) or reported["type"]
+            details = " ".join([f"{words.removesuffix('.')}.", *describe_running_amounts(pod)])
+            return _quote(SAVED_RESIZE, "its status says that its resize is stuck", details, "it is still stuck")
+    return None
 
 
 @lru_cache(maxsize=1024)
