@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/policy.schema.json
 policy: diagnosis
-version: 0.8.0
+version: 0.9.0
 about: >-
   What the statuses and events of a cluster mean. `podlaw why` uses these rules, and `evaluate` for saved Pods and for placing Pods
   on Nodes.
@@ -66,7 +66,7 @@ questions:
 - question: death
   internal: true
   about: Why a Pod was evicted or a container killed, and what prevents it.
-  stages: [cause, words, template]
+  stages: [cause, words, wholePod, template]
   needs: [death]
 
 stages:
@@ -84,4 +84,5 @@ stages:
 - stage: words
   about: The explanation and the next step for each way in which the kubelet and the kernel end a Pod.
   rulesets: [storage-evictions, pressure-evictions, oom-kills, preemptions]
+- {stage: wholePod, about: What the proposals mean for the pod-level resources., rulesets: [pod-amounts]}
 - {stage: template, about: Whether the death still matters and the advice applies to the current template., rulesets: [death-advice]}

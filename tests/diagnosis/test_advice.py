@@ -353,3 +353,13 @@ def test_a_limit_range_for_other_pods_does_not_cap_the_trial_limit(replay, tmp_p
     other = own | {"metadata": metadata, "spec": {"limits": [{"type": "Container", "max": {"memory": "100Mi"}}]}}
     given = advice(replay, [*KILLED, other], "-n", "slow", "--rules", str(folder))
     assert changes(given)["container app", "limits.memory"] == "128Mi"
+
+
+@pytest.mark.parametrize(("most", "is_allowed"), [("128Mi", True), ("64Mi", False)])
+def test_the_advice_about_a_template_in_a_file_is_tried(replay, tmp_path, most, is_allowed):
+    workload = next(item for item in KILLED if item["kind"] == "Deployment")
+    (tmp_path / "all.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": [workload]}))
+    bounds = builders.within("slow", builders.limit_range("for-pods", type="Pod", max={"memory": most}))
+    given = advice(replay, [*KILLED, bounds], "-f", str(tmp_path / "all.json"), "-n", "slow")
+    assert ("LimitRange for-pods" not in " ".join(given["notes"])) == is_allowed, given
+    assert given["commands"] == []

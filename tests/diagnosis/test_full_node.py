@@ -109,10 +109,21 @@ def test_the_first_limit_exceeds_the_budget_of_the_sidecar(replay):
     assert "container app: limits.ephemeral-storage: 1400Mi" in out  # the real Pod survived with that
 
 
-def test_a_summary_among_files_bounds_the_trial_limit(podlaw, monkeypatch):
+def test_a_summary_among_files_bounds_the_trial_limit(podlaw, monkeypatch, tmp_path):
+    monkeypatch.setattr(clock, "now", lambda: SOON_AFTER)
+    killed = next(pod for pod in capture("kill-below-limit")["pods"]["items"] if "api" in pod["metadata"]["name"])
+    (tmp_path / "pod.json").write_text(json.dumps(killed | {"apiVersion": "v1", "kind": "Pod"}))
+    files = (CAPTURES / "kill-below-limit" / f"{part}.json" for part in ("node", "summary"))
+    ran = podlaw("evaluate", "-f", tmp_path / "pod.json", *files)
+    assert "\n  Fix: try a limit of 1168Mi" in ran.out  # 451Mi used, 726Mi free
+
+
+def test_the_other_pods_among_files_can_leave_no_room_for_it(podlaw, monkeypatch):
     monkeypatch.setattr(clock, "now", lambda: SOON_AFTER)
     files = (CAPTURES / "kill-below-limit" / f"{part}.json" for part in ("node", "pods", "summary"))
-    assert "\n  Fix: try a limit of 1168Mi" in podlaw("evaluate", "-f", *files).out  # 451Mi used, 726Mi free
+    text = " ".join(podlaw("evaluate", "-f", *files).out.split())
+    assert "set requests.memory: 464Mi" in text
+    assert "set limits.memory" not in text
 
 
 @pytest.mark.parametrize(("cpu", "fits"), [("8", True), ("150m", False)])

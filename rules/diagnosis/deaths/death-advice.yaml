@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: death-advice
-version: 0.6.0
+version: 0.7.0
 about: >-
   A last check of the advice after an eviction or a kill. The death may be long past, the template may have the fix already, or something
   may keep a change of the template from helping.
@@ -154,7 +154,7 @@ rules:
   let:
     # After a kill, `mayWait` means that a request has already replaced the higher limit that had no room.
     hasNoRoom: death.isTooLarge and (killed is absent or mayWait is absent)
-    excessive: first proposal in proposals where proposal.exceedsAllNodes or hasNoRoom
+    excessive: first proposal in allProposals where proposal.exceedsAllNodes or hasNoRoom
     nodeStep: >-
       if death.isOfDaemonSet then "replace its node with a larger one. That node cannot"
       else "add a larger node. None can"

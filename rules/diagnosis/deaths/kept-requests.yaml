@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: kept-requests
-version: 0.1.0
+version: 0.1.1
 about: >-
   Kubernetes copies a limit to a missing request (v1.SetDefaults_Pod), and the defaultRequest of a LimitRange then no longer applies. So
   a proposal for a limit also writes out the request that the container had.
@@ -42,7 +42,7 @@ define:
       wasCopied: sharedLimit is present and orZero(death.pod.requests["memory"]) = sharedLimit
     is: >-
       if wasCopied and death.template.requests["memory"] is absent and lacksRequest(container, "memory")
-      then [proposeForPod(purpose, "requests", orZero(sharedLimit))]
+      then [proposeForPod(purpose, "requests", "memory", orZero(sharedLimit))]
       else []
   requestSteps:
     about: The reason for a request among some proposals.

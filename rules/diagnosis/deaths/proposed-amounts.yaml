@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: proposed-amounts
-version: 0.1.0
+version: 0.2.0
 about: >-
   The changes that podlaw proposes after an eviction or a kill. The purpose of each is "need" if the evidence gives the amount, "trial"
   for a higher limit to try, or "cap" for a limit that protects other Pods.
@@ -22,14 +22,14 @@ define:
       new: if side = "limits" then wholeAbove(new) else new,
       current: item(templateAmounts, 0))
   proposeForPod:
-    about: The proposal to change the pod-level memory request or limit.
-    given: {purpose: text, side: text, new: quantity}
+    about: The proposal to change a pod-level request or limit.
+    given: {purpose: text, side: text, resource: text, new: quantity}
     is: >-
-      Proposal(purpose: purpose, holder: "the Pod", field: side + ".memory",
-      at: message "{death.template.path}.spec.resources.{side}[memory]",
+      Proposal(purpose: purpose, holder: "the Pod", field: side + "." + resource,
+      at: message "{death.template.path}.spec.resources.{side}[{resource}]",
       new: new,
-      old: if side = "limits" then death.pod.limits["memory"] else death.pod.requests["memory"],
-      current: if side = "limits" then death.template.limits["memory"] else death.template.requests["memory"])
+      old: if side = "limits" then death.pod.limits[resource] else death.pod.requests[resource],
+      current: if side = "limits" then death.template.limits[resource] else death.template.requests[resource])
   proposeSize:
     about: The proposal to raise the sizeLimit of a volume.
     given: {purpose: text, volume: PodVolume, new: quantity}
@@ -55,9 +55,13 @@ define:
   withinRanges:
     about: An amount, or the lowest maximum that the LimitRanges have for a Container or Pod.
     given: {wanted: quantity, resource: text, type: text}
-    let:
-      lowestMaximum: min of entry.max[resource] otherwise wanted for range in death.ranges for entry in range.items where entry.type = type
-    is: capped(wanted, lowestMaximum)
+    is: capped(wanted, lowestMaximum(resource, type))
+  lowestMaximum:
+    about: The lowest maximum that the LimitRanges have for a Container or Pod. Absent if they have none.
+    given: {resource: text, type: text}
+    is: >-
+      min of entry.max[resource] for range in death.ranges for entry in range.items
+      where entry.type = type and entry.max[resource] is present
 
   # Rounding
   roundAmount:
@@ -72,6 +76,10 @@ define:
     about: A size for a manifest. Kubernetes warns about a fraction of a byte, as in 1.1Gi, so that is rounded up to whole Mi.
     given: {size: quantity}
     is: if isWhole(size) then size else binaryQuantity(roundedUp(value(size), 1Mi))
+  wholeAmount:
+    about: An amount of cpu as it is, or one of memory in whole bytes.
+    given: {wanted: quantity, resource: text}
+    is: if resource = "memory" then wholeAbove(wanted) else wanted
   wholeBelow:
     about: A size for a manifest. One with a fraction of a byte is rounded down to whole Mi.
     given: {size: quantity}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: requests-for-ratios
-version: 0.2.0
+version: 0.3.0
 about: >-
   How far a request has to grow with a higher limit, so that the Pod still meets the maxLimitRequestRatio of its LimitRanges.
 
@@ -20,6 +20,12 @@ define:
     about: That request for a new memory limit. Absent if the request grows with the limit anyway.
     given: {container: DeadContainer, new: quantity}
     is: if container.requestsItsLimit then absent else requestForRatios(container, new, "memory")
+  podRequestForRatios:
+    about: The least pod-level memory request that all ratios allow with a new pod-level limit. Absent if the given one will do.
+    given: {limit: quantity, request: quantity}
+    is: >-
+      max of leastRequest(limit, entry, "memory") for range in death.ranges for entry in range.items
+      where entry.type = "Pod" and breaksRatio(limit, request, entry, "memory")
   ratioSteps:
     about: The reason for a higher request, if a ratio needs one.
     given: {request: optional quantity}

@@ -1,13 +1,12 @@
 """The advice of ``podlaw why`` works if it is followed as it is printed."""
 
-import os
 import re
 import shlex
-import subprocess
 import time
 
 import pytest
 
+from tests.cluster.why.commands import follow, printed_command
 from tests.cluster.why.objects import claim, container, in_pool, limit_range, node, pod, workload
 from tests.diagnosis.stored_pods import OOM
 from tests.serving import wait_until
@@ -16,21 +15,6 @@ pytestmark = pytest.mark.cluster
 
 KILLED = {"name": "app", "image": "app:1", "imageID": "", "ready": False, "restartCount": 3, "lastState": OOM}
 WEB = workload("Deployment")
-
-
-def follow(namespace, command):
-    """Run a printed command in a shell, and return the warnings of the API server."""
-    path = os.pathsep.join([str(namespace.cluster.programs), os.environ["PATH"]])
-    ran = subprocess.run(
-        ["/bin/sh", "-c", command], env=os.environ | {"PATH": path}, capture_output=True, text=True, check=False
-    )
-    assert ran.returncode == 0, ran.stderr
-    return ran.stderr
-
-
-def printed_command(namespace):
-    (command,) = (line for line in namespace.output.splitlines() if line.startswith("    kubectl "))
-    return command
 
 
 def running_pods(namespace, number, **expected):

@@ -53,6 +53,15 @@ def beside_table(finding: pb.Finding) -> str:
     return labelled(pb.Finding(summary=short, rule=finding.rule) if short else finding)
 
 
+def explains(warning: pb.Finding, rejection: pb.Finding) -> bool:
+    """Whether a warning says what a LimitRange does to the rejected resource of the same container."""
+    if not warning.explanation.limit_range or warning.explanation.resource != rejection.explanation.resource:
+        return False
+    warned_container, _, _ = warning.explanation.at.partition(".resources.")
+    rejected_container, _, _ = rejection.explanation.at.partition(".resources.")
+    return bool(warned_container) and warned_container == rejected_container
+
+
 def contradiction(finding: pb.Finding) -> str:
     """Return the requirements that contradict each other, so that a finding has no fix; "" if there are none."""
     return finding.explanation.more.get(CONTRADICTION, "")

@@ -51,7 +51,7 @@ def death_rows(
         answers = list(single_answers(documents, template, ask))
 
         causes: dict[str, str] = {}
-        for answer in with_deaths(answers, documents, ask, skips_history=True):
+        for answer in with_deaths(answers, documents, ask, is_audit=True):
             workload = workloads.workload_of(answer.subject.value)
             for warning in (finding for finding in answer.findings if finding.name == DIED):
                 cause = warning.explanation.more["beforeStep"]  # the warning without its advice

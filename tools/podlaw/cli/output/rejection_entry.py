@@ -26,7 +26,7 @@ from podlaw.cli.output.repeats import Line, RepeatFilter
 from podlaw.cli.output.style import Style
 from podlaw.manifests.names import counted, listed
 from podlaw.manifests.stored_pods import has_finished
-from podlaw.messages.responses.findings import beside_table, labelled
+from podlaw.messages.responses.findings import beside_table, explains, labelled
 from podlaw.v1 import policy_pb2 as pb
 
 _MAX_OTHERS: Final = 8
@@ -109,19 +109,10 @@ def _collect_causes(answer: Answer, detail: int) -> tuple[list[_Cause], list[pb.
             causes.append(_Cause(rejection, is_repeat=True))
             continue
         seen_summaries.add(rejection.summary)
-        reasons = [warning for warning in warnings if _explains(warning, rejection)]
+        reasons = [warning for warning in warnings if explains(warning, rejection)]
         warnings = [warning for warning in warnings if warning not in reasons]
         causes.append(_Cause(rejection, reasons))
     return causes, warnings
-
-
-def _explains(warning: pb.Finding, rejection: pb.Finding) -> bool:
-    """Whether a warning says what a LimitRange does to the rejected resource of the same container."""
-    if not warning.explanation.limit_range or warning.explanation.resource != rejection.explanation.resource:
-        return False
-    warned_container, _, _ = warning.explanation.at.partition(".resources.")
-    rejected_container, _, _ = rejection.explanation.at.partition(".resources.")
-    return bool(warned_container) and warned_container == rejected_container
 
 
 def _describe_cause(cause: _Cause, answer: Answer) -> str:
