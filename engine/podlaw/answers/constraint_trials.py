@@ -45,6 +45,8 @@ class _Trials:
         self._ask = ask
         self.rejecting_places: set[str] = set()
         """The constraints of the trials that a workload has failed."""
+        self._passed: set[Hashable] = set()
+        """The trials that have found nothing. Many namespaces have constraints that differ only in their names."""
         self._shortages: dict[Hashable, str] = {}
         self._doubts_by_place: dict[str, list[DoubtfulConstraints]] = defaultdict(list)
         for doubt in unit.doubtful_constraints:
@@ -72,12 +74,20 @@ class _Trials:
         if not doubt.constraints:
             return f"{doubt.situation}. {doubt.advice}"
 
-        trial = self._try(subject, doubt.constraints, kubernetes)
-        if trial.refused:
-            cause = labelled(trial.refusals[0])
-        else:
-            cause = self._find_shortage(subject.namespace, doubt.quota_users, doubt.constraints, kubernetes)
+        cause = self._find_rejection(subject, doubt.constraints, kubernetes)
+        cause = cause or self._find_shortage(subject.namespace, doubt.quota_users, doubt.constraints, kubernetes)
         return f"{doubt.situation}: {cause.removesuffix('.')}. {doubt.advice}" if cause else ""
+
+    def _find_rejection(self, subject: Subject, constraints: Sequence[Subject], kubernetes: str) -> str:
+        """Return why constraints reject a workload; "" if they do not."""
+        key = str(subject.value), _describe_specs(constraints)
+        if key in self._passed:
+            return ""
+        trial = self._try(subject, constraints, kubernetes)
+        if trial.refused:
+            return labelled(trial.refusals[0])
+        self._passed.add(key)
+        return ""
 
     def _doubt_rejection(self, answer: Answer, doubts: Iterable[DoubtfulConstraints], kubernetes: str) -> Answer:
         """Withdraw a rejection that rests on a guess."""
@@ -107,13 +117,22 @@ class _Trials:
         """Return how the quotas lack room for all replicas of their ``users``; "" if there is room."""
         if not users:
             return ""
-        key = (namespace, *map(id, users), *map(id, constraints))
+        key = *map(id, users), *map(id, constraints)
         if key not in self._shortages:
-            unused = [_without_quota_usage(constraint) for constraint in constraints]  # it may include the users
-            trial = self._isolate(namespace, [replace(user, namespace=namespace) for user in users], unused)
-            alone = list(self._evaluate(trial, kubernetes))
-            self._shortages[key] = _describe_lack_of_room(alone, with_namespaces(alone, trial, self._ask))
+            self._shortages[key] = self._add_up(namespace, users, constraints, kubernetes)
         return self._shortages[key]
+
+    def _add_up(self, namespace: str, users: Sequence[Subject], constraints: Sequence[Subject], kubernetes: str) -> str:
+        key = tuple(map(_describe_demand, users)), _describe_specs(constraints)
+        if key in self._passed:
+            return ""
+        unused = [_without_quota_usage(constraint) for constraint in constraints]  # it may include the users
+        trial = self._isolate(namespace, [replace(user, namespace=namespace) for user in users], unused)
+        alone = list(self._evaluate(trial, kubernetes))
+        shortage = _describe_lack_of_room(alone, with_namespaces(alone, trial, self._ask))
+        if not shortage:
+            self._passed.add(key)
+        return shortage
 
     def _isolate(self, namespace: str, subjects: list[Subject], constraints: Iterable[Subject]) -> Documents:
         """Return a copy of the unit with only these subjects and constraints, all in one namespace."""
@@ -121,6 +140,16 @@ class _Trials:
         for constraint in constraints:
             state.add(replace(constraint, namespace=namespace))
         return replace(self._unit.with_state(state, subjects), skipped=self._unit.skipped.copy())
+
+
+def _describe_specs(constraints: Iterable[Subject]) -> Hashable:
+    return tuple(sorted(str(constraint.value.get("spec")) for constraint in constraints))
+
+
+def _describe_demand(user: Subject) -> Hashable:
+    """Return what the need of a Pod or claim for quota depends on."""
+    workload = (user.owner.kind, user.owner.wanted, user.owner.missing) if user.owner else None
+    return str(user.value.get("spec")), workload, user.may_exist
 
 
 def _without_quota_usage(constraint: Subject) -> Subject:
