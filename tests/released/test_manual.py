@@ -30,6 +30,7 @@ ALL_OF = {
 """The manual promises all names in the ``__all__`` of these modules."""
 
 FLAGS_OF_OTHERS = {
+    "--emulated-version",
     *("--atomic", "--reset-then-reuse-values", "--rollback-on-failure", "--set-file"),  # Helm
     *("--min-compatibility-version", "--timestamps"),  # Kubernetes
 }
