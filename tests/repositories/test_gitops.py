@@ -51,7 +51,7 @@ def argo_set(**generator):
         pytest.param(argo_set(clusters={}), "what it deploys", id="generator of clusters"),
         pytest.param(flux(targetNamespace="shop"), "", id="Flux"),
         pytest.param(flux(targetNamespace="other"), "", id="Flux with another namespace"),
-        pytest.param(flux(targetNamespace="${TEAM}"), "a different namespace", id="Flux with a variable"),
+        pytest.param(flux(targetNamespace="${TEAM}"), "", id="Flux with a variable"),
         pytest.param(
             flux(patchesJson6902=[{"patch": []}]), "does not apply patchesJson6902", id="Flux with old patches"
         ),

@@ -48,7 +48,7 @@ def _note_unfollowed_targets(deployed: Deployed, reader: UnitReader, deployments
         if not deployed.may_be_from_upstream(top, target):
             continue
         for content in (*deployed.read_contents(top, target), *deployed.list_stand_ins(top, target, reader.stand_ins)):
-            _note_moves(content, target, deployments)
+            _note_moves(content, target, reader.namespace, deployments)
         for content in _list_possible_constraints(deployed, top, target):
             _note_unseen_route(content, target, deployments)
 
@@ -90,9 +90,10 @@ def _note_clusters(deployed: Deployed, routes: Routes, deployments: Deployments)
                 deployments.guessed_clusters[origin] |= content.unit.clusters
 
 
-def _note_moves(content: Content, target: DeployedFolder, deployments: Deployments) -> None:
+def _note_moves(content: Content, target: DeployedFolder, option: str, deployments: Deployments) -> None:
+    is_placed = content.namespace not in ("", option)  # the namespace of a unit wins over a deployer, but not ``-n``
     for subject in moved_subjects(content, target):
-        if subject.kind in LIMITING or not content.namespace:  # a namespace that was set explicitly is taken as meant
+        if subject.kind in LIMITING or not is_placed:
             deployments.further_namespaces[origin_of(subject)].add(target.namespace)
 
 

@@ -13,6 +13,7 @@ from typing import NamedTuple
 from podlaw.manifests.delivery import Omission
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.subjects import Subject
+from podlaw.manifests.variables import VARIABLE
 from podlaw.repositories.delivery.deployed import BOOTSTRAP_SOURCE, Deployed, source_overrides, target_folder
 from podlaw.repositories.deployers.gitops import DeployedFolder
 from podlaw.repositories.deployers.helm_releases import Release, find_releases
@@ -75,8 +76,9 @@ def _follow_deployers(deployed: Deployed) -> Iterator[Route]:
 
 
 def _is_certain(top: Path, target: DeployedFolder, deployed: Deployed) -> bool:
-    """Whether the amounts that podlaw has read arrive in a namespace that it knows."""
-    if target.may_change_amounts or not re.fullmatch(NAME, target.namespace or "default"):
+    """Whether the amounts that podlaw has read arrive in a namespace that it knows, if only as a variable of Flux."""
+    namespace = VARIABLE.sub("x", target.namespace) if target.is_flux else target.namespace
+    if target.may_change_amounts or not re.fullmatch(NAME, namespace or "default"):
         return False
     if not target.is_flux and source_overrides(target_folder(top, target)):
         return False
