@@ -54,15 +54,30 @@ def test_the_needed_quota_has_it_too(podlaw):
     assert all(text in podlaw("quota", "-f", *FILES).err for text in (ASSUMPTION, *WAYS_OUT))
 
 
-def test_the_service_says_it_and_keeps_the_words_of_kubernetes(policy):
+def test_the_service_says_it(policy):
     request = pb.EvaluateManifestsRequest(files=[{"text": file.read_text()} for file in FILES])
     response = evaluate_manifests(request, policy)
     findings = [finding for answer in response.objects for finding in answer.verdict.findings]
-    assert [ASSUMPTION in finding.summary for finding in findings] == [True] * 3
-    (rejection,) = (finding for finding in findings if finding.severity == pb.SEVERITY_REFUSED)
-    assert rejection.message.startswith("exceeded quota: budget, requested: requests.storage=10Gi")
+    assert [ASSUMPTION in finding.summary for finding in findings] == [True] * 2
     assert all(way in response.notes[0] for way in WAYS_OUT)
-    assert response.outcome == pb.ADMISSION_REJECTED
+    assert response.outcome == pb.ADMISSION_NOT_CHECKED
+
+
+@pytest.mark.parametrize(
+    ("objects", "outcome"),
+    [
+        ([USED, WEB], "not checked"),
+        ([USED, pod(container(requests={"cpu": "1001m"}))], "rejected"),
+        ([USED, WEB, limit_range(max={"cpu": "500m"})], "rejected"),
+        ([USED, WEB | {"metadata": {"generateName": "web-", "namespace": WEB["metadata"]["namespace"]}}], "rejected"),
+        ([quota({"requests.cpu": "1", "pods": "0"}, {"requests.cpu": "600m", "pods": "0"}), WEB], "rejected"),
+    ],
+    ids=["its own usage", "above the quota alone", "above a maximum", "always new", "another key"],
+)
+def test_usage_that_may_be_its_own_rejects_nothing(podlaw, tmp_path, objects, outcome):
+    (tmp_path / "all.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
+    ran = podlaw("evaluate", "-o", "json", "-f", tmp_path / "all.json")
+    assert (json.loads(ran.out)["pods"][0]["outcome"], ran.status) == (outcome, 1)
 
 
 def test_without_the_status_the_application_passes(evaluate):

@@ -5,11 +5,14 @@ deployed already. Advice to raise the quota or to run fewer replicas would then 
 
 For example, a quota of 3 CPUs reports 2 as used, all by the Deployment in the file. podlaw adds the 2 of the file, and
 finds too little room. That finding is prefixed with its assumption, and the run ends with advice on how to find out.
+If not even one Pod fits beside the reported usage, the Deployment is not checked instead of rejected.
 """
 
 import json
 from collections.abc import Iterable, Iterator, Sequence
+from contextlib import suppress
 from dataclasses import replace
+from fractions import Fraction
 from typing import Final
 
 from podlaw.answers.answer import Answer
@@ -30,6 +33,7 @@ DOUBLE_COUNTING_ADVICE: Final = (
     "the namespace."
 )
 _ASSUMPTION: Final = "counted as new, on top of what the quota reports as used: "
+_MAY_BE_DEPLOYED: Final = "manifest/may-be-deployed"
 _QUOTA_STAGE: Final = "resourceQuota"
 _FIX_NOTES: Final = tuple(
     key + suffix for key in (QUOTA_NEEDED, ALTERNATIVE_QUOTA_NEEDED) for suffix in ("", BESIDE_TABLE)
@@ -48,7 +52,30 @@ def with_double_counting_notes(answers: Iterable[Answer], documents: Documents) 
             documents.remarks.append(DOUBLE_COUNTING_ADVICE)
         # The status of a DaemonSet may show its Pods, and a StatefulSet may have kept its claims.
         may_exist = (answer.unit, subject.place) in existing and any(map(is_shortage, answer.warnings))
-        yield replace(answer, may_count_twice=True) if has_prefix or may_exist else answer
+        yield _withdraw_rejection(replace(answer, may_count_twice=True)) if has_prefix or may_exist else answer
+
+
+def _withdraw_rejection(answer: Answer) -> Answer:
+    """Return the answer as not checked, if the object is only rejected for usage that may be its own."""
+    if answer.verdict is None or not answer.refusals or not may_be_deployed(answer.subject):
+        return answer
+    if not all(map(_is_lack_of_room, answer.refusals)):
+        return answer
+    exceeded = _exceeded_amounts(answer.verdict)
+    in_use, hard = keys_in_use(answer.quotas), _read_status(answer.quotas, "hard")
+    if not exceeded or not all(key in in_use and amount <= hard.get(key, 0) for key, amount in exceeded.items()):
+        return answer
+
+    verdict = pb.Verdict()
+    verdict.CopyFrom(answer.verdict)
+    for field in ("stage", "code", "findings"):
+        verdict.ClearField(field)
+    verdict.findings.extend(finding for finding in answer.findings if finding.severity != pb.SEVERITY_REFUSED)
+    return replace(answer, verdict=verdict, why_not_checked=answer.refusals[0].summary, doubt=_MAY_BE_DEPLOYED)
+
+
+def _is_lack_of_room(finding: pb.Finding) -> bool:
+    return finding.stage == _QUOTA_STAGE and bool(finding.explanation.bound)
 
 
 def namespaces_at_risk(unit: Documents) -> set[str]:
@@ -76,19 +103,18 @@ def prefix_assumption(findings: Iterable[pb.Finding], quotas: Sequence[Subject])
 
 def keys_in_use(quotas: Iterable[Subject]) -> set[str]:
     """Return the keys, as in ``budget/requests.cpu``, under which quotas report more than nothing."""
-    keys = set()
+    return {key for key, amount in _read_status(quotas, "used").items() if amount > 0}
+
+
+def _read_status(quotas: Iterable[Subject], field: str) -> dict[str, Fraction]:
+    """Return the amounts under ``hard`` or ``used`` in the status of quotas, by key."""
+    amounts = {}
     for quota in quotas:
-        used = at(quota.value, ("status", "used"))
-        if isinstance(used, dict):
-            keys |= {f"{quota.name}/{resource}" for resource, amount in used.items() if _is_positive(amount)}
-    return keys
-
-
-def _is_positive(amount: object) -> bool:
-    try:
-        return parse(str(amount)).exact > 0
-    except QuantityError:
-        return False  # the answer about the quota reports it
+        listed = at(quota.value, ("status", field))
+        for resource, amount in listed.items() if isinstance(listed, dict) else ():
+            with suppress(QuantityError):  # the answer about the quota reports it
+                amounts[f"{quota.name}/{resource}"] = parse(str(amount)).exact
+    return amounts
 
 
 def _prefix_findings_and_fixes(answer: Answer) -> bool:
@@ -98,9 +124,9 @@ def _prefix_findings_and_fixes(answer: Answer) -> bool:
         return False
 
     has_prefix = prefix_assumption(answer.findings, answer.quotas)
-    lacks_room_alone = may_be_deployed(answer.subject) and not in_use.isdisjoint(_exceeded_keys(answer.verdict))
+    lacks_room_alone = may_be_deployed(answer.subject) and not in_use.isdisjoint(_exceeded_amounts(answer.verdict))
     for finding in answer.findings:
-        if lacks_room_alone and finding.stage == _QUOTA_STAGE and finding.explanation.bound:
+        if lacks_room_alone and _is_lack_of_room(finding):
             _prefix(finding)
             has_prefix = True
         notes = finding.explanation.more
@@ -126,9 +152,12 @@ def _keys_to_raise(finding: pb.Finding) -> list[str]:
     return [f"{about.subject}/{about.resource}", *about.more.get("keys", "").split()]
 
 
-def _exceeded_keys(verdict: pb.Verdict) -> Iterator[str]:
-    """Yield the keys of which a single Pod or claim needs more than is left."""
+def _exceeded_amounts(verdict: pb.Verdict) -> dict[str, Fraction]:
+    """Return what a single Pod or claim needs, for the keys of which less is left."""
     conclusions = verdict.conclusions.more
+    exceeded = {}
     for amount in json.loads(conclusions[AMOUNTS].json) if AMOUNTS in conclusions else ():
-        if amount.get("left") and parse(amount["requested"]).exact > parse(amount["left"]).exact:
-            yield f"{amount['quota']}/{amount['resource']}"
+        requested = parse(amount["requested"]).exact
+        if amount.get("left") and requested > parse(amount["left"]).exact:
+            exceeded[f"{amount['quota']}/{amount['resource']}"] = requested
+    return exceeded
