@@ -33,6 +33,16 @@ def fill_disk(monkeypatch):
     return lambda: monkeypatch.setattr(os, "fsync", sync)
 
 
+def with_other_owner(name, stat=Path.stat):
+    """Return a `Path.stat` by which a file belongs to someone else; only root could really give it away."""
+
+    def read_status(file, **options):
+        status = stat(file, **options)
+        return os.stat_result((*status[:4], status.st_uid + 1, *status[5:])) if file.name == name else status
+
+    return read_status
+
+
 @pytest.mark.parametrize("command", [("cases", "replay", "b.jsonl"), ("rules", "test", "shipped")])
 @pytest.mark.parametrize(
     ("name", "text"),
@@ -56,6 +66,17 @@ def test_a_report_replaces_an_earlier_one_through_a_link(podlaw):
 def test_a_report_can_go_to_a_device(podlaw):
     assert podlaw("cases", "replay", "b.jsonl", "--junit", os.devnull).status == 0
     assert Path(os.devnull).is_char_device()
+
+
+def test_a_report_replaces_one_of_another_user(podlaw, monkeypatch):
+    def refuse(*_):
+        raise PermissionError(errno.EPERM, "Operation not permitted")
+
+    Path("report.xml").write_text("<testsuites/>")
+    monkeypatch.setattr(os, "chown", refuse)
+    monkeypatch.setattr(Path, "stat", with_other_owner("report.xml"))
+    assert podlaw("cases", "replay", "b.jsonl", "--junit", "report.xml").status == 0
+    assert "<testcase" in Path("report.xml").read_text()
 
 
 def test_a_report_survives_a_full_disk(podlaw, fill_disk):
