@@ -45,6 +45,8 @@ def folder(tmp_path):
         "old.ndjson",
         "pod-b/decisions.jsonl",
         "decisions.log.1",
+        "decisions.jsonl.old",
+        "decisions.log.old.gz",
     ],
 )
 def test_every_log_counts(podlaw, folder, command, name):
@@ -63,19 +65,54 @@ def test_the_rotated_file_of_a_linked_log_counts(podlaw, folder, command):
 
 
 @each_command
-def test_a_log_that_cannot_be_unpacked_fails(podlaw, folder, command):
-    (folder / "decisions.jsonl.1.xz").write_bytes(lzma.compress(WRONG))
+@pytest.mark.parametrize(
+    ("name", "data", "cause"),
+    [
+        ("decisions.jsonl.1.xz", lzma.compress(WRONG), "is compressed with"),
+        ("decisions.log.1.xz", lzma.compress(WRONG), "is compressed with"),
+        ("decisions.log.2.gz", gzip.compress(WRONG)[:30], "cannot be decompressed"),
+    ],
+    ids=["xz", "xz under another name", "cut off"],
+)
+def test_a_log_that_cannot_be_unpacked_fails(podlaw, folder, command, name, data, cause):  # noqa: PLR0913, PLR0917
+    (folder / name).write_bytes(data)
     ran = podlaw(*command, folder)
     assert ran.status == 2
-    assert "decisions.jsonl.1.xz: is compressed with" in " ".join((ran.out + ran.err).split())
+    assert f"{name}: {cause}" in " ".join((ran.out + ran.err).split())
+
+
+def test_a_replay_follows_a_link_to_a_folder_once(podlaw, folder):
+    (folder.parent / "volume").mkdir()
+    (folder.parent / "volume/decisions.jsonl").write_bytes(WRONG)
+    (folder.parent / "volume/back").symlink_to(folder)
+    (folder / "pod-b").symlink_to("../volume")
+    ran = podlaw("cases", "replay", folder)
+    assert (ran.status, "2 requests replayed" in ran.out) == (1, True), ran
+
+
+def test_other_files_do_not_end_an_audit_early(podlaw, folder, monkeypatch):
+    monkeypatch.setattr("podlaw.repositories.inputs.sources.MAX_FILES", 3)
+    for number in range(5):
+        (folder / f"{number}.png").touch()
+    (folder / "pod-b").mkdir()
+    (folder / "pod-b/decisions.jsonl").write_bytes(WRONG)
+    assert podlaw("audit", "-f", folder).status == 1
 
 
 @each_command
 def test_copies_and_other_files_do_no_harm(podlaw, folder, command):
     (folder / "decisions.jsonl.gz").write_bytes(gzip.compress(RIGHT))
     (folder / "decisions.jsonl.sha256").write_text("0123  decisions.jsonl\n")
+    (folder / "decisions.jsonl.bak").write_bytes(RIGHT)
     (folder / "server.log").write_text(f"{STOPPED}Traceback\n")
     assert podlaw(*command, folder).status == 0
+
+
+def test_an_invalid_line_is_an_error_with_msgspec_0_19(podlaw, folder, monkeypatch):
+    monkeypatch.setattr(case_format, "ValueError", UnicodeError, raising=False)  # its errors are no ValueErrors
+    (folder / "other.jsonl").write_text("x\n")
+    ran = podlaw("cases", "replay", folder, "--id", f"{TIME}/right")
+    assert (ran.status, "other.jsonl:1:" in ran.err) == (2, True), ran
 
 
 @pytest.mark.parametrize("line", [b"\n", STOPPED.encode()])

@@ -15,7 +15,7 @@ _ROTATION: Final = r"([-._]\d[-\dT.:_]*)?(\.(gz|zst|bz2|xz|lz4|zip))?"
 """What rotation adds to a name, as in ``decisions.jsonl.1`` and ``decisions.jsonl-20270105.gz``."""
 
 _JSON_LINES: Final = re.compile(rf".*\.(jsonl|ndjson){_ROTATION}")
-_ANY_LOG: Final = re.compile(rf".*\.(log|json){_ROTATION}")
+_ANY_LOG: Final = re.compile(rf".*\.(log|json|jsonl|ndjson)(\.old)?{_ROTATION}")
 _FIRST_LINES: Final = 100
 """A server writes its own log lines before the first decision."""
 
@@ -32,8 +32,11 @@ def find_case_files(folder: Path) -> list[Path]:
         raise error
 
     files: dict[str, Path] = {}
-    for parent, subfolders, names in os.walk(folder, onerror=fail):
-        subfolders[:] = sorted(name for name in subfolders if not name.startswith("."))
+    visited: set[str] = set()
+    for parent, subfolders, names in os.walk(folder, onerror=fail, followlinks=True):
+        visited.add(os.path.realpath(parent))
+        unvisited = (name for name in subfolders if os.path.realpath(Path(parent, name)) not in visited)
+        subfolders[:] = sorted(name for name in unvisited if not name.startswith("."))
         for file in filter(has_cases, (Path(parent, name) for name in sorted(names))):
             for found in with_rotated_target(file):
                 files.setdefault(os.path.realpath(found), found)
@@ -41,15 +44,18 @@ def find_case_files(folder: Path) -> list[Path]:
 
 
 def has_cases(file: Path) -> bool:
-    """Whether a file in a folder is named like JSON Lines, or is a decision log under another usual name."""
+    """Whether a file in a folder is named like JSON Lines, or may be a decision log under another usual name."""
     if file.name.startswith((".#", "._")):  # Emacs and macOS put such files beside the real ones
         return False
     if _JSON_LINES.fullmatch(file.name):
         return True
-    if _ANY_LOG.fullmatch(file.name) and file.is_file():
-        with suppress(OSError), file.open("rb") as stream:
+    if not _ANY_LOG.fullmatch(file.name) or not file.is_file():
+        return False
+    try:
+        with file.open("rb") as stream:
             return any(map(has_decision, islice(read_lines(stream, _CHUNK_BYTES), _FIRST_LINES)))
-    return False
+    except OSError:
+        return True  # it may be one, and its reader reports the error
 
 
 def with_rotated_target(file: Path) -> Iterator[Path]:
