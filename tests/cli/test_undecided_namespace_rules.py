@@ -47,7 +47,7 @@ def folder(tmp_path_factory):
     [
         (
             [{}, {"budget": "2GB"}, {"budget": "1Gi"}],
-            0,
+            1,
             ["2 not checked", "checked: metadata.labels.budget is missing"],
         ),
         ([{"budget": "2Gi"}, {"budget": "2GB"}], 1, ["1 rejected", "1 not checked"]),
