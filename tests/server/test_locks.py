@@ -8,8 +8,10 @@ import pytest
 from podlaw.engine import Policy, PolicyError
 from podlaw.server.jobs import Locks
 from podlaw.server.policy_versions import load_versions
+from podlaw.server.rule_watcher import read_folder
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.v1.policy_pb2_grpc import PolicyServiceStub
+from tests.rule_folders import edit as edit_file
 from tests.rule_folders import files, lock, write
 from tests.serving import DEADLINE, started
 
@@ -50,6 +52,43 @@ def test_a_matching_or_missing_lock_stops_nothing(folder):
 def test_the_page_shows_the_edits_of_a_locked_folder(folder):
     write(folder, files("1.0.0", highest=50))
     assert served_digest(folder, Locks.IGNORE) == Policy.load(folder).digest
+
+
+@pytest.fixture
+def chain(podlaw, tmp_path):
+    """A locked folder with a starter rule, a folder that extends it, and one that extends that."""
+    company = tmp_path / "company"
+    podlaw("rules", "init", company, "--only", "max-limits")
+    for name, extended in (("unit", "company"), ("team", "unit")):
+        write(tmp_path / name, {"policy.yaml": f"policy: {name}\nversion: 1.0.0\nextends: ../{extended}\n"})
+    return lock(company), tmp_path / "unit", tmp_path / "team"
+
+
+def test_the_lock_of_an_extended_folder_holds_for_a_folder_without_one(podlaw, chain):
+    company, _, team = chain
+    before = served_digest(team)
+    with pytest.raises(PolicyError, match=r"team.policy\.lock.* is missing"):
+        served_digest(team, Locks.REQUIRE)
+
+    edit_file(company / "parameters.yaml", "16Gi", "32Gi")
+    with pytest.raises(PolicyError, match="rule set house-parameters differs") as refusal:
+        served_digest(team)
+    assert served_digest(team, Locks.IGNORE) != before
+
+    for name in ("parameters.yaml", "policy.yaml"):
+        edit_file(company / name, "version: 1.0.0", "version: 2.0.0")
+    refused = read_folder(team).state
+    assert podlaw(*shlex.split(re.search("`podlaw (.+?)`", str(refusal.value))[1])).status == 0
+    assert read_folder(team).state != refused  # so a server reloads
+    assert served_digest(team) != before
+
+
+def test_a_folder_with_a_lock_names_the_command_for_a_new_version_after_an_inherited_edit(chain):
+    company, _, team = chain
+    lock(team)
+    edit_file(company / "parameters.yaml", "16Gi", "32Gi")
+    with pytest.raises(PolicyError, match=r"raise the version of the policy .* `podlaw rules check .*team --lock`"):
+        served_digest(team)
 
 
 @pytest.mark.long

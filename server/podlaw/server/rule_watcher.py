@@ -32,14 +32,22 @@ class FolderState(NamedTuple):
     content: Hashable
 
 
+class FolderLock(NamedTuple):
+    """The lock file of a folder. It also covers the folders that this one extends."""
+
+    folder: Path
+    files: RuleFiles
+    data: bytes
+
+
 class FolderReading(NamedTuple):
     """All that decides whether a folder loads, as it was at one time."""
 
     folder: Path
     files: RuleFiles | Exception
     """The rule files, or why the folder cannot be read."""
-    lock: bytes | None = None
-    """The lock file, if there is one."""
+    lock: FolderLock | None = None
+    """The folder's lock file, or else that of the nearest extended folder with one."""
 
     @property
     def state(self) -> FolderState:
@@ -48,15 +56,23 @@ class FolderReading(NamedTuple):
             return FolderState(self.folder, str(self.files))
         layers = (*self.files.extended, self.files)
         left_out = tuple((layer.skipped, layer.unfollowed) for layer in layers)
-        return FolderState(self.folder, (self.files.digest(), left_out, self.lock))
+        return FolderState(self.folder, (self.files.digest(), left_out, self.lock and self.lock.data))
 
 
 def read_folder(folder: Path) -> FolderReading:
     """Read a rules folder. An error is part of the result: the loader raises it, and the watcher only compares it."""
     try:
-        return FolderReading(folder, rule_files(folder), _read_lock_file(folder))
+        files = rule_files(folder)
+        return FolderReading(folder, files, _read_nearest_lock(files))
     except Exception as error:
         return FolderReading(folder, error)
+
+
+def _read_nearest_lock(files: RuleFiles) -> FolderLock | None:
+    for layer in (files, *reversed(files.extended)):
+        if layer.path and (data := _read_lock_file(layer.path)) is not None:
+            return FolderLock(layer.path, layer, data)
+    return None
 
 
 def _read_lock_file(folder: Path) -> bytes | None:
@@ -108,7 +124,8 @@ def look_again(last: Look) -> Look:
     if isinstance(files, Exception) or any(isinstance(file.data, Problem) for file in (*files.base, *files.files)):
         return Look(state, {})  # an error can end although no file changes
 
-    stamps = {path: _stamp(path) for path in (*paths_behind(files), str(state.folder / LOCK_FILE))}
+    locked = reading.lock.folder if reading.lock else state.folder  # a new lock changes the stamp of its folder
+    stamps = {path: _stamp(path) for path in (*paths_behind(files), str(locked / LOCK_FILE))}
     # Stamps belong to a reading only if they were the same before and after it.
     is_unchanged = (state, stamps) == (last.state, last.stamps)
     return Look(state, stamps, is_unchanged and all(stamp.changed < old_enough for stamp in stamps.values() if stamp))
