@@ -52,3 +52,14 @@ def test_a_failed_test_says_that_it_has_a_sidecar(podlaw, tmp_path, shorthand, h
     ran = podlaw("rules", "test", folder)
     assert ("`initContainer` is a sidecar" in " ".join(ran.out.split())) is has_hint, ran
     assert ran.status == 1
+
+
+def test_a_reversed_sort_key_is_shown_once_for_all_rankings(podlaw, tmp_path, monkeypatch):
+    monkeypatch.setattr("podlaw.cli.commands.rules_diff.counterexamples", lambda *_: ())
+    podlaw("rules", "copy", "ranking", tmp_path / "mine")
+    file = tmp_path / "mine/node/ranking.yaml"
+    file.write_text(file.read_text().replace("lowest: pod.priority", "highest: pod.priority"))
+
+    out = podlaw("rules", "diff", "shipped", tmp_path / "mine").out
+    assert out.count(" changed ") == 4
+    assert out.count("- by lowest: pod.priority") == out.count("+ by highest: pod.priority") == 1

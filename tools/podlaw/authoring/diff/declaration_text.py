@@ -140,7 +140,7 @@ def _format_sort_keys(ranking: Rank[Tree]) -> list[str]:
         if wording:
             line += f", says: {wording}"
         lines.append(line)
-    return [f"order: {', '.join(order)}", *sorted(lines)]
+    return [f"order: {', '.join(order)}", *(line for _, line in sorted(zip(order, lines, strict=True)))]
 
 
 def _format_options(options: dict[str, object]) -> Iterator[str]:
