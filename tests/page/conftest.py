@@ -1,12 +1,15 @@
 """One browser and one server for all tests of the page."""
 
+import subprocess
+import sys
 from collections.abc import Iterator
 from http import HTTPStatus
 
 import pytest
 
 from tests.page.browsing import TIMEOUT, chromium, page_server
-from tests.serving import wait_until
+from tests.places import ROOT
+from tests.serving import DEADLINE, wait_until
 from tests.web.asking import call
 
 
@@ -49,3 +52,26 @@ def unwatched_tab(browser, url) -> Iterator:
         found.goto(url)
         found.locator(".card").first.wait_for()
         yield found
+
+
+@pytest.fixture
+def report(browser, tmp_path):
+    """Open the report about a text; nothing in it may fail, and no request is sent."""
+    context = browser.new_context(offline=True)
+    errors = []
+    context.on("weberror", lambda error: errors.append(str(error.error)))
+    context.on("console", lambda message: errors.append(message.text) if message.type == "error" else None)
+
+    def opened(text, *options):
+        (tmp_path / "all.yaml").write_text(text)
+        command = [sys.executable, "-m", "podlaw", "evaluate", "-f", tmp_path / "all.yaml", "-o", "html", *options]
+        page = subprocess.run(command, cwd=ROOT, capture_output=True, timeout=DEADLINE, check=False).stdout
+        (tmp_path / "report.html").write_bytes(page)
+        tab = context.new_page()
+        tab.goto((tmp_path / "report.html").as_uri())
+        tab.locator(".card").first.wait_for()
+        return tab
+
+    yield opened
+    context.close()
+    assert errors == []

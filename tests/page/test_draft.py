@@ -72,7 +72,7 @@ def test_undoing_does_not_lose_what_was_typed_since(tab):
     write_mine(tab)
     choose_example(tab)
     write(tab, OTHER)
-    tab.get_by_role("button", name="Undo the example").click()
+    tab.get_by_role("button", name="Undo the example and later edits").click()
     assert text_of(tab) == MINE
     tab.get_by_role("button", name="Redo the example").click()
     assert text_of(tab) == OTHER
@@ -84,7 +84,7 @@ def test_a_dropped_file_is_added_and_can_be_undone(tab, text):
     drop(tab, OTHER)
     heading(tab, "Kubernetes admits all 2 objects")
     assert text_of(tab) == f"{MINE}---\n{OTHER}"
-    tab.get_by_role("button", name="Undo the drop").click()
+    tab.get_by_role("button", name="Undo the drop", exact=True).click()
     assert text_of(tab) == text
 
 

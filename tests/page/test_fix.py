@@ -114,3 +114,9 @@ def test_a_fix_without_a_server_says_so(unwatched_tab):
     tab.route("**/Fix", lambda route: route.abort())
     tab.get_by_role("button", name="Apply the fix").click()
     tab.get_by_text("The fix was not applied. The server does not answer").wait_for()
+
+
+def test_after_a_fix_a_phone_shows_how_to_undo_it(tab):
+    tab.set_viewport_size({"width": 390, "height": 400})
+    click_fix(tab, "Apply the fix")
+    assert -1 < tab.get_by_role("button", name="Undo the fix").bounding_box()["y"] < 400

@@ -62,7 +62,7 @@ def origin_fields(answer: Answer) -> Iterator[Field]:
         return
     for value in answer.verdict.values:
         source = _first_source(value.origin) or value.path
-        yield subject_at(answer, source), steps_of(_ROOT.sub("", source, count=1)), value.origin.place
+        yield *field_at(answer, source), value.origin.place
 
 
 def _first_source(origin: pb.Origin) -> str:
@@ -89,6 +89,11 @@ def fill_places(fields: Iterable[Field]) -> None:
                 line, column = positions[path].key
             file = name.encode("utf-8", "backslashreplace").decode()  # a file name can be any bytes
             place.CopyFrom(pb.Place(file=file, line=line, column=column))
+
+
+def field_at(answer: Answer, path: str) -> tuple[Subject, FieldPath]:
+    """Return the object that a path in a request leads to, and the steps to its field."""
+    return subject_at(answer, path), steps_of(_ROOT.sub("", path, count=1))
 
 
 def subject_at(answer: Answer, path: str) -> Subject:

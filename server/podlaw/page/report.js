@@ -1,6 +1,6 @@
 // A report: the answers are in the page itself.
 
-import { notes, ordered, STATES, stateOf, summary } from "./answers.js";
+import { notes, ordered, STATES } from "./answers.js";
 import { counted, h } from "./dom.js";
 import { unpacked } from "./packing.js";
 import { card, offered, viewButtons } from "./views.js";
@@ -15,7 +15,7 @@ const tools = (object) => ({
   place: (place) =>
     place &&
     h("span", {}, `${place.file === object.place.file ? "line " : `${place.file.split("/").at(-1)}:`}${place.line}`),
-  isOpen: () => object.fails || ["failed", "refused"].includes(stateOf(object)),
+  isOpen: () => object.fails || ["failed", "short"].includes(object.state),
 });
 
 function change(key, value) {
@@ -31,7 +31,7 @@ function isShown(object) {
     object.place.file,
     object.verdict?.findings.map((one) => [one.name, one.summary]),
   ]);
-  return (!chosen.state || stateOf(object) === chosen.state) && text.toLowerCase().includes(chosen.text.toLowerCase());
+  return (!chosen.state || object.state === chosen.state) && text.toLowerCase().includes(chosen.text.toLowerCase());
 }
 
 function render() {
@@ -43,9 +43,9 @@ function render() {
   find("objects").replaceChildren(...shown.map((one) => card(one, found.view, tools(one))));
 }
 
-const states = Object.keys(STATES).filter((state) => objects.some((one) => stateOf(one) === state));
+const states = Object.keys(STATES).filter((state) => objects.some((one) => one.state === state));
 const options = states.map((state) =>
-  h("option", { value: state }, `${STATES[state]} (${objects.filter((one) => stateOf(one) === state).length})`),
+  h("option", { value: state }, `${STATES[state]} (${objects.filter((one) => one.state === state).length})`),
 );
 find("filter").append(
   h("label", {}, "Find ", h("input", { type: "search", oninput: ({ target }) => change("text", target.value) })),
@@ -62,6 +62,6 @@ find("filter").append(
   ),
   h("span", { id: "count", role: "status" }),
 );
-find("summary").textContent = summary(objects, report);
+find("summary").textContent = report.headline;
 find("notes").append(...notes(report).map((text) => h("li", {}, text)));
 render();

@@ -5,11 +5,9 @@ import hashlib
 import json
 import re
 import zlib
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any, Final
-
-from google.protobuf.json_format import MessageToDict
 
 from podlaw.v1 import policy_pb2 as pb
 
@@ -28,7 +26,7 @@ LATER: Final = tuple(
 )
 """What a report asks about each Pod if the rules are a copy that is too old for ``Verdict.on_node``."""
 
-_MANIFEST_FIELDS: Final = ("pod", "persistent_volume_claim", "limit_ranges", "json_patch")
+_MANIFEST_FIELDS: Final = ("pod", "persistentVolumeClaim", "limitRanges", "jsonPatch")
 _FOLDER: Final = Path(__file__).parent
 _MODULES: Final = ("dom", "amounts", "packing", "eviction", "placement", "storage")
 """The JavaScript modules of every report, dependencies first. They are joined into one script."""
@@ -56,24 +54,13 @@ _PAGE: Final = """\
 """
 
 
-def report(
-    answers: pb.EvaluateManifestsResponse, failing_objects: Iterable[int] = (), failing_notices: Iterable[int] = ()
-) -> str:
-    """Return the HTML report on some answers. This removes the manifests from ``answers``.
-
-    What fails the run is given by its positions in ``answers.objects`` and ``answers.not_checked``.
-    """
+def report(data: Mapping[str, Any]) -> str:
+    """Return the HTML report with the JSON values that ``report.js`` draws. This removes the manifests from them."""
     # Manifests can contain secrets, and reports are passed on.
-    for answer in answers.objects:
-        if answer.HasField("verdict"):
-            for name in _MANIFEST_FIELDS:
-                answer.verdict.ClearField(name)
+    for answer in data["objects"]:
+        for name in _MANIFEST_FIELDS:
+            answer.get("verdict", {}).pop(name, None)
 
-    data = MessageToDict(answers, always_print_fields_with_no_presence=True)
-    for position in failing_objects:
-        data["objects"][position]["fails"] = True
-    for position in failing_notices:
-        data["notChecked"][position]["fails"] = True
     text = json.dumps(data, ensure_ascii=False)
     return _render_page(text, ("yaml", "answers", "old_rules", "views", "report"))
 

@@ -1,4 +1,4 @@
-"""Serves the files of the page. The page calls the same HTTP API as every other client."""
+"""Serves the files of the page."""
 
 from collections.abc import Awaitable, Callable
 from pathlib import Path

@@ -8,28 +8,33 @@ from podlaw.cli.output.weights import sign_of
 from podlaw.manifests.contents import Documents
 from podlaw.manifests.names import counted
 from podlaw.manifests.subjects import LIMITING
+from podlaw.v1 import policy_pb2 as pb
 
 
 def admitted_lines(answers: Sequence[Answer], documents: Documents, style: Style) -> Iterator[str]:
     """Yield a line for each admitted object, with its QoS class."""
-    usual_sign = _sign_of_admitted(answers, documents)
-    may_lack_namespace = bool(documents.suggested_namespaces)
+    usual_sign = choose_usual_sign(answers, documents)
     for answer in answers:
         if answer.verdict is None or answer.outcome is not Outcome.ADMITTED:
             continue
 
-        if answer.fails:
-            sign = "refused"
-        elif answer.warnings:
-            sign = sign_of(answer.warnings)
-        elif may_lack_namespace and answer.subject.namespace == "default":
-            sign = "warning"  # the constraints in the input were not applied to it
-        else:
-            sign = usual_sign
-
+        sign = choose_sign(answer, answer.warnings, documents, usual_sign)
         qos_class = answer.verdict.conclusions.qos_class
         title = f"{answer.label}  {qos_class}" if qos_class else answer.label
         yield style.heading(sign, title, answer.subject.place)
+
+
+def choose_sign(answer: Answer, warnings: Sequence[pb.Finding], documents: Documents, usual_sign: str) -> str:
+    """Return the sign of an object with these warnings."""
+    if answer.fails:
+        return "refused"
+    if answer.outcome is Outcome.NOT_CHECKED:
+        return "error"
+    if warnings:
+        return sign_of(warnings)
+    if answer.subject.namespace == "default" and documents.suggested_namespaces:
+        return "warning"  # the constraints in the input were not applied to it
+    return usual_sign
 
 
 def admitted_count_lines(
@@ -43,11 +48,11 @@ def admitted_count_lines(
     follows_entries = len(admitted) < len(answers) or documents.unchecked or has_earlier_entries
     noun = "other" if follows_entries else "object"
     has_warnings = any(answer.warnings for answer in admitted)
-    sign = "warning" if has_warnings else _sign_of_admitted(answers, documents)
+    sign = "warning" if has_warnings else choose_usual_sign(answers, documents)
     yield style.heading(sign, f"{counted(len(admitted), noun)} would be admitted", "-v shows more")
 
 
-def _sign_of_admitted(answers: Sequence[Answer], documents: Documents) -> str:
+def choose_usual_sign(answers: Sequence[Answer], documents: Documents) -> str:
     """Return the sign for admitted objects. They get no tick after an error, or if only constraints were checked."""
     if documents.errors or any(answer.has_error for answer in answers):
         return "error"

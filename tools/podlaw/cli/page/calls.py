@@ -1,19 +1,28 @@
 """The two calls of the page, which both take and return JSON."""
 
+import json
 from collections.abc import Sequence
+from typing import Final
 
 import msgspec
 
 from podlaw.answers.local_client import LocalClient
 from podlaw.answers.response import answer_files
+from podlaw.cli.failures import mark_failures
+from podlaw.cli.output.closing import limit_range_advice
+from podlaw.cli.output.page_data import page_data
 from podlaw.cli.page.fixing import fix_object
-from podlaw.cli.page.reading import read_text
+from podlaw.cli.page.reading import is_choice_outdated, read_text, suggest_namespaces
 from podlaw.engine import Policy, RequestError, UnsupportedRequest
-from podlaw.messages.encoding import decode, encode
+from podlaw.messages.encoding import decode
 from podlaw.messages.requests.status import UnreadableError
 from podlaw.server.answering import IsCancelled
 from podlaw.server.jobs import Job, JobResult
 from podlaw.v1 import policy_pb2 as pb
+
+_ADD_LIMIT_RANGE: Final = (
+    "No LimitRange was given for these objects: to check against those of your cluster, add them to the manifests."
+)
 
 
 class _FixRequest(msgspec.Struct):
@@ -28,9 +37,17 @@ def answer_evaluate(job: Job, policies: Sequence[Policy], is_cancelled: IsCancel
     """Answer an ``EvaluateManifestsRequest`` with what the page shows about its files."""
     policy = policies[0]
     request = decode(job.data, pb.EvaluateManifestsRequest())
+    if is_choice_outdated(request, policy):
+        request.namespace = ""
     documents = read_text(request, policy)
     answered = answer_files(request, documents, policy, is_cancelled)
-    return JobResult(encode(answered.message(documents), job.data))
+    answers = mark_failures(answered.answers, documents, LocalClient(policy).has_rejecting_house_rules)
+
+    message = answered._replace(answers=answers).message(documents)
+    message.suggested_namespaces[:] = suggest_namespaces(answers, documents)
+    advice = _ADD_LIMIT_RANGE if limit_range_advice(answers, documents) else ""
+    data = page_data(message, answers, documents, advice) | {"namespace": request.namespace}
+    return JobResult(json.dumps(data).encode())
 
 
 def answer_fix(job: Job, policies: Sequence[Policy], is_cancelled: IsCancelled, _: object) -> JobResult:

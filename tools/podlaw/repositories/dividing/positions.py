@@ -100,11 +100,11 @@ class UnappliedConstraints(NamedTuple):
 class Positions:
     """Lists the objects of all units with their positions."""
 
-    def __init__(self, units: Units, deployments: Deployments, planner: Planner, reader: UnitReader) -> None:
+    def __init__(self, units: Units, deployments: Deployments, unseen_moves: Mapping[str, set[str]]) -> None:
         self.deployments = deployments
         self._plain_names = {unit.name for unit in units.plain}
         self._with_namespace = {plan.name for plan in units.plans if plan.settings.namespace}
-        self._further_namespaces = _find_unseen_moves(units, planner, reader)
+        self._further_namespaces = unseen_moves
         files = {subject.file for unit in units.all for subject in unit.subjects}
         self._common_names = find_common_prefix(files) if len(files) > 1 else []
         """The folders around all files say nothing, even if one is called `dev`."""
@@ -196,7 +196,7 @@ class Positions:
         return names[length:] if names[:length] == self._common_names else names
 
 
-def _find_unseen_moves(units: Units, planner: Planner, reader: UnitReader) -> Mapping[str, set[str]]:
+def find_unseen_moves(units: Units, planner: Planner, reader: UnitReader) -> Mapping[str, set[str]]:
     """Return the namespaces that the objects of a unit may get in a step of Kustomize that podlaw has not run."""
     moves = defaultdict(set)
     for job in units.jobs:
