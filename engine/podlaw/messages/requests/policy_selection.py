@@ -28,9 +28,9 @@ def select_policy(policies: Sequence[Policy], requested: str) -> Policy:
         matches = [policy for policy in matches if not policy.rules.simulations]
 
     if not matches:
-        if _also_serves(default, version_range):
+        if _also_serves(default, version_range, policies):
             return default
-        matches = [policy for policy in policies if _also_serves(policy, version_range)]
+        matches = [policy for policy in policies if _also_serves(policy, version_range, policies)]
     if not matches:
         served = "; ".join(f"version {policy.version}, digest {policy.digest}" for policy in policies)
         message = f"{requested[:_MAX_TEXT]!r} is not served; served is {served}"
@@ -38,6 +38,20 @@ def select_policy(policies: Sequence[Policy], requested: str) -> Policy:
     return max(matches, key=lambda policy: version_number(policy.version))
 
 
-def _also_serves(policy: Policy, version_range: str) -> bool:
+def _also_serves(policy: Policy, version_range: str, held: Sequence[Policy]) -> bool:
     """Whether a policy answers in place of an earlier version in a range."""
-    return any(is_in_range(version, version_range) for version in policy.outline.policy.also_serves)
+    earlier = [version for version in policy.outline.policy.also_serves if is_in_range(version, version_range)]
+    if not _extends_rules(policy):
+        # Beside a folder at 0.2.1, a caller who asks for 0.2.0 may mean that folder, and must not lose its rules.
+        folders = [version_number(other.version) for other in held if _extends_rules(other)]
+        earlier = [version for version in earlier if not any(_precedes(version, folder) for folder in folders)]
+    return bool(earlier)
+
+
+def _extends_rules(policy: Policy) -> bool:
+    return bool(policy.rules.files and policy.rules.files.extends)
+
+
+def _precedes(version: str, later: tuple[int, ...]) -> bool:
+    number = version_number(version)
+    return number[0] == later[0] and number < later
