@@ -23,7 +23,6 @@ ARGUMENTS = {
     "Pod": "[pod]",
     "Container": "pod.containers",
     "Volume": "pod.volumes",
-    "ClaimTemplate": "(list of volume.claimTemplate for volume in pod.volumes)",
     "LimitRange": "limitRanges",
     "ClaimTemplate": "(list of volume.claimTemplate for volume in pod.volumes where volume.claimTemplate is present)",
 }
