@@ -181,13 +181,6 @@ def test_input_that_cannot_be_checked_again(repository, arguments, error):
     assert error in ran.err
 
 
-def test_the_hook_fixes_only_what_changed(repository):
-    ran = repository({**FILES, "old.yaml": app(name="old")}, "--allow-empty", "--changed", "--fix", "app.yaml")
-    assert Path("app.yaml").read_text() == FIXED
-    assert Path("old.yaml").read_text() == app(name="old")
-    assert ran.status == 0
-
-
 def test_no_question_is_asked_again_because_time_has_passed(repository, monkeypatch):
     years, questions, ask = itertools.count(2030), [], LocalClient.ask
 

@@ -94,9 +94,9 @@ def test_a_raise_for_one_unit_must_not_be_a_cut_for_another(repository):
     assert files == {}
 
 
-def test_the_hook_looks_at_units_that_did_not_change(repository):
+def test_a_fix_for_one_overlay_must_not_change_another(repository):
     given = BASE | overlay("dev", minimum("1Mi", more=", default: {memory: 32Mi}")) | overlay("prod", minimum())
-    ran, files = changed(repository, given, "--changed", "prod/limits.yaml")
+    ran, files = changed(repository, given)
     assert "dev/web (dev) would change too" in words(ran)
     assert files == {}
 

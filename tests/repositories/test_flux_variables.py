@@ -40,11 +40,6 @@ def test_a_quota(repository, replicas, most, expected):
     assert outcomes(repository, cluster("flux", "web", "limits") | folders(workload, quota)) == [expected]
 
 
-def test_a_changed_workload(repository):
-    files = cluster("flux", "web", "limits") | folders(web(), limit_range())
-    assert outcomes(repository, files, "--changed", "web/all.yaml") == ["not checked"]
-
-
 def test_it_stays_in_its_cluster(repository):
     files = cluster("clusters/eu", "web") | cluster("clusters/us", "limits") | folders(web(), limit_range())
     assert outcomes(repository, files) == ["admitted"]

@@ -301,7 +301,7 @@ def test_each_format_shows_a_failure_once(repository, output, name):
     assert (ran.status, COUNT_FAILURES[output](ran.out)) == (0, 0)
 
 
-@pytest.mark.parametrize("options", [["--diff"], ["--fix"], ["-vv"], ["--changed", "limits.yaml"]], ids=" ".join)
+@pytest.mark.parametrize("options", [["--diff"], ["--fix"], ["-vv"]], ids=" ".join)
 def test_other_options_keep_the_status(repository, options):
     assert repository(PLAIN["the workload names no namespace"].files, *options).status == 1
 

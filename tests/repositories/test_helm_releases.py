@@ -148,23 +148,14 @@ def test_the_settings_can_give_a_release_its_environment(repository, dev, prod, 
     assert ran.status == status, ran.out
 
 
-@pytest.mark.parametrize(
-    ("file", "status"), [("chart/templates/web.yaml", 1), ("apps/prod/kustomization.yaml", 1), ("api/all.yaml", 0)]
-)
-def test_a_change_is_checked_in_the_namespace_of_the_release(repository, file, status):
-    files = kustomizations({"api": [deployment("1Gi", "api", "shop")]}) | {"limits.yaml": TIGHT}
-    ran = repository(released_from("apps/prod") | files, "--changed", file)
-    assert ran.status == status, ran.out
-
-
 @pytest.mark.parametrize(("namespace", "status"), [("shop", 1), ("elsewhere", 0)])
-def test_a_changed_patch_of_a_release_checks_its_chart(repository, namespace, status):
+def test_a_patch_of_a_release_moves_its_chart(repository, namespace, status):
     files = kustomizations({"apps/prod": [release(targetNamespace="other"), deployment("1Gi", "api", "shop")]}) | {
         "apps/prod/kustomization.yaml": "resources: [all.yaml]\npatches: [{path: p.yaml, target: {kind: HelmRelease}}]",
         "apps/prod/p.yaml": f"- {{op: replace, path: /spec/targetNamespace, value: {namespace}}}",
         "limits.yaml": TIGHT,
     }
-    ran = repository(CHECKOUT | files, "--strict", "--changed", "apps/prod/p.yaml")
+    ran = repository(CHECKOUT | files, "--strict")
     assert ran.status == status, ran.out
 
 

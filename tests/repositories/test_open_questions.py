@@ -49,7 +49,7 @@ def test_unused_limits_count_as_limits(repository):
 
 
 @pytest.mark.renderers
-@pytest.mark.parametrize("arguments", [(), ("--strict",), ("--changed", "app.yaml")])
+@pytest.mark.parametrize("arguments", [(), ("--strict",)])
 def test_limits_of_no_unit_for_all_workloads_fail_the_run(repository, arguments):
     unused = {"policy/kustomization.yaml": "resources: []", "policy/limits.yaml": BOUNDS}
     ran = repository(unused | {"app.yaml": LARGE}, *arguments)

@@ -15,9 +15,6 @@ def test_the_only_limits_of_a_namespace_apply_to_its_charts(repository):
     ran = repository(WEB | {"limits.yaml": BOUNDS})
     assert ABOVE_MAX in words(ran)
     assert ran.status == 1
-    ran = repository({}, "--changed", "limits.yaml")
-    assert ABOVE_MAX in words(ran)
-    assert ran.status == 1
     other = {"other/kustomization.yaml": "resources: [a.yaml]", "other/a.yaml": BOUNDS.replace("1Gi", "4Gi")}
     assert "List both under `units` in podlaw.yaml" in words(repository(other))
 

@@ -45,12 +45,6 @@ def test_the_hook_notices_a_deleted_limit_range(repository):
     assert repository({}, *arguments).status == 1
 
 
-def test_a_changed_file_that_is_deleted_affects_everything(repository):
-    assert repository(UNDER_A_QUOTA, "--changed", "limits.yaml").status == 0
-    Path("limits.yaml").unlink()
-    assert repository({}, "--changed", "limits.yaml").status == 1
-
-
 @pytest.mark.parametrize(
     ("web", "status"),
     [

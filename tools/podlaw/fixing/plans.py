@@ -67,22 +67,14 @@ class Plan:
 
 
 class FixPlanner:
-    """Makes a plan; no file is written.
+    """Makes a plan; no file is written. ``folder`` is for temporary copies."""
 
-    ``whole`` evaluates all of the input, and ``selected`` the objects to fix. They are the same function unless the
-    user passes ``--changed``. ``folder`` is for temporary copies.
-    """
-
-    def __init__(
-        self, files: WritableFiles, folder: Path, rules: FixRules, selected: Evaluate, whole: Evaluate
-    ) -> None:
+    def __init__(self, files: WritableFiles, folder: Path, rules: FixRules, evaluate: Evaluate) -> None:
         self._files = files
-        self._evaluate_selected = selected
-        self._evaluate_whole = whole
-        self._selects_all = selected is whole
+        self._evaluate = evaluate
         self._rules = rules
         self._draft = Draft(folder)  # it gains the proposals that prove safe
-        self._runner = TrialRunner(files, self._draft, whole)
+        self._runner = TrialRunner(files, self._draft, evaluate)
         self._latest_proposals: dict[AnswerKey, Proposal] = {}
 
     @cached_property
@@ -95,7 +87,7 @@ class FixPlanner:
 
     def plan(self) -> Plan:
         """Try fixes until no further one is safe, so that a plan for its result would be empty."""
-        before = self._runner.original if self._selects_all else self._evaluate_selected(self._draft)
+        before = self._runner.original
         plan = Plan(before=before, after=before, draft=self._draft)
         if before.documents.errors:
             plan.unfixed = [Unfixed(answer, AFTER_ERROR) for answer in before.answers.values() if answer.refused]
@@ -207,19 +199,16 @@ class FixPlanner:
         """Make the draft of a successful trial that of the plan."""
         self._draft = trial.draft
         plan.draft = replace(trial.draft, watched=frozenset())
-        if self._selects_all and not trial.draft.watched:
+        if not trial.draft.watched:
             plan.after = trial.after
-        else:  # the trial has more objects than the user asked about
-            plan.after = self._evaluate_selected(plan.draft)
+        else:  # the trial also has the variants of the edited charts
+            plan.after = self._evaluate(plan.draft)
 
     def _list_changes(self, plan: Plan) -> list[Changed]:
-        """Return the rejected objects that a plan rewrites, including those that are not selected."""
-        before = self._runner.original
-        after = plan.after if self._selects_all else self._evaluate_whole(plan.draft)
-
+        """Return the rejected objects that a plan rewrites."""
         changes = []
-        for key, old in before.answers.items():
-            new = after.answers.get(key, old)
+        for key, old in plan.before.answers.items():
+            new = plan.after.answers.get(key, old)
             if changes_of(old) and is_rewritten(old, new):
                 judgement = self._guard.judge(old, new.verdict)
                 changes.append(Changed(old, new, judgement.effects))

@@ -19,8 +19,6 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     fixing.add_argument("--fix", action="store_true", help="write the safe fixes into the files")
     fixing.add_argument("--diff", action="store_true", help="show what --fix would write")
     parser.add_argument("--allow-empty", action="store_true", help="do not fail if there is nothing to evaluate")
-    parser.add_argument("--changed", action="store_true", help="only evaluate what the CHANGED files affect")
-    parser.add_argument("changed_files", metavar="CHANGED", nargs="*", help="the files for --changed")
     options.assumed_usage(parser)
     parser.add_argument(
         "--orders",

@@ -51,7 +51,7 @@ def fix_object(text: str, index: int, options: pb.EvaluateManifestsRequest, clie
         documents.kubernetes = options.kubernetes
         return prepare_run(documents, ask)
 
-    plan = FixPlanner(files, _FILE.parent, FixRules(client.policy), run_draft, run_draft).plan()
+    plan = FixPlanner(files, _FILE.parent, FixRules(client.policy), run_draft).plan()
     key = dict(enumerate(plan.before.answers)).get(index)
     if key is None or not plan.before.answers[key].refused:  # the rules have changed since the page has asked
         return Fix(objection="the object is no longer rejected")

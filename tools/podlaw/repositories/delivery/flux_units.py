@@ -11,7 +11,7 @@ If Kustomize cannot build a folder in this way, what podlaw has read stays, and 
 from collections import Counter, defaultdict
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from itertools import chain, count
+from itertools import count
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
@@ -33,10 +33,10 @@ _MAX_NESTING: Final = 6
 
 
 class _Build(NamedTuple):
-    """A job, and the Flux Kustomizations that ask for it."""
+    """A job, and the first Flux Kustomization that asks for it."""
 
     job: RenderJob
-    deployers: list[Subject]
+    deployer: Subject
 
 
 class FluxUnits:
@@ -107,15 +107,13 @@ class FluxUnits:
                 continue
             folder = deployed.target_folder(top, target)
             path = target.overlay.path_in(folder)
-            if path in builds:
-                builds[path].deployers.append(deployer)
-            elif self._needs_build(target, deployed.list_target(top, target), known):
+            if path not in builds and self._needs_build(target, deployed.list_target(top, target), known):
                 flux = describe_build(deployer, top, target.overlay)
                 all_kustomizations, excludes = self._planner.discovery.kustomizations, self._reader.settings.excludes
                 if kustomizations := all_kustomizations.as_flux_builds(folder, flux.components, excludes):
                     name = f"{self._planner.files.label(folder)} via {deployer.name}"
                     settings = UnitSettings(name, namespace=self._reader.namespace)
-                    builds[path] = _Build(RenderJob(folder, settings, kustomizations, flux=flux), [deployer])
+                    builds[path] = _Build(RenderJob(folder, settings, kustomizations, flux=flux), deployer)
         return builds
 
     def _needs_build(self, target: DeployedFolder, paths: Sequence[Path], known: Container[Path]) -> bool:
@@ -161,13 +159,12 @@ class FluxUnits:
         for folder, group in by_folder.items():
             is_alone = len(group) == 1 and folder not in plain_folders
             label = self._planner.files.label(folder)
-            names = Counter(build.deployers[0].name for build in group)
-            for job, deployers in group:
-                candidates = _unit_names(label, deployers[0], is_alone, names[deployers[0].name] == 1)
+            names = Counter(build.deployer.name for build in group)
+            for job, deployer in group:
+                candidates = _unit_names(label, deployer, is_alone, names[deployer.name] == 1)
                 settings = replace(job.settings, name=next(name for name in candidates if name not in taken))
                 taken.add(settings.name)
-                files = chain.from_iterable(map(self._reader.files_behind, deployers))
-                yield UnitPlan(settings, [job._replace(settings=settings)], [], tuple(dict.fromkeys(files)))
+                yield UnitPlan(settings, [job._replace(settings=settings)], plain=[])
 
 
 def _unit_names(folder: str, deployer: Subject, is_alone: bool, has_own_name: bool) -> Iterator[str]:

@@ -7,13 +7,11 @@ from collections.abc import Iterable
 from pathlib import Path
 
 from podlaw.repositories.dividing.planning import Planner
-from podlaw.repositories.dividing.units import PlanFilter, UnitReader, Units
+from podlaw.repositories.dividing.units import UnitReader, Units
 from podlaw.repositories.renderers.rendering import RenderJob
 
 
-def add_bases_of_broken_overlays(
-    units: Units, planner: Planner, reader: UnitReader, select_needed: PlanFilter
-) -> Units:
+def add_bases_of_broken_overlays(units: Units, planner: Planner, reader: UnitReader) -> Units:
     """Return the units with those of the bases that render."""
     covered = set(reader.failed)  # the folders that were tried, or that a working overlay includes
     bases: set[Path] = set()
@@ -42,9 +40,7 @@ def add_bases_of_broken_overlays(
         for overlay in broken:
             if folder in _included_folders(overlay):
                 reader.stand_ins.setdefault(overlay.folder, []).append(folder)
-        units = units.with_plan(plan)
-        if select_needed([plan]):
-            units = units.with_rendered([unit])
+        units = units.with_plan(plan).with_rendered([unit])
     return units
 
 

@@ -19,7 +19,7 @@ def full_path(file: Path) -> str:
 def patch_files(sources: Iterable[Source]) -> Iterator[str]:
     """Yield the absolute paths of all files that a kustomization uses as patches.
 
-    The kustomizations are looked for in the folders of the sources and above: a commit hook names only changed files.
+    The kustomizations are looked for in the folders of the sources and above: the user may name only some files.
     """
     folders = {folder for source in sources if not source.error for folder in Path(source.label).absolute().parents}
     for file in (folder / name for folder in folders for name in KUSTOMIZATIONS):
