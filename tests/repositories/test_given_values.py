@@ -63,6 +63,15 @@ def test_a_declared_unit_gets_them_unless_it_chooses_its_own(repository, unit, s
     assert repository(SHOP | files | {"podlaw.yaml": f"units: [{unit}]"}).status == status
 
 
+@pytest.mark.parametrize(
+    "settings", ["units: [{paths: [chart, large.yaml]}]", "{units: [{paths: [chart]}], limitRanges: [large.yaml]}"]
+)
+@pytest.mark.parametrize(("memory", "outcome"), [("3Gi", "admitted"), ("5Gi", "rejected")])
+def test_they_get_only_the_limits_of_their_declared_unit(repository, settings, memory, outcome):
+    files = {"large.yaml": limit_range("4Gi", "shop", name="large"), "chart/values-eu.yaml": f"memory: {memory}"}
+    assert by_unit(repository, SHOP | files | {"podlaw.yaml": settings}) == {"chart": "admitted", "chart:eu": outcome}
+
+
 def test_the_renderings_of_a_chart_do_not_share_a_quota(repository):
     files = {f"chart/values-{name}.yaml": f"name: web-{name}\nmemory: 1Gi" for name in ("eu", "us")}
     assert repository(SHOP | files | {"quota.yaml": quota("2Gi", "shop")}, "--strict").status == 0

@@ -70,6 +70,15 @@ PLAIN = {
     "the workload names no namespace": Case(
         LIMITS | {"web.yaml": dump(web(namespace=""))}, "unit/unknown-namespace", {"web.yaml": dump(web("1Gi", ""))}
     ),
+    "the defaults of a LimitRange use up a quota": Case(
+        {
+            "web.yaml": dump(web("1Gi", "", replicas=3)),
+            "quota.yaml": dump(quota("") | {"spec": {"hard": {"requests.ephemeral-storage": "5Gi"}}}),
+            "limits.yaml": dump(limits(default={"ephemeral-storage": "2Gi"})),
+        },
+        "unit/unknown-namespace",
+        {"limits.yaml": dump(limits(default={"ephemeral-storage": "1Gi"}))},
+    ),
     "the LimitRange names no namespace": Case(
         {"limits.yaml": dump(limits("")), "web.yaml": dump(web())},
         "unit/unknown-namespace",
@@ -419,6 +428,19 @@ def test_a_missing_program_is_told_once(repository, monkeypatch):
     monkeypatch.setenv("PATH", "")
     ran = repository({f"{name}/Chart.yaml": CHART for name in "abc"})
     assert ran.err == "podlaw: Chart a and 2 more: not checked: install helm, or use --no-render\n"
+
+
+@pytest.mark.renderers
+@pytest.mark.parametrize(("namespace", "is_recorded"), [("shop", False), ("blog", True)])
+def test_no_case_is_recorded_without_the_limit_range_of_another_unit(repository, namespace, is_recorded):
+    files = overlay("web", web()) | {"limits.yaml": dump(limits(namespace, max={"memory": "${MAX}"}))}
+    assert bool(repository(files, command="cases record").out) == is_recorded
+
+
+@pytest.mark.parametrize("text", ["", "# resources: [all.yaml]", "- all.yaml"])
+def test_an_empty_kustomization_is_an_error(repository, text):
+    assert repository(LIMITS | FINE | {"web/kustomization.yaml": text}).status == 2
+    assert repository({"podlaw.yaml": "exclude: [web]"}).status == 0
 
 
 @pytest.mark.renderers

@@ -64,18 +64,21 @@ class _Trials:
             answer = replace(answer, may_count_twice=False)
 
         for doubt in unsettled:
-            if reason := self._find_reason(subject, doubt, kubernetes):
+            if reason := self._find_reason(answer, doubt, kubernetes):
                 self.rejecting_places.update(constraint.place for constraint in doubt.constraints)
                 return replace(answer, why_not_checked=reason, doubt=doubt.name)
         return answer
 
-    def _find_reason(self, subject: Subject, doubt: DoubtfulConstraints, kubernetes: str) -> str:
+    def _find_reason(self, answer: Answer, doubt: DoubtfulConstraints, kubernetes: str) -> str:
         """Return why a doubt keeps a workload from counting as admitted; "" if it does not."""
         if not doubt.constraints:
             return f"{doubt.situation}. {doubt.advice}"
 
-        cause = self._find_rejection(subject, doubt.constraints, kubernetes)
-        cause = cause or self._find_shortage(subject.namespace, doubt.quota_users, doubt.constraints, kubernetes)
+        cause = self._find_rejection(answer.subject, doubt.constraints, kubernetes)
+        if not cause:
+            cause = self._find_shortage(answer.subject.namespace, doubt.quota_users, doubt.constraints, kubernetes)
+            if cause and answer.quotas and self._lacks_room_anyway(answer, kubernetes):
+                return ""  # that shortage is reported, and does not depend on the doubt
         return f"{doubt.situation}: {cause.removesuffix('.')}. {doubt.advice}" if cause else ""
 
     def _find_rejection(self, subject: Subject, constraints: Sequence[Subject], kubernetes: str) -> str:

@@ -27,10 +27,6 @@ class ClusterContents:
                 else:
                     self._users[cluster, subject.namespace].add(content.path)
 
-    def constraints(self, cluster: str, namespace: str) -> list[Subject]:
-        """Return the constraints that a cluster gets for a namespace."""
-        return list(self._constraints.get((cluster, namespace), {}).values())
-
     def group(self, clusters: Iterable[str], namespaces: Iterable[str]) -> list[frozenset[str]]:
         """Return the groups of clusters that give the same answers in some namespaces."""
         ordered = sorted(namespaces)

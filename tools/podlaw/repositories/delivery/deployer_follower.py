@@ -7,51 +7,37 @@ from itertools import chain
 
 from podlaw.manifests.subjects import Source, Subject
 from podlaw.repositories.delivery.deployed import Deployed
-from podlaw.repositories.deployers.gitops import Content, is_deployer
+from podlaw.repositories.deployers.gitops import Content
 from podlaw.repositories.dividing.planning import Planner
 from podlaw.repositories.dividing.units import PLAIN, UnitReader, Units
 from podlaw.repositories.inputs.files import real
 from podlaw.repositories.inputs.settings import UnitSettings
 
 
-class DeployerFollower:
-    """Finds what Argo CD and Flux deploy.
+def follow_deployers(units: Units, planner: Planner, reader: UnitReader) -> Deployed:
+    """Return what Argo CD and Flux deploy of the units.
 
-    A result is a snapshot of the units. Ask again after a step that replaces units or changes their objects.
+    The result is a snapshot. Ask again after a step that replaces units or changes their objects.
     """
+    contents = chain(reader.renderings_of(units), _list_plain_contents(units, planner, reader.namespace))
+    return Deployed(units.all, contents, planner.files)
 
-    def __init__(self, planner: Planner, reader: UnitReader) -> None:
-        self._planner = planner
-        self._reader = reader
 
-    def follow(self, units: Units) -> Deployed:
-        """Return what Argo CD and Flux deploy of the units."""
-        return Deployed(units.all, self.list_contents(units), self._planner.files)
+def _list_plain_contents(units: Units, planner: Planner, namespace: str) -> Iterator[Content]:
+    """Yield what each plain file has given to its unit, even if that is nothing."""
+    default_settings = UnitSettings(PLAIN, namespace=namespace)
+    settings_by_unit = {plan.name: replace(plan.settings, values=()) for plan in units.plans}
+    sources = chain(planner.layout.plain_sources, *(plan.plain for plan in units.plans))
+    without_objects = {source.label for source in sources}
 
-    def follow_if_any(self, units: Units) -> Deployed | None:
-        """Like :meth:`follow`, but return None if the units have no Application or Flux Kustomization."""
-        has_deployer = any(is_deployer(subject) for unit in units.all for subject in unit.state.objects)
-        return self.follow(units) if has_deployer else None
-
-    def list_contents(self, units: Units) -> Iterator[Content]:
-        """Yield what each rendering and plain file has given to its unit."""
-        return chain(self._reader.renderings_of(units), self._list_plain_contents(units))
-
-    def _list_plain_contents(self, units: Units) -> Iterator[Content]:
-        """Yield what each plain file has given to its unit, even if that is nothing."""
-        default_settings = UnitSettings(PLAIN, namespace=self._reader.namespace)
-        settings_by_unit = {plan.name: replace(plan.settings, values=()) for plan in units.plans}
-        sources = chain(self._planner.layout.plain_sources, *(plan.plain for plan in units.plans))
-        without_objects = {source.label for source in sources}
-
-        for unit in units.all:
-            settings = settings_by_unit.get(unit.name, default_settings)
-            subjects = _group_by_plain_file(unit.subjects)
-            for source, objects in _group_by_plain_file(unit.state.objects).items():
-                without_objects.discard(source.label)
-                yield Content(real(source.label), subjects[source], unit, settings, objects, source.delivery)
-        for label in without_objects:
-            yield Content(real(label), [], units.plain_unit, default_settings)
+    for unit in units.all:
+        settings = settings_by_unit.get(unit.name, default_settings)
+        subjects = _group_by_plain_file(unit.subjects)
+        for source, objects in _group_by_plain_file(unit.state.objects).items():
+            without_objects.discard(source.label)
+            yield Content(real(source.label), subjects[source], unit, settings, objects, source.delivery)
+    for label in without_objects:
+        yield Content(real(label), [], units.plain_unit, default_settings)
 
 
 def _group_by_plain_file(subjects: Iterable[Subject]) -> defaultdict[Source, list[Subject]]:

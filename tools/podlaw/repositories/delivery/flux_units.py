@@ -17,7 +17,7 @@ from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.subjects import Subject
 from podlaw.repositories.delivery.deployed import Deployed
-from podlaw.repositories.delivery.deployer_follower import DeployerFollower
+from podlaw.repositories.delivery.deployer_follower import follow_deployers
 from podlaw.repositories.delivery.needless_patches import PatchFilter
 from podlaw.repositories.deployers.flux_overlays import describe_build
 from podlaw.repositories.deployers.gitops import DeployedFolder
@@ -45,7 +45,6 @@ class FluxUnits:
     def __init__(self, planner: Planner, reader: UnitReader, plain: PlainFiles) -> None:
         self._planner = planner
         self._reader = reader
-        self._follower = DeployerFollower(planner, reader)
         self._plain_files = plain
         self._patch_filter = PatchFilter(planner.discovery)
         self._discovered = replace(planner.layout)
@@ -59,7 +58,7 @@ class FluxUnits:
         previous: tuple[set[Path], set[Path]] = (set(), set())
         for _ in range(_MAX_NESTING if self._reader.settings.render else 0):
             self._note_needless_overlays(units)
-            deployed = self._follower.follow(units)
+            deployed = follow_deployers(units, self._planner, self._reader)
             self._note_written_deployers(deployed)
             builds = self._find_builds(deployed, known)
             failed = self._reader.try_builds([build.job for build in builds.values()])
@@ -75,7 +74,7 @@ class FluxUnits:
     def _note_needless_overlays(self, units: Units) -> None:
         """Tell the reader which patches cannot matter. From then on, their deployers count as having none."""
         self._reader.needless_overlays.clear()
-        deployed = self._follower.follow(units)
+        deployed = follow_deployers(units, self._planner, self._reader)
         needless, needed = set(), set()
         for deployer, top, target in deployed.all_targets():
             if not target.overlay.digest:

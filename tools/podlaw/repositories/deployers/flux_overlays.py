@@ -85,11 +85,9 @@ class FluxBuild(NamedTuple):
     variables: Mapping[str, str]
 
 
-def describe_build(deployer: Subject, top: Path, overlay: FluxOverlay | None = None) -> FluxBuild:
+def describe_build(deployer: Subject, top: Path, overlay: FluxOverlay) -> FluxBuild:
     """Return how a Flux Kustomization builds its folder. ``overlay`` is empty if its patches are needless."""
     file = real(deployer.file)
-    if overlay is None:
-        overlay = overlay_of(deployer)
     if not overlay.digest:
         return FluxBuild(top, file, overlay, patches=(), components=(), variables={})
     patches = []

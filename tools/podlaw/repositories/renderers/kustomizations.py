@@ -380,7 +380,9 @@ def _require_buildable(kustomizations: Sequence[Kustomization], runner: Runner) 
     if any(kustomization.is_template and not kustomization.fields for kustomization in kustomizations):
         raise RenderError(_IS_TEMPLATE)
     if not all(kustomization.fields for kustomization in kustomizations):
-        raise RenderError("a kustomization is empty or unreadable: correct it")
+        raise RenderError(
+            "a kustomization is empty or unreadable: correct or exclude it, or use --no-render", is_error=True
+        )
     if any(kustomization.has_plugin for kustomization in kustomizations):
         raise RenderError(f"needs a Kustomize plugin: {_PIPE}")
 

@@ -5,12 +5,12 @@ What Argo CD or Flux says comes first. Otherwise a constraint is LIKELY to apply
     clue                unit      owner           circumstance
     These rule it out (APART):
     other example       web       examples/demo
-    other environment   web/dev   limits/prod     there is a limits/dev
+    other environment   web/dev   limits/prod     `dev` is the whole name of the folder
     only for owner      web       api             both are in `default`, and each has a LimitRange
     better owner        web/eu    limits/us       there is a limits/eu
 
     These only cast doubt on it (UNKNOWN):
-    other environment   web/dev   limits/prod     there is no limits/dev
+    other environment   web-dev   limits/prod     there is no limits/dev
     only for owner      web       api             both are in `default`, and only api has a LimitRange
     better unit         web/eu    api/us          there is a web/us
     optional            web       api/large       api/small has no LimitRange
@@ -32,7 +32,6 @@ from podlaw.repositories.inputs.folder_names import (
     differ_in_environment,
     environments_in,
     is_environment,
-    without_synonyms,
 )
 from podlaw.repositories.sharing.unit_index import ConstraintDefinition, UnitIndex, Variant
 
@@ -129,15 +128,8 @@ class _Clues:
     def _has_own_environment(self) -> bool:
         """Whether the environment of the unit is more than a word in its path."""
         is_declared = self._unit.name in self._index.declared_names
-        return is_declared or self._owner_has_folder_for_unit() or self._environment_has_constraints()
-
-    def _owner_has_folder_for_unit(self) -> bool:
-        """Whether there is a ``platform/dev``, for the unit ``web/dev`` and the owner ``platform/prod``."""
-        environment = PurePosixPath(self._unit.name).name
-        if not self._has_named_owner or not is_environment(environment):
-            return False
-        sibling = PurePosixPath(self._owner.name).parent / environment
-        return without_synonyms(str(sibling)) in self._index.normalized_names
+        is_whole_name = is_environment(PurePosixPath(self._unit.name).name)
+        return is_declared or is_whole_name or self._environment_has_constraints()
 
     def _environment_has_constraints(self) -> bool:
         """Whether the path of another constraint of this kind names the environment of the unit."""

@@ -41,13 +41,13 @@ def separate_environments(units: Units, indexes: Mapping[str, NamespacePaths], p
 
 def _split_unit(unit: Documents, indexes: Mapping[str, NamespacePaths], picked: set[str]) -> list[Documents]:
     """Move workloads into a new unit for each environment that has constraints, and return the new units."""
-    if is_one_cluster(unit):
+    if unit.clusters or node_files(unit).nodes:  # a destination or a Node shows that all objects run together
         return []
 
     new_units: dict[str, Documents] = {}
     for namespace in sorted(unit.used_namespaces & indexes.keys()):
         index = indexes[namespace]
-        by_environment = group_constraint_paths(unit, index, picked)
+        by_environment = _group_constraint_paths(unit, index, picked)
         has_matching_workloads = not index.workload_names.isdisjoint(by_environment)
         if len(by_environment) <= 1 or not has_matching_workloads:
             continue
@@ -61,12 +61,7 @@ def _split_unit(unit: Documents, indexes: Mapping[str, NamespacePaths], picked: 
     return [new_unit for new_unit in new_units.values() if new_unit.state.objects]
 
 
-def is_one_cluster(unit: Documents) -> bool:
-    """Whether a destination or a Node shows that all objects of a unit run together."""
-    return bool(unit.clusters or node_files(unit).nodes)
-
-
-def group_constraint_paths(unit: Documents, index: NamespacePaths, picked: set[str]) -> dict[str, set[str]]:
+def _group_constraint_paths(unit: Documents, index: NamespacePaths, picked: set[str]) -> dict[str, set[str]]:
     """Return the paths of the constraints that may apply to a unit, as in ``{"dev": {"limits/dev.yaml"}}``."""
     by_environment = defaultdict(set)
     for constraint in index.constraints:

@@ -9,7 +9,6 @@ from podlaw.manifests.contents import Documents
 from podlaw.manifests.subjects import LIMITING, ObjectKey, Subject
 from podlaw.repositories.deployers.clusters import describe_constraint
 from podlaw.repositories.deployers.tenants import Tenant, tenant_of
-from podlaw.repositories.inputs.folder_names import without_synonyms
 from podlaw.repositories.inputs.settings import UnitSettings
 
 
@@ -53,7 +52,6 @@ class UnitIndex:
     ) -> None:
         self.plain_unit = plain_unit
         self.units = {unit.name: unit for unit in units}
-        self.normalized_names = set(map(without_synonyms, self.units))
         self.all_clusters = {cluster for unit in units for cluster in unit.clusters}
         self.common_places = common_places
         self.declared_names = {entry.name for entry in declared}
