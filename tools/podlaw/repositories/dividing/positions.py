@@ -90,13 +90,6 @@ class Constraint:
     """Like those of the position, but a part of a name is enough, as in ``limits/prod-eu.yaml``."""
 
 
-class UnappliedConstraints(NamedTuple):
-    """LimitRanges or quotas whose content is unknown, such as those in a template."""
-
-    position: Position
-    missing: MissingConstraints
-
-
 class Positions:
     """Lists the objects of all units with their positions."""
 
@@ -143,16 +136,16 @@ class Positions:
                     frozenset(environments_in("/".join(self._split(path)))),
                 )
 
-    def list_unapplied(self, owner: Documents) -> Iterator[UnappliedConstraints]:
+    def list_unapplied(self, owner: Documents) -> Iterator[tuple[Position, MissingConstraints]]:
         """Yield what a unit or an unused file shows of constraints that could not be read."""
         for missing in owner.missing_constraints:
-            if not missing.is_evident:
+            if not missing.is_evident and not missing.file:  # it is only about the owner's own objects
                 continue
             in_file = (item for item in owner.state.objects if item.file == missing.file and item.kind in LIMITING)
             is_open = any(self._lacks_namespace(item, owner) for item in in_file)
             namespace = EVERYWHERE if is_open else missing.namespace or EVERYWHERE
             environments = self._environments(owner.name, owner.split_from, missing.file)
-            yield UnappliedConstraints(Position(owner, namespace, environments, owner.clusters, owner.name), missing)
+            yield Position(owner, namespace, environments, owner.clusters, owner.name), missing
 
     def _locate(self, subject: Subject, owner: Documents) -> Iterator[Position]:
         origin = origin_of(subject)
