@@ -145,6 +145,7 @@ def test_what_runs_is_already_counted(evaluate, running):
 def test_a_workload_that_needs_more_pods_is_rejected(evaluate, waiting):
     ran = evaluate(FULL + waiting)
     assert "has no requests.cpu left" in words(ran)
+    assert "1 rejected" in words(ran)
     assert ran.status == 1
 
 

@@ -33,7 +33,7 @@ DOUBLE_COUNTING_ADVICE: Final = (
     "the namespace."
 )
 _ASSUMPTION: Final = "counted as new, on top of what the quota reports as used: "
-_MAY_BE_DEPLOYED: Final = "manifest/may-be-deployed"
+MAY_BE_DEPLOYED: Final = "manifest/may-be-deployed"
 _QUOTA_STAGE: Final = "resourceQuota"
 _FIX_NOTES: Final = tuple(
     key + suffix for key in (QUOTA_NEEDED, ALTERNATIVE_QUOTA_NEEDED) for suffix in ("", BESIDE_TABLE)
@@ -59,7 +59,9 @@ def _withdraw_rejection(answer: Answer) -> Answer:
     """Return the answer as not checked, if the object is only rejected for usage that may be its own."""
     if answer.verdict is None or not answer.refusals or not may_be_deployed(answer.subject):
         return answer
-    if not all(map(_is_lack_of_room, answer.refusals)):
+    owner = answer.subject.owner
+    is_waiting = owner and at(owner.value, ("status",))  # a status that does not show all Pods as running
+    if is_waiting or not all(map(_is_lack_of_room, answer.refusals)):
         return answer
     exceeded = _exceeded_amounts(answer.verdict)
     in_use, hard = keys_in_use(answer.quotas), _read_status(answer.quotas, "hard")
@@ -71,7 +73,14 @@ def _withdraw_rejection(answer: Answer) -> Answer:
     for field in ("stage", "code", "findings"):
         verdict.ClearField(field)
     verdict.findings.extend(finding for finding in answer.findings if finding.severity != pb.SEVERITY_REFUSED)
-    return replace(answer, verdict=verdict, why_not_checked=answer.refusals[0].summary, doubt=_MAY_BE_DEPLOYED)
+    used = _read_status(answer.quotas, "used")
+    return replace(
+        answer,
+        verdict=verdict,
+        why_not_checked=answer.refusals[0].summary,
+        doubt=MAY_BE_DEPLOYED,
+        may_count_twice=all(amount <= used[key] for key, amount in exceeded.items()),
+    )
 
 
 def _is_lack_of_room(finding: pb.Finding) -> bool:
