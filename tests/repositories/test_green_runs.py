@@ -11,6 +11,7 @@ import pytest
 
 from tests.repositories.flux_judge.layouts import deployment, dump, flux_kustomization, json_patch, manifest
 from tests.repositories.flux_repositories import cluster
+from tests.repositories.gitops import argo
 from tests.repositories.manifests import CHART, words
 from tests.rule_folders import house
 
@@ -104,6 +105,11 @@ PLAIN = {
         "quota-room/replicas",
         {"web.yaml": dump(web("400Mi", replicas=2))},  # the usage may be that of one replica
     ),
+    "a Pod needs more than the usage that may be its own": Case(
+        {"quota.yaml": dump(USED_QUOTA), "web.yaml": dump(web("700Mi"))},
+        "quota-room/needed",
+        {"quota.yaml": dump(USED_QUOTA).replace("400Mi", "700Mi")},
+    ),
     "a quota allows one of two workloads": Case(
         {"quota.yaml": dump(quota()), "web.yaml": dump(web("600Mi"), web("600Mi", name="api"))},
         "quota-room/together",
@@ -180,6 +186,21 @@ RENDERED = {
         chart(limits(""), web("256Mi", "")) | {"blog.yaml": dump(web(namespace="default", name="blog"))},
         "unit/rejected-by-other-unit",
         {"blog.yaml": dump(web("1Gi", "default", "blog"))},
+    ),
+    "two units without a namespace exceed a quota together": Case(
+        {"quota.yaml": dump(quota())} | overlay("web", web("600Mi", "")) | overlay("api", web("600Mi", "", "api")),
+        "unit/unknown-namespace",
+        overlay("api", web("600Mi", "", "api"), namespace="blog"),
+    ),
+    "a chart and a file without a namespace exceed a quota together": Case(
+        {"quota.yaml": dump(quota()), "api.yaml": dump(web("600Mi", "", "api"))} | chart(web("600Mi", "")),
+        "unit/unknown-namespace",
+        {"api.yaml": dump(web("400Mi", "", "api"))},
+    ),
+    "Argo CD sets the namespace of a kustomization": Case(
+        LIMITS | overlay("apps/shop", web(namespace="dev")) | {"app.yaml": dump(argo(kustomize={"namespace": "shop"}))},
+        "unit/unknown-namespace",
+        {"app.yaml": dump(argo("shop"))},  # a destination moves only the objects that name no namespace
     ),
     "two units share default": Case(
         overlay("blog", limits("default", "wide", **WIDE), web(namespace="default", name="blog"))
@@ -313,6 +334,11 @@ def test_each_format_shows_a_failure_once(repository, output, name):
 @pytest.mark.parametrize("options", [["--diff"], ["--fix"], ["-vv"]], ids=" ".join)
 def test_other_options_keep_the_status(repository, options):
     assert repository(PLAIN["the workload names no namespace"].files, *options).status == 1
+
+
+def test_the_summary_marks_an_error_as_a_failure(repository):
+    ran = repository({"web.yaml": dump(web()), "broken.yaml": "apiVersion: v1\nkind: Pod\nspec: [\n"})
+    assert (ran.status, "✗ 1 error" in ran.out) == (2, True)
 
 
 # The advice

@@ -92,5 +92,5 @@ def _route_of_release(release: Release, chart: Path) -> Route:
     target = release.target or DeployedFolder(url="", revision="", path="", namespace=namespace, unapplied=())
     omission = Omission.NOTHING if at(spec, ("test", "enable")) else Omission.HELM_TESTS
     # Unlike a Flux Kustomization, Helm leaves an object in the namespace that it names.
-    target = target._replace(omission=omission, is_flux=False)
+    target = target._replace(omission=omission, is_flux=False, moves_all=False)
     return Route(release.subject, chart, target, is_certain=release.target is not None)

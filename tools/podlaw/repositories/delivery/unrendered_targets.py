@@ -115,8 +115,7 @@ class UnrenderedTargets:
 
 
 def _overrides_namespaces(target: DeployedFolder) -> bool:
-    """Flux moves every object to its target namespace, whereas Argo CD moves only those that name none."""
-    return target.is_flux and bool(target.namespace)
+    return target.moves_all and bool(target.namespace)
 
 
 def _as_deployed(constraint: Subject, target: DeployedFolder) -> Subject:

@@ -16,7 +16,7 @@ def may_lack_namespace(subject: Subject, content: Content) -> bool:
 
 def gets_target_namespace(subject: Subject, content: Content, target: DeployedFolder) -> bool:
     """Whether the deployer of a target decides the namespace of an object."""
-    return bool(target.namespace) and (target.is_flux or may_lack_namespace(subject, content))
+    return bool(target.namespace) and (target.moves_all or may_lack_namespace(subject, content))
 
 
 def moved_subjects(content: Content, target: DeployedFolder) -> list[Subject]:
