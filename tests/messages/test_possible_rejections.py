@@ -188,6 +188,12 @@ def test_manifests(podlaw, tmp_path, objects, outcome):
     assert (printed.get("reason", ""), printed["verdict"]["allowed"]) == (answer.reason, answer.verdict.allowed)
 
 
+@pytest.mark.parametrize(("cpu", "outcome"), [("2", pb.ADMISSION_NOT_CHECKED), ("1", pb.ADMISSION_ADMITTED)])
+def test_a_text_without_a_namespace_is_tried_under_the_limit_range_beside_it(cpu, outcome):
+    unplaced = marked(deployment(container(limits={"cpu": cpu})), namespace=None)
+    assert evaluate_manifests("\n---\n".join(map(json.dumps, [unplaced, *CAP]))).outcome == outcome
+
+
 @pytest.mark.parametrize(("ignored", "outcome"), [("order/random", "admitted"), ("storage/lone-limit", "not checked")])
 def test_settings_can_settle_the_order(podlaw, tmp_path, ignored, outcome):
     (tmp_path / "all.yaml").write_text("\n---\n".join(map(json.dumps, [WEB, *defaults("1", "200m")])))
