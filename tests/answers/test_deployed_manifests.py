@@ -47,7 +47,7 @@ def test_the_assumption_comes_before_the_advice(podlaw, command):
     text = words(ran.out)
     assert text.index(ASSUMPTION) < min(text.index("Raise "), text.index("or run 1 replica"))
     assert all(text.count(way) == 1 for way in WAYS_OUT)
-    assert ran.status == 0
+    assert ran.status == (0 if "audit" in command else 1)
 
 
 def test_the_needed_quota_has_it_too(podlaw):
@@ -64,27 +64,20 @@ def test_the_service_says_it(policy):
 
 
 @pytest.mark.parametrize(
-    ("objects", "outcome", "status"),
+    ("objects", "outcome"),
     [
-        ([USED, WEB], "not checked", 0),
-        ([USED, pod(container(requests={"cpu": "601m"}))], "not checked", 1),
-        ([USED, WEB, WEB | {"metadata": WEB["metadata"] | {"name": "second"}}], "not checked", 1),
-        ([USED, pod(container(requests={"cpu": "1001m"}))], "rejected", 1),
-        ([USED, WEB, limit_range(max={"cpu": "500m"})], "rejected", 1),
-        (
-            [USED, WEB | {"metadata": {"generateName": "web-", "namespace": WEB["metadata"]["namespace"]}}],
-            "rejected",
-            1,
-        ),
-        ([quota({"requests.cpu": "1", "pods": "0"}, {"requests.cpu": "600m", "pods": "0"}), WEB], "rejected", 1),
+        ([USED, WEB], "not checked"),
+        ([USED, pod(container(requests={"cpu": "1001m"}))], "rejected"),
+        ([USED, WEB, limit_range(max={"cpu": "500m"})], "rejected"),
+        ([USED, WEB | {"metadata": {"generateName": "web-", "namespace": WEB["metadata"]["namespace"]}}], "rejected"),
+        ([quota({"requests.cpu": "1", "pods": "0"}, {"requests.cpu": "600m", "pods": "0"}), WEB], "rejected"),
     ],
-    ids=["own usage", "more than is used", "too many", "above the quota", "above a maximum", "always new", "other key"],
+    ids=["its own usage", "above the quota alone", "above a maximum", "always new", "another key"],
 )
-def test_usage_that_may_be_its_own_rejects_nothing(podlaw, tmp_path, objects, outcome, status):
+def test_usage_that_may_be_its_own_rejects_nothing(podlaw, tmp_path, objects, outcome):
     (tmp_path / "all.json").write_text(json.dumps({"apiVersion": "v1", "kind": "List", "items": objects}))
     ran = podlaw("evaluate", "-o", "json", "-f", tmp_path / "all.json")
-    assert (json.loads(ran.out)["pods"][0]["outcome"], ran.status) == (outcome, status)
-    assert podlaw("evaluate", "--strict", "-f", tmp_path / "all.json").status == 1
+    assert (json.loads(ran.out)["pods"][0]["outcome"], ran.status) == (outcome, 1)
 
 
 def test_without_the_status_the_application_passes(evaluate):

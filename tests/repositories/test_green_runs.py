@@ -105,10 +105,10 @@ PLAIN = {
         "quota-room/replicas",
         {"web.yaml": dump(web("400Mi", replicas=2))},  # the usage may be that of one replica
     ),
-    "a Pod needs more than the usage that may be its own": Case(
-        {"quota.yaml": dump(USED_QUOTA), "web.yaml": dump(web("700Mi"))},
-        "quota-room/needed",
-        {"quota.yaml": dump(USED_QUOTA).replace("400Mi", "700Mi")},
+    "a Pod lacks room beside usage that may be its own": Case(
+        {"quota.yaml": dump(USED_QUOTA).replace("400Mi", "700Mi"), "web.yaml": dump(web("700Mi"))},
+        "manifest/may-be-deployed",
+        {"quota.yaml": dump(quota())},
     ),
     "a quota allows one of two workloads": Case(
         {"quota.yaml": dump(quota()), "web.yaml": dump(web("600Mi"), web("600Mi", name="api"))},

@@ -33,7 +33,7 @@ DOUBLE_COUNTING_ADVICE: Final = (
     "the namespace."
 )
 _ASSUMPTION: Final = "counted as new, on top of what the quota reports as used: "
-MAY_BE_DEPLOYED: Final = "manifest/may-be-deployed"
+_MAY_BE_DEPLOYED: Final = "manifest/may-be-deployed"
 _QUOTA_STAGE: Final = "resourceQuota"
 _FIX_NOTES: Final = tuple(
     key + suffix for key in (QUOTA_NEEDED, ALTERNATIVE_QUOTA_NEEDED) for suffix in ("", BESIDE_TABLE)
@@ -73,14 +73,7 @@ def _withdraw_rejection(answer: Answer) -> Answer:
     for field in ("stage", "code", "findings"):
         verdict.ClearField(field)
     verdict.findings.extend(finding for finding in answer.findings if finding.severity != pb.SEVERITY_REFUSED)
-    used = _read_status(answer.quotas, "used")
-    return replace(
-        answer,
-        verdict=verdict,
-        why_not_checked=answer.refusals[0].summary,
-        doubt=MAY_BE_DEPLOYED,
-        may_count_twice=all(amount <= used[key] for key, amount in exceeded.items()),
-    )
+    return replace(answer, verdict=verdict, why_not_checked=answer.refusals[0].summary, doubt=_MAY_BE_DEPLOYED)
 
 
 def _is_lack_of_room(finding: pb.Finding) -> bool:
