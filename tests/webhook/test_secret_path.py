@@ -197,3 +197,12 @@ def test_a_misnamed_registration_is_logged_once_with_the_next_step(start, events
         f"{resource.plural}/podlow does not exist or calls no Service, so its reviews are not answered: "
         "create it, or set --registration to podlaw"
     )
+
+
+@pytest.mark.parametrize("path", ["", KNOWN])
+def test_without_the_plain_path_a_secret_is_written_although_pods_cannot_be_listed(start, path):
+    cluster = Cluster(path)
+    cluster.pods = None
+    works = start(cluster)
+    assert cluster.path != path
+    wait_until(lambda: works(cluster.path))

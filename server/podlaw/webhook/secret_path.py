@@ -11,6 +11,7 @@ import math
 import re
 import secrets
 import time
+from contextlib import suppress
 from datetime import UTC, datetime
 from http import HTTPStatus
 from threading import Event, Thread
@@ -117,7 +118,10 @@ class SecretPath:
         secret_paths = {path for path in paths if re.fullmatch(f"{self._plain_path}/[0-9a-f]{{32}}", path)}
         self._answer_on(secret_paths)
         if paths != secret_paths or time.monotonic() > self._renewal_time:
-            if (older := self._find_older_pod(services[0])) and self._plain_path in paths:
+            if self._plain_path not in paths:
+                with suppress(ClusterError):  # only to learn, for a later rollback, whether Pods can be listed
+                    self._find_older_pod(services[0])
+            elif older := self._find_older_pod(services[0]):
                 self._answer_on(secret_paths | {self._plain_path})
                 raise ClusterError(f"{older} answers only on {self._plain_path}: let the rollout finish")
             if not self._is_stopped:
