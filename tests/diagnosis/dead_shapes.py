@@ -75,6 +75,10 @@ ACCEPTED = {
         spec(amounts("1280Mi", "1280Mi"), APP, init=[sidecar("256Mi", "256Mi"), app("1Gi", "1Gi", "setup")]),
         killed("setup", key="initContainerStatuses"),
     ),
+    "an init container and a container": Shape(
+        spec(amounts("1Gi", "1Gi"), APP, PROXY, init=[app("1Gi", "1Gi", "setup")]),
+        KILLED | killed("setup", key="initContainerStatuses"),
+    ),
     "two containers": Shape(spec(amounts("1Gi", "1Gi"), APP, PROXY), killed("app", "proxy")),
     "two containers that each fit": Shape(spec(amounts("1280Mi", "2Gi"), APP, PROXY), killed("app", "proxy")),
     "a volume in memory": Shape(

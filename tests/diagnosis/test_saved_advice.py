@@ -42,6 +42,14 @@ def test_the_amounts_of_the_pod_grow_with_those_of_its_containers(run, name, for
     assert "create it again" in text
 
 
+def test_a_container_can_use_what_the_pod_gets_for_another(run):
+    shape = ACCEPTED["an init container and a container"]
+    text = run(saved(shape.spec, shape.status)).out
+    limits = {holder: amount for holder, field, amount in printed_changes(text) if field == "limits.memory"}
+    assert limits == {"container setup": "2Gi", "container app": "1Gi", "the Pod": "2Gi"}
+    assert "invalid" not in text
+
+
 @pytest.mark.parametrize("name", OBJECTED)
 def test_the_objection_of_a_limit_range_is_said(run, name):
     shape = OBJECTED[name]

@@ -43,11 +43,12 @@ rules:
       (if raisesLimit then [proposeForPod("need", "limits", "memory", newLimit)] else [])
       + (if raisesRequest then [proposeForPod("need", "requests", "memory", wholeAbove(newRequest))] else [])
     hasPodBounds: any range in death.ranges where any entry in range.items where entry.type = "Pod"
+    hasGrownForOthers: any proposal in death.planned where proposal.holder = "the Pod"
   when: nextRequests is present
   conclude:
     allProposals: >-
       if (no proposal in proposals where proposal.resourceName = "memory") then proposals
-      else if raisesLimit or raisesRequest or hasPodBounds then overriding(together, forPod)
+      else if raisesLimit or raisesRequest or hasPodBounds or hasGrownForOthers then overriding(together, forPod)
       else proposals
   examples:
   - about: the containers would request more than the Pod
