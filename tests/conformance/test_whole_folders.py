@@ -9,7 +9,7 @@ import pytest
 
 from podlaw.conformance.cases import format as case_format
 from podlaw.manifests import documents
-from tests.builders import container, limit_range, pod
+from tests.builders import container, limit_range, pod, quota
 from tests.conformance.log_samples import STOPPED, TIME
 
 
@@ -138,6 +138,21 @@ def test_too_many_objects_are_not_evaluated(podlaw, tmp_path, monkeypatch, is_li
         (tmp_path / f"{number}.json").write_text(json.dumps({"apiVersion": "v1", **value}))
     ran = podlaw("evaluate", "-f", tmp_path, "-o", "json")
     assert (ran.status, "pod-0" in ran.out, "above 4 objects" in ran.err) == (status, not status, bool(status))
+
+
+@pytest.mark.parametrize("is_list", [False, True])
+@pytest.mark.parametrize("constraint", [quota({"pods": "1"}), limit_range(max={"cpu": "1"})], ids=["quota", "range"])
+def test_too_many_objects_do_not_pass_an_audit(podlaw, tmp_path, monkeypatch, constraint, is_list):
+    large = pod(container(limits={"cpu": "2"}))
+    objects = [*(large | {"metadata": {"name": f"p{number}", "namespace": "shop"}} for number in range(6)), constraint]
+    lines = [{"kind": "List", "items": objects}] if is_list else objects
+    (tmp_path / "all.jsonl").write_text("\n".join(json.dumps({"apiVersion": "v1", **line}) for line in lines))
+    assert podlaw("audit", "-f", tmp_path / "all.jsonl").status == 1
+
+    monkeypatch.setattr(documents, "MAX_OBJECTS", 4)
+    ran = podlaw("audit", "-f", tmp_path / "all.jsonl")
+    assert ran.status == 2, ran.out
+    assert "too many objects" in ran.err
 
 
 @pytest.mark.long

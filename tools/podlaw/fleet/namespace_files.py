@@ -12,7 +12,8 @@ import re2
 
 from podlaw.fleet.question import NamespaceKey
 from podlaw.manifests.contents import Documents
-from podlaw.manifests.documents import Place, Reader
+from podlaw.manifests.decoder import ManifestError
+from podlaw.manifests.documents import MAX_OBJECTS, Place, Reader
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.kinds import Kinds
 from podlaw.manifests.subjects import Source
@@ -73,11 +74,16 @@ class ObjectWriter:
 
 
 def read_objects(objects: Objects, namespace: str, kinds: Kinds) -> Documents:
-    """Return the documents of some objects of a namespace."""
+    """Return the documents of some objects of a namespace.
+
+    :raises ManifestError: if they are too many.
+    """
     reader = Reader(namespace, kinds=kinds)
     source = Source("", b"")
     for number, (value, kind) in enumerate(objects):
         reader.add(value, Place(source, number, (number,)), kind)
+    if reader.is_over_limit:
+        raise ManifestError(f"namespace {namespace} has too many objects, over {MAX_OBJECTS:,}: audit fewer at a time")
     return reader.documents
 
 
