@@ -51,6 +51,12 @@ def with_cpu(workload):
     return workload
 
 
+def unrendered_chart(*objects, folder="chart"):
+    """Return a chart that renders only with a value for `team`."""
+    check = '# {{ required "name a team" .Values.team }}\n'
+    return {f"{folder}/Chart.yaml": CHART, f"{folder}/templates/all.yaml": check + dump(*objects)}
+
+
 LIMITS = {"limits.yaml": dump(limits())}
 WIDE = {"max": {"memory": "8Gi"}}
 DEFAULTS = {"default": {"memory": "256Mi"}}
@@ -186,6 +192,32 @@ RENDERED = {
         chart(limits(""), web("256Mi", "")) | {"blog.yaml": dump(web(namespace="default", name="blog"))},
         "unit/rejected-by-other-unit",
         {"blog.yaml": dump(web("1Gi", "default", "blog"))},
+    ),
+    "a chart with a LimitRange does not render": Case(
+        unrendered_chart(limits("")) | {"web.yaml": dump(web())},
+        "unit/unapplied-constraints",
+        unrendered_chart(web(name="api")),
+    ),
+    "a subchart has a quota, and its chart does not render": Case(
+        unrendered_chart() | unrendered_chart(quota(), folder="chart/charts/sub") | {"web.yaml": dump(web())},
+        "unit/unapplied-constraints",
+        {"web.yaml": dump(web(namespace="blog"))},
+    ),
+    "a chart that does not render has a LimitRange for its release": Case(
+        unrendered_chart(limits("{{ .Release.Namespace }}")) | {"web.yaml": dump(web())},
+        "unit/unapplied-constraints",
+        {"podlaw.yaml": "units: [{paths: [chart], namespace: blog}]"},
+    ),
+    "a chart with a LimitRange needs a values file": Case(
+        unrendered_chart(limits()) | {"web.yaml": dump(web("1Gi"))},
+        "unit/unapplied-constraints",
+        {"chart/values-eu.yaml": "team: shop"},
+    ),
+    "a chart with a LimitRange fails with one of its values files": Case(
+        unrendered_chart(limits(), web("1Gi", name="api"))
+        | {"chart/values.yaml": "team: shop", "chart/values-eu.yaml": "team: null", "web.yaml": dump(web("1Gi"))},
+        "unit/unapplied-constraints",
+        {"web.yaml": dump(web("1Gi", "blog"))},  # the chart's own workload never runs beside that rendering
     ),
     "two units without a namespace exceed a quota together": Case(
         {"quota.yaml": dump(quota())} | overlay("web", web("600Mi", "")) | overlay("api", web("600Mi", "", "api")),
