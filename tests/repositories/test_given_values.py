@@ -49,6 +49,21 @@ def test_other_files_are_not(repository, files):
     assert repository(SHOP | files, "--strict").status == 0
 
 
+@pytest.mark.parametrize("file", ["values-prod.yaml", "values.yaml"])
+def test_a_values_file_with_a_syntax_error_is_an_error(repository, file):
+    ran = repository(SHOP | {f"chart/{file}": "name: web\nmemory: 3Gi: large\n"})
+    assert ran.status == 2
+    assert f"chart/{file}:2" in ran.err
+
+
+@pytest.mark.parametrize(
+    ("text", "strict"), [("", 0), ("# memory: 3Gi\n", 0), ("{{ if .Large }}\nmemory: 3Gi\n{{ end }}\n", 1)]
+)
+def test_an_empty_values_file_or_a_template_is_none(repository, text, strict):
+    assert repository(SHOP | {"chart/values-prod.yaml": text}).status == 0
+    assert repository({}, "--strict").status == strict
+
+
 @pytest.mark.parametrize(
     ("unit", "status"),
     [
