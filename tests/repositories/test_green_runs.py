@@ -368,6 +368,17 @@ def test_other_options_keep_the_status(repository, options):
     assert repository(PLAIN["the workload names no namespace"].files, *options).status == 1
 
 
+@pytest.mark.renderers
+@pytest.mark.parametrize("command", ["cases record", "rules try pod.effectiveRequests"])
+@pytest.mark.parametrize(("namespace", "is_named"), [("shop", True), ("blog", False)])
+def test_other_commands_name_an_unlisted_template(repository, command, namespace, is_named):
+    template = dump(limits(namespace)).replace("1Gi", "{{ max }}")
+    files = overlay("web", web()) | {"web/limits.yaml": template}
+    ran = repository(files, command=command)
+    assert ("web/limits.yaml were not applied" in " ".join((ran.out + ran.err).split())) == is_named
+    assert repository(files).status == is_named
+
+
 def test_the_summary_marks_an_error_as_a_failure(repository):
     ran = repository({"web.yaml": dump(web()), "broken.yaml": "apiVersion: v1\nkind: Pod\nspec: [\n"})
     assert (ran.status, "✗ 1 error" in ran.out) == (2, True)
