@@ -1,4 +1,4 @@
-"""A run is green only if nothing in the input can reject a workload. Each failure has a near miss that stays green."""
+"""A run is green only if nothing that was read can reject a workload. Each failure has a near miss that stays green."""
 
 import base64
 import json
