@@ -2,7 +2,7 @@
 version: 2
 updates:
 - package-ecosystem: pip
-  directories: [/, /tests/fleet, /tests/fuzz, /tests/page]
+  directories: [/, /tests/audit, /tests/fuzz, /tests/page]
   schedule: {interval: monthly}
   versioning-strategy: increase-if-necessary # users of the library rely on the lower bounds in pyproject.toml
   groups: {python: {patterns: ["*"]}}

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable
 from copy import deepcopy
 from typing import Any, Final
 
-from podlaw.conformance.answering.whole_call import CALL_FACETS, EVICTION_ORDER
+from podlaw.cases.answering.whole_call import CALL_FACETS, EVICTION_ORDER
 from podlaw.messages.requests.facets import ON_NODE
 from recorder.differential.draw import Object
 from recorder.differential.kubelets import SIGNALS

@@ -11,8 +11,8 @@ from bench.workloads import request_of, workload
 from podlaw.api import evaluate_manifests
 from podlaw.engine import Policy
 from podlaw.engine.runtime.fact_reader import WARM_UP
-from podlaw.messages.caching.response_cache import ResponseCache
-from podlaw.messages.evaluation import evaluate
+from podlaw.evaluation.caching.response_cache import ResponseCache
+from podlaw.evaluation.steps import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import container, deployment, manifest, quota
 from tests.places import ROOT

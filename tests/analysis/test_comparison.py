@@ -11,7 +11,7 @@ from podlaw.analysis.comparison import compare
 from podlaw.analysis.policy_differences import answer, are_alike, difference
 from podlaw.cli.cases.changes import LogChanges
 from podlaw.cli.output.style import Style
-from podlaw.conformance.cases.format import Case
+from podlaw.conformance.case_files.format import Case
 from podlaw.conformance.replaying import compare_answers
 from podlaw.engine import Policy, Request
 from tests.builders import container, pod

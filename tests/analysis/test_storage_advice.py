@@ -2,7 +2,7 @@
 
 import pytest
 
-from podlaw.conformance.cases.earlier_warnings import worded_as_expected
+from podlaw.conformance.case_files.earlier_warnings import worded_as_expected
 from podlaw.engine import Request
 from tests.builders import container, limit_range, pod
 

@@ -44,7 +44,14 @@ def test_no_further_message_rounds_to_a_tenth():
     counts = {}
     for file in (ROOT / "rules").rglob("*.yaml"):
         counts[file] = len(re.findall(r" as bytes[ a-z]*}", file.read_text()))
-    for folder in ("engine/podlaw/analysis", "engine/podlaw/answers", "engine/podlaw/messages", "server", "tools"):
+    for folder in (
+        "engine/podlaw/analysis",
+        "engine/podlaw/workloads",
+        "engine/podlaw/messages",
+        "engine/podlaw/evaluation",
+        "server",
+        "tools",
+    ):
         for file in (ROOT / folder).rglob("*.py"):
             counts[file] = len(re.findall(r"(?<![\w.])(?<!def )(?:in_bytes|size)\(", file.read_text()))
     found = {file.relative_to(ROOT).as_posix(): count for file, count in counts.items() if count}

@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from podlaw.manifests.subjects import Source
+from podlaw.manifests.units.subjects import Source
 from podlaw.repositories.inputs.settings import Settings
 from podlaw.repositories.reading import read_sources
 from tests.builders import GI, MI, container, deployment, limit_range, manifest, node, pod, quota, summary, usage

@@ -10,7 +10,7 @@ from http.client import HTTPSConnection
 import pytest
 
 from podlaw.manifests.json_path import changed, steps_of
-from podlaw.manifests.kinds import shipped_kinds
+from podlaw.manifests.objects.kinds import shipped_kinds
 
 pytestmark = pytest.mark.cluster
 

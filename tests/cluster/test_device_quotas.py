@@ -2,9 +2,9 @@
 
 import pytest
 
-from tests.answers.namespaces import saved
 from tests.builders import deployment, manifest, namespace, within
 from tests.serving import wait_until
+from tests.workloads.namespaces import saved
 
 pytestmark = pytest.mark.cluster
 

@@ -4,8 +4,8 @@ import json
 
 import pytest
 
-from tests.answers.empty_values import SCENES
 from tests.builders import manifest, namespace, quota, within
+from tests.workloads.empty_values import SCENES
 
 pytestmark = pytest.mark.cluster
 

@@ -3,11 +3,11 @@
 import pytest
 
 from podlaw.manifests.json_path import changed
-from tests.answers.template_edits import NO_UPDATES, REMOVALS, UPDATES, WEB
-from tests.answers.workers import NO_ROOM, place, warnings_of, worker
 from tests.builders import manifest
 from tests.cluster.control_plane import control_plane
 from tests.serving import wait_until
+from tests.workloads.template_edits import NO_UPDATES, REMOVALS, UPDATES, WEB
+from tests.workloads.workers import NO_ROOM, place, warnings_of, worker
 
 pytestmark = pytest.mark.cluster
 

@@ -4,7 +4,7 @@ import json
 import random
 from datetime import datetime
 
-from podlaw.conformance.logs.logged import CaseMaker
+from podlaw.cases.logs.logged import CaseMaker
 from podlaw.messages.requests import typed
 from podlaw.server.answering import Job, answer
 from podlaw.server.decision_log import Entry

@@ -7,8 +7,8 @@ from pathlib import Path
 
 import pytest
 
-from podlaw.conformance.cases.format import FACETS
-from podlaw.conformance.cases.profiles import PROFILES
+from podlaw.conformance.case_files.format import FACETS
+from podlaw.conformance.case_files.profiles import PROFILES
 from podlaw.conformance.program import Program
 from podlaw.conformance.replaying import loosen
 from tests.places import ROOT

@@ -13,8 +13,8 @@ from google.rpc import code_pb2
 
 from podlaw.cli.cases.remote import ServerTarget
 from podlaw.conformance.call_forms import Form
-from podlaw.conformance.cases.format import read_cases
-from podlaw.conformance.cases.profiles import PROFILES
+from podlaw.conformance.case_files.format import read_cases
+from podlaw.conformance.case_files.profiles import PROFILES
 from podlaw.conformance.servers.reference import Reference
 from podlaw.engine import Policy
 from podlaw.messages.requests.objects import is_typed, read
@@ -672,7 +672,8 @@ def test_the_report_names_the_field_and_a_case(policy, report, tmp_path):
 @pytest.mark.long
 def test_a_server_without_batches_and_typed_messages_conforms(policy, report, monkeypatch):
     monkeypatch.setattr(
-        "podlaw.conformance.cases.format.shipped_files", lambda: {"shipped/profiles.jsonl": CASES / "profiles.jsonl"}
+        "podlaw.conformance.case_files.format.shipped_files",
+        lambda: {"shipped/profiles.jsonl": CASES / "profiles.jsonl"},
     )
     arguments = "shipped", "--profile", "qos", "--kubernetes", "1.35"
     server = changing(policy, rejecting(lambda request: is_typed(request.pod), code_pb2.INVALID_ARGUMENT))

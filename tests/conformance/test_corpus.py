@@ -8,8 +8,8 @@ from pathlib import Path
 
 import pytest
 
-from podlaw.conformance.cases.format import SCHEMA, TAGS, read_cases, read_corpus
-from podlaw.conformance.cases.tags import tags_of
+from podlaw.conformance.case_files.format import SCHEMA, TAGS, read_cases, read_corpus
+from podlaw.conformance.case_files.tags import tags_of
 from scripts.case_docs import page
 from tests import builders
 from tests.conformance import example_program
@@ -172,7 +172,7 @@ def test_cases_that_are_not_wanted_are_only_counted():
 
 def test_a_damaged_shipped_file_is_reported(podlaw, file, monkeypatch):
     file.write_bytes(file.read_bytes()[:-9])
-    monkeypatch.setattr("podlaw.conformance.cases.format.shipped_files", lambda: {"shipped/cases.jsonl": file})
+    monkeypatch.setattr("podlaw.conformance.case_files.format.shipped_files", lambda: {"shipped/cases.jsonl": file})
     ran = podlaw("cases", "replay", "shipped", "--id=plain")
     assert ran.status == 2
     assert "shipped/cases.jsonl:3: " in ran.err

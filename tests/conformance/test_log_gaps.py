@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from podlaw.conformance.cases.format import LINE, CasesError, read_corpus
+from podlaw.conformance.case_files.format import LINE, CasesError, read_corpus
 from podlaw.server.decision_gaps import Gap, format_gap
 from tests.conformance.log_samples import STOPPED, TIME, decision
 

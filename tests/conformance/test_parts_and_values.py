@@ -7,7 +7,7 @@ from decimal import Decimal
 
 import pytest
 
-from podlaw.conformance.cases.format import Case
+from podlaw.conformance.case_files.format import Case
 from podlaw.conformance.comparison import differences
 from podlaw.conformance.replaying import compare_answers, loosen
 from tests import builders

@@ -2,7 +2,7 @@
 
 import pytest
 
-from podlaw.conformance.cases.format import CasesError, read_cases
+from podlaw.conformance.case_files.format import CasesError, read_cases
 from podlaw.server.log import log_event, log_to
 from tests.places import ROOT
 

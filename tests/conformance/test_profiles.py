@@ -14,8 +14,8 @@ from xml.etree import ElementTree
 
 import pytest
 
-from podlaw.conformance.cases.format import read_cases, read_corpus
-from podlaw.conformance.cases.profiles import PROFILES
+from podlaw.conformance.case_files.format import read_cases, read_corpus
+from podlaw.conformance.case_files.profiles import PROFILES
 from podlaw.conformance.program import Program
 from podlaw.installation import installed_version
 from tests.places import CASES, ROOT, RULES
@@ -50,7 +50,7 @@ def with_realistic(cases):
 @pytest.fixture
 def replay(podlaw, monkeypatch):
     """Replay a corpus that has only the plain cases of the profiles: reading all files takes seconds."""
-    monkeypatch.setattr("podlaw.conformance.cases.format.shipped_files", lambda: {f"shipped/{FILE.name}": FILE})
+    monkeypatch.setattr("podlaw.conformance.case_files.format.shipped_files", lambda: {f"shipped/{FILE.name}": FILE})
     return lambda *options: podlaw("cases", "replay", "shipped", *options)
 
 

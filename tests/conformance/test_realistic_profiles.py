@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from podlaw.conformance.cases.profiles import PROFILES
+from podlaw.conformance.case_files.profiles import PROFILES
 from tests.conformance.planted_bugs import PROGRAMS, failures, plant
 from tests.places import CASES, ROOT
 from tests.recorded import recorded

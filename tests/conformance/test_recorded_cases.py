@@ -5,8 +5,8 @@ import json
 import pytest
 
 from podlaw.analysis.node_aliases import with_aliases
-from podlaw.conformance.answering.facets import expectation
-from podlaw.conformance.answering.whole_call import local_call
+from podlaw.cases.answering.facets import expectation
+from podlaw.cases.answering.whole_call import local_call
 from podlaw.conformance.comparison import differences
 from tests.conftest import EVERY
 from tests.places import CASES

@@ -4,8 +4,8 @@ import json
 
 import pytest
 
-from podlaw.conformance.cases.format import TAGS
-from podlaw.conformance.cases.tags import FEATURES
+from podlaw.conformance.case_files.format import TAGS
+from podlaw.conformance.case_files.tags import FEATURES
 from podlaw.conformance.comparison import differences
 from tests import builders
 from tests.versions import MINORS

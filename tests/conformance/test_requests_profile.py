@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from podlaw.conformance.cases.profiles import PROFILES
+from podlaw.conformance.case_files.profiles import PROFILES
 from tests.places import CASES, ROOT
 from tests.versions import MINORS
 
@@ -37,7 +37,9 @@ def corpus(tmp_path_factory):
 @pytest.fixture
 def replay(podlaw, corpus, monkeypatch):
     """Replay a corpus that has only the cases of this profile: reading all files takes seconds."""
-    monkeypatch.setattr("podlaw.conformance.cases.format.shipped_files", lambda: {"shipped/requests.jsonl": corpus})
+    monkeypatch.setattr(
+        "podlaw.conformance.case_files.format.shipped_files", lambda: {"shipped/requests.jsonl": corpus}
+    )
     return lambda *options: podlaw("cases", "replay", "shipped", "--profile", "requests", *options)
 
 

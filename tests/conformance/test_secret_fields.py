@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from podlaw.conformance.logs.secret_fields import secret_fields
+from podlaw.cases.logs.secret_fields import secret_fields
 from podlaw.engine import Policy
 from tests.serving import serving
 

@@ -7,7 +7,7 @@ import tracemalloc
 
 import pytest
 
-from podlaw.conformance.cases import format as case_format
+from podlaw.conformance.case_files import format as case_format
 from podlaw.manifests import documents
 from tests.builders import container, limit_range, pod, quota
 from tests.conformance.log_samples import STOPPED, TIME

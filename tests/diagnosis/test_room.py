@@ -4,13 +4,13 @@ from unittest.mock import Mock
 
 import pytest
 
-from podlaw.answers.local_client import LocalClient
 from podlaw.cluster.resources import NODES
 from podlaw.diagnosis.room import NodeRoom
 from podlaw.manifests.json_path import changed
-from tests.answers.workers import replica, worker
+from podlaw.workloads.local_client import LocalClient
 from tests.builders import container, pod
 from tests.fit_rules import OVERWRITE, SIMULATION, WARNING, load_house_rules
+from tests.workloads.workers import replica, worker
 
 PLAIN = pod(container(requests={"cpu": "1"}), name="plain")
 BATCH = changed(pod(container(requests={"cpu": "900m"}), name="batch"), ("metadata", "labels"), {"kind": "batch"})

@@ -5,9 +5,9 @@ import shutil
 
 import pytest
 
-from podlaw.answers.response import evaluate_manifests
 from podlaw.engine import Policy, Request
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.response import evaluate_manifests
 from tests.builders import container, pod
 from tests.edits.edits import EDITS, FOLDERS, NODE, POTATO, PRESSURE
 from tests.rule_folders import edit

@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from podlaw.conformance.cases.masking import Masking
+from podlaw.cases.masking import Masking
 from podlaw.engine import Policy, Request
 from tests import builders
 from tests.engine.annotated_policy import MANIFEST

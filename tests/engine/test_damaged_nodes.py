@@ -6,7 +6,7 @@ import random
 
 import pytest
 
-from podlaw.conformance.answering.facets import CaseError, expectation
+from podlaw.cases.answering.facets import CaseError, expectation
 from podlaw.engine import RequestError, UnsupportedRequest
 from tests.places import CASES
 

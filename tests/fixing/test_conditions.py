@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from podlaw.answers.pipeline import answers
+from podlaw.workloads.pipeline import answers
 from tests.builders import claim, container, deployment, limit_range, manifest, node, quota
 from tests.repositories.manifests import words
 

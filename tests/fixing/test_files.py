@@ -9,8 +9,8 @@ from pathlib import Path
 import pytest
 import yaml
 
-from podlaw.answers.local_client import LocalClient
 from podlaw.messages.requests import request_builder
+from podlaw.workloads.local_client import LocalClient
 from tests.fixing.manifests import app, contents, minimum
 from tests.git import git
 from tests.repositories.manifests import deployment, limit_range, words

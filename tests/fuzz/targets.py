@@ -13,7 +13,7 @@ from podlaw.engine.runtime.read_errors import ReadErrors
 from podlaw.engine.syntax import expression_parser, yaml_nodes
 from podlaw.engine.syntax.expression_tree import ExpressionError
 from podlaw.engine.values.quantity import Quantity, QuantityError, QuantityTooLarge, parse_untrimmed
-from podlaw.manifests import decoder, plain_json
+from podlaw.manifests.decoding import decoder, plain_json
 from tests.places import ROOT
 from tests.quantity import reference
 

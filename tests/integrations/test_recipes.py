@@ -13,11 +13,11 @@ import yaml
 
 from tests.builders import container, namespace, pod
 from tests.cluster.api_server import api_server, running
+from tests.http_api.asking import provide
 from tests.integrations.recipes import CLIENTS, NO_DEFAULT_DEADLINE, UNCHECKED, recipe, write_rules
 from tests.integrations.webhooks import go_webhook, listening, registration
 from tests.places import ROOT
 from tests.serving import started, wait_until
-from tests.web.asking import provide
 
 pytestmark = pytest.mark.cluster
 

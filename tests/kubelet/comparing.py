@@ -10,9 +10,9 @@ import json
 import re
 from copy import deepcopy
 
-from podlaw.answers.local_client import LocalClient
 from podlaw.engine.values.quantity import parse
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.local_client import LocalClient
 
 _PAGE = 4096
 _AVAILABLE = re.compile(r"available: (\w+)\.")

@@ -5,8 +5,8 @@ import json
 import pytest
 
 from podlaw import api
+from podlaw.evaluation.steps import evaluate
 from podlaw.manifests.json_path import changed
-from podlaw.messages.evaluation import evaluate
 from podlaw.v1.policy_pb2 import DECISION_NO, DECISION_UNKNOWN, DECISION_YES, EvaluateRequest
 from tests.builders import container
 from tests.kubelet.replay import capture

@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from podlaw.manifests.decoder import ManifestError, decode_all, encode
+from podlaw.manifests.decoding.decoder import ManifestError, decode_all, encode
 
 RECORDED = [json.loads(line) for line in (Path(__file__).parent / "converted.jsonl").read_text().splitlines()]
 

@@ -4,8 +4,8 @@ import json
 
 import pytest
 
-from podlaw.manifests.decoder import REQUEST, ManifestError, decode, decode_all, encode
-from podlaw.manifests.scalars import Number
+from podlaw.manifests.decoding.decoder import REQUEST, ManifestError, decode, decode_all, encode
+from podlaw.manifests.decoding.scalars import Number
 from podlaw.repositories.reading import read
 
 BOMB = b"a: &a [1,1,1,1,1,1,1,1,1,1]\n" + b"".join(

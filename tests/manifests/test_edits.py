@@ -2,7 +2,7 @@
 
 import pytest
 
-from podlaw.manifests.edits import applied, edits
+from podlaw.manifests.editing.edits import applied, edits
 
 TEXT = """\
 # a comment

@@ -4,10 +4,10 @@ import json
 
 import pytest
 
-from podlaw.answers.pipeline import answers
 from podlaw.manifests.documents import Reader
-from podlaw.manifests.subjects import Source
+from podlaw.manifests.units.subjects import Source
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.pipeline import answers
 from tests import builders
 from tests.manifests.samples import LIMITS, POD
 

@@ -10,11 +10,11 @@ import yaml
 from podlaw import api
 from podlaw.cli.nodes.files import NodeFiles
 from podlaw.engine.syntax.rule_files import rule_files
-from podlaw.manifests.decoder import ManifestError, decode_all
-from podlaw.manifests.positions import locate
+from podlaw.manifests.decoding.decoder import ManifestError, decode_all
+from podlaw.manifests.editing.positions import locate
 from podlaw.repositories.inputs.settings import read_settings
-from tests.answers.namespaces import WEB, deployment
 from tests.manifests.samples import LIMITS, POD
+from tests.workloads.namespaces import WEB, deployment
 
 HEADER = """Release "x" has been upgraded. Happy Helming!
 NAME: x

@@ -3,9 +3,9 @@
 import pytest
 import yaml
 
-from podlaw.manifests.skipped import describe_skipped
-from tests.answers.stored import stored
+from podlaw.manifests.problems.skipped import describe_skipped
 from tests.builders import manifest, pod
+from tests.workloads.stored import stored
 
 
 @pytest.mark.parametrize(

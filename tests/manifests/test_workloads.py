@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from podlaw.repositories.reading import read
-from tests.workloads import whole
+from tests.short_workloads import whole
 
 TEMPLATE = {
     "metadata": {"name": "ignored", "labels": {"app": "a"}},

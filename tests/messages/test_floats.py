@@ -6,7 +6,7 @@ import random
 import pytest
 
 from podlaw.engine import Request
-from podlaw.manifests.plain_json import encode_like_python
+from podlaw.manifests.decoding.plain_json import encode_like_python
 from podlaw.messages.responses.verdict import verdict_message
 from podlaw.v1 import policy_pb2 as pb
 from tests.language import small

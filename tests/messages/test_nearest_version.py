@@ -3,10 +3,10 @@
 import pytest
 
 from podlaw import api
-from podlaw.answers.response import evaluate_manifests
 from podlaw.engine import RequestError
-from podlaw.messages.evaluation import evaluate
+from podlaw.evaluation.steps import evaluate
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.response import evaluate_manifests
 
 POD = "{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {containers: [{name: app, image: a}]}}"
 NEAREST = "kubernetes/nearest-version"

@@ -7,10 +7,10 @@ from http import HTTPStatus
 
 import pytest
 
+from tests.http_api.asking import call
 from tests.page.browsing import TIMEOUT, chromium, page_server
 from tests.places import ROOT
 from tests.serving import DEADLINE, wait_until
-from tests.web.asking import call
 
 
 @pytest.fixture(scope="session")

@@ -5,9 +5,9 @@ import json
 import pytest
 import yaml
 
-from podlaw.answers.response import evaluate_manifests
 from podlaw.engine import Policy
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.response import evaluate_manifests
 from tests.builders import container, deployment, quota
 from tests.paths.houses import house, rule, rule_set
 from tests.rule_folders import write

@@ -5,11 +5,11 @@ from functools import cache
 
 import pytest
 
-from podlaw.answers.updates.as_new import respond
-from podlaw.conformance.cases.format import build_case
-from podlaw.conformance.cases.masking import Masking
+from podlaw.cases.masking import Masking
+from podlaw.conformance.case_files.format import build_case
 from podlaw.engine import Policy, Request
-from podlaw.messages.caching.response_cache import ResponseCache
+from podlaw.evaluation.caching.response_cache import ResponseCache
+from podlaw.evaluation.updates.as_new import respond
 from podlaw.messages.requests.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import claim, deployment, manifest, namespace, pod, quota

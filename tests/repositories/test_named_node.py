@@ -4,9 +4,9 @@ import json
 
 import pytest
 
-from tests.answers.workers import agent, as_text, replica, worker
 from tests.builders import container, node, pod
 from tests.repositories.manifests import words
+from tests.workloads.workers import agent, as_text, replica, worker
 
 pytestmark = pytest.mark.renderers
 

@@ -2,9 +2,9 @@
 
 import pytest
 
-from tests.answers.namespaces import saved
 from tests.cli.situations import in_shop, pod
 from tests.repositories.manifests import words
+from tests.workloads.namespaces import saved
 
 POD = """\
 apiVersion: v1

@@ -7,10 +7,10 @@ import json
 from collections import defaultdict
 from collections.abc import Iterable
 
-from podlaw.answers.response import evaluate_manifests
+from podlaw.evaluation.steps import evaluate
 from podlaw.manifests.json_path import at, changed
-from podlaw.messages.evaluation import evaluate
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.response import evaluate_manifests
 from tests.scheduler.generator import CLASSES, TAINT_OF_TROUBLE, pod_spec
 from tests.scheduler.recording import Recording
 

@@ -4,8 +4,8 @@ import json
 from collections import defaultdict
 from collections.abc import Iterable
 
-from podlaw.answers.response import evaluate_manifests
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.response import evaluate_manifests
 from tests.scheduler.comparing import Grades
 from tests.scheduler.update_recording import FINISHED, STUCK, UpdateRecording
 

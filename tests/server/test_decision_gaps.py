@@ -7,8 +7,8 @@ import sys
 
 import pytest
 
-from podlaw.conformance.cases.format import read_corpus
-from podlaw.conformance.logs import decision_writer
+from podlaw.cases.logs import decision_writer
+from podlaw.conformance.case_files.format import read_corpus
 from podlaw.server import decision_log
 from podlaw.server.calls import Call
 from podlaw.server.decision_log import DecisionLog
@@ -35,7 +35,7 @@ def test_a_gap_is_recorded_when_writing_resumes(tmp_path, policy):
     call = Call(method, "id-1", "", "OK", 0.0, 0.0, {}, request, response)
 
     async def run():
-        command = (sys.executable, "-m", "podlaw.conformance.logs.decision_writer", str(file), str(RULES), "1")
+        command = (sys.executable, "-m", "podlaw.cases.logs.decision_writer", str(file), str(RULES), "1")
         async with DecisionLog(command, file=file) as log:
             for _ in range(3):
                 log(call)

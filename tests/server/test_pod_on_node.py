@@ -3,8 +3,8 @@
 import pytest
 
 from podlaw import api
-from podlaw.conformance.answering.facets import expectation
-from podlaw.conformance.logs.logged import CaseMaker
+from podlaw.cases.answering.facets import expectation
+from podlaw.cases.logs.logged import CaseMaker
 from podlaw.server.decision_log import Entry
 from podlaw.v1 import policy_pb2 as pb
 from tests import builders

@@ -6,7 +6,7 @@ A field is a kind, or "" for any, and a path without steps for lists: ``("Pod", 
 import ast
 from functools import cache
 
-from podlaw.manifests.kinds import shipped_kinds
+from podlaw.manifests.objects.kinds import shipped_kinds
 from tests.conftest import known
 from tests.places import ROOT, RULES
 

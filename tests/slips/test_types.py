@@ -2,9 +2,9 @@
 
 import pytest
 
-from podlaw.manifests.kinds import shipped_kinds
-from podlaw.manifests.subjects import Subject
-from podlaw.manifests.undecodable import undecodable
+from podlaw.manifests.objects.kinds import shipped_kinds
+from podlaw.manifests.problems.undecodable import undecodable
+from podlaw.manifests.units.subjects import Subject
 from tests.slips.read_fields import admitted_fields, field_of, leads_to, paths_in, read_fields, typed_fields
 from tests.slips.slips import SCENES, is_undecodable, slips_of
 

@@ -1,6 +1,6 @@
 """A namespace with workloads, for the reviews of new labels, LimitRanges and quotas."""
 
-from podlaw.manifests.subjects import Subject
+from podlaw.manifests.units.subjects import Subject
 from podlaw.messages.requests.status import BusyError
 from podlaw.server.jobs import failure
 from podlaw.v1 import policy_pb2 as pb

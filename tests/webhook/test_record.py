@@ -5,7 +5,7 @@ from dataclasses import replace
 
 import pytest
 
-from podlaw.web.metrics import Metrics
+from podlaw.http_api.metrics import Metrics
 from podlaw.webhook.messages import AdmissionResponse, Review
 from podlaw.webhook.record import DeniedPods
 from tests.builders import container, deployment, limit_range, namespace, pod

@@ -11,9 +11,9 @@ from podlaw.cli.cases.changes import title
 from podlaw.cli.cases.failures import failure_details
 from podlaw.cli.cases.remote import ServerTarget, UnreachableError
 from podlaw.cli.remote_client import RemoteClient
-from podlaw.conformance.cases.format import Case, CasesError
-from podlaw.conformance.cases.format import read_cases as read_plain_cases
-from podlaw.conformance.logs.masked_reads import local_target
+from podlaw.conformance.case_files.format import Case, CasesError
+from podlaw.conformance.case_files.format import read_cases as read_plain_cases
+from podlaw.conformance.masked_reads import local_target
 from podlaw.conformance.replaying import CaseResult, TargetError
 
 __all__ = ["CasesError", "RecordedCase", "Server", "read_cases", "replay"]

@@ -11,7 +11,7 @@ from functools import cache, partial
 from itertools import chain, count, islice
 from typing import Final
 
-from podlaw.conformance.cases.profiles import PROFILES
+from podlaw.conformance.case_files.profiles import PROFILES
 from recorder.chain import Kubernetes, ask
 from recorder.corpus.profiles import eviction, limit_range, local_storage, qos, requests
 from recorder.corpus.profiles.arithmetic import admission, kubelet

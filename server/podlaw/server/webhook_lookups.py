@@ -7,10 +7,10 @@ import pickle
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any, Final, NamedTuple
 
-from podlaw.answers.placing.shipped_questions import ask_shipped_rules
 from podlaw.engine import Policy, Request
 from podlaw.engine.syntax.outline import Hazard
 from podlaw.server.jobs import Job, JobResult
+from podlaw.workloads.placing.shipped_questions import ask_shipped_rules
 
 HAZARDS: Final = "FindHazards"
 ROLLOUT: Final = "DescribeRollout"

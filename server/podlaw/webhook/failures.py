@@ -9,8 +9,8 @@ from typing import Final
 from google.rpc import error_details_pb2, status_pb2
 
 from podlaw.cluster.errors import ClusterError
-from podlaw.manifests.reasons import TOO_LARGE
-from podlaw.manifests.subjects import LIMITING
+from podlaw.manifests.problems.reasons import TOO_LARGE
+from podlaw.manifests.units.subjects import LIMITING
 from podlaw.messages.requests.status import reason_of
 from podlaw.webhook.messages import AdmissionResponse, Review, unchecked
 from podlaw.webhook.modes import DENY

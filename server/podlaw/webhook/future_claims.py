@@ -10,8 +10,8 @@ from typing import NamedTuple
 
 from podlaw.cluster.errors import ClusterError
 from podlaw.manifests.json_path import at, changed
-from podlaw.manifests.subjects import CLAIM, Subject
-from podlaw.manifests.workloads import ephemeral_claims, subjects_of
+from podlaw.manifests.objects.workloads import ephemeral_claims, subjects_of
+from podlaw.manifests.units.subjects import CLAIM, Subject
 from podlaw.webhook.view import View
 
 

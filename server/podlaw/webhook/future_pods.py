@@ -8,11 +8,11 @@ from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.json_path import at, text_at
-from podlaw.manifests.kinds import shipped_kinds
-from podlaw.manifests.names import controller_references
-from podlaw.manifests.pod_groups import has_end_condition
-from podlaw.manifests.subjects import Owner, Subject
-from podlaw.manifests.workloads import subjects_of
+from podlaw.manifests.objects.kinds import shipped_kinds
+from podlaw.manifests.objects.names import controller_references
+from podlaw.manifests.objects.pod_groups import has_end_condition
+from podlaw.manifests.objects.workloads import subjects_of
+from podlaw.manifests.units.subjects import Owner, Subject
 from podlaw.webhook.future_claims import FutureClaims
 from podlaw.webhook.messages import controller_of
 from podlaw.webhook.view import View

@@ -13,7 +13,7 @@ The warnings come in this order. The API server gets at most ``MAX_WARNINGS`` of
 from collections.abc import Sequence
 from typing import Final, NamedTuple
 
-from podlaw.manifests.subjects import Subject
+from podlaw.manifests.units.subjects import Subject
 from podlaw.webhook.messages import MAX_TEXT, MAX_WARNINGS, AdmissionResponse
 
 _MAX_NOTE_LINES: Final = 4

@@ -13,8 +13,8 @@ from typing import Final, NamedTuple
 
 from podlaw.engine.values.quantity import parse
 from podlaw.manifests.json_path import at, items_at
-from podlaw.manifests.names import listed
-from podlaw.manifests.subjects import CLAIM, LIMIT_RANGE, QUOTA, Subject
+from podlaw.manifests.objects.names import listed
+from podlaw.manifests.units.subjects import CLAIM, LIMIT_RANGE, QUOTA, Subject
 from podlaw.webhook.certainty import UNREAD_MUTATORS, other_mutators
 from podlaw.webhook.view import MUTATORS, NamespaceSnapshot
 

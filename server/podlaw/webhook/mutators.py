@@ -12,7 +12,7 @@ import yaml
 
 from podlaw.cluster.resources import Resource
 from podlaw.manifests.json_path import at
-from podlaw.manifests.subjects import Subject
+from podlaw.manifests.units.subjects import Subject
 
 _GROUP: Final = "admissionregistration.k8s.io"
 WEBHOOKS: Final = Resource(_GROUP, "v1", "mutatingwebhookconfigurations", is_namespaced=False)

@@ -13,10 +13,10 @@ from enum import Enum, auto
 from typing import Any, Final
 
 from podlaw.cluster.errors import ClusterError, NoReadAccessError
-from podlaw.manifests.creators import SYSTEM_ACCOUNTS, creator_of
 from podlaw.manifests.json_path import changed, items_at, text_at
-from podlaw.manifests.subjects import POD, Owner, Subject
-from podlaw.manifests.workloads import CONTROLLERS, subjects_of
+from podlaw.manifests.objects.creators import SYSTEM_ACCOUNTS, creator_of
+from podlaw.manifests.objects.workloads import CONTROLLERS, subjects_of
+from podlaw.manifests.units.subjects import POD, Owner, Subject
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.messages import Review, controller_of
 from podlaw.webhook.view import View

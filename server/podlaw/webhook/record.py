@@ -9,11 +9,11 @@ from typing import Final
 
 from prometheus_client import Counter
 
-from podlaw.manifests.names import controller_references
-from podlaw.manifests.subjects import POD
+from podlaw.http_api.metrics import Metrics
+from podlaw.manifests.objects.names import controller_references
+from podlaw.manifests.units.subjects import POD
 from podlaw.server.calls import Call
 from podlaw.server.log import log_soon
-from podlaw.web.metrics import Metrics
 from podlaw.webhook.messages import AdmissionResponse, Review
 
 _MAX_NAMES: Final = 20

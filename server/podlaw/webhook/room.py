@@ -12,15 +12,15 @@ from copy import deepcopy
 from dataclasses import replace
 from typing import Final, NamedTuple
 
-from podlaw.answers.namespace_findings import shortages_among
-from podlaw.answers.namespace_request import AMOUNTS, evaluated_template, namespace_object, namespace_request
 from podlaw.manifests.json_path import changed
-from podlaw.manifests.subjects import Owner
+from podlaw.manifests.units.subjects import Owner
 from podlaw.messages.responses.outcome import is_rejected
 from podlaw.messages.responses.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.webhook.evaluation import Evaluated, Evaluation
 from podlaw.webhook.failures import NoAnswerError
+from podlaw.workloads.namespace_findings import shortages_among
+from podlaw.workloads.namespace_request import AMOUNTS, evaluated_template, namespace_object, namespace_request
 
 _ABOUT_UPDATES: Final = (FindingTopic.STUCK_UPDATE, FindingTopic.UPDATE)
 

@@ -9,8 +9,8 @@ from dataclasses import dataclass, replace
 from itertools import islice
 from typing import Any, Final
 
-from podlaw.manifests.subjects import CLAIM, POD, Owner, Subject
-from podlaw.manifests.workloads import subjects_of
+from podlaw.manifests.objects.workloads import subjects_of
+from podlaw.manifests.units.subjects import CLAIM, POD, Owner, Subject
 from podlaw.webhook.evaluation import Evaluation
 from podlaw.webhook.failures import NoAnswerError
 from podlaw.webhook.messages import Review

@@ -12,9 +12,9 @@ from pathlib import Path
 from typing import Any, TypeAlias
 
 from podlaw.engine import FieldViolation, RequestError
-from podlaw.manifests.decoder import REQUEST, ManifestError, decode_all
-from podlaw.manifests.missing_constraints import INCOMPLETE, is_incomplete
-from podlaw.manifests.subjects import LIMIT_RANGE
+from podlaw.manifests.decoding.decoder import REQUEST, ManifestError, decode_all
+from podlaw.manifests.problems.missing_constraints import INCOMPLETE, is_incomplete
+from podlaw.manifests.units.subjects import LIMIT_RANGE
 from podlaw.messages.requests.snake_case import is_from_to_dict
 
 Manifest: TypeAlias = Mapping[str, Any] | str | bytes | PathLike[str]

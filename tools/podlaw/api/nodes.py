@@ -3,8 +3,8 @@
 from collections.abc import Iterable, Mapping
 
 from podlaw.api.inputs import Manifest, invalid, object_in, objects_in
-from podlaw.manifests.decoder import encode
-from podlaw.manifests.subjects import POD
+from podlaw.manifests.decoding.decoder import encode
+from podlaw.manifests.units.subjects import POD
 from podlaw.v1 import policy_pb2 as pb
 
 

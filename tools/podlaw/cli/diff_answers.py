@@ -5,8 +5,8 @@ from dataclasses import replace
 from functools import partial
 
 from podlaw.analysis.policy_differences import Difference, are_alike, difference, result_of
-from podlaw.conformance.answering.service_calls import ServiceCalls
-from podlaw.conformance.cases.format import Case
+from podlaw.conformance.case_files.format import Case
+from podlaw.conformance.service_calls import ServiceCalls
 from podlaw.engine import Policy, Request
 from podlaw.engine.verdict import REFUSED, WARNING, Finding, Origin, RuleReference, Value, Verdict
 from podlaw.messages.responses.outcome import is_rejected

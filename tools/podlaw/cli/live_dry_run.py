@@ -9,11 +9,11 @@ from podlaw.cluster.errors import UnreadableError
 from podlaw.cluster.resources import PODS
 from podlaw.diagnosis.inventory import BUILT_IN
 from podlaw.diagnosis.updates import is_unchanged
-from podlaw.manifests.decoder import encode
-from podlaw.manifests.empty_amounts import as_applied
+from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.json_path import changed, text_at
-from podlaw.manifests.state import ClusterState
-from podlaw.manifests.subjects import CLAIM, POD, QUOTA, DryRun, Subject
+from podlaw.manifests.problems.empty_amounts import as_applied
+from podlaw.manifests.units.state import ClusterState
+from podlaw.manifests.units.subjects import CLAIM, POD, QUOTA, DryRun, Subject
 
 
 def with_dry_run(subject: Subject, state: ClusterState, live: Live) -> Subject:

@@ -5,7 +5,7 @@ from collections.abc import Callable, Iterable, Iterator
 from podlaw.cluster.connection import Connection
 from podlaw.cluster.errors import ClusterError, NoResponseError, UnreadableError
 from podlaw.cluster.resources import NODES, Resource
-from podlaw.manifests.subjects import Source
+from podlaw.manifests.units.subjects import Source
 
 
 class Live:

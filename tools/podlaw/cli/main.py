@@ -17,8 +17,8 @@ from podlaw.cli.output.text import printable_lines, write_errors
 from podlaw.cli.rules_folder import NoRulesError, named_folders, rules_folder
 from podlaw.engine import PolicyError, RequestError
 from podlaw.engine.load_once import loading_once
-from podlaw.manifests.names import counted
-from podlaw.manifests.settings_error import SettingsError
+from podlaw.manifests.objects.names import counted
+from podlaw.manifests.problems.settings_error import SettingsError
 
 
 def main(arguments: Sequence[str] | None = None) -> int:

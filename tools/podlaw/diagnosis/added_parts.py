@@ -2,11 +2,11 @@
 
 import json
 
-from podlaw.answers.answer import Answer
-from podlaw.answers.namespace_request import AMOUNTS
 from podlaw.diagnosis.questions import added_part
-from podlaw.manifests.subjects import POD
+from podlaw.manifests.units.subjects import POD
 from podlaw.messages.responses.readable_amounts import readable_sizes
+from podlaw.workloads.answer import Answer
+from podlaw.workloads.namespace_request import AMOUNTS
 
 
 def describe_added_part(answer: Answer) -> str:

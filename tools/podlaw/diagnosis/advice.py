@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass, field
 
-from podlaw.manifests.subjects import Subject
+from podlaw.manifests.units.subjects import Subject
 
 
 @dataclass(frozen=True, slots=True)

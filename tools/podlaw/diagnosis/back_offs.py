@@ -6,8 +6,8 @@ from podlaw.diagnosis.inventory import name_of
 from podlaw.diagnosis.observation import Observation
 from podlaw.diagnosis.questions import retries_by_restart
 from podlaw.diagnosis.symptoms import Topic, condition
-from podlaw.manifests.kinds import shipped_kinds
-from podlaw.manifests.subjects import EXCEEDED_QUOTA
+from podlaw.manifests.objects.kinds import shipped_kinds
+from podlaw.manifests.units.subjects import EXCEEDED_QUOTA
 
 
 class Retry(NamedTuple):

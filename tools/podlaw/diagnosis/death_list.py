@@ -20,10 +20,10 @@ from podlaw.diagnosis.symptoms import (
     last_run,
     rejection_time,
 )
-from podlaw.manifests.events import last_seen
 from podlaw.manifests.json_path import at, changed, items_at, text_at
-from podlaw.manifests.pod_groups import has_ended
-from podlaw.manifests.subjects import POD, RANDOM, generated_name
+from podlaw.manifests.objects.events import last_seen
+from podlaw.manifests.objects.pod_groups import has_ended
+from podlaw.manifests.units.subjects import POD, RANDOM, generated_name
 
 _EVICTED: Final = "Evicted"
 _RESTARTED: Final = "Restarted"

@@ -19,18 +19,18 @@ from copy import deepcopy
 from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
-from podlaw.answers.answer import Answer
-from podlaw.answers.namespace_findings import APPLY, CONTROLLERS
 from podlaw.diagnosis.added_parts import describe_added_part
 from podlaw.diagnosis.inventory import created_at
 from podlaw.diagnosis.live_unit import LiveObject
 from podlaw.diagnosis.observation import Observation
 from podlaw.diagnosis.symptoms import Symptom, Topic
 from podlaw.manifests.json_path import at, items_at, text_at
-from podlaw.manifests.rollouts import ROLLING_KINDS, update_progress
-from podlaw.manifests.subjects import CLAIM, EXCEEDED_QUOTA, POD, Subject
+from podlaw.manifests.objects.rollouts import ROLLING_KINDS, update_progress
+from podlaw.manifests.units.subjects import CLAIM, EXCEEDED_QUOTA, POD, Subject
 from podlaw.messages.responses.topics import NO_ROOM, FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
+from podlaw.workloads.namespace_findings import APPLY, CONTROLLERS
 
 _SHORTAGES: Final = (*NO_ROOM, FindingTopic.UPDATE, FindingTopic.LEFTOVERS)
 

@@ -11,12 +11,12 @@ from copy import deepcopy
 from dataclasses import replace
 from typing import Final
 
-from podlaw.answers.answer import Answer
 from podlaw.diagnosis.live_unit import LiveUnit
-from podlaw.manifests.contents import Documents
-from podlaw.manifests.subjects import EXCEEDED_QUOTA, DryRun, Subject
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import EXCEEDED_QUOTA, DryRun, Subject
 from podlaw.messages.responses.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
 
 _ROOM: Final = "quotaRoom"
 

@@ -14,13 +14,13 @@ from podlaw.diagnosis.inventory import Inventory
 from podlaw.diagnosis.new_constraints import namespaces_with_new_constraints
 from podlaw.diagnosis.observation import Observation
 from podlaw.diagnosis.updates import immutable_change
-from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import at, changed
-from podlaw.manifests.pod_groups import has_ended
-from podlaw.manifests.rollouts import update_progress
-from podlaw.manifests.state import Previous
-from podlaw.manifests.subjects import CLAIM, QUOTA, ObjectKey, Owner, Subject
-from podlaw.manifests.workloads import subjects_of
+from podlaw.manifests.objects.pod_groups import has_ended
+from podlaw.manifests.objects.rollouts import update_progress
+from podlaw.manifests.objects.workloads import subjects_of
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.state import Previous
+from podlaw.manifests.units.subjects import CLAIM, QUOTA, ObjectKey, Owner, Subject
 
 _POD_COUNT: Final = ("spec", "hard", "count/pods")
 

@@ -5,10 +5,10 @@ from typing import Final
 from podlaw.cluster.resources import CLASS_RESOURCES, LIMIT_RANGES, QUOTAS
 from podlaw.diagnosis.inventory import Inventory
 from podlaw.diagnosis.merging import applied
-from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import text_at
-from podlaw.manifests.state import EVERYWHERE
-from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, Subject
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.state import EVERYWHERE
+from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, QUOTA, Subject
 
 _CONSTRAINT_RESOURCES: Final = {LIMIT_RANGE: LIMIT_RANGES, QUOTA: QUOTAS, **CLASS_RESOURCES}
 """The kinds that affect the admission of other objects, with their API resources."""

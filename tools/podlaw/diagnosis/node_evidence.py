@@ -3,18 +3,18 @@
 from collections.abc import Container, Iterator
 from typing import Any, Final
 
-from podlaw.answers.answer import Ask, RefusedQuestion
-from podlaw.answers.node_overview import name_of as full_name
 from podlaw.cluster.resources import NODES, PODS
 from podlaw.diagnosis.inventory import Inventory, name_of, uid_of
 from podlaw.diagnosis.observation import Observation
 from podlaw.diagnosis.symptoms import Symptom, Topic, condition
 from podlaw.diagnosis.usage import largest_users, workload_of
-from podlaw.manifests.decoder import encode
+from podlaw.manifests.decoding.decoder import encode
+from podlaw.manifests.files.kubelet_files import configuration
 from podlaw.manifests.json_path import at, items_at, text_at
-from podlaw.manifests.kubelet_files import configuration
 from podlaw.messages.requests.cluster_versions import ClusterVersions
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Ask, RefusedQuestion
+from podlaw.workloads.node_overview import name_of as full_name
 
 _NODE_EVENTS: Final = "default"
 """The namespace of the events about objects that have none."""

@@ -3,15 +3,15 @@
 from dataclasses import replace
 from typing import Final
 
-from podlaw.answers.answer import Answer, Outcome, RefusedQuestion
-from podlaw.answers.ignoring import is_ignored
 from podlaw.cluster.resources import NODES
 from podlaw.diagnosis.inventory import Inventory
 from podlaw.diagnosis.room import NodeRoom
-from podlaw.manifests.contents import Documents
-from podlaw.manifests.decoder import decode
-from podlaw.manifests.subjects import POD
+from podlaw.manifests.decoding.decoder import decode
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import POD
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer, Outcome, RefusedQuestion
+from podlaw.workloads.ignoring import is_ignored
 
 _TOO_LARGE: Final = "nodes/too-small"
 _UNCHECKED: Final = "Whether a node is large enough was not checked, because the nodes cannot be read."

@@ -23,13 +23,13 @@ from podlaw.diagnosis.symptoms import (
     pod_symptoms,
     symptom_from,
 )
-from podlaw.manifests.events import happened_before, has_created_since
 from podlaw.manifests.json_path import at, items_at, text_at
-from podlaw.manifests.kinds import shipped_kinds
-from podlaw.manifests.pod_groups import is_stopped
-from podlaw.manifests.rollouts import has_expired_without_pods, may_be_creating, update_progress
-from podlaw.manifests.subjects import CLAIM, POD, Owner, Subject
-from podlaw.manifests.workloads import subjects_of
+from podlaw.manifests.objects.events import happened_before, has_created_since
+from podlaw.manifests.objects.kinds import shipped_kinds
+from podlaw.manifests.objects.pod_groups import is_stopped
+from podlaw.manifests.objects.rollouts import has_expired_without_pods, may_be_creating, update_progress
+from podlaw.manifests.objects.workloads import subjects_of
+from podlaw.manifests.units.subjects import CLAIM, POD, Owner, Subject
 
 _CHILD_KINDS: Final = {"Deployment": "replicaset", "CronJob": "job"}
 """The built-in workloads that do not create Pods themselves, with what they create instead."""

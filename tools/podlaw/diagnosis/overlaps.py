@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from podlaw.diagnosis.symptoms import Symptom
-from podlaw.manifests.names import counted
+from podlaw.manifests.objects.names import counted
 
 
 def merge_related_deaths(symptoms: Sequence[Symptom]) -> list[Symptom]:

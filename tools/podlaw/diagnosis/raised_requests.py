@@ -3,12 +3,12 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, Final
 
-from podlaw.answers.advice import size_of
 from podlaw.diagnosis.inventory import created_at
 from podlaw.diagnosis.questions import room_warning
 from podlaw.diagnosis.room import NodeRoom, is_of_daemon_set
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
-from podlaw.manifests.subjects import Subject, containers
+from podlaw.manifests.units.subjects import Subject, containers
+from podlaw.workloads.advice import size_of
 
 _NODE_NAME: Final = ("spec", "nodeName")
 

@@ -3,14 +3,14 @@
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from podlaw.answers.answer import Answer, Ask
+from podlaw.audit.replacements import Replacement, add_quota_usage, preview_replacements
 from podlaw.cluster.resources import PODS
 from podlaw.diagnosis.diagnoses import Diagnosis
 from podlaw.diagnosis.inventory import Inventory
 from podlaw.diagnosis.new_constraints import namespaces_with_new_ranges_or_quotas
-from podlaw.fleet.replacements import Replacement, add_quota_usage, preview_replacements
-from podlaw.manifests.contents import Documents
+from podlaw.manifests.units.contents import Documents
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer, Ask
 
 _NOTE: Final = "This Pod runs. The rejection applies to the one that replaces it."
 

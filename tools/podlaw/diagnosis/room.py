@@ -3,19 +3,19 @@
 from collections.abc import Container, Iterator, Sequence
 from typing import Any, Final, NamedTuple
 
-from podlaw.answers.answer import Ask
-from podlaw.answers.placing.node_room import replicas_in
-from podlaw.answers.placing.shortcuts import find_shortcuts
 from podlaw.cluster.resources import NODES, PODS
 from podlaw.diagnosis.inventory import Inventory, name_of, uid_of
 from podlaw.diagnosis.questions import is_eligible, pressure_advice
 from podlaw.engine.values.quantity import parse
-from podlaw.manifests.decoder import encode
+from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.json_path import at, items_at, text_at
-from podlaw.manifests.subjects import DAEMON_SET, containers
+from podlaw.manifests.units.subjects import DAEMON_SET, containers
 from podlaw.messages.requests.facets import WHOLE_VERDICT
 from podlaw.messages.requests.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Ask
+from podlaw.workloads.placing.node_room import replicas_in
+from podlaw.workloads.placing.shortcuts import find_shortcuts
 
 _MEBI: Final = 2**20
 

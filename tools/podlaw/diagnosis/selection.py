@@ -11,8 +11,8 @@ from podlaw.diagnosis.observation import Observation
 from podlaw.diagnosis.owners import owners_of
 from podlaw.diagnosis.symptoms import Symptom, condition
 from podlaw.manifests.json_path import at, steps_of, text_at
-from podlaw.manifests.kinds import Kinds
-from podlaw.manifests.subjects import CLAIM, POD, Subject
+from podlaw.manifests.objects.kinds import Kinds
+from podlaw.manifests.units.subjects import CLAIM, POD, Subject
 
 
 def top_level(inventory: Inventory, namespace: str) -> Iterator[Any]:

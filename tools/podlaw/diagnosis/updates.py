@@ -7,26 +7,26 @@ that an autoscaler chose, as it would with ``kubectl apply``.
 from dataclasses import replace
 from typing import Any
 
-from podlaw.answers.answer import Answer, Ask, RefusedQuestion
-from podlaw.answers.ignoring import drop_ignored
-from podlaw.answers.namespace_findings import APPLY, CONTROLLERS
 from podlaw.cluster.errors import UnreadableError
 from podlaw.diagnosis.inventory import Inventory, name_of
 from podlaw.diagnosis.merging import applied, last_applied
 from podlaw.diagnosis.questions import recreation_for
-from podlaw.manifests.contents import Documents
-from podlaw.manifests.decoder import encode
+from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.json_path import at, steps_of, text_at
-from podlaw.manifests.kinds import Kinds, shipped_kinds
-from podlaw.manifests.notices import Notice
-from podlaw.manifests.state import ClusterState, Previous, is_surrounding
-from podlaw.manifests.stored_pods import is_exported_pod
-from podlaw.manifests.subjects import LIMITING, POD, QUOTA, Subject
-from podlaw.manifests.variables import known_part
-from podlaw.manifests.workloads import subjects_of
+from podlaw.manifests.objects.kinds import Kinds, shipped_kinds
+from podlaw.manifests.objects.stored_pods import is_exported_pod
+from podlaw.manifests.objects.workloads import subjects_of
+from podlaw.manifests.problems.notices import Notice
+from podlaw.manifests.problems.variables import known_part
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.state import ClusterState, Previous, is_surrounding
+from podlaw.manifests.units.subjects import LIMITING, POD, QUOTA, Subject
 from podlaw.messages.requests.request_builder import request_for
 from podlaw.messages.responses.fix_notes import drop_how_to_apply
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
+from podlaw.workloads.ignoring import drop_ignored
+from podlaw.workloads.namespace_findings import APPLY, CONTROLLERS
 
 
 def merge_with_stored(unit: Documents, inventory: Inventory, kinds: Kinds) -> None:

@@ -3,8 +3,8 @@
 from collections.abc import Mapping
 from typing import Any
 
-from podlaw.manifests.names import workload_name
-from podlaw.manifests.subjects import POD
+from podlaw.manifests.objects.names import workload_name
+from podlaw.manifests.units.subjects import POD
 from podlaw.v1 import policy_pb2 as pb
 
 

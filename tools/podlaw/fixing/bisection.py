@@ -18,7 +18,7 @@ from podlaw.fixing.guard import Objection
 from podlaw.fixing.harms import Harms
 from podlaw.fixing.proposals import Proposal
 from podlaw.fixing.trials import Trial, TrialRunner
-from podlaw.manifests.rewriting import RewriteError
+from podlaw.manifests.editing.rewriting import RewriteError
 from podlaw.repositories.inputs.drafts import Draft
 
 Group = Sequence[Proposal]

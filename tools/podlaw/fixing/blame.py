@@ -19,8 +19,6 @@ from dataclasses import dataclass
 from typing import NamedTuple
 
 from podlaw.analysis.fixes.preferences import FixRules
-from podlaw.answers.answer import Answer
-from podlaw.answers.places import quota_of
 from podlaw.fixing.dependents import UncheckedDependents
 from podlaw.fixing.guard import FixGuard, Objection
 from podlaw.fixing.harms import Harms, find_harms
@@ -28,8 +26,10 @@ from podlaw.fixing.proposals import Proposal, changes_of, fields_of, files_of
 from podlaw.fixing.runs import AnswerKey, Run
 from podlaw.fixing.side_effects import RunDifference, changed_dependent, written_change
 from podlaw.fixing.trials import Trial
-from podlaw.manifests.subjects import FieldInFile
+from podlaw.manifests.units.subjects import FieldInFile
 from podlaw.repositories.inputs.drafts import Draft
+from podlaw.workloads.answer import Answer
+from podlaw.workloads.places import quota_of
 
 Failures = dict[Proposal, Objection]
 

@@ -18,17 +18,17 @@ from enum import Enum
 from pathlib import Path, PurePosixPath
 from typing import Any, Final, NamedTuple
 
-from podlaw.answers.answer import Answer
 from podlaw.fixing.runs import Run
 from podlaw.manifests.json_path import at, text_at
-from podlaw.manifests.notices import UNUSED_PATCH
-from podlaw.manifests.subjects import LIMIT_RANGE
+from podlaw.manifests.problems.notices import UNUSED_PATCH
+from podlaw.manifests.units.subjects import LIMIT_RANGE
 from podlaw.repositories.inputs.checkout import working_tree
 from podlaw.repositories.inputs.drafts import Draft, DraftJob
 from podlaw.repositories.inputs.files import Files, real
 from podlaw.repositories.renderers.chart_values import all_paths
 from podlaw.repositories.renderers.charts import CHART
 from podlaw.repositories.renderers.kustomizations import Kustomizations
+from podlaw.workloads.answer import Answer
 
 _FOLDER_KEYS: Final = ("path", "chart")
 """The keys under which Argo CD and Flux name a folder."""

@@ -14,8 +14,6 @@ from typing import Any, NamedTuple
 
 from podlaw.analysis.fixes.amounts import direction
 from podlaw.analysis.fixes.preferences import FixAdvice, FixRules, LimitChange
-from podlaw.answers.advice import size_of
-from podlaw.answers.answer import Answer
 from podlaw.engine.values.functions import quantity_of
 from podlaw.fixing.dependents import Dependent
 from podlaw.fixing.files import WritableFiles
@@ -23,8 +21,10 @@ from podlaw.fixing.origins import file_facts
 from podlaw.fixing.proposals import changes_of
 from podlaw.fixing.runs import Run
 from podlaw.manifests.json_path import at, steps_of, text_at
-from podlaw.manifests.subjects import LIMIT_RANGE
+from podlaw.manifests.units.subjects import LIMIT_RANGE
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.advice import size_of
+from podlaw.workloads.answer import Answer
 
 
 class AmountChange(NamedTuple):

@@ -7,7 +7,6 @@ from collections import defaultdict
 from collections.abc import Sequence
 from pathlib import Path
 
-from podlaw.answers.answer import Answer
 from podlaw.fixing.files import WritableFiles
 from podlaw.fixing.guard import FixGuard, Objection
 from podlaw.fixing.origins import copy_around
@@ -18,6 +17,7 @@ from podlaw.repositories.inputs.drafts import Draft, DraftJob
 from podlaw.repositories.inputs.files import Files
 from podlaw.repositories.renderers.charts import CHART
 from podlaw.repositories.renderers.source_maps import location_of
+from podlaw.workloads.answer import Answer
 
 
 class Homes:

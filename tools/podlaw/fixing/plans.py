@@ -10,8 +10,6 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from podlaw.analysis.fixes.preferences import FixRules
-from podlaw.answers.advice import size_of
-from podlaw.answers.answer import AFTER_ERROR, Answer
 from podlaw.fixing.bisection import Selection, select_safe
 from podlaw.fixing.blame import Failures, Reviewer
 from podlaw.fixing.dependents import UncheckedDependents
@@ -22,9 +20,11 @@ from podlaw.fixing.probes import has_effect
 from podlaw.fixing.proposals import Computed, NoProposal, Proposal, changes_of, files_of, proposal_for
 from podlaw.fixing.runs import AnswerKey, Run
 from podlaw.fixing.trials import Evaluate, Trial, TrialRunner, watch_charts
-from podlaw.manifests.rewriting import RewriteError
-from podlaw.manifests.subjects import FieldInFile
+from podlaw.manifests.editing.rewriting import RewriteError
+from podlaw.manifests.units.subjects import FieldInFile
 from podlaw.repositories.inputs.drafts import Draft
+from podlaw.workloads.advice import size_of
+from podlaw.workloads.answer import AFTER_ERROR, Answer
 
 _LEFT_TO_USER: Final = Objection(reason="")
 """Has no reason of its own, because ``_explain_objection`` gets that from the rules."""

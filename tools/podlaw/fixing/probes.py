@@ -2,16 +2,16 @@
 
 from dataclasses import replace
 
-from podlaw.answers.answer import Answer
 from podlaw.fixing.files import WritableFiles
 from podlaw.fixing.proposals import FieldChange, with_proposals
+from podlaw.manifests.editing.rewriting import RewriteError
 from podlaw.manifests.json_path import Steps, at, steps_of
-from podlaw.manifests.rewriting import RewriteError
-from podlaw.manifests.subjects import Source
+from podlaw.manifests.units.subjects import Source
 from podlaw.repositories.inputs.drafts import Draft
 from podlaw.repositories.inputs.files import documents_in
 from podlaw.repositories.inputs.programs import RenderError
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
 
 
 def has_effect(answer: Answer, draft: Draft, files: WritableFiles, guess: FieldChange, change: pb.Change) -> bool:

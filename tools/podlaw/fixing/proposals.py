@@ -5,16 +5,16 @@ from collections.abc import Callable, Iterable, Mapping
 from pathlib import Path
 from typing import NamedTuple
 
-from podlaw.answers.answer import Answer
 from podlaw.fixing.files import WritableFiles
+from podlaw.manifests.editing.positions import FieldPath
+from podlaw.manifests.editing.rewriting import rewritten, value_at
 from podlaw.manifests.json_path import at, steps_of
-from podlaw.manifests.positions import FieldPath
-from podlaw.manifests.rewriting import rewritten, value_at
-from podlaw.manifests.subjects import FieldInFile
+from podlaw.manifests.units.subjects import FieldInFile
 from podlaw.repositories.inputs.drafts import Draft
 from podlaw.repositories.inputs.files import real
 from podlaw.repositories.renderers.template_literals import with_literal
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
 
 
 class FieldChange(NamedTuple):

@@ -10,18 +10,18 @@ from functools import cache
 from typing import NamedTuple
 
 from podlaw.analysis.fixes.preferences import FixRules
-from podlaw.answers.advice import size_of
-from podlaw.answers.answer import Answer
-from podlaw.answers.places import quota_of
-from podlaw.answers.saved_failures import SAVED_FAILURE
 from podlaw.fixing.proposals import changes_of
 from podlaw.fixing.runs import AnswerKey, Run
-from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import steps_of
-from podlaw.manifests.notices import Notice
-from podlaw.manifests.subjects import CLAIM, POD
+from podlaw.manifests.problems.notices import Notice
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import CLAIM, POD
 from podlaw.messages.responses.topics import NO_ROOM, topic_of
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.advice import size_of
+from podlaw.workloads.answer import Answer
+from podlaw.workloads.places import quota_of
+from podlaw.workloads.saved_failures import SAVED_FAILURE
 
 
 class Regression(NamedTuple):

@@ -5,11 +5,11 @@ from collections.abc import Callable, Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import NamedTuple
 
-from podlaw.answers.answer import Answer
-from podlaw.manifests.contents import Documents
-from podlaw.manifests.subjects import CLAIM, POD, Subject
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import CLAIM, POD, Subject
 from podlaw.repositories.dividing.units import PLAIN
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
 
 Substitute = Callable[[Iterable[Answer]], Iterable[Answer]]
 """Can replace the answers about single objects before their namespaces are added up."""

@@ -12,7 +12,7 @@ from podlaw.fixing.guard import Objection
 from podlaw.fixing.proposals import Proposal, with_proposals
 from podlaw.fixing.runs import Run
 from podlaw.fixing.side_effects import RunDifference, differences, find_side_effects
-from podlaw.manifests.rewriting import RewriteError
+from podlaw.manifests.editing.rewriting import RewriteError
 from podlaw.repositories.inputs.drafts import Draft
 from podlaw.repositories.renderers.charts import CHART
 

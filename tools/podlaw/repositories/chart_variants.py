@@ -11,7 +11,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from podlaw.manifests.contents import Documents
+from podlaw.manifests.units.contents import Documents
 from podlaw.repositories.deployers.gitops import is_deployer
 from podlaw.repositories.dividing.planning import Planner
 from podlaw.repositories.dividing.shared_constraints import SharedConstraints, give_outer_constraints

@@ -5,8 +5,8 @@ from collections.abc import Iterable, Iterator
 from pathlib import Path
 from typing import Any, Final
 
-from podlaw.manifests.file_types import is_object
-from podlaw.manifests.subjects import Source
+from podlaw.manifests.files.file_types import is_object
+from podlaw.manifests.units.subjects import Source
 from podlaw.repositories.inputs.files import Files, real
 from podlaw.repositories.inputs.sources import inside
 from podlaw.repositories.renderers.charts import CHART, dependencies

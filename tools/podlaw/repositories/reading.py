@@ -4,10 +4,10 @@ from collections.abc import Iterable
 from functools import partial
 from pathlib import Path
 
-from podlaw.manifests.contents import Documents
 from podlaw.manifests.documents import Reader
-from podlaw.manifests.missing_constraints import EVERYWHERE
-from podlaw.manifests.subjects import Source
+from podlaw.manifests.problems.missing_constraints import EVERYWHERE
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import Source
 from podlaw.repositories.assembly import Assembly
 from podlaw.repositories.dividing.named_constraints import configured_sources
 from podlaw.repositories.dividing.positions import Deployments, Positions

@@ -9,7 +9,7 @@ from podlaw.analysis.fixes.amounts import AmountPath, AmountValues, direction, i
 from podlaw.analysis.fixes.trials import Trials
 from podlaw.analysis.fixes.whole_amounts import round_up
 from podlaw.manifests.json_path import text_at
-from podlaw.manifests.names import listed
+from podlaw.manifests.objects.names import listed
 
 
 def find_implied_requests(trials: Trials, changes: AmountValues) -> AmountValues:

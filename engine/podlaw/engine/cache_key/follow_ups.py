@@ -2,7 +2,7 @@
 
 A call about a Pod also asks what a kubelet would do with it. Those rules read more fields, which the key must cover
 too. If they read the Pod's UID but neither show it nor test its spelling, all UIDs can be *masked*: replaced with the
-same text. ``messages/caching/lone_pod.py`` lists the questions, and builds a value such as this:
+same text. ``evaluation/caching/lone_pod.py`` lists the questions, and builds a value such as this:
 
     FollowUps(
         inputs=[ForwardedInput("pod", forwarded_as="nodePods", usage=...)],  # the Pod becomes one of the node's Pods

@@ -10,7 +10,7 @@ of a workload can share an entry of the cache. The result says for each such tex
     {}                                if a rule also tests `pod.uid = "abc"`
 
 This module picks the fields that are worth examining, ``carried_texts.py`` examines them, and
-``messages/caching/lone_pod.py`` uses the result.
+``evaluation/caching/lone_pod.py`` uses the result.
 """
 
 from collections.abc import Container, Iterator, Mapping, Sequence

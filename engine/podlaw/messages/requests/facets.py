@@ -5,7 +5,7 @@ from typing import Any, Final
 
 from podlaw.engine import FieldViolation, Policy
 from podlaw.engine.inspection import questions
-from podlaw.manifests.reasons import INVALID, TOO_MANY
+from podlaw.manifests.problems.reasons import INVALID, TOO_MANY
 from podlaw.v1 import policy_pb2 as pb
 
 ON_NODE: Final = "onNode"

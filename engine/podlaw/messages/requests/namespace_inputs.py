@@ -5,7 +5,7 @@ from typing import Any, Final
 from podlaw.engine import FieldViolation, Policy
 from podlaw.engine.policy import shipped_policy
 from podlaw.manifests.json_path import text_at
-from podlaw.manifests.reasons import TOO_MANY
+from podlaw.manifests.problems.reasons import TOO_MANY
 from podlaw.messages.requests.objects import read
 from podlaw.v1 import policy_pb2 as pb
 

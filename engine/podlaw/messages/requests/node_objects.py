@@ -9,7 +9,7 @@ from typing import Any, Final, Protocol
 
 from podlaw.engine.errors import FieldViolation
 from podlaw.engine.runtime.kept import CachedObject
-from podlaw.manifests.node_spelling import SPELLING_RESULT
+from podlaw.manifests.problems.node_spelling import SPELLING_RESULT
 
 # Estimates of the memory that an object takes. The factors are bytes of memory for each byte that was sent.
 _JSON_FACTOR: Final = 12

@@ -6,13 +6,13 @@ from typing import Any, Final
 
 from podlaw.engine.errors import FieldViolation
 from podlaw.engine.runtime.kept import CachedObject
-from podlaw.manifests.decoder import REQUEST, ManifestError
+from podlaw.manifests.decoding.decoder import REQUEST, ManifestError
+from podlaw.manifests.decoding.plain_json import decode
 from podlaw.manifests.documents import FILE
+from podlaw.manifests.files.kubelet_files import CONFIGURATION, SUMMARY, configuration, why_not
+from podlaw.manifests.files.metrics import metrics_inputs
 from podlaw.manifests.json_path import text_at
-from podlaw.manifests.kubelet_files import CONFIGURATION, SUMMARY, configuration, why_not
-from podlaw.manifests.metrics import metrics_inputs
-from podlaw.manifests.plain_json import decode
-from podlaw.manifests.reasons import INVALID, TOO_LONG, TOO_MANY
+from podlaw.manifests.problems.reasons import INVALID, TOO_LONG, TOO_MANY
 from podlaw.messages.requests.node_objects import NodeObjects
 from podlaw.messages.requests.objects import read
 from podlaw.v1 import policy_pb2 as pb

@@ -5,8 +5,8 @@ from typing import Any, Final
 import msgspec
 
 from podlaw.engine.errors import FieldViolation, RequestError
-from podlaw.manifests.decoder import ManifestError, decode, encode
-from podlaw.manifests.reasons import INVALID
+from podlaw.manifests.decoding.decoder import ManifestError, decode, encode
+from podlaw.manifests.problems.reasons import INVALID
 from podlaw.messages.requests.json_members import DuplicateKeyError, read_members
 from podlaw.v1 import policy_pb2 as pb
 

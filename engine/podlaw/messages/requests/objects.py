@@ -10,10 +10,10 @@ from functools import lru_cache
 from typing import Any, Final
 
 from podlaw.engine.errors import FieldViolation
-from podlaw.manifests.decoder import ManifestError
-from podlaw.manifests.deep_json import decode_deep
-from podlaw.manifests.plain_json import decode, encode
-from podlaw.manifests.reasons import INVALID, REQUIRED, TOO_DEEP
+from podlaw.manifests.decoding.decoder import ManifestError
+from podlaw.manifests.decoding.deep_json import decode_deep
+from podlaw.manifests.decoding.plain_json import decode, encode
+from podlaw.manifests.problems.reasons import INVALID, REQUIRED, TOO_DEEP
 from podlaw.messages.requests import typed
 from podlaw.messages.requests.snake_case import ADVICE, is_from_to_dict
 from podlaw.v1 import policy_pb2 as pb

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from podlaw.engine import FieldViolation, Policy, RequestError
 from podlaw.engine.values.versions import is_in_range, version_number
-from podlaw.manifests.reasons import INVALID
+from podlaw.manifests.problems.reasons import INVALID
 
 _MAX_TEXT = 80
 

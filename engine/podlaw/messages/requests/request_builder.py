@@ -4,10 +4,10 @@ from collections.abc import Mapping
 from datetime import UTC, datetime
 from typing import Any, Final
 
-from podlaw.manifests.decoder import encode
-from podlaw.manifests.state import OBJECT_INPUTS, written_names_in_inputs
-from podlaw.manifests.subjects import Subject
-from podlaw.manifests.variable_marks import SIGN_OF_VARIABLE, mark_variables
+from podlaw.manifests.decoding.decoder import encode
+from podlaw.manifests.problems.variable_marks import SIGN_OF_VARIABLE, mark_variables
+from podlaw.manifests.units.state import OBJECT_INPUTS, written_names_in_inputs
+from podlaw.manifests.units.subjects import Subject
 from podlaw.v1 import policy_pb2 as pb
 
 _FIELDS: Final = {field.json_name: field.name for field in pb.EvaluateRequest.DESCRIPTOR.fields}

@@ -7,8 +7,8 @@ from typing import Any, Final, NamedTuple
 from podlaw.engine import Policy
 from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.types import Type
+from podlaw.manifests.decoding.plain_json import encode
 from podlaw.manifests.json_path import Steps, path_text
-from podlaw.manifests.plain_json import encode
 
 ADVICE: Final = "in Python, use ApiClient().sanitize_for_serialization(), not to_dict()"
 

@@ -7,7 +7,7 @@ from google.rpc import code_pb2, error_details_pb2, status_pb2
 
 from podlaw.engine import Cancelled, EvaluationFault, RequestError, UnsupportedRequest
 from podlaw.engine.errors import WrongOperation
-from podlaw.manifests.reasons import INVALID
+from podlaw.manifests.problems.reasons import INVALID
 
 DOMAIN: Final = "podlaw"
 MAX_DETAIL_BYTES: Final = 3000  # details travel as base64 in trailing metadata, which clients cap at 8 KiB

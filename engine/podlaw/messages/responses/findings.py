@@ -9,7 +9,7 @@ from functools import lru_cache
 from typing import TYPE_CHECKING, Any, Final
 
 from podlaw.engine.verdict import HOUSE_CAUSES, Comparison, Finding, RuleReference
-from podlaw.manifests.names import ObjectName, object_name
+from podlaw.manifests.objects.names import ObjectName, object_name
 from podlaw.messages.responses.fix_notes import CONTRADICTION, add_notes
 from podlaw.messages.responses.outcome import rejections_among
 from podlaw.messages.responses.readable_amounts import readable_sizes

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable
 from typing import Final, NamedTuple
 
 from podlaw.engine.verdict import SKIPPED_RANGES, Verdict
-from podlaw.manifests.state import NOT_CHECKED
+from podlaw.manifests.units.state import NOT_CHECKED
 from podlaw.v1 import policy_pb2 as pb
 
 NOT_CHECKED_ON_NODE: Final = "node-state/not-checked"

@@ -10,7 +10,7 @@ from podlaw.analysis.orders import OrderResult, Orders
 from podlaw.engine import RequestError
 from podlaw.engine.runtime.json_patch import uncopied
 from podlaw.engine.verdict import Check, Firing, Origin, RuleReference, Value, Verdict
-from podlaw.manifests import plain_json
+from podlaw.manifests.decoding import plain_json
 from podlaw.messages.requests.facets import Wanted, wanted
 from podlaw.messages.requests.objects import encode_like, patch_of
 from podlaw.messages.requests.request import OBJECTS, to_proto_fields

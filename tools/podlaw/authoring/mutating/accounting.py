@@ -14,9 +14,9 @@ from podlaw.analysis.node_aliases import with_aliases
 from podlaw.authoring.mutating.cross_references import RuleName
 from podlaw.authoring.mutating.mutants import Mutant
 from podlaw.authoring.mutating.mutation import Mutation
-from podlaw.conformance.answering.facets import CaseError, CaseEvaluator
-from podlaw.conformance.answering.whole_call import local_call
-from podlaw.conformance.cases.format import Case
+from podlaw.cases.answering.facets import CaseError, CaseEvaluator
+from podlaw.cases.answering.whole_call import local_call
+from podlaw.conformance.case_files.format import Case
 from podlaw.conformance.comparison import differences
 from podlaw.engine import Cancelled, EvaluationFault, Policy, Request, RequestError, UnsupportedRequest, Verdict
 from podlaw.v1 import policy_pb2 as pb

@@ -14,7 +14,7 @@ from podlaw.authoring.testing.failure_text import describe_rejections, list_mess
 from podlaw.authoring.testing.new_versions import advise_closing, advise_range, describe_hole, find_last_passing
 from podlaw.authoring.testing.undecided import list_undecided_checks
 from podlaw.authoring.testing.unknown_names import unknown_conclusion, unknown_inputs, unknown_path
-from podlaw.conformance.cases.earlier_warnings import worded_as_expected
+from podlaw.conformance.case_files.earlier_warnings import worded_as_expected
 from podlaw.engine.errors import EvaluationFault, Place, PolicyError, Problem, RequestError, UnsupportedRequest
 from podlaw.engine.house_defaults import ASSUMED
 from podlaw.engine.loading.parsed_files import is_test_file
@@ -28,7 +28,7 @@ from podlaw.engine.syntax.yaml_nodes import Mapping as Keys
 from podlaw.engine.syntax.yaml_nodes import Node, plain_value, read
 from podlaw.engine.values.minors import covers, in_order
 from podlaw.engine.verdict import Request, Verdict
-from podlaw.manifests.kinds import Kinds, kinds_of
+from podlaw.manifests.objects.kinds import Kinds, kinds_of
 
 
 @dataclass(frozen=True, slots=True)

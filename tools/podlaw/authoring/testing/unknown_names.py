@@ -21,7 +21,7 @@ from podlaw.engine.syntax.types import QUANTITIES, Type
 from podlaw.engine.syntax.yaml_nodes import plain_value
 from podlaw.engine.values.own_names import resolved, unqualified
 from podlaw.engine.values.wording import closest, is_one_typo_apart
-from podlaw.manifests.kinds import Kinds
+from podlaw.manifests.objects.kinds import Kinds
 
 _MIN_LETTERS: Final = 4
 """Shorter names, such as ``uid`` and ``gid``, often differ in one letter."""

@@ -10,18 +10,18 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from functools import partial
 
-from podlaw.answers.answer import Answer
-from podlaw.answers.chart_comparison import ASSUMES_HELM
-from podlaw.answers.empty_amounts import DEPENDS_ON_TOOL_WITH_STEP
-from podlaw.answers.local_client import LocalClient
-from podlaw.answers.namespace_answers import with_namespaces
-from podlaw.answers.single_objects import single_answers
-from podlaw.answers.tool_comparison import ToolComparison
+from podlaw.audit.question import Question
+from podlaw.audit.rows import RemarkRow, Row, RowKind
 from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
-from podlaw.fleet.question import Question
-from podlaw.fleet.rows import RemarkRow, Row, RowKind
-from podlaw.manifests.contents import Documents
+from podlaw.manifests.units.contents import Documents
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
+from podlaw.workloads.chart_comparison import ASSUMES_HELM
+from podlaw.workloads.empty_amounts import DEPENDS_ON_TOOL_WITH_STEP
+from podlaw.workloads.local_client import LocalClient
+from podlaw.workloads.namespace_answers import with_namespaces
+from podlaw.workloads.single_objects import single_answers
+from podlaw.workloads.tool_comparison import ToolComparison
 
 
 def chart_rows(question: Question, units: Iterable[Documents]) -> set[Row]:

@@ -8,9 +8,9 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
-from podlaw.fleet.nodes import Node
-from podlaw.fleet.rows import Row
-from podlaw.manifests.contents import Documents
+from podlaw.audit.nodes import Node
+from podlaw.audit.rows import Row
+from podlaw.manifests.units.contents import Documents
 
 
 @dataclass(frozen=True, slots=True)

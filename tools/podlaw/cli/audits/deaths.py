@@ -5,24 +5,24 @@ from collections.abc import Collection, Iterator, Sequence
 from pathlib import Path
 from typing import Final
 
-from podlaw.answers.ignoring import is_ignored
-from podlaw.answers.local_client import LocalClient
-from podlaw.answers.saved_failures import DIED
-from podlaw.answers.single_objects import single_answers
+from podlaw.audit.failed_pods import read_troubled_namespaces
+from podlaw.audit.files import Part
+from podlaw.audit.namespace_files import read_objects
+from podlaw.audit.question import Question
+from podlaw.audit.rows import RemarkRow, ReportedText, Row, RowKind, TroubledWorkload, in_cluster
 from podlaw.diagnosis.inventory import created_at
 from podlaw.diagnosis.saved import with_deaths
 from podlaw.diagnosis.saved_workloads import SavedWorkloads
 from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
-from podlaw.fleet.failed_pods import read_troubled_namespaces
-from podlaw.fleet.files import Part
-from podlaw.fleet.namespace_files import read_objects
-from podlaw.fleet.question import Question
-from podlaw.fleet.rows import RemarkRow, ReportedText, Row, RowKind, TroubledWorkload, in_cluster
-from podlaw.manifests.contents import Documents
-from podlaw.manifests.kinds import kinds_of
-from podlaw.manifests.stored_pods import reports_trouble
-from podlaw.manifests.subjects import POD, Subject
+from podlaw.manifests.objects.kinds import kinds_of
+from podlaw.manifests.objects.stored_pods import reports_trouble
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import POD, Subject
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.ignoring import is_ignored
+from podlaw.workloads.local_client import LocalClient
+from podlaw.workloads.saved_failures import DIED
+from podlaw.workloads.single_objects import single_answers
 
 _MAX_PODS: Final = 20
 """How many of the newest troubled Pods of a workload are examined. A node under pressure can leave thousands."""

@@ -7,6 +7,8 @@ from itertools import chain
 from pathlib import Path
 from typing import Final
 
+from podlaw.audit.nodes import SUMMARY
+from podlaw.audit.rows import RemarkRow, RowKind
 from podlaw.cli.audits.collected import Inputs
 from podlaw.cli.cluster_version import common_minors, server_version
 from podlaw.cli.connecting import connection_for
@@ -17,12 +19,10 @@ from podlaw.cli.rules_folder import named_folders
 from podlaw.cluster.connection import Connection
 from podlaw.cluster.resources import AUTOSCALERS, CLASS_RESOURCES, LIMIT_RANGES, NAMED, NODES, QUOTAS
 from podlaw.diagnosis.namespace_sidecars import read_injecting_namespaces
-from podlaw.fleet.nodes import SUMMARY
-from podlaw.fleet.rows import RemarkRow, RowKind
-from podlaw.manifests.decoder import decode_file
+from podlaw.manifests.decoding.decoder import decode_file
+from podlaw.manifests.files.kubelet_files import configuration
 from podlaw.manifests.json_path import text_at
-from podlaw.manifests.kubelet_files import configuration
-from podlaw.manifests.names import counted
+from podlaw.manifests.objects.names import counted
 
 _KUBELETS_AT_ONCE: Final = 8
 

@@ -6,17 +6,17 @@ may then pass only because a default of dev supplies the request that the quota 
 
 from collections.abc import Iterable, Iterator
 
-from podlaw.answers.answer import Answer
-from podlaw.answers.constraint_trials import with_constraint_trials
-from podlaw.answers.local_client import LocalClient
-from podlaw.answers.single_objects import single_answers
-from podlaw.answers.tool_comparison import ToolComparison
+from podlaw.audit.question import Question
+from podlaw.audit.rows import RemarkRow, Row, RowKind, in_cluster
 from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
-from podlaw.fleet.question import Question
-from podlaw.fleet.rows import RemarkRow, Row, RowKind, in_cluster
-from podlaw.manifests.contents import Documents
-from podlaw.manifests.notices import REJECTED_IN_ENVIRONMENT
+from podlaw.manifests.problems.notices import REJECTED_IN_ENVIRONMENT
+from podlaw.manifests.units.contents import Documents
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
+from podlaw.workloads.constraint_trials import with_constraint_trials
+from podlaw.workloads.local_client import LocalClient
+from podlaw.workloads.single_objects import single_answers
+from podlaw.workloads.tool_comparison import ToolComparison
 
 
 def has_doubts(unit: Documents) -> bool:

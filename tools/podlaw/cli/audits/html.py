@@ -3,11 +3,11 @@
 from collections.abc import Iterator, Sequence
 from typing import Final
 
+from podlaw.audit.rows import FIELDS, RowKind, Tally
+from podlaw.audit.summary import fields_of, number
 from podlaw.cli.audits.text import Units, classes, groups, requests
 from podlaw.cli.audits.text import notes as notes_of
 from podlaw.cli.output.text import printable
-from podlaw.fleet.rows import FIELDS, RowKind, Tally
-from podlaw.fleet.summary import fields_of, number
 from podlaw.page.tables import Table, page
 
 _MAX_ROWS: Final = 1000

@@ -4,15 +4,15 @@ import argparse
 from pathlib import Path
 from typing import Final
 
-from podlaw.answers.unit_versions import nodes_of_units
 from podlaw.cli.audits.collected import Inputs
 from podlaw.cli.audits.environments import has_doubts
 from podlaw.cli.audits.plain_files import expand_names, find_plain_files
 from podlaw.cli.audits.units import export_units, read_repository, unanswered_rows
 from podlaw.cli.nodes.files import NodeFiles
-from podlaw.manifests.contents import Documents
-from podlaw.manifests.decoder import ManifestError
+from podlaw.manifests.decoding.decoder import ManifestError
 from podlaw.manifests.json_path import text_at
+from podlaw.manifests.units.contents import Documents
+from podlaw.workloads.unit_versions import nodes_of_units
 
 _NO_CLUSTER: Final = ""
 

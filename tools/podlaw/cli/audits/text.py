@@ -1,6 +1,6 @@
 """What ``podlaw audit`` prints: a summary that fits a screen.
 
-:mod:`podlaw.fleet.rows` lists what a tally counts. ``sides`` is 2 if the audit compares an old and a
+:mod:`podlaw.audit.rows` lists what a tally counts. ``sides`` is 2 if the audit compares an old and a
 new setup, else 1.
 """
 
@@ -8,12 +8,12 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final, NamedTuple
 
+from podlaw.audit.rows import ConstraintTitle, FindingRow, ObjectTitle, ReportedText, Row, RowKind, Tally
+from podlaw.audit.summary import Finding, fields_of, findings, is_complete, number, pod_count, reserved
 from podlaw.cli.nodes.text import size
 from podlaw.cli.output.style import Style
-from podlaw.fleet.rows import ConstraintTitle, FindingRow, ObjectTitle, ReportedText, Row, RowKind, Tally
-from podlaw.fleet.summary import Finding, fields_of, findings, is_complete, number, pod_count, reserved
-from podlaw.manifests.names import counted
-from podlaw.manifests.skipped import describe_skipped
+from podlaw.manifests.objects.names import counted
+from podlaw.manifests.problems.skipped import describe_skipped
 
 _MAX_REJECTIONS: Final = 10
 _MAX_LISTED: Final = 5

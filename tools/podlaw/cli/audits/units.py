@@ -11,28 +11,28 @@ from itertools import chain
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
-from podlaw.answers.ignoring import is_ignored
-from podlaw.answers.unit_versions import starts_of_units, version_to_render
+from podlaw.audit.rows import Row, RowKind
+from podlaw.audit.secret_data import KINDS_WITH_DATA, without_data
 from podlaw.cli.cluster_version import common_minors
 from podlaw.cli.project import settings_for
 from podlaw.cli.rules_folder import named_folders
-from podlaw.fleet.rows import Row, RowKind
-from podlaw.fleet.secret_data import KINDS_WITH_DATA, without_data
-from podlaw.manifests.contents import OTHER_FILE, Documents
-from podlaw.manifests.decoder import encode
-from podlaw.manifests.empty_amounts import is_sent_by_helm, with_zeros
+from podlaw.manifests.decoding.decoder import encode
+from podlaw.manifests.decoding.read_error import ReadError
 from podlaw.manifests.json_path import changed
-from podlaw.manifests.misspellings import DUPLICATE_KEY, UNKNOWN_KIND
-from podlaw.manifests.notices import Notice
-from podlaw.manifests.read_error import ReadError
-from podlaw.manifests.state import is_surrounding
-from podlaw.manifests.subjects import LIMITING, Subject
+from podlaw.manifests.problems.empty_amounts import is_sent_by_helm, with_zeros
+from podlaw.manifests.problems.misspellings import DUPLICATE_KEY, UNKNOWN_KIND
+from podlaw.manifests.problems.notices import Notice
+from podlaw.manifests.units.contents import OTHER_FILE, Documents
+from podlaw.manifests.units.state import is_surrounding
+from podlaw.manifests.units.subjects import LIMITING, Subject
 from podlaw.repositories.deployers.gitops import is_deployer
 from podlaw.repositories.deployers.helm_releases import is_helm_release
 from podlaw.repositories.inputs.settings import Settings
 from podlaw.repositories.inputs.sources import SUFFIXES, inside
 from podlaw.repositories.reading import read
 from podlaw.repositories.renderers.discovery import MARKERS
+from podlaw.workloads.ignoring import is_ignored
+from podlaw.workloads.unit_versions import starts_of_units, version_to_render
 
 _MAX_PLAIN_BYTES: Final = 16 * 1024 * 1024
 """Above this total size, plain files count as the export of a cluster, which must not be held in memory."""

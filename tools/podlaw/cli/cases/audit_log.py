@@ -5,19 +5,19 @@ import sys
 from pathlib import Path
 from typing import Any
 
+from podlaw.cases.logs.secret_fields import secrets_warning
 from podlaw.cli.output.text import printable, printable_json, write_errors
-from podlaw.conformance.cases.format import CasesError
+from podlaw.conformance.case_files.format import CasesError
 from podlaw.conformance.clusters.audit_cases import AuditCases
 from podlaw.conformance.clusters.audit_events import read_events
 from podlaw.conformance.clusters.limit_history import KINDS, LimitHistory
 from podlaw.conformance.clusters.mutating_policies import POLICY
-from podlaw.conformance.logs.secret_fields import secrets_warning
 from podlaw.engine import Policy
-from podlaw.manifests.compressed_files import decompressed
-from podlaw.manifests.decoder import ManifestError, decode_file, encode
+from podlaw.manifests.decoding.decoder import ManifestError, decode_file, encode
 from podlaw.manifests.documents import FILE
+from podlaw.manifests.files.compressed_files import decompressed
 from podlaw.manifests.json_path import text_at
-from podlaw.manifests.names import counted
+from podlaw.manifests.objects.names import counted
 
 
 def record_audit_log(options: argparse.Namespace, policy: Policy) -> int:

@@ -9,10 +9,10 @@ from typing import Final
 from podlaw.cli.cases.selection import is_by_value, named_selectors
 from podlaw.cli.connecting import impersonation_flags
 from podlaw.cli.output.text import printable_json, quoted
-from podlaw.conformance.cases.format import FACETS, Case
+from podlaw.conformance.case_files.format import FACETS, Case
 from podlaw.conformance.replaying import CaseResult
-from podlaw.manifests.decoder import encode
-from podlaw.manifests.names import counted
+from podlaw.manifests.decoding.decoder import encode
+from podlaw.manifests.objects.names import counted
 
 _REPEATED_OPTIONS: Final = ("server", "policy", "rules", "facets", "program", "context", "kubeconfig")
 """The options that are repeated in the command that replays a single case."""

@@ -6,15 +6,15 @@ passes, and afterwards picks the one that gave this result.
 
 from typing import Any
 
-from podlaw.answers.answer import Answer
-from podlaw.answers.local_client import LocalClient
-from podlaw.answers.placing.placement import with_nodes
-from podlaw.answers.single_objects import single_answers
-from podlaw.conformance.answering.whole_call import node_input
+from podlaw.cases.answering.whole_call import node_input
 from podlaw.engine import Policy
-from podlaw.manifests.contents import Documents
+from podlaw.manifests.units.contents import Documents
 from podlaw.messages.requests.request import engine_request
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
+from podlaw.workloads.local_client import LocalClient
+from podlaw.workloads.placing.placement import with_nodes
+from podlaw.workloads.single_objects import single_answers
 
 
 def node_inputs(documents: Documents, policy: Policy, kubernetes: str) -> dict[int, dict[str, Any]]:

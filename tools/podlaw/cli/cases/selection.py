@@ -3,11 +3,20 @@
 import argparse
 from difflib import get_close_matches
 
+from podlaw.cases.answering.own_facets import OWN_FACETS, companions_of
 from podlaw.cli.cases.spool import Spool
-from podlaw.conformance.answering.own_facets import OWN_FACETS, companions_of
-from podlaw.conformance.cases.field_selectors import decides_any, facet_of, list_selectors
-from podlaw.conformance.cases.format import FACETS, TAGS, Case, CasesError, Corpus, in_shard, read_corpus, unknown_tag
-from podlaw.conformance.cases.profiles import PROFILES, Profile
+from podlaw.conformance.case_files.field_selectors import decides_any, facet_of, list_selectors
+from podlaw.conformance.case_files.format import (
+    FACETS,
+    TAGS,
+    Case,
+    CasesError,
+    Corpus,
+    in_shard,
+    read_corpus,
+    unknown_tag,
+)
+from podlaw.conformance.case_files.profiles import PROFILES, Profile
 
 Asked = tuple[Case, list[str]]
 """A case and the facets to compare."""

@@ -5,14 +5,14 @@ from collections.abc import Iterable, Sequence
 from functools import partial
 from typing import Final
 
-from podlaw.answers.answer import Answer
 from podlaw.cli.evaluation import show
 from podlaw.cli.manifest_input import read_manifests
 from podlaw.cli.output.evaluate_text import report_lines
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.weights import without_minor_warnings
-from podlaw.manifests.contents import Documents
+from podlaw.manifests.units.contents import Documents
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
 
 EXPLAIN: Final = 2
 """From this many `-v` options on, the command acts as ``podlaw explain``."""

@@ -9,8 +9,6 @@ from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from datetime import UTC, date, datetime
 
-from podlaw.answers.local_client import LocalClient
-from podlaw.answers.single_objects import single_answers
 from podlaw.cli.evaluation import require_known_version
 from podlaw.cli.manifest_input import read_manifests
 from podlaw.cli.output.text import printable, write_errors
@@ -20,9 +18,11 @@ from podlaw.engine import Policy
 from podlaw.engine.errors import Place
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.rule_tree import RuleException
-from podlaw.manifests.contents import Documents
-from podlaw.manifests.names import counted
+from podlaw.manifests.objects.names import counted
+from podlaw.manifests.units.contents import Documents
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.local_client import LocalClient
+from podlaw.workloads.single_objects import single_answers
 
 Users = Mapping[Place, list[str]]
 """The objects that use an exception, by the place of the exception."""

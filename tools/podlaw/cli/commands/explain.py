@@ -6,9 +6,6 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
-from podlaw.answers.answer import Answer, Ask, Outcome, RefusedQuestion
-from podlaw.answers.outcomes import input_warnings
-from podlaw.answers.unit_versions import describe_versions
 from podlaw.cli.evaluation import client_for, show
 from podlaw.cli.manifest_input import read_manifests
 from podlaw.cli.output.admission_steps import Lines, declared_lines, plain_lines, quota_room_lines, section
@@ -23,13 +20,16 @@ from podlaw.cli.output.pod_totals import default_lines, storage_lines, stored_de
 from podlaw.cli.output.repeats import RepeatFilter
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.unchecked import notice_lines, unchecked_lines
-from podlaw.manifests.contents import Documents
-from podlaw.manifests.decoder import encode
-from podlaw.manifests.kubelet_files import CONFIGURATION
-from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, POD
+from podlaw.manifests.decoding.decoder import encode
+from podlaw.manifests.files.kubelet_files import CONFIGURATION
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, POD
 from podlaw.messages.responses.findings import contradiction, labelled
 from podlaw.messages.responses.fix_notes import fix_advice, own_changes
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer, Ask, Outcome, RefusedQuestion
+from podlaw.workloads.outcomes import input_warnings
+from podlaw.workloads.unit_versions import describe_versions
 
 _SIGNS: Final = {Outcome.ADMITTED: "admitted", Outcome.REJECTED: "refused", Outcome.NOT_CHECKED: "error"}
 _OPPOSITES: Final = {"<": ">=", ">=": "<", ">": "<=", "<=": ">", "=": "!=", "!=": "="}

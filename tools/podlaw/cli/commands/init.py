@@ -16,7 +16,7 @@ from typing import Final
 import yaml
 
 from podlaw.engine.syntax.rule_files import MANIFEST
-from podlaw.manifests.names import counted
+from podlaw.manifests.objects.names import counted
 from podlaw.saving import replace_files
 
 _SUFFIX: Final = ".yaml"

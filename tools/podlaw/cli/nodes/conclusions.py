@@ -6,7 +6,7 @@ apply, and an old copy of the rules lacks the newer ones.
 
 from collections.abc import Mapping
 
-from podlaw.messages.nodes.node_conclusions import Concluded
+from podlaw.evaluation.nodes.node_conclusions import Concluded
 
 
 class PossibleEviction(Concluded, frozen=True):

@@ -6,8 +6,6 @@ from typing import Any, NamedTuple, Self
 
 import msgspec
 
-from podlaw.answers.input_names import InputNames
-from podlaw.answers.node_overview import name_of
 from podlaw.cli.nodes.conclusions import Overview
 from podlaw.cli.nodes.past_pressure import PressureEviction, find_pressure_evictions
 from podlaw.cli.nodes.text import eviction_text
@@ -15,6 +13,8 @@ from podlaw.diagnosis.symptoms import oom_kills
 from podlaw.diagnosis.usage import workload_of
 from podlaw.manifests.json_path import at, text_at
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.input_names import InputNames
+from podlaw.workloads.node_overview import name_of
 
 
 class OomKill(NamedTuple):

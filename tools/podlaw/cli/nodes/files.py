@@ -5,22 +5,22 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import Any, Final
 
-from podlaw.answers.outcomes import input_warnings
 from podlaw.cli.output.text import write_errors
 from podlaw.cli.project import settings_for
 from podlaw.engine import FieldViolation
-from podlaw.manifests.contents import Documents
-from podlaw.manifests.decoder import ManifestError, decode_all
+from podlaw.manifests.decoding.decoder import ManifestError, decode_all
 from podlaw.manifests.documents import FILE, Place
+from podlaw.manifests.files.kubelet_files import CONFIGURATION, SUMMARY, configuration, unread_thresholds, why_not
+from podlaw.manifests.files.metrics import metrics_inputs
+from podlaw.manifests.files.named_files import ANY, mismatch
 from podlaw.manifests.json_path import at, changed, text_at
-from podlaw.manifests.kubelet_files import CONFIGURATION, SUMMARY, configuration, unread_thresholds, why_not
-from podlaw.manifests.metrics import metrics_inputs
-from podlaw.manifests.missing_constraints import EVERYWHERE, INCOMPLETE, is_incomplete
-from podlaw.manifests.named_files import ANY, mismatch
-from podlaw.manifests.notices import Notice
-from podlaw.manifests.subjects import LIMIT_RANGE, POD, Source, Subject
+from podlaw.manifests.problems.missing_constraints import EVERYWHERE, INCOMPLETE, is_incomplete
+from podlaw.manifests.problems.notices import Notice
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import LIMIT_RANGE, POD, Source, Subject
 from podlaw.repositories.inputs.sources import sources
 from podlaw.repositories.reading import read
+from podlaw.workloads.outcomes import input_warnings
 
 _OBJECT_KEYS: Final = ("kind", "metadata", "spec", "status")
 

@@ -8,13 +8,13 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
-from podlaw.answers.input_names import InputNames
 from podlaw.cli.nodes.files import NodeFiles, NodeFilesError, NodeSources
 from podlaw.cli.options import LAYOUTS
 from podlaw.engine import Policy
 from podlaw.engine.inspection import questions
-from podlaw.manifests.contents import Documents
-from podlaw.manifests.kubelet_files import needs_thresholds
+from podlaw.manifests.files.kubelet_files import needs_thresholds
+from podlaw.manifests.units.contents import Documents
+from podlaw.workloads.input_names import InputNames
 
 _FILE_OPTIONS: Final = ("node", "pods", "summary", "kubelet_config")
 _HOW_TO_ADD: Final = {

@@ -12,8 +12,8 @@ from podlaw.cli.nodes.files import NodeFiles, NodeFilesError, NodeSources
 from podlaw.cli.output.text import write_errors
 from podlaw.cluster.errors import ClusterError
 from podlaw.cluster.resources import NODE_METRICS, NODES, POD_METRICS, PODS
-from podlaw.manifests.contents import Documents
-from podlaw.manifests.subjects import Source
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import Source
 
 _SUMMARY: Final = "proxy/stats/summary"
 _CONFIGURATION: Final = "proxy/configz"

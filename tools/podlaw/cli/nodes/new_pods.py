@@ -6,14 +6,14 @@ from typing import Any
 
 from google.protobuf.json_format import MessageToDict
 
-from podlaw.answers.answer import Answer
-from podlaw.answers.input_names import InputNames
-from podlaw.answers.placing.left_out import describe_left_out
-from podlaw.answers.placing.node_room import TOGETHER
 from podlaw.messages.responses.findings import labelled
 from podlaw.messages.responses.outcome import NOT_CHECKED_ON_NODE, UNUSABLE, remark_on_other_signals, unknown_to_report
 from podlaw.messages.responses.topics import is_node_note
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
+from podlaw.workloads.input_names import InputNames
+from podlaw.workloads.placing.left_out import describe_left_out
+from podlaw.workloads.placing.node_room import TOGETHER
 
 
 @dataclass(frozen=True, slots=True)

@@ -4,9 +4,9 @@ from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta
 from typing import Any, Final, NamedTuple
 
-from podlaw.answers.node_overview import name_of
 from podlaw.diagnosis.questions import meaning_of
 from podlaw.manifests.json_path import items_at, text_at
+from podlaw.workloads.node_overview import name_of
 
 _CONDITIONS: Final = {
     "memory": "MemoryPressure",

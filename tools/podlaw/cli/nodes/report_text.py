@@ -20,7 +20,7 @@ from podlaw.cli.nodes.pod_text import container_table, new_pod_lines, order_line
 from podlaw.cli.nodes.text import pod_name, wrap
 from podlaw.cli.output.on_node import DEFAULTS_UNDER_CONFIGURATION
 from podlaw.cli.output.style import Style
-from podlaw.manifests.names import amounts, counted
+from podlaw.manifests.objects.names import amounts, counted
 from podlaw.messages.responses.findings import labelled
 from podlaw.messages.responses.outcome import UNUSABLE
 from podlaw.messages.responses.topics import FindingTopic, topic_of

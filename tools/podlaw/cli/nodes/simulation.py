@@ -5,15 +5,15 @@ from typing import Any, NamedTuple
 
 import msgspec
 
-from podlaw.answers.node_overview import names_in_rules
+from podlaw.cases.answering.sync_cycles import Conclusions, looks
 from podlaw.cli.nodes.conclusions import Measurements, SyncCycle
-from podlaw.conformance.answering.sync_cycles import Conclusions, looks
 from podlaw.engine import Policy
+from podlaw.evaluation.steps import evaluate
 from podlaw.manifests.json_path import changed
-from podlaw.messages.evaluation import evaluate
 from podlaw.messages.requests.request_builder import state_with
 from podlaw.messages.responses.verdict import conclusions_json
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.node_overview import names_in_rules
 
 
 class SimulatedStep(NamedTuple):

@@ -11,7 +11,7 @@ from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import printable
 from podlaw.engine.values.quantity import parse
 from podlaw.engine.values.wording import in_bytes
-from podlaw.manifests.names import counted
+from podlaw.manifests.objects.names import counted
 from podlaw.v1 import policy_pb2 as pb
 
 Row = Sequence[str]

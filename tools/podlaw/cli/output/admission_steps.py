@@ -2,13 +2,13 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from podlaw.answers.answer import Answer
 from podlaw.cli.output.conclusions import kubernetes_message
 from podlaw.cli.output.origins import origin_text
 from podlaw.cli.output.style import Style
-from podlaw.manifests.names import counted
-from podlaw.manifests.subjects import POD
+from podlaw.manifests.objects.names import counted
+from podlaw.manifests.units.subjects import POD
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
 
 Lines = Iterator[tuple[int, str]]
 """Lines with their indentation depth."""

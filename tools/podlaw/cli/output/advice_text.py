@@ -4,14 +4,14 @@ import re
 from collections.abc import Iterable, Iterator
 from typing import Final
 
-from podlaw.answers.answer import Answer
 from podlaw.cli.output.finding_table import table_lines
 from podlaw.cli.output.repeats import Line, Once
 from podlaw.cli.output.style import Style
-from podlaw.manifests.subjects import POD, container_names
+from podlaw.manifests.units.subjects import POD, container_names
 from podlaw.messages.responses.findings import contradiction
 from podlaw.messages.responses.fix_notes import QUOTA, AdviceLine, fix_advice
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
 
 _AMOUNT_PATH: Final = re.compile(r"(?P<holder>.*?)\.?resources\.(?P<list>requests|limits)\[(?P<resource>.+)\]")
 """Matches ``spec.containers[0].resources.limits[cpu]``. The holder is a container, or the spec of the Pod."""

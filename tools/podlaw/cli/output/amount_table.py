@@ -12,16 +12,16 @@ from dataclasses import dataclass, field
 from itertools import product
 from typing import Final
 
-from podlaw.answers.advice import size_of
-from podlaw.answers.answer import Answer
 from podlaw.cli.output.short_sizes import short_amounts
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import align_columns, printable
 from podlaw.engine.values.finding_names import finding_name
-from podlaw.manifests.subjects import POD
+from podlaw.manifests.units.subjects import POD
 from podlaw.messages.responses.readable_amounts import readable_sizes
 from podlaw.messages.responses.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.advice import size_of
+from podlaw.workloads.answer import Answer
 
 _PATH: Final = re.compile(r"(?:(?P<holder>.*)\.resources\.)?.*?(?P<list>request|limit)s\[(?P<resource>.+)\]")
 """The path of an amount, such as ``spec.containers[0].resources.limits[cpu]``."""

@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from podlaw.manifests.names import counted
+from podlaw.manifests.objects.names import counted
 
 
 class Block(NamedTuple):

@@ -3,10 +3,10 @@
 from collections.abc import Iterator
 from typing import Final
 
-from podlaw.answers.answer import Answer
 from podlaw.cli.output.style import Style
 from podlaw.engine.values.quantity import parse
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
 
 _WIDTH: Final = 30
 _BARS: Final = {True: ("█", "░"), False: ("#", "-")}

@@ -2,7 +2,7 @@
 
 from collections.abc import Iterator
 
-from podlaw.manifests.names import amounts
+from podlaw.manifests.objects.names import amounts
 from podlaw.v1 import policy_pb2 as pb
 
 

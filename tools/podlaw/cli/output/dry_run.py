@@ -5,11 +5,11 @@ from collections.abc import Iterator, Mapping
 from itertools import chain
 from typing import Any, Final
 
-from podlaw.answers.answer import Answer
 from podlaw.engine.values.quantity import QuantityError, parse
 from podlaw.manifests.json_path import at, text_at
-from podlaw.manifests.names import amounts
-from podlaw.manifests.subjects import POD, Subject, containers
+from podlaw.manifests.objects.names import amounts
+from podlaw.manifests.units.subjects import POD, Subject, containers
+from podlaw.workloads.answer import Answer
 
 _METADATA: Final = ("labels", "annotations")
 

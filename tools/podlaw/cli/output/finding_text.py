@@ -2,14 +2,14 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from podlaw.answers.answer import Answer
-from podlaw.answers.places import quota_places
 from podlaw.cli.output.causes import causes_of
 from podlaw.cli.output.conclusions import speaker
 from podlaw.cli.output.finding_table import table_lines
 from podlaw.cli.output.repeats import Line
 from podlaw.cli.output.style import Style
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
+from podlaw.workloads.places import quota_places
 
 
 def finding_table_lines(finding: pb.Finding, answer: Answer) -> Iterator[Line]:

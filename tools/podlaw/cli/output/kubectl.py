@@ -5,12 +5,12 @@ from collections.abc import Iterator
 from itertools import dropwhile
 from typing import Any, Final
 
-from podlaw.answers.answer import Answer
 from podlaw.cli.output.text import quoted
 from podlaw.manifests.json_path import Steps, at, path_text, steps_of, text_at
-from podlaw.manifests.kinds import group_of, shipped_kinds
-from podlaw.manifests.names import controller_references
-from podlaw.manifests.subjects import POD
+from podlaw.manifests.objects.kinds import group_of, shipped_kinds
+from podlaw.manifests.objects.names import controller_references
+from podlaw.manifests.units.subjects import POD
+from podlaw.workloads.answer import Answer
 
 _UID_LABELS: Final = {"labels": dict.fromkeys(("controller-uid", "batch.kubernetes.io/controller-uid"))}
 """A patch that removes the labels which Kubernetes generates for a Job."""

@@ -7,14 +7,14 @@ from collections import defaultdict
 from collections.abc import Iterable
 from typing import Final
 
-from podlaw.answers.answer import Answer
-from podlaw.answers.input_names import InputNames
-from podlaw.answers.placing.node_files import node_files
 from podlaw.cli.output.assumed_storage import ASSUMED_STORAGE, NODE_PRESSURE, storage_answer
-from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import text_at
+from podlaw.manifests.units.contents import Documents
 from podlaw.messages.responses.outcome import NOT_CHECKED_ON_NODE, UNUSABLE, not_checked_finding, unknown_to_report
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
+from podlaw.workloads.input_names import InputNames
+from podlaw.workloads.placing.node_files import node_files
 
 _HOW_TO_ADD: Final = {
     "node": "add it to -f",

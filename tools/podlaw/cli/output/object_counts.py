@@ -9,14 +9,14 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Final
 
-from podlaw.answers.answer import Answer, Outcome
-from podlaw.answers.namespace_findings import is_shortage
-from podlaw.answers.outcomes import as_reported
 from podlaw.cli.output.weights import is_open
-from podlaw.manifests.names import counted
-from podlaw.manifests.notices import Notice
-from podlaw.manifests.subjects import CLAIM, LIMITING, POD
+from podlaw.manifests.objects.names import counted
+from podlaw.manifests.problems.notices import Notice
+from podlaw.manifests.units.subjects import CLAIM, LIMITING, POD
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer, Outcome
+from podlaw.workloads.namespace_findings import is_shortage
+from podlaw.workloads.outcomes import as_reported
 
 _WORST_FIRST: Final = (Outcome.REJECTED, Outcome.NOT_CHECKED, Outcome.ADMITTED)
 

@@ -8,7 +8,7 @@ from podlaw.messages.responses.findings import labelled
 from podlaw.v1 import policy_pb2 as pb
 
 if TYPE_CHECKING:
-    from podlaw.answers.answer import Answer
+    from podlaw.workloads.answer import Answer
 
 
 def order_lines(answer: "Answer", style: Style) -> Iterator[str]:

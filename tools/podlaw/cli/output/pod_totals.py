@@ -4,16 +4,16 @@ import json
 from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
-from podlaw.answers.answer import Answer, Ask, RefusedQuestion
 from podlaw.cli.output.short_sizes import short_list, short_size
 from podlaw.cli.output.style import Style
 from podlaw.manifests.json_path import at
-from podlaw.manifests.subjects import POD, Subject, container_names
+from podlaw.manifests.units.subjects import POD, Subject, container_names
 from podlaw.messages.requests.request_builder import request_with
 from podlaw.messages.responses.filling import fill_message
 from podlaw.messages.responses.findings import labelled
 from podlaw.messages.responses.outcome import rejections_among, skipped_ranges
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
 
 _BUDGET_QUESTION: Final = "localStorageBudget"
 _VOLUME_NOTES: Final = "memoryVolumeNotes"

@@ -14,7 +14,6 @@ objects with the same cause. It then describes the first, and only mentions the 
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final, NamedTuple
 
-from podlaw.answers.answer import Answer
 from podlaw.cli.output.advice_text import full_advice_lines, short_advice_lines
 from podlaw.cli.output.blocks import Block, and_more, fitted
 from podlaw.cli.output.causes import amounts_of, causes_of, kind_and_name, source_lines_of
@@ -24,10 +23,11 @@ from podlaw.cli.output.orders import order_lines
 from podlaw.cli.output.origins import default_behind
 from podlaw.cli.output.repeats import Line, RepeatFilter
 from podlaw.cli.output.style import Style
-from podlaw.manifests.names import counted, listed
-from podlaw.manifests.stored_pods import has_finished
+from podlaw.manifests.objects.names import counted, listed
+from podlaw.manifests.objects.stored_pods import has_finished
 from podlaw.messages.responses.findings import beside_table, explains, labelled
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
 
 _MAX_OTHERS: Final = 8
 

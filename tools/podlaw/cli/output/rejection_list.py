@@ -3,14 +3,14 @@
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from podlaw.answers.answer import Answer
-from podlaw.answers.namespace_findings import APPLY
 from podlaw.cli.output.blocks import height
 from podlaw.cli.output.causes import rejection_groups
 from podlaw.cli.output.mistakes import affected_lines, error_lines, split_rejections
 from podlaw.cli.output.rejection_entry import rejection_entry, short_rejection_entry
 from podlaw.cli.output.repeats import RepeatFilter
 from podlaw.cli.output.style import Style
+from podlaw.workloads.answer import Answer
+from podlaw.workloads.namespace_findings import APPLY
 
 _MAX_REJECTION_LINES: Final = 100
 """Above this many rows, the entries are shortened."""

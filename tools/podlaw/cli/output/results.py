@@ -5,20 +5,20 @@ from dataclasses import replace
 from enum import Enum, auto
 from typing import Final, NamedTuple
 
-from podlaw.answers.advice import settle_advice
-from podlaw.answers.answer import AFTER_ERROR, Answer
-from podlaw.answers.namespace_findings import is_shortage
-from podlaw.answers.outcomes import input_warnings
 from podlaw.cli.output.advice_text import fix_text
 from podlaw.cli.output.causes import causes_of
-from podlaw.manifests.contents import Documents
-from podlaw.manifests.notices import Notice
-from podlaw.manifests.read_error import ReadError
+from podlaw.manifests.decoding.read_error import ReadError
+from podlaw.manifests.problems.notices import Notice
+from podlaw.manifests.units.contents import Documents
 from podlaw.messages.responses.findings import labelled
 from podlaw.messages.responses.fix_notes import fix_lines, own_changes
 from podlaw.messages.responses.notes import is_note
 from podlaw.messages.responses.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.advice import settle_advice
+from podlaw.workloads.answer import AFTER_ERROR, Answer
+from podlaw.workloads.namespace_findings import is_shortage
+from podlaw.workloads.outcomes import input_warnings
 
 _NOT_CHECKED: Final = "input/not-checked"
 _UNREADABLE: Final = "input/unreadable"

@@ -7,7 +7,7 @@ from typing import Final
 from podlaw.analysis.exact_sizes import exact_size
 from podlaw.engine.values.quantity import parse
 from podlaw.engine.values.wording import in_bytes
-from podlaw.manifests.names import amounts
+from podlaw.manifests.objects.names import amounts
 
 _KIBIBYTE: Final = 1024
 _LONG_NUMBER: Final = re.compile(r"[0-9]{5,19}(?:m|k|Ki)?|[0-9]{6,12}Mi?")

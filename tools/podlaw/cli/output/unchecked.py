@@ -8,12 +8,12 @@ from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import Final
 
-from podlaw.answers.answer import Answer
 from podlaw.cli.output.blocks import Block, Section, and_more, fitted
 from podlaw.cli.output.style import Style
-from podlaw.manifests.contents import Documents
-from podlaw.manifests.notices import UNUSED_CONSTRAINTS, Notice
-from podlaw.manifests.subjects import LIMITING, QUOTA
+from podlaw.manifests.problems.notices import UNUSED_CONSTRAINTS, Notice
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import LIMITING, QUOTA
+from podlaw.workloads.answer import Answer
 
 _MAX_GROUPS: Final = 10
 """How many different notices are listed without `-v`."""

@@ -10,8 +10,6 @@
 from collections.abc import Iterator, Sequence
 from typing import Final
 
-from podlaw.answers.answer import Answer
-from podlaw.answers.namespace_findings import is_shortage
 from podlaw.cli.output.blocks import Block, Section, and_more, fitted
 from podlaw.cli.output.budget import budget_lines
 from podlaw.cli.output.causes import WarningGroup, warning_groups
@@ -21,6 +19,8 @@ from podlaw.cli.output.repeats import Line, RepeatFilter
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.weights import sign_of
 from podlaw.messages.responses.findings import beside_table
+from podlaw.workloads.answer import Answer
+from podlaw.workloads.namespace_findings import is_shortage
 
 MAX_WARNED: Final = 10
 """How many objects with warnings are listed without `-v`."""

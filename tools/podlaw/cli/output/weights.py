@@ -7,9 +7,9 @@ only says what podlaw cannot check.
 from collections.abc import Iterable
 from dataclasses import replace
 
-from podlaw.answers.answer import Answer
-from podlaw.answers.namespace_findings import SHOWN_AS
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
+from podlaw.workloads.namespace_findings import SHOWN_AS
 
 
 def is_open(finding: pb.Finding) -> bool:

@@ -2,12 +2,12 @@
 
 from collections.abc import Iterator
 
-from podlaw.answers.answer import Answer
 from podlaw.cli.output.kubectl import fix_commands
 from podlaw.cli.output.text import quoted
 from podlaw.diagnosis.advice import Advice
 from podlaw.diagnosis.diagnoses import Diagnosis
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
 
 
 def patch_commands(advice: Advice, options: str) -> Iterator[str]:

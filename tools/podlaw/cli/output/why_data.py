@@ -4,13 +4,13 @@ from collections.abc import Sequence
 from dataclasses import asdict
 from typing import Any, Final
 
-from podlaw.answers.answer import Outcome
 from podlaw.cli.output.data import answers_data
 from podlaw.cli.output.why_commands import measuring_commands, patch_commands, rejection_commands, retry_commands
 from podlaw.diagnosis.advice import Advice
 from podlaw.diagnosis.diagnoses import Diagnosis
 from podlaw.diagnosis.symptoms import Symptom
-from podlaw.manifests.contents import Documents
+from podlaw.manifests.units.contents import Documents
+from podlaw.workloads.answer import Outcome
 
 _FAILING: Final = {"outcome": "failing"}
 """Replaces any outcome but a rejection if the cluster reports a failure."""

@@ -8,7 +8,7 @@ from podlaw.cli.output.text import printable
 from podlaw.cli.output.why_commands import measuring_commands, patch_commands
 from podlaw.diagnosis.advice import Advice
 from podlaw.diagnosis.symptoms import Symptom, Topic
-from podlaw.manifests.names import listed
+from podlaw.manifests.objects.names import listed
 
 
 def report_line(symptom: Symptom, reason: str, message: str) -> str:

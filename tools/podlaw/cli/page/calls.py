@@ -6,8 +6,6 @@ from typing import Final
 
 import msgspec
 
-from podlaw.answers.local_client import LocalClient
-from podlaw.answers.response import answer_files
 from podlaw.cli.failures import mark_failures
 from podlaw.cli.output.closing import limit_range_advice
 from podlaw.cli.output.page_data import page_data
@@ -19,6 +17,8 @@ from podlaw.messages.requests.status import UnreadableError
 from podlaw.server.answering import IsCancelled
 from podlaw.server.jobs import Job, JobResult
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.local_client import LocalClient
+from podlaw.workloads.response import answer_files
 
 _ADD_LIMIT_RANGE: Final = (
     "No LimitRange was given for these objects: to check against those of your cluster, add them to the manifests."

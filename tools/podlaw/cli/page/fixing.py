@@ -5,18 +5,18 @@ from pathlib import Path
 from typing import Final
 
 from podlaw.analysis.fixes.preferences import FixRules
-from podlaw.answers.answer import Answer
-from podlaw.answers.local_client import LocalClient
 from podlaw.cli.fixing import cache_responses, prepare_run
 from podlaw.cli.page.reading import read_text
 from podlaw.fixing.files import WritableFiles
 from podlaw.fixing.plans import FixPlanner
 from podlaw.fixing.proposals import NoProposal, proposal_for, with_proposals
 from podlaw.fixing.runs import Run
-from podlaw.manifests.rewriting import RewriteError
+from podlaw.manifests.editing.rewriting import RewriteError
 from podlaw.repositories.inputs.drafts import Draft
 from podlaw.repositories.inputs.settings import Settings
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
+from podlaw.workloads.local_client import LocalClient
 
 _FILE: Final = Path("/podlaw-ui/manifests")
 """The path of the text. It is in no real folder, whose other files would count as evidence about the text."""

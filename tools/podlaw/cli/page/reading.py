@@ -2,14 +2,14 @@
 
 from collections.abc import Iterable
 
-from podlaw.answers.answer import Answer
-from podlaw.answers.response import read_files
 from podlaw.engine import Policy
-from podlaw.manifests.contents import Documents
-from podlaw.manifests.notices import UNKNOWN_NAMESPACE
-from podlaw.manifests.variables import VARIABLE
+from podlaw.manifests.problems.notices import UNKNOWN_NAMESPACE
+from podlaw.manifests.problems.variables import VARIABLE
+from podlaw.manifests.units.contents import Documents
 from podlaw.repositories.reading import note_doubts
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
+from podlaw.workloads.response import read_files
 
 
 def read_text(request: pb.EvaluateManifestsRequest, policy: Policy) -> Documents:

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from itertools import chain
 
-from podlaw.manifests.subjects import Source, Subject
+from podlaw.manifests.units.subjects import Source, Subject
 from podlaw.repositories.delivery.deployed import Deployed
 from podlaw.repositories.deployers.gitops import Content
 from podlaw.repositories.dividing.planning import Planner

@@ -11,9 +11,9 @@ from collections.abc import Iterable, Iterator
 from itertools import chain
 from pathlib import Path
 
-from podlaw.manifests.missing_constraints import EVERYWHERE
-from podlaw.manifests.subjects import LIMITING, Source, Subject
-from podlaw.manifests.variables import VARIABLE
+from podlaw.manifests.problems.missing_constraints import EVERYWHERE
+from podlaw.manifests.problems.variables import VARIABLE
+from podlaw.manifests.units.subjects import LIMITING, Source, Subject
 from podlaw.repositories.delivery.deployed import Deployed
 from podlaw.repositories.delivery.routes import Route, Routes, find_routes
 from podlaw.repositories.deployers.gitops import DEPLOYER_GROUPS, Content, DeployedFolder, is_deployer

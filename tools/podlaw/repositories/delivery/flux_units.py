@@ -15,7 +15,7 @@ from itertools import count
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
-from podlaw.manifests.subjects import Subject
+from podlaw.manifests.units.subjects import Subject
 from podlaw.repositories.delivery.deployed import Deployed
 from podlaw.repositories.delivery.deployer_follower import follow_deployers
 from podlaw.repositories.delivery.needless_patches import PatchFilter

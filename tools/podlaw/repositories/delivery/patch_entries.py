@@ -4,8 +4,8 @@ from functools import lru_cache
 from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.json_path import at, items_at, text_at
-from podlaw.manifests.subjects import Subject
-from podlaw.manifests.unpacking import list_content
+from podlaw.manifests.objects.unpacking import list_content
+from podlaw.manifests.units.subjects import Subject
 from podlaw.repositories.inputs.files import Files, documents_in, real
 
 _HEADER_FIELDS: Final = frozenset({"/apiVersion", "/kind", "/metadata/name", "/metadata/namespace"})

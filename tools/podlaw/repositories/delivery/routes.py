@@ -10,10 +10,10 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from podlaw.manifests.delivery import Omission
 from podlaw.manifests.json_path import at, text_at
-from podlaw.manifests.subjects import Subject
-from podlaw.manifests.variables import VARIABLE
+from podlaw.manifests.objects.delivery import Omission
+from podlaw.manifests.problems.variables import VARIABLE
+from podlaw.manifests.units.subjects import Subject
 from podlaw.repositories.delivery.deployed import BOOTSTRAP_SOURCE, Deployed, source_overrides, target_folder
 from podlaw.repositories.deployers.gitops import DeployedFolder
 from podlaw.repositories.deployers.helm_releases import Release, find_releases

@@ -12,10 +12,10 @@ from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
 
-from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import items_at
-from podlaw.manifests.missing_constraints import EVERYWHERE
-from podlaw.manifests.subjects import LIMITING, Subject
+from podlaw.manifests.problems.missing_constraints import EVERYWHERE
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import LIMITING, Subject
 from podlaw.repositories.delivery.deployed import Deployed
 from podlaw.repositories.delivery.patched_children import (
     PIPE_FLUX_BUILD,

@@ -5,8 +5,8 @@ from itertools import product
 from pathlib import Path
 from typing import Final
 
-from podlaw.manifests.contents import Documents
-from podlaw.manifests.subjects import Source, Subject
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import Source, Subject
 from podlaw.repositories.inputs.files import real
 
 LOCAL: Final = "in-cluster"

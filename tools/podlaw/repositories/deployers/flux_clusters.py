@@ -22,8 +22,8 @@ from functools import cache, cached_property
 from pathlib import Path
 from typing import Final, NamedTuple
 
-from podlaw.manifests.subjects import ObjectKey
-from podlaw.manifests.variables import VARIABLE
+from podlaw.manifests.problems.variables import VARIABLE
+from podlaw.manifests.units.subjects import ObjectKey
 from podlaw.repositories.deployers.clusters import LOCAL
 from podlaw.repositories.inputs.folder_names import FOR_ALL, is_environment, without_synonyms
 

@@ -11,11 +11,11 @@ from hashlib import sha256
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
-from podlaw.manifests.contents import Documents
-from podlaw.manifests.decoder import encode
+from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.documents import KUSTOMIZATIONS
 from podlaw.manifests.json_path import at, items_at, text_at
-from podlaw.manifests.subjects import FieldInFile, Subject
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import FieldInFile, Subject
 from podlaw.repositories.inputs.files import real
 
 _VARIABLE: Final = re.compile(r"\$\$|\$\{(\w+)(?:(?::-|:?=)([^{}]*))?\}")

@@ -6,7 +6,7 @@ from pathlib import PurePosixPath
 from typing import Any, NamedTuple
 
 from podlaw.manifests.json_path import at, items_at, text_at
-from podlaw.manifests.variables import VARIABLE
+from podlaw.manifests.problems.variables import VARIABLE
 
 Folders = Callable[[str, str, str], list[str]]
 """Returns the folders that match a pattern, from the URL of a repository, a revision and the pattern."""

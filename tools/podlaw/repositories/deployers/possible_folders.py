@@ -13,7 +13,7 @@ from pathlib import Path, PurePosixPath
 from typing import Any, Final
 
 from podlaw.manifests.json_path import at, items_at, text_at
-from podlaw.manifests.subjects import Subject
+from podlaw.manifests.units.subjects import Subject
 from podlaw.repositories.deployers.generators import path_parameters, run_generator
 from podlaw.repositories.deployers.gitops import DeployedFolder, template_targets
 

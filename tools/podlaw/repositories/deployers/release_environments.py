@@ -19,9 +19,9 @@ from collections.abc import Iterable, Mapping, Sequence
 from itertools import combinations
 from typing import NamedTuple
 
-from podlaw.manifests.contents import Documents
-from podlaw.manifests.missing_constraints import EVERYWHERE, may_be_same
-from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, Source, Subject
+from podlaw.manifests.problems.missing_constraints import EVERYWHERE, may_be_same
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, QUOTA, Source, Subject
 from podlaw.repositories.inputs.folder_names import (
     closeness,
     differ_in_environment,

@@ -3,7 +3,7 @@
 Flux's ``targetNamespace`` applies to all objects, and Argo CD's ``destination.namespace`` to those that name none.
 """
 
-from podlaw.manifests.subjects import Subject
+from podlaw.manifests.units.subjects import Subject
 from podlaw.repositories.deployers.gitops import Content, DeployedFolder
 
 

@@ -10,8 +10,8 @@ from itertools import chain
 from pathlib import PurePosixPath
 from typing import Any, Final
 
-from podlaw.manifests.contents import Documents
-from podlaw.manifests.subjects import LIMITING, QUOTA, ObjectKey, Subject
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import LIMITING, QUOTA, ObjectKey, Subject
 from podlaw.repositories.deployers.clusters import are_apart
 from podlaw.repositories.inputs.folder_names import differ_in_environment
 

@@ -7,10 +7,10 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 
-from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import text_at
-from podlaw.manifests.state import NAMESPACE
-from podlaw.manifests.subjects import LIMITING, Subject
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.state import NAMESPACE
+from podlaw.manifests.units.subjects import LIMITING, Subject
 from podlaw.repositories.inputs.folder_names import without_synonyms
 
 Identity = tuple[str, str, str, str]

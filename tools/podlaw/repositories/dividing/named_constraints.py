@@ -11,11 +11,11 @@ from itertools import chain
 from pathlib import Path
 from typing import NamedTuple
 
-from podlaw.manifests.contents import Documents
 from podlaw.manifests.documents import KUSTOMIZATIONS
 from podlaw.manifests.json_path import text_at
-from podlaw.manifests.state import NAMESPACE, SURROUNDINGS
-from podlaw.manifests.subjects import LIMIT_RANGE, LIMITING, QUOTA, Source
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.state import NAMESPACE, SURROUNDINGS
+from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, QUOTA, Source
 from podlaw.repositories.inputs.files import Files, is_within, real
 from podlaw.repositories.inputs.settings import Settings
 from podlaw.repositories.inputs.sources import file_source, sources

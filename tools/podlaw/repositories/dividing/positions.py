@@ -10,11 +10,11 @@ from dataclasses import dataclass, field, replace
 from functools import cache
 from typing import Final, NamedTuple
 
-from podlaw.manifests.contents import Documents
 from podlaw.manifests.json_path import text_at
-from podlaw.manifests.missing_constraints import EVERYWHERE, MissingConstraints
-from podlaw.manifests.subjects import LIMITING, Source, Subject
-from podlaw.manifests.variables import HAS_VARIABLES
+from podlaw.manifests.problems.missing_constraints import EVERYWHERE, MissingConstraints
+from podlaw.manifests.problems.variables import HAS_VARIABLES
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import LIMITING, Source, Subject
 from podlaw.repositories.deployers.clusters import are_different
 from podlaw.repositories.deployers.tenants import is_from_chart
 from podlaw.repositories.dividing.planning import Planner

@@ -5,9 +5,9 @@ from collections.abc import Iterator, Sequence
 from itertools import chain
 from typing import Final
 
-from podlaw.manifests.contents import ASSERTION, Documents
-from podlaw.manifests.notices import UNUSED_CONSTRAINTS, UNUSED_PATCH, Notice
-from podlaw.manifests.subjects import LIMITING
+from podlaw.manifests.problems.notices import UNUSED_CONSTRAINTS, UNUSED_PATCH, Notice
+from podlaw.manifests.units.contents import ASSERTION, Documents
+from podlaw.manifests.units.subjects import LIMITING
 from podlaw.repositories.dividing.planning import Planner
 from podlaw.repositories.dividing.units import UnitPlan, UnitReader, Units
 from podlaw.repositories.inputs.files import Files, real

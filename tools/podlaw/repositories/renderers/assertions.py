@@ -7,8 +7,8 @@ from pathlib import Path
 from typing import Any, Final
 
 from podlaw.manifests.json_path import text_at
-from podlaw.manifests.kinds import shipped_kinds
-from podlaw.manifests.subjects import CLAIM, POD, Source
+from podlaw.manifests.objects.kinds import shipped_kinds
+from podlaw.manifests.units.subjects import CLAIM, POD, Source
 from podlaw.repositories.inputs.files import documents_in, real
 
 _ASSERTION_NAME: Final = re.compile(r"[0-9]+-(assert|errors?)\b.*")

@@ -5,7 +5,7 @@ from typing import Final, NamedTuple
 
 from podlaw.engine import Policy
 from podlaw.engine.policy import shipped_policy
-from podlaw.manifests.kinds import shipped_kinds
+from podlaw.manifests.objects.kinds import shipped_kinds
 from podlaw.repositories.inputs.settings import Settings
 
 _VERSION: Final = re.compile(r"v?([0-9]{1,4}\.[0-9]{1,4})(\.[0-9]{1,4})?")

@@ -14,9 +14,9 @@ from itertools import islice, takewhile
 from pathlib import Path
 from typing import Final, NamedTuple
 
+from podlaw.manifests.editing.positions import FieldPath
 from podlaw.manifests.json_path import at, items_at
-from podlaw.manifests.positions import FieldPath
-from podlaw.manifests.subjects import FieldInFile, Source
+from podlaw.manifests.units.subjects import FieldInFile, Source
 from podlaw.repositories.inputs.files import Files, real
 from podlaw.repositories.inputs.settings import UnitSettings
 from podlaw.repositories.renderers.chart_values import ChartValues, ValuesFile, find_lookalikes

@@ -7,7 +7,7 @@ from string import ascii_letters
 from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.json_path import Steps, at, items_at
-from podlaw.manifests.subjects import FieldInFile
+from podlaw.manifests.units.subjects import FieldInFile
 from podlaw.repositories.inputs.files import Files, documents_in
 
 _REFERENCE: Final = re.compile(r"\.Values((?:\.\w+)+)")

@@ -9,8 +9,8 @@ from dataclasses import dataclass, replace
 from functools import partial
 from pathlib import Path
 
-from podlaw.manifests.positions import FieldPath
-from podlaw.manifests.subjects import FieldInFile, Source
+from podlaw.manifests.editing.positions import FieldPath
+from podlaw.manifests.units.subjects import FieldInFile, Source
 from podlaw.repositories.inputs.drafts import Draft, DraftJob, JobKey, RenderingKey
 from podlaw.repositories.inputs.files import Files, is_within, real
 from podlaw.repositories.inputs.programs import RenderError

@@ -6,7 +6,7 @@ from pathlib import Path
 
 from podlaw.manifests.documents import KUSTOMIZATIONS
 from podlaw.manifests.json_path import items_at, text_at
-from podlaw.manifests.subjects import Source
+from podlaw.manifests.units.subjects import Source
 from podlaw.repositories.inputs.files import Files
 from podlaw.repositories.renderers.kustomizations import PATCH_LISTS
 

@@ -7,8 +7,8 @@ from pathlib import Path
 from threading import Event
 from typing import Final, NamedTuple
 
-from podlaw.manifests.delivery import Delivery
-from podlaw.manifests.subjects import Source
+from podlaw.manifests.objects.delivery import Delivery
+from podlaw.manifests.units.subjects import Source
 from podlaw.progress import logged
 from podlaw.repositories.deployers.flux_overlays import FluxBuild
 from podlaw.repositories.inputs.checkout import working_tree

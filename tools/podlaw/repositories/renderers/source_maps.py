@@ -12,11 +12,11 @@ from functools import cache, lru_cache, partial
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
-from podlaw.manifests.decoder import ManifestError, manifest_errors, text_of
+from podlaw.manifests.decoding.decoder import ManifestError, manifest_errors, text_of
 from podlaw.manifests.documents import FILE
+from podlaw.manifests.editing.positions import FieldPath, literal_block, locate
 from podlaw.manifests.json_path import at, text_at
-from podlaw.manifests.positions import FieldPath, literal_block, locate
-from podlaw.manifests.subjects import FieldInFile
+from podlaw.manifests.units.subjects import FieldInFile
 from podlaw.repositories.inputs.files import Files, documents_in
 
 Location = tuple[str, int, int]

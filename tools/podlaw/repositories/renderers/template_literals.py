@@ -4,9 +4,9 @@ import re
 from collections.abc import Iterable, Iterator
 from pathlib import Path
 
-from podlaw.manifests.positions import FieldPath
-from podlaw.manifests.rewriting import RewriteError
-from podlaw.manifests.subjects import FieldInFile
+from podlaw.manifests.editing.positions import FieldPath
+from podlaw.manifests.editing.rewriting import RewriteError
+from podlaw.manifests.units.subjects import FieldInFile
 from podlaw.repositories.inputs.files import Files
 
 

@@ -24,7 +24,7 @@ from functools import cached_property
 from pathlib import PurePosixPath
 from typing import Final
 
-from podlaw.manifests.contents import Documents
+from podlaw.manifests.units.contents import Documents
 from podlaw.repositories.deployers.clusters import are_apart
 from podlaw.repositories.deployers.tenants import Tenant, example_of, is_from_chart
 from podlaw.repositories.inputs.folder_names import (

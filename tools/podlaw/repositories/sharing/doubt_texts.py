@@ -3,10 +3,9 @@
 from collections.abc import Sequence
 from typing import Final
 
-from podlaw.manifests.contents import DoubtfulConstraints
-from podlaw.manifests.missing_constraints import MissingConstraints
-from podlaw.manifests.names import listed
-from podlaw.manifests.notices import (
+from podlaw.manifests.objects.names import listed
+from podlaw.manifests.problems.missing_constraints import MissingConstraints
+from podlaw.manifests.problems.notices import (
     NOT_RENDERED,
     OTHER_UNIT,
     REJECTED_IN_ENVIRONMENT,
@@ -14,8 +13,9 @@ from podlaw.manifests.notices import (
     UNKNOWN_NAMESPACE,
     UNUSED_CONSTRAINTS,
 )
-from podlaw.manifests.subjects import Subject
-from podlaw.manifests.variables import HAS_VARIABLES, VARIABLE
+from podlaw.manifests.problems.variables import HAS_VARIABLES, VARIABLE
+from podlaw.manifests.units.contents import DoubtfulConstraints
+from podlaw.manifests.units.subjects import Subject
 from podlaw.repositories.deployers.clusters import are_apart
 from podlaw.repositories.deployers.tenants import is_from_chart
 from podlaw.repositories.dividing.positions import Constraint, Workloads

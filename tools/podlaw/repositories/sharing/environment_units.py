@@ -17,14 +17,14 @@ from collections import defaultdict
 from collections.abc import Mapping
 from itertools import chain
 
-from podlaw.answers.placing.node_files import node_files
-from podlaw.manifests.contents import Documents
-from podlaw.manifests.state import is_surrounding
-from podlaw.manifests.subjects import LIMITING, Subject
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.state import is_surrounding
+from podlaw.manifests.units.subjects import LIMITING, Subject
 from podlaw.repositories.deployers.gitops import is_deployer
 from podlaw.repositories.dividing.units import PLAIN, Units
 from podlaw.repositories.sharing.foreign_constraints import find_foreign_paths
 from podlaw.repositories.sharing.namespace_paths import Constraint, NamespacePaths
+from podlaw.workloads.placing.node_files import node_files
 
 
 def separate_environments(units: Units, indexes: Mapping[str, NamespacePaths], picked: set[str]) -> Units:

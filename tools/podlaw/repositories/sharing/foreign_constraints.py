@@ -16,8 +16,8 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from podlaw.manifests.contents import Documents
-from podlaw.manifests.subjects import ObjectKey
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import ObjectKey
 from podlaw.repositories.inputs.folder_names import FOR_ALL, split_path
 from podlaw.repositories.sharing.namespace_paths import NamespacePaths, Workload
 

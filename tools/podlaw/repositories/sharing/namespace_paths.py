@@ -12,9 +12,9 @@ from collections.abc import Container, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from podlaw.manifests.contents import Documents
-from podlaw.manifests.missing_constraints import EVERYWHERE
-from podlaw.manifests.subjects import LIMITING, Subject
+from podlaw.manifests.problems.missing_constraints import EVERYWHERE
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import LIMITING, Subject
 from podlaw.repositories.dividing.units import Units
 from podlaw.repositories.inputs.files import real
 from podlaw.repositories.inputs.folder_names import ENVIRONMENTS, environments_in, find_common_prefix, split_path

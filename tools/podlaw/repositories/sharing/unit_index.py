@@ -5,8 +5,8 @@ from collections.abc import Container, Hashable, Sequence
 from functools import cache
 from typing import NamedTuple
 
-from podlaw.manifests.contents import Documents
-from podlaw.manifests.subjects import LIMITING, ObjectKey, Subject
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import LIMITING, ObjectKey, Subject
 from podlaw.repositories.deployers.clusters import describe_constraint
 from podlaw.repositories.deployers.tenants import Tenant, tenant_of
 from podlaw.repositories.inputs.settings import UnitSettings

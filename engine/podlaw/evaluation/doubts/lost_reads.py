@@ -1,0 +1,268 @@
+"""Leaves an object unchecked if a rule uses a field that its typed message cannot carry.
+
+An object is *typed* if it is sent as a message of ``podlaw.core.v1`` instead of as JSON or YAML text. These messages
+have only some of Kubernetes' fields. A house rule that reads another one would always find it empty, and could give
+a wrong answer. Such a rule is therefore silenced, and the response says to send text.
+"""
+
+from collections.abc import Container, Iterator, Mapping, Sequence, Set
+from typing import Any, Final, NamedTuple
+from weakref import WeakKeyDictionary
+
+from podlaw.core.v1 import core_pb2 as core
+from podlaw.engine import Policy, Request
+from podlaw.engine.inspection import rules_using
+from podlaw.engine.syntax.facts import FactSchema, Field
+from podlaw.engine.syntax.field_paths import FieldName
+from podlaw.engine.values.own_names import unqualified
+from podlaw.engine.verdict import UNDECIDED_RULE, UNREADABLE_FIELD
+from podlaw.evaluation.doubts.withdrawal import withdraw_rejection
+from podlaw.manifests.json_path import at, steps_of
+from podlaw.manifests.units.state import NOT_CHECKED
+from podlaw.messages.requests.objects import is_typed
+from podlaw.messages.requests.typed import field_at, message_in
+from podlaw.messages.responses.outcome import is_rejected
+from podlaw.v1 import policy_pb2 as pb
+
+MESSAGES: Final[dict[str, Any]] = {
+    "pod": core.Pod,
+    "persistentVolumeClaim": core.PersistentVolumeClaim,
+    "limitRanges": core.LimitRange,
+    "node": core.Node,
+    "nodePods": core.Pod,
+}
+"""The inputs that can be typed. The stored object of an update has the form of the new one."""
+
+_SHIPPED_NAMES: Final = ("fieldNames", "metadataNames", "resourcesNames", "specNames")
+"""Lists of the names of fields. Shipped rules search them for misspellings, which a message cannot have."""
+
+_SHIPPED_EXTRAS: Final = frozenset(
+    {
+        *("configMapMode", "secretMode", "downwardMode", "projectedMode", "tokenSeconds", "claimMode"),
+        *("nfsReadOnly", "imageReference", "imagePolicy", "hostNetworkText"),
+    }
+)
+"""Internal facts that a message lacks. The shipped rules then go by its unknown fields, or leave the answer open."""
+
+_NOMINATION: Final = "status.nominatedNodeName"
+"""A client with an earlier core.proto lacks this field, so a Pod that does not set it may still be nominated."""
+
+_SHIPPED_NOMINATION: Final = "nominatedNode"
+"""The shipped fact for that field. Its loss does no harm, because the shipped rules warn about each waiting Pod."""
+
+LOST_FIELD: Final = "inputs/typed-message"
+"""The name of the warning about such a rule, unless that rule is the reason why the object is not checked."""
+
+
+class LostRead(NamedTuple):
+    """A rule that uses a field which an input lacks if it is typed."""
+
+    input: str
+    path: str
+    field: str
+    """The declaration of the field, such as ``Container.readinessProbe``."""
+    rule: str
+    affects_others: bool
+    """Whether the rule sets something that other rules can read."""
+    operations: tuple[str, ...] | None
+    """None for a rule about the node, which runs with every operation."""
+
+    @property
+    def description(self) -> str:
+        """What the rule cannot see, and what to do about it."""
+        use = f"{self.rule} uses {self.path}"
+        if self.path == _NOMINATION:
+            return f"{use}, which a typed Pod does not set: set it even if it is empty, or send text"
+        return f"{use}, which a typed {MESSAGES[self.input].__name__} cannot carry: send it as text"
+
+
+class _LostFact(NamedTuple):
+    """A declared field at one of its paths, with the fields that lead there."""
+
+    name: FieldName
+    path: str
+    parents: tuple[FieldName, ...]
+
+
+_can_lose_fields: Final[WeakKeyDictionary[Policy, bool]] = WeakKeyDictionary()
+_lost_reads_by_policy: Final[WeakKeyDictionary[Policy, list[LostRead]]] = WeakKeyDictionary()
+
+
+def find_lost_reads(message: pb.EvaluateRequest, request: Request, policy: Policy) -> Sequence[LostRead]:
+    """Return the uses of fields that the typed objects of a request cannot carry."""
+    can_lose_fields = _can_lose_fields.get(policy)
+    if can_lose_fields is None:
+        schemas = [rules.outline.fact_schema for rules in (policy, policy.parts.get("node")) if rules]
+        can_lose_fields = any(lost_fields(schema, name) for schema in schemas for name in MESSAGES)
+        _can_lose_fields[policy] = can_lose_fields
+    # The search for the rules takes long, and callers who send text never need it.
+    if not can_lose_fields or not typed_inputs(message):
+        return ()
+    return [read for read in _list_candidates(policy) if _applies(read, message, request)]
+
+
+def find_logged_lost_reads(policy: Policy, inputs: Mapping[str, Any], typed: Sequence[str]) -> list[LostRead]:
+    """Like :func:`find_lost_reads`, for the admission of a new object whose call is logged with ``typed`` inputs."""
+    lost_reads = []
+    for read in _list_candidates(policy) if typed else ():
+        is_set = read.path == _NOMINATION and at(inputs.get(read.input), steps_of(read.path)) is not None
+        if read.input in typed and "CREATE" in (read.operations or ()) and not is_set:
+            lost_reads.append(read)
+    return lost_reads
+
+
+def _list_candidates(policy: Policy) -> list[LostRead]:
+    if policy not in _lost_reads_by_policy:
+        _lost_reads_by_policy[policy] = list(_find_lost_reads(policy))
+    return _lost_reads_by_policy[policy]
+
+
+def report_lost_reads(lost_reads: Sequence[LostRead], response: pb.EvaluateResponse) -> None:
+    """Name the field that each silenced rule uses. The object is not checked, unless another rule rejects it anyway."""
+    verdict = response.verdict
+    _drop_node_findings(response, {read.rule for read in lost_reads if read.operations is None})
+    _reword_missing_values(verdict, lost_reads)
+
+    may_lack_default = any(read.affects_others for read in lost_reads if read.operations is not None)
+    if may_lack_default:  # then the other rules may have seen wrong quantities
+        response.ClearField("orders")
+        response.ClearField("after_changes")
+        response.ClearField("without_cuts")
+    is_unchecked = may_lack_default or not is_rejected(verdict)
+    if is_unchecked:
+        withdraw_rejection(verdict)
+
+    for index, text in enumerate(dict.fromkeys(read.description for read in lost_reads)):
+        name = NOT_CHECKED if is_unchecked and index == 0 else LOST_FIELD
+        reworded = next((finding for finding in verdict.findings if finding.summary == text), None)
+        if reworded is None:
+            verdict.findings.add(name=name, severity=pb.SEVERITY_WARNING, summary=text, message=text)
+        else:
+            reworded.name = name
+
+
+def _reword_missing_values(verdict: pb.Verdict, lost_reads: Sequence[LostRead]) -> None:
+    """Replace the advice to set a value that the message has lost: the object may well have it."""
+    for finding in verdict.findings:
+        explanation = finding.explanation.more
+        for read in lost_reads:
+            is_same_rule = explanation.get(UNDECIDED_RULE, read.rule) == read.rule
+            if is_same_rule and explanation.get(UNREADABLE_FIELD) == read.field:
+                finding.summary = finding.message = read.description
+                verdict.digest = ""
+
+
+def _drop_node_findings(response: pb.EvaluateResponse, rules: Container[str]) -> None:
+    """Remove the findings of some rules about nodes, which run in requests of their own and are not silenced."""
+    report = response.node_report
+    lists = [response.verdict.on_node.findings, report.findings]
+    lists += [pod.findings for pod in report.pods]
+    lists += [answer.verdict.findings for answer in response.answers]
+    for findings in lists:
+        for finding in [finding for finding in findings if finding.name in rules]:
+            findings.remove(finding)
+
+
+def _applies(read: LostRead, message: pb.EvaluateRequest, request: Request) -> bool:
+    """Whether the reading rule runs for this request, and gets an object that lacks the field."""
+    objects = sent_objects(message)
+    if read.operations is None:
+        rule_runs = "nodePods" in request.inputs
+        objects["nodePods"].append(message.pod)  # the rules about the node see the new Pod among the others
+    else:
+        operation = f"{request.operation}/{request.subresource}".rstrip("/")
+        rule_runs = operation in read.operations
+    return rule_runs and any(_lacks(sent, read.path) for sent in objects[read.input])
+
+
+def typed_inputs(message: pb.EvaluateRequest) -> list[str]:
+    """Return the inputs of a request that have a typed object."""
+    return [name for name, objects in sent_objects(message).items() if any(map(is_typed, objects))]
+
+
+def sent_objects(message: pb.EvaluateRequest) -> dict[str, list[pb.KubernetesObject]]:
+    """Return the objects of a request that can be typed, by input."""
+    return {
+        "pod": [message.pod],
+        "persistentVolumeClaim": [message.persistent_volume_claim],
+        "limitRanges": message.limit_ranges[:],
+        "node": [message.node.node],
+        "nodePods": message.node.pods[:],
+    }
+
+
+def _lacks(sent: pb.KubernetesObject, path: str) -> bool:
+    if path == _NOMINATION and sent.pod.status.HasField("nominated_node_name"):
+        return False
+    return is_typed(sent)
+
+
+def _find_lost_reads(policy: Policy) -> Iterator[LostRead]:
+    yield from _find_lost_reads_in(policy, is_admission=True)
+    if node_policy := policy.parts.get("node"):
+        yield from _find_lost_reads_in(node_policy, is_admission=False)
+
+
+def _find_lost_reads_in(policy: Policy, *, is_admission: bool) -> Iterator[LostRead]:
+    for input_name in MESSAGES:
+        lost_facts = _list_lost_facts(policy.outline.fact_schema, input_name)
+        if not lost_facts:
+            continue
+        for user in rules_using(policy, frozenset(name for (_, name), *_ in lost_facts)):
+            # Most rules of admission read the fields of one Pod, not those of its neighbours.
+            if is_admission and input_name == "nodePods" and input_name not in user.words:
+                continue
+            operations = user.operations if is_admission else None
+            # Words alone would confuse the fields of different kinds that have one name.
+            checked = policy.rules.check_main()
+            reads, writes = checked.touched[checked.digests.of(user.rule)]
+            for fact in _select_used_facts(lost_facts, reads | writes, user.words):
+                field = ".".join(map(unqualified, fact.name))
+                yield LostRead(input_name, fact.path, field, user.finding, user.affects_others, operations)
+
+
+def _select_used_facts(facts: Sequence[_LostFact], used: Set[FieldName], words: Set[str]) -> Iterator[_LostFact]:
+    """Yield each used field once. A container's field has several paths, so prefer one that the rule follows."""
+    for kind, name in sorted(used & {fact.name for fact in facts}):
+        if name in words:
+            at_any_path = [fact for fact in facts if fact.name == (kind, name)]
+            yield next((fact for fact in at_any_path if set(fact.parents) <= used), at_any_path[0])
+
+
+def lost_fields(schema: FactSchema, name: str) -> dict[str, str]:
+    """Return the paths of the facts within an input that its typed message may lack, by the names of the facts."""
+    return {field_name: path for (_, field_name), path, _ in _list_lost_facts(schema, name)}
+
+
+def _list_lost_facts(schema: FactSchema, input_name: str) -> list[_LostFact]:
+    if input_name not in schema.inputs:
+        return []
+    type_ = schema.inputs[input_name].type
+    return list(_find_lost_facts(schema, (type_.of or type_).name, MESSAGES[input_name].DESCRIPTOR, (), ()))
+
+
+def _find_lost_facts(
+    schema: FactSchema, kind: str, descriptor: Any, prefix: tuple[str, ...], parents: tuple[FieldName, ...]
+) -> Iterator[_LostFact]:
+    """Compare a kind of fact with its message, and yield each fact that the message lacks."""
+    for fact in filter(_is_sent, schema.kinds[kind].fields.values()):
+        element_type = fact.type.of or fact.type
+        field = field_at(descriptor, fact.path)
+        nested_message = field and message_in(field)
+        name = kind, fact.name
+        path = ".".join(prefix + fact.path)
+        if nested_message and element_type.kind:
+            yield from _find_lost_facts(schema, element_type.name, nested_message, prefix + fact.path, (*parents, name))
+        elif nested_message or not field:
+            # A message has only some of the fields, so it cannot be read as a whole.
+            yield _LostFact(name, path, parents)
+        elif path == _NOMINATION and fact.name != _SHIPPED_NOMINATION:
+            yield _LostFact(name, path, parents)
+
+
+def _is_sent(fact: Field) -> bool:
+    """Whether a fact comes from the caller."""
+    if not fact.path or fact.path[0] == "podlaw":
+        return False
+    lists_field_names = "names" in fact.reading and fact.name in _SHIPPED_NAMES
+    return not lists_field_names and not (fact.internal_to and fact.name in _SHIPPED_EXTRAS)

@@ -1,0 +1,63 @@
+"""Finds out whether a Pod is rejected only for amounts that an injector will fill in.
+
+A *placeholder* is a container that an injector completes, such as ``istio-proxy`` with ``image: auto``. The amounts
+depend on the cluster, so ``rules/namespace/injectors.yaml`` gives two guesses: the usual ones and the least ones. If
+the Pod is admitted with either, its rejection is in doubt.
+"""
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
+from typing import Any, Final
+
+from podlaw.engine import Policy, Request, RequestError
+from podlaw.engine.verdict import Finding, Verdict
+from podlaw.evaluation.doubts.injected_sidecars import CONTAINER_LISTS, InjectorSigns, build_objects
+from podlaw.manifests.json_path import at, changed, items_at, text_at
+
+PLACEHOLDER: Final = "injectors/placeholder"
+
+_QUESTION: Final = "placeholders"
+_GUESSES: Final = ("usual", "least")
+
+
+def doubt_rejection(signs: InjectorSigns, request: Request, admission: Verdict, policy: Policy) -> Finding | None:
+    """Return a warning if a rejected Pod can be admitted once an injector has completed it."""
+    if request.decision_only or not admission.is_rejected:
+        return None
+    if not signs.sidecars or _QUESTION not in policy.outline.questions():  # a copy of older rules lacks it
+        return None
+
+    # LimitRanges give their defaults before a webhook sees the Pod.
+    defaulted = admission.objects["pod"]
+    resources = {name: at(defaulted, path) for name, path in _locate_resources(defaulted)}
+    sidecars = [{**sidecar, "resources": resources.get(sidecar["name"])} for sidecar in signs.sidecars]
+    objects = build_objects(replace(signs, sidecars=sidecars), request, admission)
+    try:
+        answer = policy.evaluate(Request({"objects": objects}, request.kubernetes, question=_QUESTION))
+        if not answer.warnings:
+            return None
+        amounts: Any = answer.conclusions.get("filledAmounts", ())
+        for guess in _GUESSES:
+            pod = _complete(request.inputs["pod"], defaulted, amounts, guess)
+            if not policy.evaluate(replace(request, inputs={**request.inputs, "pod": pod})).refusals:
+                return replace(answer.warnings[0], root="pod", stage="", comparisons=())
+    except RequestError:  # an annotation or an amount is malformed, so the rejection stands
+        pass
+    return None
+
+
+def _complete(pod: Any, defaulted: Any, amounts: Sequence[Mapping[str, str]], guess: str) -> Any:
+    """Return a Pod whose placeholder has one of the guesses wherever it has neither its own amount nor a default."""
+    paths = dict(_locate_resources(pod))
+    for amount in amounts:
+        path = (*paths[amount["container"]], amount["side"], amount["resource"])
+        known = at(defaulted, path)
+        pod = changed(pod, path, amount[guess] if known is None else known)
+    return pod
+
+
+def _locate_resources(pod: Any) -> Iterator[tuple[str, tuple[str | int, ...]]]:
+    """Yield the name of each container, and the path of its resources."""
+    for key in CONTAINER_LISTS:
+        for index, container in enumerate(items_at(pod, "spec", key)):
+            yield text_at(container, "name"), ("spec", key, index, "resources")

@@ -1,0 +1,155 @@
+"""Finds out whether a cluster could reject an object that the rules have admitted.
+
+The rules take a request as it is. A cluster applies the LimitRanges in another order, writes the status of a new quota
+within moments, gives a PVC the default class, and lets an injector add a sidecar. Each such possibility becomes a
+finding that leaves the object "not checked". Its explanation names the warning that it stands for, by which settings
+can ignore it.
+"""
+
+from collections.abc import Callable, Container, Iterable, Iterator
+from dataclasses import replace
+from itertools import chain
+from typing import Any, Final, NamedTuple
+
+from podlaw.analysis.orders import RANDOM_ORDER, find_failing_order, judged_input
+from podlaw.engine import Policy, Request
+from podlaw.engine.input_adapter import NOT_CHECKED
+from podlaw.engine.verdict import WARNING, Finding, Verdict
+from podlaw.evaluation.doubts.injected_sidecars import InjectorSigns, may_reject_sidecar, sidecar_warnings
+from podlaw.evaluation.doubts.suspect_constraints import WITHOUT_STATUS, lacks_status
+from podlaw.manifests.json_path import at, changed, steps_of, text_at
+from podlaw.manifests.units.classes import limited_storage_classes
+from podlaw.manifests.units.subjects import without_usage
+from podlaw.messages.responses.outcome import CAUSE, settle_outcome
+from podlaw.v1 import policy_pb2 as pb
+
+_OLD_OBJECTS: Final = {"pod": "oldPod", "persistentVolumeClaim": "oldPersistentVolumeClaim"}
+
+
+class _Doubt(NamedTuple):
+    """Why an object is not checked, and the name of the warning that this stands for."""
+
+    cause: str
+    text: str
+
+
+def with_possible_rejections(
+    policy: Policy,
+    request: Request,
+    verdict: Verdict,
+    signs: InjectorSigns | None,
+    is_cancelled: Callable[[], bool] | None,
+) -> Verdict:
+    """Return the verdict on an object that no rule rejects, as "not checked" if a cluster could still reject it."""
+    if not (verdict.findings or signs or "resourceQuotas" in request.inputs):  # as in most calls
+        return verdict
+    doubts = list(_describe_invalid_types(verdict.findings, request))
+
+    # The other checks assume that each quota has its status by now.
+    enforced_request = _with_quota_statuses(policy, request)
+    enforced = verdict if enforced_request is request else policy.evaluate(enforced_request, is_cancelled)
+    if verdict.allowed and not enforced.allowed:
+        doubts.append(_describe_new_quota(enforced))
+    if enforced.allowed and (failing := find_failing_order(policy, enforced_request, enforced, is_cancelled)):
+        doubts.append(_describe_order(failing))
+    if enforced.allowed and (name := _find_failing_class(policy, enforced_request)):
+        doubts.append(_Doubt(NOT_CHECKED.finding, describe_failing_class(name)))
+    sidecars = sidecar_warnings(signs, enforced_request, enforced, policy) if signs else []
+    doubts += (_Doubt(warning.name, warning.summary) for warning in sidecars if may_reject_sidecar(warning))
+
+    if not doubts and not sidecars:
+        return verdict
+    subject = judged_input(policy, request)
+    unchecked = [_build_finding(doubt, subject) for doubt in dict.fromkeys(doubts)]
+    return replace(verdict, allowed=verdict.allowed and not doubts, findings=(*unchecked, *verdict.findings, *sidecars))
+
+
+def _describe_invalid_types(warnings: Iterable[Finding], request: Request) -> Iterator[_Doubt]:
+    """Yield a doubt for each item of a LimitRange that was meant for something, but applies to nothing."""
+    for warning in warnings:
+        if warning.type == "FieldValueInvalid" and warning.field.endswith(".type"):
+            limit_range = at(request.inputs, steps_of(warning.root))
+            name = text_at(limit_range, "metadata", "name") or warning.root
+            item_type = text_at(limit_range, *steps_of(warning.field))
+            text = f'LimitRange {name} has the invalid type "{item_type}", so its bounds were not applied'
+            yield _Doubt(warning.name, f"{text}: correct {warning.field}")
+
+
+def _with_quota_statuses(policy: Policy, request: Request) -> Request:
+    """Return a request in which new quotas are enforced; the same request if it has none."""
+    quotas = request.inputs.get("resourceQuotas", ())
+    if not any(map(lacks_status, quotas)):
+        return request
+    enforced = [_with_least_usage(policy, request, quota) if lacks_status(quota) else quota for quota in quotas]
+    return replace(request, inputs={**request.inputs, "resourceQuotas": enforced})
+
+
+def _with_least_usage(policy: Policy, request: Request, quota: Any) -> Any:
+    """Return a new quota with a status that counts nothing but the old object of an update."""
+    unused = without_usage(quota)
+    stored = {name: request.inputs[old] for name, old in _OLD_OBJECTS.items() if old in request.inputs}
+    if not stored:
+        return unused
+    counted = policy.evaluate(Request({**stored, "limitRanges": [], "resourceQuotas": [unused]}, request.kubernetes))
+    amounts: Any = counted.conclusions.get("quotaAmounts", ())
+    used = {amount["resource"]: str(amount["requested"]) for amount in amounts}
+    return changed(unused, ("status", "used"), unused["status"]["used"] | used)
+
+
+def _find_failing_class(policy: Policy, request: Request) -> str:
+    """Return a StorageClass whose quota would reject a PVC if it were the unknown default; "" if there is none."""
+    inputs = request.inputs
+    if "persistentVolumeClaim" not in inputs or "defaultStorageClass" in inputs or request.operation != "CREATE":
+        return ""
+    for name in sorted({name for quota in inputs.get("resourceQuotas", ()) for name in limited_storage_classes(quota)}):
+        with_default = {**inputs, "defaultStorageClass": {"metadata": {"name": name}}}
+        if policy.evaluate(replace(request, inputs=with_default)).is_rejected:
+            return name
+    return ""
+
+
+def describe_failing_class(name: str) -> str:
+    """Say why a PVC is not checked that would be rejected with this default class."""
+    return (
+        f"it names no StorageClass, and if the default is {name}, the quota of that class is too small: "
+        "set storageClassName, or add the default StorageClass to the input"
+    )
+
+
+def _describe_new_quota(failing: Verdict) -> _Doubt:
+    cause = f"a ResourceQuota has no status yet, and once it has one, {failing.findings[0].summary}"
+    return _Doubt(WITHOUT_STATUS, f"{cause}. Send it with the status that the cluster gives it")
+
+
+def _describe_order(failing: Verdict) -> _Doubt:
+    order = ", ".join(chain.from_iterable(failing.order.values()))
+    effect = "rejects" if failing.is_rejected else "may reject"
+    cause = f"Kubernetes applies the LimitRanges in random order, and {effect} this in the order {order}"
+    advice = "Make their defaults equal, or set the value in the container"
+    return _Doubt(RANDOM_ORDER.finding, f"{cause}: {failing.findings[0].summary}. {advice}")
+
+
+def _build_finding(doubt: _Doubt, subject: str) -> Finding:
+    return Finding(
+        WARNING,
+        doubt.text,
+        stage="",
+        message=doubt.text,
+        field="",
+        type="",
+        rule=NOT_CHECKED,
+        explanation={CAUSE: doubt.cause},
+        comparisons=(),
+        reported=False,
+        root=subject,
+    )
+
+
+def drop_doubts(response: pb.EvaluateResponse, causes: Container[str]) -> None:
+    """Remove the doubts that stand for the warnings with these names, and decide the outcome again."""
+    if response.outcome != pb.ADMISSION_NOT_CHECKED:
+        return
+    for finding in response.verdict.findings[:]:
+        if finding.explanation.more.get(CAUSE, "") in causes:
+            response.verdict.findings.remove(finding)
+    settle_outcome(response)

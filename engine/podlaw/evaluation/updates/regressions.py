@@ -1,0 +1,150 @@
+"""Decides whether an update makes an object worse under the house rules. It is not blamed for old violations.
+
+Suppose that a rule denies ``container.limits.memory > 8Gi``, and the stored Pod has a container ``app`` with 12Gi:
+
+- A new image, or 10Gi for ``app``, is no regression. The violation is an old one, and has not grown.
+- A second container with 9Gi is a regression, because its violation is new.
+- 16Gi for ``app`` is a regression, because the two numbers that the rule compares have moved apart.
+
+Not every rule shows its numbers in the trace. Then any change that could make the violation worse counts as a
+regression; :mod:`podlaw.evaluation.updates.risky_changes` finds those.
+"""
+
+from collections import Counter, defaultdict
+from collections.abc import Iterable, Mapping, Sequence
+from typing import NamedTuple, Protocol
+
+from podlaw.engine.syntax.outline import Hazard
+from podlaw.evaluation.updates.changes import Change
+from podlaw.evaluation.updates.risky_changes import ObjectDiff, RiskyChanges
+from podlaw.evaluation.updates.violations import (
+    INEQUALITIES,
+    Comparison,
+    Operands,
+    Revision,
+    Violation,
+    house_findings,
+    read_violations,
+)
+from podlaw.v1 import policy_pb2 as pb
+
+
+class Regression(NamedTuple):
+    """A finding that is new or may be worse. If the stored object has it too, ``change`` may be the reason."""
+
+    finding: pb.Finding
+    change: Change | None = None
+
+
+class Tracer(Protocol):
+    """Tells how the rules came to their findings."""
+
+    async def trace(self, requests: Sequence[pb.EvaluateRequest]) -> list[pb.Verdict]:
+        """Repeat some requests, and return their verdicts with a trace of the rules that took effect."""
+
+    async def look_up_hazards(self, findings: Sequence[str]) -> Mapping[str, Sequence[Hazard]]:
+        """Return the changes that can make some findings of house rules worse, by the name of the finding."""
+
+
+async def find_regressions(evaluation: Tracer, kind: str, before: Revision, after: Revision) -> list[Regression]:
+    """Return the findings of house rules that an update adds, or may have made worse."""
+    findings = house_findings(after.verdict, kind)
+    if not findings:
+        return []
+    if added := _find_added(house_findings(before.verdict, kind), findings):
+        return [Regression(finding) for finding in added]
+
+    # Only a trace says what exactly a finding is about, such as which container and resource.
+    old_verdict, new_verdict = await evaluation.trace([before.request, after.request])
+    hazards_by_name = await evaluation.look_up_hazards(sorted({finding.name for finding in findings}))
+    diff = ObjectDiff(kind, before, after)
+    risks_by_name = {name: RiskyChanges(diff, hazards) for name, hazards in hazards_by_name.items()}
+
+    old_violations = defaultdict(list)
+    for old in read_violations(old_verdict, kind):
+        old_violations[old.identity].append(old)
+
+    regressions = []
+    for new in read_violations(new_verdict, kind):
+        counterparts = old_violations[new.identity]
+        risks = risks_by_name.get(new.finding.name)  # None if the rules have just been reloaded
+        if not counterparts or risks is None:
+            regressions.append(Regression(new.finding))
+        elif regression := _compare(counterparts.pop(0), new, risks):
+            regressions.append(regression)
+    return regressions
+
+
+def _find_added(before: Sequence[pb.Finding], after: Sequence[pb.Finding]) -> list[pb.Finding]:
+    """Pair new findings with old ones of the same name, subject and resource, and return those that are left over."""
+
+    def identity(finding: pb.Finding) -> tuple[str, ...]:
+        return finding.name, finding.explanation.subject, finding.explanation.resource
+
+    # Findings with an unchanged message are paired first, so that the one left over has the new message.
+    old_summaries = {finding.summary for finding in before}
+    unchanged_first = sorted(after, key=lambda finding: finding.summary not in old_summaries)
+
+    unpaired = Counter(map(identity, before))
+    added = []
+    for finding in unchanged_first:
+        if unpaired[identity(finding)]:
+            unpaired[identity(finding)] -= 1
+        else:
+            added.append(finding)
+    return added
+
+
+def _compare(old: Violation, new: Violation, risks: RiskyChanges) -> Regression | None:
+    """Return why a violation may have become worse; None if it has not."""
+    risky_changes = risks.affecting(new)
+    for hazard, change in risky_changes:
+        if _may_have_hidden_effect(hazard, old, new):
+            return Regression(new.finding, change)
+
+    comparison = _find_worse_comparison(old, new, risks.hazards)
+    if comparison is None:
+        return None
+    causes = [change for hazard, change in risky_changes if hazard.comparison == comparison]
+    return Regression(new.finding, _choose_cause(causes, new))
+
+
+def _may_have_hidden_effect(hazard: Hazard, old: Violation, new: Violation) -> bool:
+    """Whether a risky change could have made a violation worse without the trace showing it."""
+    # Of the cases of a rule, the first that applies gives the finding. So an earlier case is known not to apply.
+    if hazard.case < new.finding.rule.case:
+        return False
+
+    if hazard.only_tests_presence:  # the change can only turn its case on, which is harmless if it was on before
+        stays_in_case = hazard.case == old.finding.rule.case == new.finding.rule.case
+        return not stays_in_case
+    return hazard.comparison not in old.comparisons or hazard.comparison not in new.comparisons
+
+
+def _find_worse_comparison(old: Violation, new: Violation, hazards: Iterable[Hazard]) -> Comparison | None:
+    """Return a comparison whose numbers have moved apart, except those that only decide whether a case applies."""
+    ignored = {hazard.comparison for hazard in hazards if hazard.only_tests_presence}
+    for comparison, operands in new.comparisons.items():
+        old_operands = old.comparisons.get(comparison)
+        if old_operands and comparison not in ignored and _have_moved_apart(comparison, old_operands, operands):
+            return comparison
+    return None
+
+
+def _have_moved_apart(comparison: Comparison, old: Operands, new: Operands) -> bool:
+    """Whether the difference has grown or, in an inequality, the ratio: 3 > 1 is worse than 8 > 4."""
+    if new.high - new.low > old.high - old.low:
+        return True
+    if comparison.operator not in INEQUALITIES or old.low < 0 or new.low < 0:
+        return False
+    # This is new.high / new.low > old.high / old.low, without a division by zero.
+    return new.high * old.low > old.high * new.low
+
+
+def _choose_cause(changes: Sequence[Change], violation: Violation) -> Change | None:
+    """Return a change, if possible one of the resource that a violation is about."""
+    resources = {violation.finding.explanation.resource, *violation.bindings.values()}
+    for change in changes:
+        if change.amount.resource in resources:
+            return change
+    return changes[0] if changes else None

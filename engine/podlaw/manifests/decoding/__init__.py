@@ -1,0 +1,1 @@
+"""Decodes YAML and JSON as Kubernetes does, keeping the spelling of numbers. Start at :mod:`.decoder`."""

@@ -1,0 +1,1 @@
+"""Finds the objects in a file, and the Pods and claims that they create. Start at :mod:`.unpacking`."""

@@ -1,0 +1,193 @@
+"""The table of kinds, ``kinds.yaml`` in the rules: which kinds create Pods, and where they keep their templates."""
+
+import json
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass
+from fnmatch import fnmatchcase
+from functools import cache, lru_cache
+from pathlib import Path
+from typing import Any
+
+import yaml
+
+from podlaw.engine import Policy
+from podlaw.engine.cache import Cache
+from podlaw.engine.caching.keys import kinds_key
+from podlaw.engine.syntax.rule_files import shipped_folder
+from podlaw.manifests.json_path import at, steps_of, text_at
+from podlaw.manifests.units.subjects import LIMITING
+
+
+def group_of(api_version: str) -> str:
+    """Return the API group, "" for the core group."""
+    return api_version.rpartition("/")[0]
+
+
+@dataclass(frozen=True, slots=True)
+class ObjectKind:
+    """One entry of the table; ``kinds.schema.json`` describes the keys of ``entry``."""
+
+    name: str
+    api_versions: Sequence[str]
+    entry: Mapping[str, Any]
+
+    @property
+    def groups(self) -> tuple[str, ...]:
+        """The API groups that have or had this kind."""
+        return tuple(dict.fromkeys(map(group_of, (*self.api_versions, *self.entry.get("removed", ())))))
+
+    @property
+    def is_built_in(self) -> bool:
+        """Whether Kubernetes itself defines it: the group of a custom resource has a dot."""
+        return "." not in group_of(self.api_versions[0])
+
+    @property
+    def is_workload(self) -> bool:
+        """Whether it has Pod templates."""
+        return "pods" in self.entry
+
+
+class Kinds:
+    """Several tables as one; a later entry replaces one with the same group and kind.
+
+    In the methods, ``value`` is an object and ``name`` the name of its kind.
+    """
+
+    def __init__(self, tables: Iterable[Mapping[str, Any]]) -> None:
+        """The tables must match ``kinds.schema.json``."""
+        self.tables = tuple(tables)
+
+        kinds = [ObjectKind(entry["kind"], entry["apiVersions"], entry) for entry in self._join_lists("kinds")]
+        self.by_group = {(group, kind.name): kind for kind in kinds for group in kind.groups}
+        self.built_in = {kind.name: kind for kind in kinds if kind.is_built_in}
+        self.classes: dict[str, Any] = {entry["kind"]: entry for entry in self._join_lists("classes")}
+
+        # The table lists keys under their role, and paths under their type. Look-ups go the other way.
+        self.variable_roles: dict[str, str] = {key: role for role, keys in self._join_maps("variables") for key in keys}
+        types = _build_tree((path, name) for name, paths in self._join_maps("types") for path in paths)
+        self.field_types_by_kind = {step: tree for step, tree in types.items() if step[:1].isupper()}
+        self.field_types = {step: tree for step, tree in types.items() if step not in self.field_types_by_kind}
+
+        # What an object may do if its kind has no entry.
+        self._pod_fields = {steps_of(path) for path in self._join_lists("podFields")}
+        self._limit_fields = {steps_of(path) for path in self._join_lists("limitFields")}
+        self._create_constraints = self._join_maps("createLimits")
+        self._create_pods = set(self._join_lists("createPods"))
+        self._harmless = set(self._join_lists("harmless"))
+
+    def _join_lists(self, section: str) -> list[Any]:
+        return [entry for table in self.tables for entry in table.get(section, ())]
+
+    def _join_maps(self, section: str) -> list[tuple[str, Any]]:
+        return [pair for table in self.tables for pair in table.get(section, {}).items()]
+
+    def served_apis(self, minor: str) -> list[str]:
+        """Return what a Kubernetes version serves by default, as ``batch/v1`` and ``batch/v1/CronJob``."""
+        names = []
+        for since, apis in self._join_maps("apis"):
+            if _parse_version(since) <= _parse_version(minor):
+                for api, kinds in apis.items():
+                    names += [f"{api}/{kind}".rstrip("/") for kind in ("", *kinds)]
+        return list(dict.fromkeys(names))
+
+    def find(self, name: str, value: Any) -> ObjectKind | None:
+        """Return the entry for an object or an owner reference; without ``apiVersion``, it is a built-in kind."""
+        version = text_at(value, "apiVersion")
+        return self.by_group.get((group_of(version), name)) if version else self.built_in.get(name)
+
+    def is_built_in_workload(self, reference: Any) -> bool:
+        """Whether an owner is a workload of Kubernetes itself. Its kind is not enough: other groups have a Job, too."""
+        kind = self.find(text_at(reference, "kind"), reference)
+        return kind is not None and kind.is_built_in and kind.is_workload
+
+    def seems_to_hold_constraints(self, name: str, value: Any) -> bool:
+        """Whether an object looks like a LimitRange or ResourceQuota."""
+        return any(at(value, path) for path in self._limit_fields) and not _matches(name, value, self._harmless)
+
+    def seems_to_create_constraints(self, name: str, value: Any) -> bool:
+        """Whether an object tells a controller to create LimitRanges or ResourceQuotas."""
+        keys = (key for pattern, key in self._create_constraints if _matches(name, value, [pattern]))
+        texts = (str(mapping[key]).lower() for key in keys for mapping in _walk_mappings(value) if key in mapping)
+        return any(kind.lower() in text for text in texts for kind in LIMITING)
+
+    def seems_to_create_pods(self, name: str, value: Mapping[str, Any]) -> bool:
+        """Whether an object that has no entry looks like a workload."""
+        if _matches(name, value, self._harmless):
+            return False
+        if _matches(name, value, self._create_pods):
+            return True
+
+        for mapping in _walk_mappings(value):
+            for path in self._pod_fields:
+                if path[0] in mapping and at(mapping, path):
+                    return True
+        return False
+
+    def has_amounts(self, value: Any) -> bool:
+        """Whether any data has an amount such as ``limits.cpu``, at any depth. ``variables.py`` explains the roles."""
+        roles = self.variable_roles
+        for mapping in _walk_mappings(value):
+            for key, resources in mapping.items():
+                is_resource_list = roles.get(key) == "amounts" and isinstance(resources, dict)
+                if is_resource_list and any(roles.get(name) == "independent" for name in resources):
+                    return True
+        return False
+
+
+def _build_tree(leaves: Iterable[tuple[str, str]]) -> dict[str, Any]:
+    """Nest values by their paths: ``("ports[].name", "string")`` gives ``{"ports": {"": {"name": "string"}}}``."""
+    tree: dict[str, Any] = {}
+    for path, leaf in leaves:
+        *parents, last = path.replace("[]", ".").split(".")
+        node = tree
+        for step in parents:
+            node = node.setdefault(step, {})
+        node[last] = leaf
+    return tree
+
+
+def _parse_version(version: str) -> list[int]:
+    return list(map(int, version.split(".")))
+
+
+def _walk_mappings(value: Any) -> Iterator[dict[str, Any]]:
+    """Yield an object and the mappings at any depth in it, apart from metadata, selectors and the status."""
+    pending = [value]
+    while pending:
+        current = pending.pop()
+        if isinstance(current, list):
+            pending += current
+        elif isinstance(current, dict):
+            yield current
+            pending += (current[key] for key in current.keys() - {"metadata", "status", "selector", "matchLabels"})
+
+
+def _matches(name: str, value: Any, patterns: Iterable[str]) -> bool:
+    """Whether ``group/Kind`` of an object matches one of the patterns, such as ``kubeadm.k8s.io/*``."""
+    qualified = f"{group_of(text_at(value, 'apiVersion'))}/{name}"
+    return any(fnmatchcase(qualified, pattern) for pattern in patterns)
+
+
+@cache
+def shipped_kinds() -> Kinds:
+    """Return the table that comes with podlaw."""
+    folder = shipped_folder()
+    if folder is None:
+        return Kinds([])
+    text = (folder / "kinds.yaml").read_text("utf-8")
+    return Cache.of_user().kept(kinds_key(text), lambda: [yaml.load(text, yaml.CSafeLoader)], Kinds)
+
+
+def kinds_of(policy: Policy) -> Kinds:
+    """Return the shipped table with the entries of a policy, which need not have any."""
+    return _extend_shipped_kinds(policy.outline.kinds)
+
+
+def load_kinds(folder: Path) -> Kinds:
+    """Return the table of a rules folder; raise :class:`~podlaw.engine.PolicyError`."""
+    return shipped_kinds() if folder == shipped_folder() else kinds_of(Policy.load(folder))
+
+
+@lru_cache(maxsize=8)
+def _extend_shipped_kinds(tables: tuple[str, ...]) -> Kinds:
+    return Kinds((*shipped_kinds().tables, *map(json.loads, tables)))

@@ -1,0 +1,103 @@
+"""Decides what becomes of an object whose kind is not in the table of kinds (kinds.yaml).
+
+the object is                                    result
+a Namespace, class or Node with a wrong type     error
+a Namespace or class                             stored for the objects that refer to it
+of a misspelt kind, such as `Deploymnet`         not checked, with a warning
+likely to hold or create LimitRanges or quotas   not checked, and these constraints are missing
+likely to create Pods                            not checked, and its usage of quotas is unknown
+anything else                                    skipped
+"""
+
+from dataclasses import replace
+from typing import Any, Final
+
+from podlaw.manifests.files.file_types import is_object
+from podlaw.manifests.json_path import text_at
+from podlaw.manifests.objects.kinds import Kinds, group_of
+from podlaw.manifests.problems.empty_labels import fill_empty_labels
+from podlaw.manifests.problems.missing_constraints import EVERYWHERE, MissingConstraints
+from podlaw.manifests.problems.misspellings import misspelt_kind
+from podlaw.manifests.problems.skipped import NO_KIND
+from podlaw.manifests.problems.undecodable import is_cluster_input, undecodable
+from podlaw.manifests.units.read_results import Place, ReadResult
+from podlaw.manifests.units.state import is_surrounding
+from podlaw.manifests.units.subjects import LIMITING, Subject
+
+_CREATES_PODS: Final = (
+    "it seems to create Pods, but its kind is not in the table of kinds (kinds.yaml). "
+    "In a cluster, `podlaw why` checks them"
+)
+
+
+def read_unknown_kind(
+    subject: Subject, place: Place, kinds: Kinds, *, written_namespace: str, default_namespace: str
+) -> ReadResult:
+    """Return what an object adds. ``written_namespace`` is the one in its manifest, if any."""
+    if is_cluster_input(subject):  # in other objects, such as the values of a HelmRelease, a null has its own meaning
+        subject = replace(subject, value=fill_empty_labels(subject.value))
+        problem = None if place.source.is_live else next(undecodable(subject, kinds), None)
+        if problem is not None:
+            return ReadResult(error=place.make_error(f"{subject.kind} {subject.name}: {problem.text}"))
+
+    if is_surrounding(subject):
+        return ReadResult(stored=subject)
+    if strays := describe_stray_objects(subject.value.get("items"), place, kinds, default_namespace):
+        return strays._replace(stored=subject)
+    return _guess_purpose(subject, place, kinds, written_namespace)
+
+
+def _guess_purpose(subject: Subject, place: Place, kinds: Kinds, written_namespace: str) -> ReadResult:
+    api_version = text_at(subject.value, "apiVersion")
+    misspelling = misspelt_kind(subject.kind, subject.value, kinds)
+    holds_constraints = kinds.seems_to_hold_constraints(subject.kind, subject.value)
+    creates_constraints = kinds.seems_to_create_constraints(subject.kind, subject.value)
+
+    if misspelling:
+        reason = "its kind or API version is wrong"
+    elif creates_constraints:
+        reason = (
+            "its controller seems to create LimitRanges or quotas: "
+            "exclude its file by name in podlaw.yaml, and name a copy of them with -f"
+        )
+    elif holds_constraints:
+        reason = "it looks like a LimitRange or ResourceQuota, but is not one of apiVersion v1"
+    elif subject.kind and api_version and kinds.seems_to_create_pods(subject.kind, subject.value):
+        notice = place.make_notice(subject.title, _CREATES_PODS, subject.identity)
+        return ReadResult(stored=subject, unchecked=[notice], unknown_usage=[subject.namespace])
+    else:
+        return ReadResult(stored=subject, skipped=subject.kind or NO_KIND)
+
+    missing = []
+    if holds_constraints or creates_constraints or (misspelling and misspelling.meant in LIMITING):
+        is_custom_resource = "." in group_of(api_version)
+        may_be_cluster_scoped = is_custom_resource and not written_namespace
+        namespace = EVERYWHERE if may_be_cluster_scoped or creates_constraints else subject.namespace
+        text = f"the LimitRanges or quotas of {subject.kind or 'object'} {subject.name} were not applied"
+        missing.append(MissingConstraints(namespace, text, place.source.label))
+
+    return ReadResult(
+        stored=subject,
+        warnings=[place.make_warning(subject.title, misspelling)] if misspelling else [],
+        unchecked=[place.make_notice(subject.title, reason, subject.identity)],
+        missing_constraints=missing,
+    )
+
+
+def describe_stray_objects(items: Any, place: Place, kinds: Kinds, default_namespace: str) -> ReadResult | None:
+    """Say that objects of known kinds are not checked, because their list is not of the kind List; None if none is."""
+    if not isinstance(items, list):
+        return None
+    strays = [item for item in items if is_object(item) and kinds.find(text_at(item, "kind"), item)]
+    if not strays:
+        return None
+
+    missing = []
+    for stray in strays:
+        subject = place.make_subject(stray, default_namespace)
+        if subject.kind in LIMITING:
+            missing.append(
+                MissingConstraints(subject.namespace, f"{subject.title} was not applied", place.source.label)
+            )
+    notice = place.make_notice("list", "put its objects into the items of a List")
+    return ReadResult(unchecked=[notice], missing_constraints=missing)

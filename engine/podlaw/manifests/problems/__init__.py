@@ -1,0 +1,1 @@
+"""Finds and reports wrong or missing values in manifests. Start at :mod:`.notices`."""

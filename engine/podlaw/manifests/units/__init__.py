@@ -1,0 +1,1 @@
+"""Holds what was read from manifests that are deployed together. Start at :mod:`.contents`."""

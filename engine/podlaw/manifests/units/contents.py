@@ -1,0 +1,195 @@
+"""The content of a *unit*, the manifests that are deployed together: what to evaluate, and what could not be read.
+
+A *constraint* is a LimitRange or ResourceQuota. A file with a Deployment, a LimitRange and a Service gives:
+
+    unit.subjects      # the Pod of the Deployment, and the LimitRange
+    unit.around(pod)   # the LimitRange, from unit.state
+    unit.skipped       # {"Service": 1}
+
+A repository can have several units, which :mod:`.unit_sum` adds up for the report.
+"""
+
+from collections import Counter
+from collections.abc import Collection, Container, Iterator, Mapping, Sequence
+from copy import copy
+from dataclasses import dataclass, field
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from podlaw.manifests.problems.missing_constraints import MissingConstraints
+from podlaw.manifests.problems.namespace_hints import (
+    describe_unused,
+    find_certainly_unused,
+    suggest_namespaces,
+    summarize_unused,
+)
+from podlaw.manifests.problems.notices import Notice
+from podlaw.manifests.problems.skipped import describe_skipped
+from podlaw.manifests.problems.variables import HAS_VARIABLES
+from podlaw.manifests.units.state import ClusterState
+from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, QUOTA, Subject
+
+# The keys of `Documents.skipped` that are nouns, not kinds.
+OTHER_FILE: Final = "other file"
+ASSERTION: Final = "test assertion"
+
+
+class SharedNamespace(NamedTuple):
+    """Units that deploy distinct objects into a namespace with ResourceQuotas."""
+
+    name: str
+    units: list["Documents"]
+
+
+class DoubtfulConstraints(NamedTuple):
+    """Other constraints that some workloads could get. A workload that these would reject is not checked."""
+
+    name: str
+    """The name of the finding, by which settings can ignore the doubt."""
+    namespace: str
+    places: Collection[str]
+    """The workloads, as they were read."""
+    constraints: Sequence[Subject]
+    """All that the workloads would have. Empty if that is unknown, so that none of them counts as admitted."""
+    situation: str
+    advice: str
+    """The start and the end of the reason. The rejection comes between them."""
+    reason_against_rejection: str = ""
+    """If this is set, the reverse holds too: a rejected workload that the constraints would admit is not checked."""
+    quota_users: Sequence[Subject] = ()
+    """The workloads that would share an added quota. If they do not all fit, none counts as admitted."""
+
+
+@dataclass(kw_only=True)
+class Documents:
+    """One unit. The class is named after the YAML documents that it is read from.
+
+    For a single file, the first group of fields says what is in it. The second group matters only among several units.
+    """
+
+    state: ClusterState = field(default_factory=ClusterState, repr=False)
+    """All objects that were read, and the constraints that apply. To replace it in a copy, use :meth:`with_state`."""
+
+    # What the `Reader` finds.
+    subjects: list[Subject] = field(default_factory=list)
+    """The objects to evaluate."""
+    skipped: Counter[str] = field(default_factory=Counter)
+    """How many objects of each kind need no evaluation."""
+    errors: list[str] = field(default_factory=list)
+    """What could not be read, as messages for the user."""
+    ignored: Mapping[str, str] = field(default_factory=dict)
+    """Its keys are the names of the warnings that the user wants to hide."""
+    remarks: list[str] = field(default_factory=list)
+    """Sentences about the input that are neither errors nor warnings; :attr:`notes` shows them."""
+    unchecked: list[Notice] = field(default_factory=list)
+    """What may create Pods, but has no subject to evaluate."""
+    warnings: list[Notice] = field(default_factory=list)
+    missing_constraints: list[MissingConstraints] = field(default_factory=list)
+    """The constraints that its own files may contain, but that were not applied."""
+    commented_out: list[str] = field(default_factory=list)
+    """The named files that have only comments. They are an error only if there is nothing else to evaluate."""
+    has_guessed_namespace: bool = False
+    """Whether a Pod or PVC is in the namespace ``default`` only because nothing names one."""
+
+    # How a unit relates to the others. `podlaw.repositories` fills these in.
+    name: str = ""
+    """The name of this unit, if the input has several."""
+    clusters: frozenset[str] = frozenset()
+    """The clusters that Argo CD or Flux deploys the unit to; none if that is unknown."""
+    used_elsewhere: set[str] = field(default_factory=set)
+    """The places of its constraints that apply in other units or namespaces, and so are not reported as unused."""
+    foreign_paths: set[str] = field(default_factory=set)
+    """The files and units whose constraints are for another environment, such as ``limits/dev`` for ``web/prod``."""
+    split_from: str = ""
+    """``plain files`` for the unit ``plain files for prod``. That unit has kept the constraints."""
+    doubtful_constraints: list[DoubtfulConstraints] = field(default_factory=list, repr=False)
+    tried_chart: str = field(default="", repr=False)
+    """The chart, if the unit only tries a values file in its folder. It never runs beside another rendering of it."""
+    charts: set[Path] = field(default_factory=set, repr=False)
+    """The folders of the charts that Helm was to render for it."""
+    flux_overlay: str = field(default="", repr=False)
+    """Identifies the patches and components that a Flux Kustomization has added to it; "" if there are none."""
+    needless_overlays: Container[str] = field(default=(), repr=False)
+    """The same for all patches in the input that were not applied because they cannot matter. The units share it."""
+
+    # What the caller of the `Reader` knows about the input.
+    why_empty: str = ""
+    """Why there is nothing to evaluate."""
+    kubernetes: str = ""
+    """The version that options, settings or a cluster name; "" for the default."""
+    depends_on_version: bool = False
+    """Whether a chart was rendered: it may give other objects for another Kubernetes version."""
+
+    @property
+    def units(self) -> list["Documents"]:
+        """Only this unit, so that callers can loop over it as over a ``UnitSum``."""
+        return [self]
+
+    @property
+    def shared_namespaces(self) -> list[SharedNamespace]:
+        """Empty, because it takes two units to share a namespace."""
+        return []
+
+    def with_state(self, state: ClusterState, subjects: list[Subject]) -> "Documents":
+        """Return a copy with other objects. It shares the remarks, warnings and counts."""
+        unit = copy(self)
+        unit.state = state
+        unit.subjects = subjects
+        return unit
+
+    # What applies to its objects
+
+    def around(self, subject: Subject) -> list[Subject]:
+        """Return the LimitRanges in the namespace of a subject; for a LimitRange, only itself."""
+        return self.state.constraints_of(subject, LIMIT_RANGE)
+
+    def quotas_of(self, subject: Subject) -> list[Subject]:
+        """Return the ResourceQuotas in the namespace of a subject; for a ResourceQuota, only itself."""
+        return self.state.constraints_of(subject, QUOTA)
+
+    def is_apart_from(self, constraint: Subject) -> bool:
+        """Whether a constraint was left out of this unit, because it is for another environment."""
+        applied = self.state.constraints_in(constraint.namespace, constraint.kind)
+        return constraint.file in self.foreign_paths and all(other.name != constraint.name for other in applied)
+
+    @property
+    def used_namespaces(self) -> set[str]:
+        """The namespaces with Pods or PVCs."""
+        return {subject.namespace for subject in self.subjects if subject.kind not in LIMITING}
+
+    @property
+    def unused_constraints(self) -> list[Subject]:
+        """The LimitRanges and ResourceQuotas in namespaces without Pods or PVCs."""
+        used = self.used_namespaces
+        constraints = (subject for subject in self.subjects if subject.namespace not in used)
+        return [constraint for constraint in constraints if constraint.place not in self.used_elsewhere]
+
+    # What to tell the user
+
+    @property
+    def has_variables(self) -> bool:
+        """Whether a Pod or PVC was left out only because of its variables; such input is not empty."""
+        return any(notice.name == HAS_VARIABLES and notice.kind not in LIMITING for notice in self.unchecked)
+
+    @property
+    def skipped_kinds(self) -> str:
+        """The skipped kinds with their numbers, as text."""
+        return ", ".join(describe_skipped(number, kind) for kind, number in sorted(self.skipped.items()))
+
+    @property
+    def suggested_namespaces(self) -> list[str]:
+        """The namespaces that the user may have meant: they have constraints, and the guessed ``default`` has none."""
+        return sorted(suggest_namespaces(self.state)) if self.has_guessed_namespace else []
+
+    @property
+    def notes(self) -> Iterator[str]:
+        """Yield each remark once, and one note about LimitRanges and ResourceQuotas that apply to no object."""
+        for remark, count in Counter(self.remarks).items():
+            yield remark if count == 1 else f"{remark} ({count} times)"
+        if unused := find_certainly_unused(self.unused_constraints, self.used_namespaces):
+            yield self._describe_unused(unused)
+
+    def _describe_unused(self, constraints: list[Subject]) -> str:
+        if len(constraints) == 1:
+            return describe_unused(constraints[0], self.used_namespaces, self.state.objects)
+        return summarize_unused(constraints, has_several_units=False)

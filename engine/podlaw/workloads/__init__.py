@@ -1,0 +1,18 @@
+"""Checks the workloads of a set of manifests: their admission, their quotas, and their fit on Nodes.
+
+Start reading at :mod:`podlaw.workloads.pipeline`, which follows one Deployment through all steps.
+In each of these groups, start with the first module:
+
+- Checking each object alone: ``single_objects``, ``answer``, ``local_client``, ``unknown_default_class``,
+  ``saved_failures``.
+- Checking whether Pods fit on the Nodes: ``placing``.
+- Checking a whole namespace: ``namespace_answers``, ``namespaces``, ``scopes``, ``namespace_members``,
+  ``namespace_request``, ``namespace_question``, ``namespace_findings``, ``namespace_routing``, ``constraint_trials``.
+- Counting quota: ``quota_needs``, ``double_counting``, ``trimmed_pods``.
+- Checking the resizes of a VerticalPodAutoscaler: ``resize_check``, ``resizes``.
+- Comparing how tools send empty values: ``tool_comparison``, ``chart_comparison``, ``empty_amounts``.
+- Choosing and comparing Kubernetes versions: ``unit_versions``, ``versions``.
+- Combining the fixes of several objects: ``advice``, ``fix_quota``.
+- Describing one node: ``node_overview``, ``old_node_rules``, ``input_names``.
+- Reporting the results: ``response``, ``outcomes``, ``run_remarks``, ``places``, ``ignoring``.
+"""

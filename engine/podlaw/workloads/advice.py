@@ -1,0 +1,71 @@
+"""Makes the advice about many objects agree: one amount for each field of a LimitRange, and its place.
+
+If one Pod needs a maximum of 2Gi and another 4Gi, both are advised to raise it to 4Gi.
+"""
+
+from collections import defaultdict
+from collections.abc import Iterable, Sequence
+from fractions import Fraction
+from typing import NamedTuple
+
+from podlaw.engine.values.functions import quantity_of
+from podlaw.messages.responses.fix_notes import set_alternative
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
+from podlaw.workloads.places import add_places
+
+
+class FieldKey(NamedTuple):
+    """A field in a file, and whether a step sets or removes it."""
+
+    file: str
+    line: int
+    column: int
+    path: str
+    is_removed: bool
+
+
+def size_of(amount: str) -> Fraction:
+    """Return the value by which amounts are ordered; 0 for a text that is not a quantity."""
+    quantity = quantity_of(amount)
+    return Fraction(0 if quantity is None else quantity.exact)
+
+
+def field_key(step: pb.AlternativeStep) -> FieldKey:
+    """Return a key that is equal for all steps that set the same field, or that remove it."""
+    return FieldKey(step.place.file, step.place.line, step.place.column, step.path, is_removed=not step.after)
+
+
+def limit_steps(findings: Iterable[pb.Finding]) -> list[pb.AlternativeStep]:
+    """Return the steps that change a LimitRange in a file."""
+    return [step for finding in findings for step in finding.alternative_steps if _edits_limit_range_file(step)]
+
+
+def _edits_limit_range_file(step: pb.AlternativeStep) -> bool:
+    is_in_limit_range = bool(step.root)  # a step in the rejected object itself has no root
+    return is_in_limit_range and bool(step.place.file)
+
+
+def _find_largest(steps: Iterable[pb.AlternativeStep]) -> dict[FieldKey, pb.AlternativeStep]:
+    """Return the step with the largest amount for each field; among equals, the last."""
+    by_field = defaultdict(list)
+    for step in steps:
+        by_field[field_key(step)].append(step)
+    return {key: max(reversed(group), key=lambda step: size_of(step.after)) for key, group in by_field.items()}
+
+
+def settle_advice(answers: Sequence[Answer]) -> None:
+    """Add places to the findings, and let each alternative name the largest amount that any object needs."""
+    add_places(answers)
+    findings = [finding for answer in answers for finding in answer.findings if limit_steps([finding])]
+    largest = _find_largest(limit_steps(findings))
+
+    def text(step: pb.AlternativeStep) -> str:
+        if not _edits_limit_range_file(step):
+            return step.text
+        common = largest[field_key(step)]
+        reason = "" if size_of(common.after) == size_of(step.after) else "; another object needs that much"
+        return f"{common.text} ({step.place.file}:{step.place.line}{reason})"
+
+    for finding in findings:
+        set_alternative(finding, map(text, finding.alternative_steps))

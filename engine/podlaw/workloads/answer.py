@@ -1,0 +1,228 @@
+"""The answer about one object, and how it is asked for."""
+
+import re
+from collections.abc import Callable, Iterable
+from dataclasses import dataclass, field, replace
+from enum import StrEnum
+from typing import TYPE_CHECKING, Final
+
+from podlaw.engine.verdict import list_undecided_errors
+from podlaw.manifests.json_path import changed, is_below, steps_of
+from podlaw.manifests.problems.notices import in_unit
+from podlaw.manifests.units.subjects import LIMIT_RANGE, Subject
+from podlaw.messages.requests.cluster_versions import Version
+from podlaw.messages.responses.outcome import (
+    decide_admission,
+    findings_of,
+    is_rejected,
+    rejections_among,
+    skipped_ranges,
+)
+from podlaw.messages.responses.undecided import find_undecided_checks
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.namespace_findings import shortages_among
+
+if TYPE_CHECKING:
+    from google.rpc import status_pb2
+
+
+Ask = Callable[[pb.EvaluateRequest], pb.EvaluateResponse]
+
+
+class RefusedQuestion(Exception):
+    """A request that got an error status instead of a verdict."""
+
+    def __init__(self, status: "status_pb2.Status") -> None:
+        super().__init__(status.message)
+        self.status = status
+
+    @property
+    def errors(self) -> list[tuple[str, str]]:
+        """The field and the text of each error; a status without fields gives one error."""
+        from google.rpc import error_details_pb2
+
+        errors: list[tuple[str, str]] = []
+        for detail in self.status.details:
+            bad_request = error_details_pb2.BadRequest()
+            if detail.Unpack(bad_request):
+                errors += ((violation.field, violation.description) for violation in bad_request.field_violations)
+        return errors or [("", self.status.message)]
+
+
+_IN_MANIFEST: Final = re.compile(r"(?:pod|persistentVolumeClaim|(?:limitRanges|resourceQuotas)\[\d+\])\.(.+)")
+
+AFTER_ERROR: Final = "part of the input cannot be read, and may contain LimitRanges or quotas"
+"""Why nothing counts as admitted after an error of reading."""
+
+
+class Outcome(StrEnum):
+    """What podlaw says about an object: the words for the API's ``Admission``."""
+
+    ADMITTED = "admitted"
+    REJECTED = "rejected"
+    NOT_CHECKED = "not checked"
+
+
+OUTCOMES: Final = {
+    pb.ADMISSION_ADMITTED: Outcome.ADMITTED,
+    pb.ADMISSION_REJECTED: Outcome.REJECTED,
+    pb.ADMISSION_NOT_CHECKED: Outcome.NOT_CHECKED,
+}
+
+
+@dataclass(frozen=True, slots=True)
+class Answer:
+    """The answer for one subject: a verdict, or the errors of the request as pairs of a field and a text.
+
+    - ``orders`` has the answers for other orders of its LimitRanges, if requested.
+    - ``later`` has the answers to further questions about the admitted Pod or, if it is rejected, the fixed one.
+    - ``why_not_checked`` says why the object does not count as admitted although its verdict allows it.
+    - ``unit`` names the manifests that it is deployed with, such as a chart.
+    - ``after_changes`` and ``without_cuts`` are the verdicts after its fix and after only the harmless changes of the
+      fix's alternative, where they are needed.
+    - ``version`` says how the Kubernetes version of the verdict was chosen.
+    - ``sidecar_warnings`` are not in the verdict, because the check of its namespace usually gives better ones.
+    - ``doubt`` is the name of the finding behind ``why_not_checked``, if the user's own files hold its cause.
+    - ``may_count_twice`` says that a quota may lack room only because its usage already includes the manifests.
+    - ``fails_for_doubt`` and ``fails_for_quota`` say that its doubt, or a shortage of quota, fails a command.
+    """
+
+    subject: Subject
+    limit_ranges: list[Subject]
+    verdict: pb.Verdict | None
+    errors: list[tuple[str, str]] = field(default_factory=list)
+    orders: pb.Orders | None = None
+    quotas: list[Subject] = field(default_factory=list)
+    later: list[pb.Answer] = field(default_factory=list)
+    why_not_checked: str = ""
+    unit: str = ""
+    after_changes: pb.Verdict | None = None
+    without_cuts: pb.Verdict | None = None
+    version: Version | None = None
+    sidecar_warnings: list[pb.Finding] = field(default_factory=list)
+    doubt: str = field(default="", repr=False, kw_only=True)
+    may_count_twice: bool = field(default=False, repr=False, kw_only=True)
+    fails_for_doubt: bool = field(default=False, repr=False, kw_only=True)
+    fails_for_quota: bool = field(default=False, repr=False, kw_only=True)
+
+    @property
+    def outcome(self) -> Outcome:
+        """Whether the object is admitted, rejected or not checked. The exit status and all formats follow this."""
+        has_rejection = self.refused or self.subject.is_rejected_by_cluster
+        has_doubt = self.verdict is None or bool(self.why_not_checked)
+        return OUTCOMES[decide_admission(has_rejection=has_rejection, has_doubt=has_doubt)]
+
+    @property
+    def fails(self) -> bool:
+        """Whether it fails the run of a command."""
+        return self.outcome is Outcome.REJECTED or self.fails_for_doubt or self.fails_for_quota
+
+    @property
+    def has_error(self) -> bool:
+        """Whether the run must fail: there is no verdict, or it depends on a field that a rule cannot read."""
+        return self.verdict is None or bool(self.undecided_errors(uses_details=False))
+
+    def undecided_errors(self, *, uses_details: bool) -> list[str]:
+        """Return why the verdict is no answer for a command; see :func:`list_undecided_errors`."""
+        has_outcome = self.outcome is not Outcome.NOT_CHECKED
+        return list_undecided_errors(self.undecided_texts, has_outcome=has_outcome, uses_details=uses_details)
+
+    @property
+    def undecided_texts(self) -> list[str]:
+        """Why rules that could reject or change the object are undecided, even if another rule rejects it."""
+        return [] if self.verdict is None else [finding.summary for finding in find_undecided_checks(self.verdict)]
+
+    @property
+    def reason(self) -> str:
+        """Why the object is not checked; "" if it is."""
+        if self.outcome is Outcome.REJECTED:
+            return ""
+        return "; ".join(self.error_texts) or self.why_not_checked
+
+    @property
+    def applied_ranges(self) -> list[Subject]:
+        """The LimitRanges that apply to the subject."""
+        skipped = skipped_ranges(self.verdict)
+        return [limit_range for limit_range in self.limit_ranges if limit_range.name not in skipped]
+
+    def with_findings(self, findings: Iterable[pb.Finding]) -> "Answer":
+        """Return the answer with more findings; a rejection among them rejects the object. An error stays one."""
+        if self.verdict is None:
+            return self
+        verdict = pb.Verdict()
+        verdict.CopyFrom(self.verdict)
+        verdict.findings.extend(findings)
+        return replace(self, verdict=verdict)
+
+    def counted_as(self, verdict: pb.Verdict | None) -> "Answer":
+        """Return the answer with another verdict, whose amounts count in the namespace whatever its outcome."""
+        return replace(self, subject=replace(self.subject, counts_anyway=True), verdict=verdict)
+
+    @property
+    def title(self) -> str:
+        """The name that people use for the subject."""
+        return self.subject.title
+
+    @property
+    def label(self) -> str:
+        """The title with the unit."""
+        return in_unit(self.title, self.unit)
+
+    @property
+    def error_texts(self) -> list[str]:
+        """Why there is no verdict: the first error of each field, unless a field around it has one."""
+        texts: dict[str, str] = {}
+        for path, text in self.errors:
+            texts.setdefault(path or text, error_text(path, text))
+        return [text for path, text in texts.items() if not is_below(path, texts)]
+
+    @property
+    def refused(self) -> bool:
+        """Whether a finding rejects the object."""
+        return self.verdict is not None and is_rejected(self.verdict)
+
+    @property
+    def findings(self) -> list[pb.Finding]:
+        """Return the findings about the subject."""
+        return list(self.verdict.findings) if self.verdict is not None else []
+
+    @property
+    def refusals(self) -> list[pb.Finding]:
+        """Return the findings for which Kubernetes rejects the object; those that it reports come first."""
+        return rejections_among(self.findings)
+
+    @property
+    def warnings(self) -> list[pb.Finding]:
+        """Return the warnings about the subject itself; its LimitRanges and quotas have their own answers."""
+        return findings_of(self.verdict, pb.SEVERITY_WARNING, is_limit=self.subject.kind == LIMIT_RANGE)
+
+    @property
+    def shortages(self) -> list[str]:
+        """Return the ResourceQuotas that have no room for all missing replicas of an admitted workload."""
+        return shortages_among(self.findings)
+
+
+def error_text(path: str, text: str) -> str:
+    """Return an error of a request, with the path that its field has in the manifest."""
+    if field := _IN_MANIFEST.fullmatch(path):
+        return f"{field[1]} {text}"
+    return f"{path}: {text}" if path else text
+
+
+def require_decided(answer: Answer) -> Answer:
+    """Turn a rejection into an error if the engine has left it incomplete.
+
+    This is for commands that do not fail because of a rejection.
+    """
+    if answer.refused and (errors := answer.undecided_errors(uses_details=True)):
+        return replace(answer, verdict=None, errors=[("", text) for text in errors])
+    return answer
+
+
+def with_changes(subject: Subject, findings: Iterable[pb.Finding]) -> Subject:
+    """Return a subject with the changes that findings propose, or the same subject if there are none."""
+    value = subject.value
+    for finding in findings:
+        for change in finding.changes:
+            value = changed(value, steps_of(change.path), change.after or None)
+    return subject if value is subject.value else replace(subject, value=value)

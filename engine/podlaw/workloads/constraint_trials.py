@@ -1,0 +1,167 @@
+"""Evaluates each workload again under the other LimitRanges and quotas that could reach it.
+
+Reading has listed these as the ``doubtful_constraints`` of each unit. A workload that they reject is not checked.
+"""
+
+from collections import defaultdict
+from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
+from dataclasses import replace
+
+from podlaw.manifests.units.contents import Documents, DoubtfulConstraints
+from podlaw.manifests.units.state import ClusterState
+from podlaw.manifests.units.subjects import LIMITING, QUOTA, Subject, without_usage
+from podlaw.messages.responses.findings import labelled
+from podlaw.workloads.answer import Answer, Ask
+from podlaw.workloads.namespace_answers import with_namespaces
+from podlaw.workloads.namespace_findings import is_shortage
+
+_Evaluate = Callable[[Documents, str], Iterable[Answer]]
+"""Answers about the subjects of a unit one by one, for a Kubernetes version."""
+
+
+def with_constraint_trials(
+    answers: Iterable[Answer], documents: Documents, evaluate: _Evaluate, ask: Ask
+) -> Iterator[Answer]:
+    """Yield the answers, as "not checked" if other constraints could change their outcome."""
+    trials_by_unit = {unit.name: _Trials(unit, evaluate, ask) for unit in documents.units}
+    for answer in answers:
+        if answer.verdict is None or answer.subject.kind in LIMITING:
+            yield answer
+        else:
+            yield trials_by_unit[answer.unit].revise(answer, answer.verdict.kubernetes)
+
+    # A constraint that could reject a workload must not be reported as one that applies to nothing.
+    rejecting = {place for trials in trials_by_unit.values() for place in trials.rejecting_places}
+    for unit in documents.units:
+        unit.used_elsewhere |= rejecting
+
+
+class _Trials:
+    """The trials of the workloads of one unit."""
+
+    def __init__(self, unit: Documents, evaluate: _Evaluate, ask: Ask) -> None:
+        self._unit = unit
+        self._evaluate = evaluate
+        self._ask = ask
+        self.rejecting_places: set[str] = set()
+        """The constraints of the trials that a workload has failed."""
+        self._passed: set[Hashable] = set()
+        """The trials that have found nothing. Many namespaces have constraints that differ only in their names."""
+        self._shortages: dict[Hashable, str] = {}
+        self._doubts_by_place: dict[str, list[DoubtfulConstraints]] = defaultdict(list)
+        for doubt in unit.doubtful_constraints:
+            for place in doubt.places:
+                self._doubts_by_place[place].append(doubt)
+
+    def revise(self, answer: Answer, kubernetes: str) -> Answer:
+        """Return an answer after all its trials."""
+        subject = answer.subject
+        doubts = [doubt for doubt in self._doubts_by_place[subject.place] if doubt.namespace == subject.namespace]
+        unsettled = [doubt for doubt in doubts if doubt.name not in self._unit.ignored]
+        if answer.refused:
+            return self._doubt_rejection(answer, unsettled, kubernetes)
+        if answer.may_count_twice and self._lacks_room_anyway(answer, kubernetes):
+            answer = replace(answer, may_count_twice=False)
+
+        for doubt in unsettled:
+            if reason := self._find_reason(answer, doubt, kubernetes):
+                self.rejecting_places.update(constraint.place for constraint in doubt.constraints)
+                return replace(answer, why_not_checked=reason, doubt=doubt.name)
+        return answer
+
+    def _find_reason(self, answer: Answer, doubt: DoubtfulConstraints, kubernetes: str) -> str:
+        """Return why a doubt keeps a workload from counting as admitted; "" if it does not."""
+        if not doubt.constraints:
+            return f"{doubt.situation}. {doubt.advice}"
+
+        cause = self._find_rejection(answer.subject, doubt.constraints, kubernetes)
+        if not cause:
+            cause = self._find_shortage(answer.subject.namespace, doubt.quota_users, doubt.constraints, kubernetes)
+            if cause and answer.quotas and self._lacks_room_anyway(answer, kubernetes):
+                return ""  # that shortage is reported, and does not depend on the doubt
+        return f"{doubt.situation}: {cause.removesuffix('.')}. {doubt.advice}" if cause else ""
+
+    def _find_rejection(self, subject: Subject, constraints: Sequence[Subject], kubernetes: str) -> str:
+        """Return why constraints reject a workload; "" if they do not."""
+        key = str(subject.value), _describe_specs(constraints)
+        if key in self._passed:
+            return ""
+        trial = self._try(subject, constraints, kubernetes)
+        if trial.refused:
+            return labelled(trial.refusals[0])
+        self._passed.add(key)
+        return ""
+
+    def _doubt_rejection(self, answer: Answer, doubts: Iterable[DoubtfulConstraints], kubernetes: str) -> Answer:
+        """Withdraw a rejection that rests on a guess."""
+        for doubt in doubts:
+            if not doubt.reason_against_rejection:
+                continue
+            trial = self._try(answer.subject, doubt.constraints, kubernetes)
+            # A trial sees the workload alone, so it says nothing about a rejection that other workloads cause.
+            applied = [*answer.limit_ranges, *answer.quotas]
+            if not trial.refused and self._try(answer.subject, applied, kubernetes).refused:
+                return replace(trial, why_not_checked=doubt.reason_against_rejection, doubt=doubt.name)
+        return answer
+
+    def _lacks_room_anyway(self, answer: Answer, kubernetes: str) -> bool:
+        """Whether the manifests exceed their quotas even if nothing else uses these."""
+        namespace = answer.subject.namespace
+        users = [item for item in self._unit.subjects if item.namespace == namespace and item.kind not in LIMITING]
+        return bool(self._find_shortage(namespace, users, [*answer.limit_ranges, *answer.quotas], kubernetes))
+
+    def _try(self, subject: Subject, constraints: Iterable[Subject], kubernetes: str) -> Answer:
+        (trial,) = self._evaluate(self._isolate(subject.namespace, [subject], constraints), kubernetes)
+        return trial
+
+    def _find_shortage(
+        self, namespace: str, users: Sequence[Subject], constraints: Sequence[Subject], kubernetes: str
+    ) -> str:
+        """Return how the quotas lack room for all replicas of their ``users``; "" if there is room."""
+        if not users:
+            return ""
+        key = *map(id, users), *map(id, constraints)
+        if key not in self._shortages:
+            self._shortages[key] = self._add_up(namespace, users, constraints, kubernetes)
+        return self._shortages[key]
+
+    def _add_up(self, namespace: str, users: Sequence[Subject], constraints: Sequence[Subject], kubernetes: str) -> str:
+        key = tuple(map(_describe_demand, users)), _describe_specs(constraints)
+        if key in self._passed:
+            return ""
+        unused = [_without_quota_usage(constraint) for constraint in constraints]  # it may include the users
+        trial = self._isolate(namespace, [replace(user, namespace=namespace) for user in users], unused)
+        alone = list(self._evaluate(trial, kubernetes))
+        shortage = _describe_lack_of_room(alone, with_namespaces(alone, trial, self._ask))
+        if not shortage:
+            self._passed.add(key)
+        return shortage
+
+    def _isolate(self, namespace: str, subjects: list[Subject], constraints: Iterable[Subject]) -> Documents:
+        """Return a copy of the unit with only these subjects and constraints, all in one namespace."""
+        state = ClusterState(surroundings=self._unit.state.surroundings, user=self._unit.state.user)
+        for constraint in constraints:
+            state.add(replace(constraint, namespace=namespace))
+        return replace(self._unit.with_state(state, subjects), skipped=self._unit.skipped.copy())
+
+
+def _describe_specs(constraints: Iterable[Subject]) -> Hashable:
+    return tuple(sorted(str(constraint.value.get("spec")) for constraint in constraints))
+
+
+def _describe_demand(user: Subject) -> Hashable:
+    """Return what the need of a Pod or claim for quota depends on."""
+    workload = (user.owner.kind, user.owner.wanted, user.owner.missing) if user.owner else None
+    return str(user.value.get("spec")), workload, user.may_exist
+
+
+def _without_quota_usage(constraint: Subject) -> Subject:
+    return replace(constraint, value=without_usage(constraint.value)) if constraint.kind == QUOTA else constraint
+
+
+def _describe_lack_of_room(alone: Sequence[Answer], together: Iterable[Answer]) -> str:
+    """Return the first rejection or shortage of quota that objects get only together."""
+    for before, after in zip(alone, together, strict=False):
+        if not before.refused and (findings := after.refusals or list(filter(is_shortage, after.warnings))):
+            return findings[0].summary
+    return ""

@@ -1,0 +1,119 @@
+"""Sends the objects of one namespace to the rules.
+
+A Deployment is sent with the verdict on its Pod template, from which the rules take what one replica uses of each
+quota. If it updates an existing Deployment, the stored one is sent in the same way, so that only the difference counts.
+"""
+
+from collections.abc import Mapping, Sequence
+from dataclasses import replace
+from typing import Any, NamedTuple
+
+from podlaw.manifests.json_path import text_at
+from podlaw.manifests.problems.variable_marks import SIGN_OF_VARIABLE
+from podlaw.manifests.units.state import ClusterState
+from podlaw.manifests.units.subjects import LIMITING, Subject
+from podlaw.messages.requests.request_builder import request_for
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
+from podlaw.workloads.namespace_members import Member
+from podlaw.workloads.namespace_request import evaluated_template, namespace_object, namespace_request
+from podlaw.workloads.trimmed_pods import with_stand_in_uid
+
+
+class NamespaceQuestion(NamedTuple):
+    """What the rules are asked about one namespace."""
+
+    namespace: str
+    members: Sequence[Member]
+    """The members to send. They are the first ``objects`` of the request, in this order."""
+    all_members: Sequence[Member]
+    state: ClusterState
+    ask: Ask
+    kubernetes: str
+    node_count: int
+    validates_templates: bool
+
+    def build_objects(self) -> list[pb.NamespaceObject]:
+        """Return the members in the form that the rules read."""
+        return [self._build_object(member) for member in self.members]
+
+    def send(self, objects: Sequence[pb.NamespaceObject]) -> pb.Verdict:
+        """Return the verdict on the result of :meth:`build_objects`, or raise :class:`RefusedQuestion`."""
+        request = namespace_request(self.state, self.namespace, self._with_unknown_usage(objects), self.kubernetes)
+        request.node_count = self.node_count
+        has_manifests = any(member.subject.source and not member.subject.source.is_live for member in self.members)
+        if has_manifests and SIGN_OF_VARIABLE in request.SerializeToString():
+            request.manifest_variables.SetInParent()
+        if any(member.autoscaler_target for member in self.members):
+            request.ClearField("facets")  # older copies of the rules know no facet for resized Pods
+        return self.ask(request).verdict
+
+    def admit(self, subject: Subject) -> pb.Verdict | None:
+        """Return the verdict of admission on a Pod or claim; None if the request has errors."""
+        return self._try_admission(subject, self.state.inputs_for_creation(subject))
+
+    def _build_object(self, member: Member) -> pb.NamespaceObject:
+        templates = [
+            evaluated_template(subject, verdict, self._validate_template(subject, verdict))
+            for subject, verdict in member.templates
+        ]
+        manifest = with_stand_in_uid(member.subject)
+        if member.subject.source:
+            manifest = member.subject.source.delivery.note_deployer(manifest)
+        sent = namespace_object(member.subject.kind, manifest, templates)
+        sent.unknown_usage = any(self._has_unknown_usage(answer) for answer in member.answers)
+
+        if previous := self.state.previous.get(member.subject.object_key):
+            sent.stored.CopyFrom(namespace_object(member.subject.kind, previous.value))
+            for subject in self.state.as_admitted.get(member.subject.object_key, previous.subjects):
+                verdict = self.admit(replace(subject, may_exist=True))
+                if verdict is not None:
+                    sent.stored.templates.append(evaluated_template(subject, verdict))
+        return sent
+
+    def _has_unknown_usage(self, answer: Answer) -> bool:
+        if answer.subject.kind in LIMITING:
+            return False
+        return answer.verdict is None or self.state.has_unknown_usage(answer.subject)
+
+    def _with_unknown_usage(self, objects: Sequence[pb.NamespaceObject]) -> list[pb.NamespaceObject]:
+        """Mark each object that uses an unknown amount of quota. If it is not being sent, add a stand-in for it."""
+        malformed = [member.subject for member in self.all_members if member.why_not_checked and member.answers]
+        unknown = {subject.object_key: subject for subject in (*self.state.unknown_users[self.namespace], *malformed)}
+        for member, sent in zip(self.members, objects, strict=True):
+            if member.subject.object_key in unknown:
+                sent.unknown_usage = True
+
+        sent_keys = {member.subject.object_key for member in self.members}
+        stand_ins = [_stand_in(subject) for key, subject in unknown.items() if key not in sent_keys]
+        return [*objects, *stand_ins]
+
+    def _validate_template(self, subject: Subject, verdict: pb.Verdict) -> pb.Verdict | None:
+        """Return the verdict on a template as it is written; None if it needs no validation.
+
+        The API server validates the template of a workload before any LimitRange gives its Pods defaults.
+        """
+        is_template_in_file = subject.owner is not None and subject.source is not None
+        if not is_template_in_file or subject.counts_anyway or not self.validates_templates:
+            return None
+        if not verdict.conclusions.annotation:  # LimitRanger annotates each Pod that gets a default
+            return verdict
+        empty_cluster = ClusterState()
+        return self._try_admission(subject, empty_cluster.inputs_for_creation(subject), facets=["annotation"])
+
+    def _try_admission(
+        self, subject: Subject, inputs: Mapping[str, Any], facets: Sequence[str] = ()
+    ) -> pb.Verdict | None:
+        options = pb.EvaluateRequest(kubernetes=self.kubernetes, facets=facets)
+        try:
+            return self.ask(request_for(subject, inputs, options)).verdict
+        except RefusedQuestion:
+            return None
+
+
+def _stand_in(subject: Subject) -> pb.NamespaceObject:
+    """Return only the name of an object that takes room, but is malformed or in another namespace."""
+    metadata = {"name": subject.name, "uid": text_at(subject.value, "metadata", "uid")}
+    sent = namespace_object(subject.kind, {"metadata": metadata})
+    sent.unknown_usage = True
+    return sent

@@ -1,0 +1,136 @@
+"""Checks each namespace as a whole.
+
+Suppose that a namespace has a ResourceQuota, a Service and a Deployment. These are its *members*
+(:mod:`namespace_members`). They go to the rules in one request (:mod:`namespace_question`), which add up the replicas
+against the quota. Each finding then goes back to the member that it is about (:mod:`namespace_routing`).
+"""
+
+import json
+from collections.abc import Collection, Iterable, Iterator
+from copy import deepcopy
+from itertools import chain
+from typing import Final
+
+from podlaw.manifests.objects.stored_pods import is_stored
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.state import EVERYWHERE
+from podlaw.manifests.units.subjects import CLAIM, QUOTA, Subject
+from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
+from podlaw.workloads.namespace_members import Member, MemberIndex
+from podlaw.workloads.namespace_question import NamespaceQuestion
+from podlaw.workloads.namespace_routing import report_finding, route_finding, set_aside_malformed
+from podlaw.workloads.resize_check import check_resizes
+
+_NEEDS: Final = "quotaNeeds"
+
+
+class Namespaces:
+    """The namespaces of one unit."""
+
+    def __init__(self, answers: Iterable[Answer], unit: Documents, ask: Ask, node_count: int = 0) -> None:
+        """Take the answers about the unit's subjects. Without ``node_count``, the Nodes among its objects count."""
+        self._answers = list(answers)
+        self._state = unit.state
+        self._ignored = unit.ignored
+        self._ask = ask
+        self._node_count = node_count or len({item.name for item in self._state.objects if item.kind == "Node"})
+        self._members = MemberIndex(self._state.objects, self._answers)
+
+        verdicts = [answer.verdict for answer in self._answers if answer.verdict is not None]
+        self._kubernetes = verdicts[0].kubernetes if verdicts else ""
+        self._has_house_rules = any(verdict.has_namespace_rules for verdict in verdicts)
+
+    @property
+    def names(self) -> list[str]:
+        """The names of the namespaces."""
+        return [name for name in self._members.by_namespace if name != EVERYWHERE]
+
+    @property
+    def autoscalers(self) -> Iterator[Subject]:
+        """The autoscalers whose workloads are evaluated."""
+        for members in self._members.by_namespace.values():
+            workloads = {member.kind_and_name for member in members if member.answers}
+            yield from (member.subject for member in members if member.autoscaler_target in workloads)
+
+    def check_all(self, recheck: Collection[str] = ()) -> Iterator[Member]:
+        """Check each namespace with a ResourceQuota, workload or claim; return the objects with something to report.
+
+        House rules about namespaces see every namespace, and objects of all kinds.
+        With ``recheck``, check only these namespaces, and do not validate their templates again.
+        """
+        subjects = (answer.subject for answer in self._answers)
+        with_workloads_or_claims = {subject.namespace for subject in subjects if subject.owner or subject.kind == CLAIM}
+        for name in recheck or self.names:
+            has_autoscaler = any(member.autoscaler_target for member in self._members.by_namespace[name])
+            has_quota = bool(self._state.constraints_in(name, QUOTA))
+            if self._has_house_rules or name in with_workloads_or_claims or has_autoscaler or has_quota:
+                self.check(name, validates_templates=not recheck)
+            else:
+                _note_sidecars(self._members.by_namespace[name])
+
+        members = chain.from_iterable(self._members.by_namespace.values())
+        return (member for member in members if member.findings or member.why_not_checked)
+
+    def check(self, namespace: str, *, validates_templates: bool = True) -> list[dict[str, str]]:
+        """Give the members of one namespace their findings, and return the quota that it needs."""
+        question = NamespaceQuestion(
+            namespace,
+            members=self._select_members(namespace),
+            all_members=self._members.by_namespace[namespace],
+            state=self._state,
+            ask=self._ask,
+            kubernetes=self._kubernetes,
+            node_count=self._node_count,
+            validates_templates=validates_templates,
+        )
+        return self._evaluate(question, may_retry=True)
+
+    def _select_members(self, namespace: str) -> list[Member]:
+        """Return the members that can matter to the rules."""
+        members = [member for member in self._members.by_namespace[namespace] if not member.is_undecodable]
+        if self._state.constraints_in(namespace, QUOTA) or self._has_house_rules:
+            return members
+        targets = {member.autoscaler_target for member in members}
+        return [
+            member
+            for member in members
+            if member.answers or member.autoscaler_target or member.kind_and_name in targets
+        ]
+
+    def _evaluate(self, question: NamespaceQuestion, *, may_retry: bool) -> list[dict[str, str]]:
+        """Ask the rules, hand out their findings, and return the quota that the namespace needs.
+
+        If some members are malformed, leave them unchecked, and try once more without them.
+        """
+        if not question.members:
+            return []
+        try:
+            verdict = question.send(question.build_objects())
+        except RefusedQuestion as refused:
+            well_formed = set_aside_malformed(question.members, refused)
+            if may_retry and len(well_formed) < len(question.members):
+                return self._evaluate(question._replace(members=well_formed), may_retry=False)
+            _mark_all_unchecked(question.members, refused)
+            return []
+
+        for finding in verdict.findings:
+            if member := route_finding(finding, question, self._members):
+                report_finding(finding, member, self._ignored)
+        check_resizes(question, verdict)
+        conclusions = verdict.conclusions.more
+        return json.loads(conclusions[_NEEDS].json) if _NEEDS in conclusions else []
+
+
+def _note_sidecars(members: Iterable[Member]) -> None:
+    """Tell the Pods of a namespace that needs no check about their sidecars."""
+    for member in members:
+        for answer in member.answers:
+            if not is_stored(answer.subject.value):
+                for warning in answer.sidecar_warnings:
+                    member.add_finding(deepcopy(warning))
+
+
+def _mark_all_unchecked(members: Iterable[Member], refused: RefusedQuestion) -> None:
+    reason = ": ".join(filter(None, refused.errors[0]))
+    for member in members:
+        member.why_not_checked = f"its namespace as a whole could not be evaluated: {reason}"

@@ -1,0 +1,33 @@
+"""What all formats say about a run as a whole."""
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from podlaw.evaluation.doubts.injected_sidecars import INJECTED, may_reject_sidecar
+from podlaw.manifests.problems.notices import Notice
+from podlaw.manifests.units.contents import Documents
+from podlaw.messages.responses.outcome import decide_admission
+from podlaw.workloads.answer import OUTCOMES, Answer, Outcome
+from podlaw.workloads.ignoring import is_ignored
+
+
+def as_reported(answer: Answer) -> Answer:
+    """Return an answer for a program: "not checked" if a sidecar could get it rejected, which a screen marks with `?`.
+
+    Until then it counts as admitted, because its own containers still need quota, a node and their fixes.
+    """
+    warnings = [finding for finding in answer.findings if finding.name == INJECTED]  # settings may have removed them
+    sidecar = next(filter(may_reject_sidecar, warnings + answer.sidecar_warnings), None) if warnings else None
+    return replace(answer, why_not_checked=answer.why_not_checked or sidecar.summary) if sidecar else answer
+
+
+def overall_outcome(answers: Sequence[Answer], documents: Documents) -> Outcome:
+    """Return "rejected" if an object is; "admitted" only if there are objects, and everything was checked."""
+    outcomes = {as_reported(answer).outcome for answer in answers}
+    is_complete = outcomes == {Outcome.ADMITTED} and not documents.errors and not documents.unchecked
+    return OUTCOMES[decide_admission(has_rejection=Outcome.REJECTED in outcomes, has_doubt=not is_complete)]
+
+
+def input_warnings(documents: Documents) -> list[Notice]:
+    """Return the warnings of reading that the settings do not ignore."""
+    return [notice for notice in documents.warnings if not is_ignored(notice.name, documents.ignored)]

@@ -1,0 +1,85 @@
+"""Evaluates a set of manifests: each object alone, then on nodes, then with its namespace.
+
+Suppose that the files have a Deployment of three replicas, a LimitRange, a ResourceQuota and a Node. Each *subject*,
+here the Pod template, the LimitRange and the quota, gets an answer, which passes through these steps:
+
+1. :mod:`single_objects` asks whether one Pod of the Deployment is admitted.
+2. :mod:`placing` adds whether its three replicas fit on the Node.
+3. :mod:`namespace_answers` adds whether the quota has room for all three.
+4. :mod:`tool_comparison` repeats those steps if an amount has no value, because tools differ in what they send then.
+5. :mod:`double_counting` and :mod:`constraint_trials` deal with what files alone cannot show about the cluster.
+6. :mod:`saved_failures` quotes the failure in the Deployment's status, if it has one.
+"""
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+
+from podlaw.engine import FieldViolation, RequestError
+from podlaw.manifests.units.contents import Documents
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
+from podlaw.workloads.constraint_trials import with_constraint_trials
+from podlaw.workloads.double_counting import with_double_counting_notes
+from podlaw.workloads.namespace_answers import with_namespaces
+from podlaw.workloads.placing.placement import with_nodes
+from podlaw.workloads.saved_failures import with_saved_failures
+from podlaw.workloads.single_objects import single_answers
+from podlaw.workloads.tool_comparison import ToolComparison
+from podlaw.workloads.trimmed_pods import with_trimmed_pods_running
+
+
+def answers(  # noqa: PLR0913 - the options are named
+    documents: Documents,
+    wanted: pb.EvaluateRequest,
+    ask: Ask,
+    later: Sequence[pb.EvaluateRequest] = (),
+    *,
+    node: pb.NodeState | None = None,
+    report: pb.NodeReport | None = None,
+    observe: Callable[[Iterable[Answer]], Iterable[Answer]] = iter,
+    knows_cluster: bool = False,
+) -> Iterator[Answer]:
+    """Yield the answers for all subjects, in order; in each unit, those for other objects with findings follow.
+
+    :param wanted: a request without objects, whose options apply to every subject.
+    :param ask: returns the response to a request, or raises :class:`RefusedQuestion`.
+    :param later: follow-up questions about each admitted Pod, as the only Pod on the question's node. A rejected Pod
+        is first changed as its findings propose; if they propose nothing, it is skipped.
+    :param node: the node to place the Pods on, unless there are Nodes among the objects.
+    :param report: is filled with the report on ``node``.
+    :param observe: sees the answers for single objects, and passes them on to the later steps.
+    :param knows_cluster: whether the manifests were compared with the stored objects, so that none counts twice.
+    """
+    if node is not None and node.assumed_usage:
+        _check_assumed_usage(node, wanted, ask)
+
+    def evaluate_for_other_tool(sent: Documents) -> Iterator[Answer]:
+        alone = single_answers(sent, wanted, ask, node=node)
+        return with_namespaces(with_nodes(alone, sent, ask, node, wanted=wanted), sent, ask)
+
+    def evaluate_alone(unit: Documents, kubernetes: str) -> Iterator[Answer]:
+        return single_answers(unit, pb.EvaluateRequest(kubernetes=kubernetes), ask)
+
+    if not knows_cluster:
+        documents = with_trimmed_pods_running(documents, wanted, ask)
+    tools = ToolComparison(documents)
+
+    alone = observe(single_answers(tools.applied, wanted, ask, later, node))
+    placed = with_nodes(alone, tools.applied, ask, node, report=report, wanted=wanted)
+    together = with_namespaces(placed, tools.applied, ask)
+    results = tools.compare(together, evaluate_for_other_tool)
+    if not knows_cluster:
+        results = with_double_counting_notes(results, documents)
+        results = with_constraint_trials(results, tools.applied, evaluate_alone, ask)
+    return with_saved_failures(results, documents)
+
+
+def _check_assumed_usage(node: pb.NodeState, wanted: pb.EvaluateRequest, ask: Ask) -> None:
+    """Raise :class:`~podlaw.engine.RequestError` for an invalid assumed usage: one error, not one for each Pod."""
+    request = pb.EvaluateRequest(pod={"text": "{}"}, node={"assumed_usage": node.assumed_usage}, facets=["onNode"])
+    # Any version would do, but a server has prepared that of its control plane.
+    request.control_plane = wanted.control_plane
+    request.allow_nearest_kubernetes = wanted.allow_nearest_kubernetes
+    try:
+        ask(request)
+    except RefusedQuestion as refused:
+        raise RequestError([FieldViolation(*error) for error in refused.errors]) from None

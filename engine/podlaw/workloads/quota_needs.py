@@ -1,0 +1,125 @@
+"""The quota that each namespace needs, and ResourceQuotas that provide it."""
+
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from functools import partial
+from typing import Any, Final
+
+from podlaw.manifests.json_path import at
+from podlaw.manifests.problems.notices import Notice
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import QUOTA, Subject, without_usage
+from podlaw.messages.requests.cluster_versions import ClusterVersions
+from podlaw.messages.responses.notes import is_note
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer, Ask, require_decided
+from podlaw.workloads.namespace_answers import with_namespaces
+from podlaw.workloads.namespace_findings import CONTROLLERS
+from podlaw.workloads.namespaces import Namespaces
+from podlaw.workloads.single_objects import answers_for_versions
+from podlaw.workloads.tool_comparison import ToolComparison
+
+NEW_NAME: Final = "resources"
+"""The name of the ResourceQuota for a namespace that has none."""
+_WHOLE_NAMESPACE: Final = ""
+"""The ``quota`` of the needs that belong to no existing ResourceQuota."""
+
+QuotaNeed = dict[str, str]
+"""What a namespace needs of one resource, as ``rules/namespace/facts.yaml`` declares it and the JSON output shows it::
+
+    {"quota": "budget", "resource": "requests.cpu", "hard": "2", "peak": "3", "raiseTo": "3", ...}
+
+``raiseTo`` is missing if ``hard`` suffices for the ``peak``.
+"""
+
+
+@dataclass(frozen=True, slots=True)
+class NamespaceNeeds:
+    """The conclusion ``quotaNeeds`` about a namespace, and ResourceQuotas that suffice."""
+
+    namespace: str
+    unit: str
+    needs: list[QuotaNeed]
+    quotas: list[dict[str, Any]]
+    places: dict[str, str] = field(default_factory=dict)
+    """Where each existing ResourceQuota is written, by name."""
+
+    @property
+    def is_idle(self) -> bool:
+        """Whether the unit needs nothing in this namespace."""
+        return all(need["peak"] == "0" for need in self.needs)
+
+    def data(self) -> dict[str, Any]:
+        """Return the form for JSON."""
+        return {"namespace": self.namespace, "unit": self.unit, "needs": self.needs, "quotas": self.quotas}
+
+
+def quota_needs(
+    unit: Documents, versions: ClusterVersions, ask: Ask, nodes: int
+) -> tuple[list[NamespaceNeeds], list[Answer]]:
+    """Return what the namespaces of a unit need, and the answers under the ResourceQuotas that provide it."""
+    evaluate_alone = partial(answers_for_versions, versions=[versions], options=pb.EvaluateRequest(), ask=ask)
+
+    def evaluate(documents: Documents) -> Iterator[Answer]:
+        return with_namespaces(evaluate_alone(documents), documents, ask, nodes)
+
+    applied = ToolComparison(unit).applied
+    namespaces = Namespaces(evaluate_alone(applied), applied, ask, nodes)
+    results = []
+    raised_quotas = dict(unit.state.quotas)
+    for namespace in namespaces.names:
+        if needs := namespaces.check(namespace):
+            existing = {quota.name: quota for quota in unit.state.constraints_in(namespace, QUOTA)}
+            raised = _provide_quotas(existing, namespace, needs)
+            places = {name: quota.place for name, quota in existing.items()}
+            results.append(NamespaceNeeds(namespace, unit.name, needs, [quota.value for quota in raised], places))
+            raised_quotas[namespace] = [replace(quota, value=without_usage(quota.value)) for quota in raised]
+
+    # Evaluate everything again, to show what more quota does not solve.
+    tools = ToolComparison(replace(unit, state=replace(unit.state, quotas=raised_quotas)))
+    return results, list(map(require_decided, tools.compare(evaluate(tools.applied), evaluate)))
+
+
+def without_idle_copies(namespaces: Sequence[NamespaceNeeds]) -> Iterator[NamespaceNeeds]:
+    """Leave a quota out of a unit that only holds its file, if a unit with needs lists it too."""
+    in_use = {(entry.namespace, place) for entry in namespaces if not entry.is_idle for place in entry.places.values()}
+    for entry in namespaces:
+        if not entry.is_idle:
+            yield entry
+            continue
+        copies = {name for name, place in entry.places.items() if (entry.namespace, place) in in_use}
+        if quotas := [quota for quota in entry.quotas if quota["metadata"]["name"] not in copies]:
+            yield replace(entry, needs=[need for need in entry.needs if need["quota"] not in copies], quotas=quotas)
+
+
+def _provide_quotas(existing: dict[str, Subject], namespace: str, needs: list[QuotaNeed]) -> list[Subject]:
+    """Return ResourceQuotas that meet the needs: the existing ones with higher limits, or else a new one."""
+    quotas = existing or {_WHOLE_NAMESPACE: Subject(QUOTA, {"metadata": {"name": NEW_NAME}}, "", namespace)}
+    raised = []
+    for name, quota in quotas.items():
+        own_needs = [need for need in needs if need["quota"] == name]
+        raised.append(replace(quota, value=_raise_quota(quota, namespace, own_needs)))
+    return raised
+
+
+def _raise_quota(quota: Subject, namespace: str, needs: list[QuotaNeed]) -> dict[str, Any]:
+    """Return a ResourceQuota in which the limits that are too low are raised; none is lowered."""
+    amounts = {need["resource"]: need.get("raiseTo", need.get("hard")) for need in needs}
+    hard = {resource: amount for resource, amount in amounts.items() if amount is not None}
+
+    metadata = {"name": quota.name, "namespace": namespace}
+    for name in ("labels", "annotations"):
+        if value := at(quota.value, ("metadata", name)):
+            metadata[name] = value
+    spec = {**(quota.value.get("spec") or {}), "hard": hard}
+    return {"apiVersion": "v1", "kind": QUOTA, "metadata": metadata, "spec": spec}
+
+
+def caveats(answer: Answer, *, with_notes: bool = True) -> Iterator[Notice]:
+    """Yield what more quota does not solve for an object, and what the amounts leave out."""
+    texts = [f"still rejected: {finding.summary}" for finding in answer.refusals[:1]]
+    if answer.reason:
+        texts.append(f"not checked: {answer.reason}")
+    warnings = [warning for warning in answer.warnings if with_notes or not is_note(warning)]
+    texts += [finding.summary for finding in warnings if finding.stage == CONTROLLERS]
+    return (Notice(answer.title, text, answer.subject.place, unit=answer.unit) for text in texts)

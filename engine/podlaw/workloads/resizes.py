@@ -1,0 +1,115 @@
+"""The Pods that a VerticalPodAutoscaler can make, and what their verdicts mean for their workload."""
+
+import json
+from collections.abc import Iterator
+from dataclasses import dataclass, replace
+from typing import Any, Final
+
+from podlaw.manifests.json_path import changed, steps_of
+from podlaw.manifests.units.subjects import Subject, container_names
+from podlaw.messages.responses.findings import SHORT_SUMMARY
+from podlaw.messages.responses.outcome import rejections_among
+from podlaw.messages.responses.topics import TOPIC
+from podlaw.v1 import policy_pb2 as pb
+
+_SMALLEST: Final = "smallestPods"
+_LARGEST: Final = "largestPods"
+"""The conclusions of the rules about namespaces."""
+
+_LOWER_MAXIMUM_HINT: Final = ". A lower maxAllowed helps, too"
+
+TOO_LARGE: Final = "vertical-autoscalers/above-maximum"
+TOO_SMALL: Final = "vertical-autoscalers/below-minimum"
+
+
+@dataclass(frozen=True, slots=True)
+class Resize:
+    """A Pod template at the smallest or largest size that the autoscaler named ``scaler`` can set.
+
+    In the request about the namespace, ``member`` is the index of the workload, and ``template`` that of its template.
+    Each of the ``amounts`` has a container, a resource, and the new request and limit.
+    """
+
+    member: int
+    template: int
+    is_largest: bool
+    scaler: str
+    amounts: list[dict[str, str]]
+
+    def apply(self, subject: Subject, verdict: pb.Verdict) -> Subject:
+        """Return the Pod with these amounts. The autoscaler sees it after the defaults of LimitRanges."""
+        value: Any = subject.value
+        paths = {name: path for path, name in container_names(value).items()}
+        for default in verdict.values:
+            if default.subject:
+                value = changed(value, steps_of(default.path), default.value)
+
+        for amount in self.amounts:
+            for requirement in ("request", "limit"):
+                steps = (*steps_of(paths[amount["container"]]), "resources", f"{requirement}s", amount["resource"])
+                value = changed(value, steps, amount.get(requirement))
+        return replace(subject, value=value)
+
+    def rejections(self, verdict: pb.Verdict, before: pb.Verdict | None) -> Iterator[pb.Finding]:
+        """Yield the rejections of the Pod that it did not have ``before``, and that the autoscaler does not avoid.
+
+        The autoscaler keeps a Pod within the bounds of LimitRanges for whole Pods, as far as its policy allows. So such
+        a bound only counts if even the smallest Pod is above it, or the largest below it.
+        Rejections by quotas are left out, because the caller checks quotas with all replicas.
+        """
+        earlier = rejections_among(before.findings) if before is not None else []
+        known = {(finding.name, finding.explanation.at) for finding in earlier}
+        for finding in rejections_among(verdict.findings):
+            explanation = finding.explanation
+            if (finding.name, explanation.at) in known:
+                continue
+
+            # For a bound on the whole Pod, `at` names a sum instead of a field of the spec.
+            avoidable_bound = explanation.at_most if self.is_largest else explanation.at_least
+            is_avoided = (
+                explanation.limit_range
+                and avoidable_bound == explanation.bound
+                and not explanation.at.startswith("spec")
+            )
+            if not is_avoided and (explanation.limit_range or finding.field or finding.rule.house):
+                yield finding
+
+    def warn_of_rejection(self, rejection: pb.Finding) -> pb.Finding:
+        """Return the warning about a rejection of the Pod."""
+        is_too_large = (
+            bool(rejection.explanation.at_most) and rejection.explanation.at_most == rejection.explanation.bound
+        )
+        text = f"its new Pods are rejected: {rejection.summary}. Change minAllowed, maxAllowed or controlledValues"
+        return self._warning(TOO_LARGE if is_too_large else TOO_SMALL, text, rejection.explanation.resource)
+
+    def warn_of_shortage(self, shortage: pb.Finding) -> pb.Finding:
+        """Return the warning about a finding that the namespace gets with this Pod."""
+        warning = self._warning(TOO_LARGE, shortage.summary + _LOWER_MAXIMUM_HINT, "")
+        warning.stage = shortage.stage
+        warning.explanation.CopyFrom(shortage.explanation)
+        for key in ("shortage", TOPIC):  # today's replicas have room
+            warning.explanation.more.pop(key, None)
+        if beside_table := shortage.explanation.more.get(SHORT_SUMMARY):
+            warning.explanation.more[SHORT_SUMMARY] = self._at_bound(beside_table + _LOWER_MAXIMUM_HINT)
+        return warning
+
+    def _at_bound(self, text: str) -> str:
+        bound = "largest" if self.is_largest else "smallest"
+        return f"at the {bound} size that VerticalPodAutoscaler {self.scaler} can set, {text}"
+
+    def _warning(self, name: str, text: str, resource: str) -> pb.Finding:
+        summary = self._at_bound(text)
+        warning = pb.Finding(name=name, severity=pb.SEVERITY_WARNING, summary=summary, message=summary)
+        warning.explanation.resource = resource
+        return warning
+
+
+def resizes_in(verdict: pb.Verdict) -> list[Resize]:
+    """Return the Pods that the rules ask to try, the smallest first."""
+    conclusions = verdict.conclusions.more
+    return [
+        Resize(int(pod["object"]), int(pod["template"]), name == _LARGEST, pod["scaler"], pod["amounts"])
+        for name in (_SMALLEST, _LARGEST)
+        if name in conclusions
+        for pod in json.loads(conclusions[name].json)
+    ]

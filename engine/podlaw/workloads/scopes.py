@@ -1,0 +1,84 @@
+"""Divides the input into what is checked together: each unit, and each namespace that several units share.
+
+If two charts deploy to the namespace ``shop``, they compete for its quota. So there are three scopes: each chart
+without ``shop``, and ``shop`` with the objects of both.
+"""
+
+from collections import defaultdict
+from collections.abc import Collection, Iterator
+from dataclasses import replace
+from typing import NamedTuple
+
+from podlaw.manifests.units.contents import Documents, SharedNamespace
+from podlaw.manifests.units.subjects import LIMITING, QUOTA, Subject
+
+
+class Scope(NamedTuple):
+    """Objects that are applied together, and the units that they come from."""
+
+    documents: Documents
+    units: list[Documents]
+
+    def unit_of(self, subject: Subject) -> Documents:
+        """Return the unit that has an object; the first one for a quota that applies to all."""
+        if len(self.units) > 1:
+            for unit in self.units:
+                if any(other is subject for other in unit.state.objects):
+                    return unit
+        return self.units[0]
+
+
+def scopes(documents: Documents) -> Iterator[Scope]:
+    """Yield the scopes. A unit that shares a namespace with several variants of another is in a scope with each."""
+    yield from _unit_scopes(documents)
+    for namespace in documents.shared_namespaces:
+        yield Scope(_join_units(namespace), namespace.units)
+
+
+def _unit_scopes(documents: Documents) -> Iterator[Scope]:
+    """Yield each unit without the namespaces that it shares."""
+    shared_by_unit: dict[int, set[str]] = defaultdict(set)
+    for namespace in documents.shared_namespaces:
+        for unit in namespace.units:
+            shared_by_unit[id(unit)].add(namespace.name)
+
+    for unit in documents.units:
+        shared = shared_by_unit[id(unit)]
+        unshared = _exclude_namespaces(unit, shared) if shared else unit
+        yield Scope(unshared, [unit])
+
+
+def _exclude_namespaces(unit: Documents, namespaces: Collection[str]) -> Documents:
+    objects = [subject for subject in unit.state.objects if subject.namespace not in namespaces]
+    subjects = [subject for subject in unit.subjects if subject.namespace not in namespaces]
+    return unit.with_state(replace(unit.state, objects=objects), subjects)
+
+
+def _join_units(namespace: SharedNamespace) -> Documents:
+    """Return what all units have in a namespace, and their Nodes, as if they were one unit."""
+    name, units = namespace
+    joined = Documents(ignored=units[0].ignored, name=", ".join(unit.name for unit in units))
+    state = joined.state
+    for unit in units:
+        joined.subjects += (subject for subject in unit.subjects if subject.namespace == name)
+        state.objects += (item for item in unit.state.objects if item.namespace == name or item.kind == "Node")
+        state.unknown_users[name] += unit.state.unknown_users.get(name, ())
+        state.missing_objects |= unit.state.missing_objects
+        joined.state.surroundings |= unit.state.surroundings
+        for kind in LIMITING:
+            for constraint in unit.state.constraints_in(name, kind):
+                if not any(other.is_apart_from(constraint) for other in units):
+                    state.add_stored(constraint)
+
+    # A unit that lacks one of the quotas was evaluated without it, so what its objects use of that quota is unknown.
+    quotas = {quota.name for quota in state.constraints_in(name, QUOTA)}
+    for unit in units:
+        if quotas - {quota.name for quota in unit.state.constraints_in(name, QUOTA)}:
+            state.unknown_users[name] += _quota_users(unit, name)
+    return joined
+
+
+def _quota_users(unit: Documents, namespace: str) -> list[Subject]:
+    """Return the objects of a unit in a namespace that are Pods or claims, or create them."""
+    keys = {subject.object_key for subject in unit.subjects if subject.kind not in LIMITING}
+    return [item for item in unit.state.objects if item.namespace == namespace and item.object_key in keys]

@@ -1,0 +1,316 @@
+"""Answers each facet of the case format from a verdict.
+
+For example, ``CaseEvaluator({"pod": pod}, "1.35", policy.evaluate).answer("qosClass")`` looks up the function for that
+facet in ``FACETS``. That asks for the verdict of admission, and returns its conclusion, such as ``"Burstable"``.
+
+The caller passes in the function that evaluates requests (``Ask``), so the same code works for this process and for a
+server.
+"""
+
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from typing import Any, Final, Protocol
+
+from podlaw.cases.answering.node_facets import (
+    NODE_FACETS,
+    POD_TOTAL_FACETS,
+    SURROUNDINGS,
+    HasConclusions,
+    is_stored,
+    totals,
+)
+from podlaw.cases.answering.own_facets import ADMITTED, DEFAULTS, OUTCOME, REJECTED, UNCHECKED, defaults, outcome
+from podlaw.cases.answering.request_messages import CheckAsNewRequest
+from podlaw.cases.answering.whole_call import CALL_FACETS, POD_FACETS, Call, message_for
+from podlaw.engine import Request, UnsupportedRequest, Verdict
+from podlaw.manifests.units.state import NOT_CHECKED
+from podlaw.messages.requests.facets import ON_NODE
+from podlaw.v1 import policy_pb2 as pb
+
+
+class CaseError(Exception):
+    """A case that cannot be evaluated; the text says why."""
+
+
+class Denial(Protocol):
+    """One denial or warning of a verdict."""
+
+    @property
+    def name(self) -> str: ...  # noqa: D102
+    @property
+    def message(self) -> str: ...  # noqa: D102
+    @property
+    def field(self) -> str: ...  # noqa: D102
+    @property
+    def summary(self) -> str: ...  # noqa: D102
+    @property
+    def type(self) -> str: ...  # noqa: D102
+    @property
+    def root(self) -> str: ...  # noqa: D102
+
+
+class Answered(HasConclusions, Protocol):
+    """The parts of a verdict that facets need."""
+
+    @property
+    def stage(self) -> str: ...  # noqa: D102
+    @property
+    def refusals(self) -> Sequence[Denial]: ...  # noqa: D102
+    @property
+    def warnings(self) -> Sequence[Denial]: ...  # noqa: D102
+    @property
+    def objects(self) -> Mapping[str, Any]: ...  # noqa: D102
+    @property
+    def patches(self) -> Mapping[str, list[dict[str, Any]]]: ...  # noqa: D102
+
+
+Ask = Callable[[Request], Answered]
+
+
+def expectation(case: Mapping[str, Any], facets: Iterable[str], ask: Ask, call: Call | None = None) -> dict[str, Any]:
+    """Return the answers to the facets of a case, by facet; raises what :meth:`CaseEvaluator.answer` raises."""
+    evaluator = CaseEvaluator(case["input"], case.get("kubernetes", ""), ask, call)
+    answers = {facet: evaluator.answer(facet) for facet in facets}
+    return {facet: answer for facet, answer in answers.items() if answer is not None}
+
+
+class CaseEvaluator:
+    """Evaluates one case, whose inputs are ``given``. Each verdict is computed once, even if several facets need it.
+
+    Callers need only :meth:`answer`. The functions in ``FACETS`` use three layers, of which each calls the next:
+
+    - :meth:`judged` chooses the inputs of admission;
+    - :meth:`verdict` takes inputs by name, and caches the result;
+    - :meth:`answer_to` builds the request, and sends it.
+
+    Their parameter ``question`` names the rules to evaluate alone, such as ``fit``, or is "" for admission.
+    """
+
+    def __init__(self, given: Mapping[str, Any], kubernetes: str, ask: Ask, call: Call | None = None) -> None:
+        """``kubernetes`` is "" for the default version. Only the ``CALL_FACETS`` need ``call``."""
+        self.given = given
+        self.kubernetes = kubernetes
+        self.ask = ask
+        self.call = call
+        self.response: pb.EvaluateResponse | None = None
+        self.verdicts: dict[tuple[tuple[str, ...], str], Answered] = {}
+
+    def answer(self, facet: str) -> Any:
+        """Return the answer to a facet.
+
+        Raises :class:`CaseError` if the case lacks what the facet needs, :class:`UnsupportedRequest` if podlaw
+        does not support the facet, and what ``ask`` raises.
+        """
+        if facet not in FACETS:
+            raise UnsupportedRequest(facet)
+        return FACETS[facet](self)
+
+    def verdict(self, inputs: Sequence[str], question: str = "", instead: Mapping[str, Any] | None = None) -> Answered:
+        """Return the cached verdict on the named inputs of the case.
+
+        ``instead`` overrides inputs. It is not part of the cache key, so it must not vary for one question.
+        """
+        key = (tuple(inputs), question)
+        if key not in self.verdicts:
+            given = {**self.given, **(instead or {})}
+            self.verdicts[key] = self.answer_to({name: given[name] for name in inputs if name in given}, question)
+        return self.verdicts[key]
+
+    def answer_to(self, inputs: Mapping[str, Any], question: str) -> Answered:
+        """Evaluate these inputs with the version and operation of the case, without the cache."""
+        request_type = CheckAsNewRequest if self.given.get("checkAsNew") is True else Request
+        request = request_type(
+            inputs=inputs,
+            kubernetes=self.kubernetes,
+            operation=self.given.get("operation", "CREATE"),
+            subresource=self.given.get("subresource", ""),
+            question=question,
+            without_house_values=self.given.get("withoutHouseValues"),
+        )
+        return self.ask(request)
+
+    def judged(self, question: str = "") -> Answered:
+        """Return the verdict on the object of the case, with its LimitRanges and RuntimeClass."""
+        objects = [name for name in ("pod", "persistentVolumeClaim") if name in self.given]
+        if not objects:
+            raise CaseError("a case has a `pod` or a `persistentVolumeClaim`")
+        stored = [name for name in ("oldPod", "oldPersistentVolumeClaim") if name in self.given]
+        host = ("node",) if self.given.get("subresource") == "resize" and not question else ()
+        return self.verdict((*objects, *stored, *host, "limitRanges", *SURROUNDINGS), question)
+
+    def whole_response(self, facet: str) -> pb.EvaluateResponse:
+        """Return the response to a whole call that has a facet. The last one serves again if it has enough."""
+        if self.call is None:
+            raise UnsupportedRequest(facet)
+        if self.response is not None:
+            has_enough = "pod" in self.given if facet in POD_FACETS else self.response.HasField("node_report")
+            if has_enough:
+                return self.response
+        self.response = self.call(message_for(self.given, self.kubernetes, facet))
+        return self.response
+
+
+def subject_of(given: Mapping[str, Any]) -> str:
+    """Return the name of the input with the Pod or claim; "" if a case has neither."""
+    return next((name for name in ("pod", "persistentVolumeClaim") if name in given), "")
+
+
+def _is_rejected(verdict: HasConclusions) -> bool:
+    """In a case, ``allowed`` only says that nothing rejects the object. The engine's also needs decided rules."""
+    return verdict.is_rejected if isinstance(verdict, Verdict) else not verdict.allowed
+
+
+def _outcome(evaluator: CaseEvaluator) -> str:
+    if "pod" in evaluator.given and "nodePods" in evaluator.given:  # what the rules about nodes cannot see counts, too
+        return outcome(evaluator.whole_response(ON_NODE))
+    verdict = evaluator.judged() if subject_of(evaluator.given) else evaluator.verdict(("limitRanges", *SURROUNDINGS))
+    if _is_rejected(verdict):
+        return REJECTED
+    return UNCHECKED if any(warning.name == NOT_CHECKED for warning in verdict.warnings) else ADMITTED
+
+
+def _defaults(evaluator: CaseEvaluator) -> dict[str, Any]:
+    patches = evaluator.judged().patches
+    subject = subject_of(evaluator.given)
+    return defaults(evaluator.given[subject], patches.get(subject, ()))
+
+
+def _admission(evaluator: CaseEvaluator) -> dict[str, Any]:
+    verdict = evaluator.judged()
+    answered = {
+        "allowed": not _is_rejected(verdict),
+        "stage": verdict.stage,
+        "errors": [_error(refusal) for refusal in verdict.refusals],
+    }
+    # There is no annotation if decoding failed, nor for a claim; clients of a server can leave out the object.
+    if "annotation" in verdict.conclusions and "pod" in verdict.objects:
+        answered["resources"] = resources_of(verdict.objects["pod"])
+        answered["annotation"] = verdict.conclusions["annotation"]
+    return answered
+
+
+def _warnings(evaluator: CaseEvaluator) -> list[str]:
+    return [warning.summary for warning in evaluator.judged().warnings]
+
+
+def _inject(evaluator: CaseEvaluator) -> dict[str, Any]:
+    verdict = evaluator.judged("injection")
+    if verdict.refusals and "annotation" not in verdict.conclusions:
+        raise CaseError(f"the object cannot be decoded: {verdict.refusals[0].message}")
+    if "pod" not in evaluator.given:
+        raise CaseError("this facet needs a `pod`")
+    return {"resources": resources_of(verdict.objects["pod"]), "annotation": verdict.conclusions["annotation"]}
+
+
+def _check(evaluator: CaseEvaluator) -> list[str]:
+    return [refusal.message for refusal in evaluator.judged("check").refusals]
+
+
+def _validation_facet(name: str) -> Callable[[CaseEvaluator], list[list[Any]]]:
+    """Return a function that lists the errors of each object in an input, such as ``limitRanges``."""
+
+    def validation(evaluator: CaseEvaluator) -> list[list[Any]]:
+        # In a case with a Pod or claim, these inputs belong to the request about that object.
+        circumstances = () if subject_of(evaluator.given) else ("namespace", "time", "user")
+        verdict = evaluator.verdict((name, *circumstances))
+        objects = evaluator.given.get(name) or ()
+        errors = []
+        for index in range(len(objects)):
+            root = f"{name}[{index}]"
+            errors.append([_error(refusal) for refusal in verdict.refusals if refusal.root == root])
+        return errors
+
+    return validation
+
+
+def _error(refusal: Denial) -> str | dict[str, str]:
+    if not refusal.field:
+        return refusal.message
+    return {"field": refusal.field, "type": refusal.type, "detail": refusal.message}
+
+
+def resources_of(pod: Mapping[str, Any]) -> dict[str, Any]:
+    """Return the resources of a Pod in the format of cases."""
+    spec = pod.get("spec") or {}
+    return {
+        "containers": _resources_by_container(spec.get("containers")),
+        "initContainers": _resources_by_container(spec.get("initContainers")),
+        "pod": _requests_and_limits(spec["resources"]) if spec.get("resources") is not None else {},
+    }
+
+
+def _resources_by_container(containers: list[Mapping[str, Any]] | None) -> dict[str, Any]:
+    return {
+        container.get("name", ""): _requests_and_limits(container.get("resources") or {})
+        for container in containers or ()
+    }
+
+
+def _requests_and_limits(resources: Mapping[str, Any]) -> dict[str, Any]:
+    return {name: dict(resources.get(name) or {}) for name in ("requests", "limits")}
+
+
+def _call_facet(facet: str) -> Callable[[CaseEvaluator], Any]:
+    """Return a function that reads a facet from the response to a whole call."""
+
+    def answer(evaluator: CaseEvaluator) -> Any:
+        if (answered := CALL_FACETS[facet](evaluator.whole_response(facet))) is None:
+            raise UnsupportedRequest(f"the response lacks {facet}")
+        return answered
+
+    return answer
+
+
+def _conclusion_facet(name: str) -> Callable[[CaseEvaluator], Any]:
+    """Return a function that answers a facet with the conclusion of the same name."""
+
+    def conclusion(evaluator: CaseEvaluator) -> Any:
+        verdict = totals(evaluator) if name in POD_TOTAL_FACETS and is_stored(evaluator) else evaluator.judged()
+        if "pod" in evaluator.given and not verdict.conclusions and _is_rejected(verdict):
+            return None  # the Pod cannot be decoded, so there are no conclusions
+        if name not in verdict.conclusions:
+            raise UnsupportedRequest(f"this policy does not conclude {name}")
+        return verdict.conclusions[name]
+
+    return conclusion
+
+
+VALIDATIONS: Final = ("limitRangeValidation", "resourceQuotaValidation")
+"""The facets with the validation errors of the LimitRanges and ResourceQuotas themselves."""
+
+_CONCLUSIONS: Final = ("qosClass", "podRequests", "podLimits", "limitRangerPodRequests", "limitRangerPodLimits")
+
+# The facets that podlaw supports, by their names in the case format.
+FACETS: Final[dict[str, Callable[[CaseEvaluator], Any]]] = {
+    "admission": _admission,
+    OUTCOME: _outcome,
+    DEFAULTS: _defaults,
+    "warnings": _warnings,
+    "limitRangeValidation": _validation_facet("limitRanges"),
+    "resourceQuotaValidation": _validation_facet("resourceQuotas"),
+    "limitRangerInject": _inject,
+    "limitRangerCheck": _check,
+    **{name: _conclusion_facet(name) for name in _CONCLUSIONS},
+    **NODE_FACETS,
+    **{facet: _call_facet(facet) for facet in CALL_FACETS},
+}
+
+FACETS_BY_INPUT: Final[dict[str, tuple[str, ...]]] = {
+    "pod": ("admission", *_CONCLUSIONS),
+    "persistentVolumeClaim": ("admission",),
+    "limitRanges": ("limitRangeValidation",),
+    "resourceQuotas": ("resourceQuotaValidation",),
+}
+"""The facets that apply to an object without a node, by the input that contains the object."""
+
+FACETS_BY_QUESTION: Final[dict[str, tuple[str, ...]]] = {
+    "injection": ("limitRangerInject",),
+    "check": ("limitRangerCheck",),
+    "fit": ("scheduling",),
+    "memoryVolumes": ("emptyDirMemorySize",),
+    "oomScore": ("oomScoreAdj",),
+    "cgroup": ("cgroup",),
+    "localStorage": ("localStorageEvictions", "localStorageEvicted"),
+    "ranking": ("ranking", "evicted", "skipped", "rankingTies"),
+    "thresholds": ("configError", "thresholds"),
+}
+"""The facets that one question of the policy answers."""

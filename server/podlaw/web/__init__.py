@@ -1,1 +1,0 @@
-"""Serves the API as JSON over HTTP, with health checks and metrics. It needs the extra ``podlaw[web]``."""

@@ -1,0 +1,43 @@
+"""An audit looks through its files first: it must find all LimitRanges, and the same in each run."""
+
+import json
+import os
+import subprocess
+import sys
+
+import pytest
+
+from podlaw.audit import files
+from podlaw.audit.survey import survey
+from tests.places import ROOT
+
+PODS = [{"kind": "Pod", "metadata": {"name": f"web-{number}"}} for number in range(9)]
+LIMIT_RANGES = [{"metadata": {"namespace": f"team-{number}"}, "kind": "LimitRange"} for number in range(9)]
+
+
+@pytest.mark.parametrize("size", range(50, 200, 7))
+@pytest.mark.parametrize("form", ["lines", "list", "one line"])
+def test_limit_ranges_between_two_parts(tmp_path, monkeypatch, form, size):
+    monkeypatch.setattr(files, "_PART", size)
+    monkeypatch.setattr(files, "_TAIL", 200)
+    objects = [one for pair in zip(PODS, LIMIT_RANGES, strict=True) for one in pair]
+    value = {"apiVersion": "v1", "items": objects, "kind": "List"}
+    text = "\n".join(map(json.dumps, objects if form == "lines" else [value]))
+    file = tmp_path / "objects.json"
+    file.write_text(json.dumps(value, indent=4) if form == "list" else text)
+    found = survey([(str(file), "")])
+    assert found.errors == []
+    assert {namespace for _, namespace in found.around} == {f"team-{number}" for number in range(9)}
+
+
+@pytest.mark.long
+def test_each_run_finds_the_same(tmp_path):
+    """An interrupted audit is recognised by what it asked."""
+    file = tmp_path / "objects.jsonl"
+    file.write_text("\n".join(map(json.dumps, LIMIT_RANGES)))
+    code = f"from podlaw.audit.survey import survey; print(survey([({str(file)!r}, '')]))"
+    first, second = (
+        subprocess.check_output([sys.executable, "-c", code], cwd=ROOT, env={**os.environ, "PYTHONHASHSEED": seed})
+        for seed in "12"
+    )
+    assert first == second

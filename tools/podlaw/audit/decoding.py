@@ -1,0 +1,117 @@
+"""Decodes the records of a file, and unpacks the lists among them."""
+
+import json
+import re
+from collections.abc import Iterable, Iterator
+from contextlib import suppress
+from typing import Any, Final
+
+from podlaw.audit.files import MAX_RECORD, Part, Record
+from podlaw.engine.syntax.yaml_reader import Limits
+from podlaw.manifests.decoding.decoder import (
+    Document,
+    DuplicateKey,
+    ManifestError,
+    constant,
+    decode_all,
+    without_surrogates,
+)
+from podlaw.manifests.decoding.scalars import number
+from podlaw.manifests.documents import list_content
+from podlaw.manifests.json_path import text_at
+from podlaw.manifests.units.subjects import RANDOM
+
+_DECODER_LIMITS: Final = Limits(size=MAX_RECORD, nodes=4_000_000)
+JSON: Final = json.JSONDecoder(parse_float=number, parse_constant=constant)
+"""Decodes what a program wrote. It does not look for keys that are there twice: that would take half as long again."""
+_GENERATED_TOKEN: Final = re.compile(rb"kube-api-access-[bcdfghjklmnpqrstvwxz2456789]{5}(?![\w.-])")
+"""A name that Kubernetes made up, from these characters; the Pod that replaces a stored one gets another."""
+_ANY_TOKEN: Final = f"kube-api-access-{RANDOM}".encode()
+_CONTINUE: Final = re.compile(r'"continue": ?"([^"]+)')
+TOO_DEEP: Final = "is nested too deeply"
+
+
+def decoded(record: Record, part: Part, duplicates: list[DuplicateKey] | None = None) -> Iterator[Any]:
+    """Yield the documents in a record.
+
+    The random names of token volumes are replaced by a fixed one, so that replicas are equal.
+    Repeated keys are added to ``duplicates``, except for JSON that an API server or a decision log wrote.
+
+    :raises ManifestError: if it cannot be decoded.
+    """
+    data = _GENERATED_TOKEN.sub(_ANY_TOKEN, record.data)
+    if part.is_json:
+        try:
+            yield from _decode_json(data, part, duplicates)
+        except ManifestError as error:
+            documents = _retry_as_yaml(data, error)
+        else:
+            return
+    else:
+        documents = decode_all(data, _DECODER_LIMITS)
+    for document in documents:
+        if duplicates is not None:
+            duplicates += document.duplicates
+        yield document.value
+
+
+def _retry_as_yaml(data: bytes, error: ManifestError) -> Iterable[Document]:
+    """Return the documents of a record that only looks like one object in JSON; else raise its error."""
+    try:
+        return list(decode_all(data, _DECODER_LIMITS))
+    except ManifestError:
+        raise error from None
+
+
+def _decode_json(data: bytes, part: Part, duplicates: list[DuplicateKey] | None) -> Iterator[Any]:
+    """Yield the one object of a record in JSON.
+
+    If the record ends one page of a longer list, an empty List with the ``continue`` token follows, so that the input
+    is reported as incomplete.
+    """
+    try:
+        text = data.decode("utf-8-sig", "replace").strip()
+        value, end = JSON.raw_decode(text)
+    except ValueError as error:
+        raise ManifestError(f"is not JSON: {error}") from None
+    except RecursionError:
+        raise ManifestError(TOO_DEEP) from None
+
+    ends_properly = text[end : end + 1] in ("", ",", "\n", "\r")
+    if not ends_properly or (not part.is_list and "{" in text[end:]):
+        raise ManifestError("holds more than one object in a line")
+    may_have_surrogates = "\\ud" in text or "\\uD" in text
+    yield without_surrogates(value) if may_have_surrogates else value
+
+    if duplicates is not None and not _is_written_by_program(text):
+        with suppress(ManifestError):  # the careful decoder has lower limits
+            for document in decode_all(text[:end].encode(), _DECODER_LIMITS):
+                duplicates += document.duplicates
+
+    if part.is_list:
+        token = _CONTINUE.search(text, end)  # the end of the list follows its last item
+        if token:
+            yield {"kind": "List", "items": [], "metadata": {"continue": token[1]}}
+
+
+def _is_written_by_program(text: str) -> bool:
+    """Whether JSON comes from an API server or a decision log."""
+    return '"uid"' in text or '"expect"' in text
+
+
+def objects_in(record: Record, part: Part) -> Iterator[tuple[Any, str]]:
+    """Yield the objects of a record with their kinds. Stop silently at an error, which ``counting`` reports."""
+    with suppress(ManifestError):
+        for document in decoded(record, part):
+            yield from items(document)
+
+
+def items(value: Any, kind: str = "") -> Iterator[tuple[Any, str]]:
+    """Yield an object, or the items of a list, each with its kind; ``kind`` is that of objects that do not name it."""
+    kind = text_at(value, "kind") or kind
+    content = list_content(value, kind)
+    if content and isinstance(content.items, list):
+        for item in content.items:
+            yield from items(item, content.kind)
+    else:
+        yield value, kind

@@ -1,0 +1,209 @@
+"""Finds the Pods of many nodes that are over or near a limit on local storage, and those that are evicted first.
+
+:data:`podlaw.audit.counting.Tally` lists the forms of the results.
+"""
+
+from collections import Counter, defaultdict
+from collections.abc import Container, Iterable, Iterator, Mapping
+from contextlib import ExitStack
+from pathlib import Path
+from typing import IO, Any, Final
+from zlib import crc32
+
+from podlaw.analysis.handover import receiver
+from podlaw.audit.decoding import JSON, objects_in
+from podlaw.audit.files import Part, records
+from podlaw.audit.question import Question
+from podlaw.audit.rows import Row, RowKind, Tally
+from podlaw.engine import Policy, RequestError
+from podlaw.engine.values.quantity import parse
+from podlaw.evaluation.steps import evaluate
+from podlaw.manifests.decoding.decoder import decode_file, encode
+from podlaw.manifests.documents import FILE
+from podlaw.manifests.json_path import text_at
+from podlaw.manifests.units.subjects import POD
+from podlaw.messages.requests.cluster_versions import choose_versions
+from podlaw.messages.requests.request_builder import state_with
+from podlaw.messages.responses.findings import labelled
+from podlaw.messages.responses.outcome import UNUSABLE
+from podlaw.messages.responses.topics import is_node_note
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.input_names import InputNames
+from podlaw.workloads.node_overview import build_overview, names_in_rules
+from podlaw.workloads.old_node_rules import report_from
+
+SUMMARY: Final = FILE
+"""How large the summary of a node can be."""
+
+_FILE_COUNT: Final = 64
+"""Into how many files Pods are sorted, so that only the Pods of some nodes are in memory at once."""
+
+_QUESTIONS: Final = ("localStorageReport", "ranking")
+"""What an audit needs the rules to answer about each node."""
+_NEAR_SHARE: Final = 0.9
+"""The share of a limit from which a Pod counts as near it."""
+
+Node = tuple[str, str]
+"""A cluster and the name of a node."""
+
+
+def node_tally(
+    question: Question,
+    parts: Iterable[Part],
+    summaries: Mapping[Node, Path],
+    folder: Path,
+    configs: Mapping[Node, Any] | None = None,
+) -> Tally:
+    """Return the rows about nodes, with the rules and the Kubernetes version of the last side.
+
+    ``summaries`` are files with what the kubelet of each node answers at ``/stats/summary``. ``folder`` is for
+    temporary files. ``configs`` are the settings of kubelets.
+    """
+    policy = Policy.load(question.sides[-1].rules)
+    manifests = _sort_pods(parts, summaries, folder)
+
+    tally: Tally = Counter()
+    for node, pods in _read_sorted_pods(folder):
+        summary_file = summaries[node]
+        inputs = {"nodePods": pods, "summary": decode_file(summary_file.read_bytes(), SUMMARY)}
+        if configs and node in configs:
+            inputs["kubeletConfig"] = configs[node]
+        if node in manifests:
+            inputs["node"] = manifests[node]
+
+        cluster, _ = node
+        versions = choose_versions(
+            policy.minors,
+            named=question.sides[-1].kubernetes,
+            server=question.server_versions.get(cluster, ""),
+            configured=question.configured_version,
+            nodes=[manifests.get(node)],
+        )
+        version = versions.kubelet.minor or question.versions.get(cluster, "")
+        is_temporary = summary_file.is_relative_to(folder)
+        sources = InputNames() if is_temporary else InputNames({"summary": str(summary_file)})
+        tally.update(_check_node(node, inputs, sources, policy, version))
+    return tally
+
+
+def _sort_pods(parts: Iterable[Part], selected: Container[Node], folder: Path) -> dict[Node, Any]:
+    """Write the Pods of some nodes to files, all Pods of a node to the same one; return the Nodes."""
+    manifests = {}
+    files: dict[int, IO[bytes]] = {}
+    with ExitStack() as stack:
+        for node, value, kind in _read_nodes_and_pods(parts):
+            if node not in selected:
+                continue
+            if kind != POD:
+                manifests[node] = value
+                continue
+
+            cluster, name = node
+            group = crc32(name.encode()) % _FILE_COUNT
+            if group not in files:
+                files[group] = stack.enter_context((folder / f"{group}.pods").open("wb"))
+            files[group].write(encode({"cluster": cluster, "pod": value}) + b"\n")
+    return manifests
+
+
+def _read_nodes_and_pods(parts: Iterable[Part]) -> Iterator[tuple[Node, Any, str]]:
+    """Yield each Node and Pod as the node that it belongs to, its manifest and its kind."""
+    for part in parts:
+        for record in records(part):
+            for value, kind in objects_in(record, part):
+                if kind == "Node":
+                    yield (part.cluster, text_at(value, "metadata", "name")), value, kind
+                elif kind == POD:
+                    yield (part.cluster, text_at(value, "spec", "nodeName")), value, kind
+
+
+def _read_sorted_pods(folder: Path) -> Iterator[tuple[Node, list[Any]]]:
+    """Yield each node with its Pods, from the files of :func:`_sort_pods`."""
+    for file in sorted(folder.glob("*.pods")):
+        pods: dict[Node, list[Any]] = defaultdict(list)
+        for line in file.read_bytes().splitlines():
+            entry = JSON.decode(line.decode())
+            pod = entry["pod"]
+            pods[entry["cluster"], pod["spec"]["nodeName"]].append(pod)
+        yield from pods.items()
+
+
+def _check_node(
+    node: Node, inputs: Mapping[str, Any], sources: InputNames, policy: Policy, version: str
+) -> Iterator[Row]:
+    """Yield the rows about one node: what is wrong with its input, and which Pods are at risk."""
+    cluster, name = node
+    title = f"{name} in {cluster}" if cluster else name
+    try:
+        response = evaluate(pb.EvaluateRequest(kubernetes=version, node=state_with(inputs)), policy)
+    except RequestError as error:
+        yield RowKind.ERROR, title, "Node", str(error)
+        return
+
+    report = response.node_report
+    if not receiver(policy):  # old copies of the rules give only single answers
+        report = report_from(build_overview(inputs, response.answers, version))
+    yield from _input_problems(title, response, report, sources)
+    for note in filter(is_node_note, response.node_report.findings):
+        yield RowKind.NOTE, f"Note on node {title}: {sources.summary(note)}"
+    yield from _pods_at_risk(title, report, inputs["nodePods"])
+
+
+def _input_problems(
+    title: str, response: pb.EvaluateResponse, report: pb.NodeReport, sources: InputNames
+) -> Iterator[Row]:
+    """Yield failures and warnings. An error in the input is a failure if it leaves a question of the audit open."""
+    findings = [finding for finding in response.node_report.findings if not is_node_note(finding)]
+    errors = sources.errors(findings).values()
+    warnings = [labelled(finding) for finding in findings if finding.name != UNUSABLE]
+
+    failures = {answer.refused for answer in response.answers if answer.refused and answer.question in _QUESTIONS}
+    if failures:
+        for text in errors or failures:
+            yield RowKind.ERROR, title, "Node", text
+    else:
+        warnings += errors
+
+    for pod in response.node_report.pods:
+        warnings += [f"Pod {pod.object.name}: {labelled(finding)}" for finding in pod.findings]
+
+    unusable = {finding.field for finding in findings if finding.name == UNUSABLE}
+    for pod in report.pods:
+        warnings += [
+            sources.cause(unknown)
+            for unknown in pod.unknown
+            if unknown.part == "ranks" and unknown.input not in unusable
+        ]
+
+    for text in dict.fromkeys(warnings):
+        yield RowKind.WARNING, title, text
+
+
+def _pods_at_risk(title: str, report: pb.NodeReport, pods: list[Any]) -> Iterator[Row]:
+    """Yield the Pods that are over or near a storage limit, and those that are evicted first."""
+    names = {f"nodePods[{index}]": name for index, name in enumerate(names_in_rules(pods))}
+    for pod in report.pods:
+        for check in pod.storage.checks:
+            if check.is_over:
+                yield RowKind.OVER_LIMIT, title, names[pod.about], check.part, check.used, check.limit
+            elif parse(check.used).exact >= parse(check.limit).exact * _NEAR_SHARE:
+                yield RowKind.NEAR_LIMIT, title, names[pod.about], check.part, check.used, check.limit
+
+    for path, signals in _first_to_go(report).items():
+        yield RowKind.EVICTED_FIRST, title, names[path], ", ".join(signals)
+
+
+def _first_to_go(report: pb.NodeReport) -> dict[str, list[str]]:
+    """Map each Pod that is evicted first, as in ``nodePods[3]``, to the eviction signals for which it is."""
+    orders = defaultdict(list)
+    for pod in report.pods:
+        if pod.eviction.is_protected:
+            continue
+        for rank in pod.ranks:
+            orders[rank.signal].append((rank.rank, pod.about))
+
+    signals = defaultdict(list)
+    for signal, order in orders.items():
+        _, first_pod = min(order)
+        signals[first_pod].append(signal)
+    return signals

@@ -1,0 +1,135 @@
+"""Looks through files before an audit: finds their parts, and the LimitRanges and other objects that Pods depend on.
+
+The *surrounding* objects are LimitRanges, quotas, Namespaces and classes.
+"""
+
+from collections.abc import Iterable
+from dataclasses import dataclass, field
+from typing import Any, Final
+
+import re2
+
+from podlaw.audit.decoding import decoded
+from podlaw.audit.files import Part, parts, records
+from podlaw.audit.question import NamespaceKey
+from podlaw.manifests.decoding.decoder import ManifestError
+from podlaw.manifests.documents import MAX_OBJECTS, PAGE, Reader
+from podlaw.manifests.documents import Place as Origin
+from podlaw.manifests.json_path import at
+from podlaw.manifests.problems.notices import Notice
+from podlaw.manifests.units.state import SURROUNDINGS
+from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, Source, Subject, without_usage
+from podlaw.workloads.answer import AFTER_ERROR
+from podlaw.workloads.placing.node_files import node_files
+
+_KINDS: Final = "|".join((*LIMITING, *SURROUNDINGS)).encode()
+_SURROUNDING: Final = re2.compile(rb"kind[\"']?\s*:\s*[\"']?(?:" + _KINDS + rb")(?:List)?\b")
+"""Finds these objects in text, many times faster than decoding it; RE2 skips to the next ``kind``."""
+_SIGNS_OF_MISSING_OBJECTS: Final = (
+    re2.compile(rb"hard[\"']?\s*:"),
+    re2.compile(rb"limits[\"']?\s*:\s*(?:#.*\s*)*[-\[]"),
+    re2.compile(rb"continue[\"']?\s*:\s*[\"']?\w"),
+)
+"""Match the fields of a quota or LimitRange in an object of any kind, and the token of an incomplete list."""
+
+
+@dataclass(slots=True)
+class Survey:
+    """The parts of all files, and the surrounding objects in the form of :class:`~podlaw.audit.question.Question`."""
+
+    parts: list[Part] = field(default_factory=list)
+    around: dict[NamespaceKey, dict[str, Any]] = field(default_factory=dict)
+    classes: dict[tuple[str, str], Any] = field(default_factory=dict)
+    errors: list[str] = field(default_factory=list)
+    other_classes: dict[tuple[str, str], list[Any]] = field(default_factory=dict)
+    missing_objects: dict[tuple[str, str, str], str] = field(default_factory=dict)
+    incomplete: list[Notice] = field(default_factory=list)
+    nodes: dict[str, list[Any]] = field(default_factory=dict)
+    """The Nodes that report a version, by cluster."""
+
+
+def survey(files: Iterable[tuple[str, str]], constraints: Iterable[Subject] = ()) -> Survey:
+    """Look through files, each with the cluster that it is from; an error in one does not stop the others.
+
+    ``constraints`` also apply to the files that are from no cluster, unless these have objects with the same names.
+
+    :raises ManifestError: if there are too many objects.
+    """
+    result = Survey()
+    readers: dict[str, Reader] = {}
+    for file, cluster in dict.fromkeys(files):
+        reader = readers.setdefault(cluster, Reader(""))
+        try:
+            _survey_file(result, file, cluster, reader)
+        except OSError as error:
+            result.errors.append(f"{file}: {error.strerror or error}")
+        if reader.is_over_limit:  # its other LimitRanges and quotas were not read
+            raise ManifestError(
+                f"{file}: has too many objects, over {MAX_OBJECTS:,}: split it, for example by namespace"
+            )
+
+    if "" in readers:
+        for subject in constraints:
+            readers[""].documents.state.add_stored(subject)
+
+    for cluster, reader in readers.items():
+        _add_cluster(result, cluster, reader)
+    return result
+
+
+def _survey_file(result: Survey, file: str, cluster: str, reader: Reader) -> None:
+    """Note the parts of a file, and decode only those that may have surrounding objects."""
+    is_relevant: dict[Part, bool] = {}
+    for part, text in parts(file, cluster):
+        # A compressed file is one part, which comes once for each of its blocks.
+        is_relevant[part] = is_relevant.get(part) or _is_worth_decoding(text, part)
+
+    result.parts.extend(is_relevant)
+    for part, needs_reading in is_relevant.items():
+        if needs_reading:
+            _read_surroundings(part, reader)
+
+
+def _is_worth_decoding(text: bytes, part: Part) -> bool:
+    """Whether a text may have surrounding objects, readable or not."""
+    if _SURROUNDING.search(text) or b"kubeletVersion" in text:
+        return True
+    if part.cluster:  # what clusters and units lack is known already
+        return False
+    return any(pattern.search(text) for pattern in _SIGNS_OF_MISSING_OBJECTS)
+
+
+def _read_surroundings(part: Part, reader: Reader) -> None:
+    """Read the surrounding objects in a part; the audit reports the records that cannot be decoded."""
+    source = Source(part.file, b"", is_live=bool(part.cluster))
+    for record in records(part):
+        if not _is_worth_decoding(record.data, part):
+            continue
+        try:
+            for value in decoded(record, part):
+                if at(value, ("expect",)) is None:  # an entry of a decision log has its own surroundings
+                    reader.add(value, Origin(source, record.line, ()), "")
+        except ManifestError:
+            reader.documents.state.mark_missing(LIMIT_RANGE, AFTER_ERROR)
+
+
+def _add_cluster(result: Survey, cluster: str, reader: Reader) -> None:
+    """Add the surrounding objects that were found for one cluster, and note the missing ones."""
+    documents = reader.documents
+    result.nodes[cluster] = [node.value for node in node_files(documents).nodes]
+    for namespace in documents.state.limit_ranges | documents.state.quotas:
+        result.around[cluster, namespace] = {
+            "limitRanges": [subject.value for subject in documents.state.limit_ranges.get(namespace, ())],
+            "resourceQuotas": [without_usage(quota.value) for quota in documents.state.quotas.get(namespace, ())],
+        }
+
+    for (kind, name), value in documents.state.surroundings.items():
+        if kind == "Namespace":
+            result.around.setdefault((cluster, name), {})["namespace"] = value
+        elif kind == "PriorityClass":
+            result.classes[cluster, name] = value
+        else:
+            result.other_classes.setdefault((cluster, kind), []).append(value)
+
+    result.missing_objects |= {(cluster, *key): reason for key, reason in documents.state.missing_objects.items()}
+    result.incomplete += (notice for notice in documents.unchecked if notice.name == PAGE)

@@ -1,0 +1,256 @@
+"""Replays cases: evaluates each facet and compares the answer with the recorded one."""
+
+import hashlib
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field, replace
+from functools import partial
+from typing import TYPE_CHECKING, Any, Final
+
+from podlaw.cases.answering.facets import Ask, CaseError, CaseEvaluator
+from podlaw.cases.answering.own_facets import OUTCOME
+from podlaw.cases.answering.whole_call import Call
+from podlaw.conformance.call_forms import is_refusal, name_status
+from podlaw.conformance.case_files.field_selectors import decides_any, overlay_selected
+from podlaw.conformance.case_files.format import Case
+from podlaw.conformance.case_files.tags import outline_of
+from podlaw.conformance.comparison import Difference, differences
+from podlaw.conformance.service_calls import Exchange, ServiceCalls
+from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
+from podlaw.manifests.decoding.decoder import encode
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import RefusedQuestion
+
+if TYPE_CHECKING:
+    from podlaw.conformance.objections import Objections
+
+_MAX_REMEMBERED: Final = 4096
+
+
+@dataclass(slots=True)
+class CaseResult:
+    """The result of replaying some facets of one case."""
+
+    case: Case
+    facets: list[str]
+    differing: dict[str, list[Difference]] = field(default_factory=dict)
+    answered: dict[str, Any] = field(default_factory=dict)
+    """The answers to the facets that differ."""
+    unanswered: dict[str, str] = field(default_factory=dict)
+    """For each facet without an answer, the reason."""
+    expected: bool = False
+    """Whether the case is listed as an expected failure."""
+    skipped: str = ""
+    """Why the target cannot answer such a case; it then neither passes nor fails."""
+    unchecked: str = ""
+    """Why no answer of the target could be trusted or compared; the case then fails."""
+    is_pinned: bool = False
+    """Whether a server answered with the version that the case names, in place of its default."""
+    reason: str = ""
+    """Why the service leaves the object unchecked, if it does."""
+    depends_on_time: bool = False
+    """Whether the rules have read the time of the call, so that an equal call can get another answer."""
+    may_have_been_unchecked: bool = False
+    """Whether the case is ``unchecked`` because it does not say if the service checked the object at the time."""
+    contradictions: dict[str, str] = field(default_factory=dict)
+    """What else is wrong with a server's responses: sentences, each with the facet that it concerns."""
+    doubts: dict[str, str] = field(default_factory=dict)
+    """The fields and calls that a server leaves open, or whose answer only podlaw disputes, each with a sentence."""
+    lacks: Collection[str] = ()
+    """The optional features that a server has rejected openly, such as batches."""
+
+    @property
+    def is_incomplete(self) -> bool:
+        """Whether the case passes, but a caller could not rely on every answer."""
+        return self.agrees and bool(self.doubts)
+
+    @property
+    def agrees(self) -> bool:
+        """Whether every facet was answered as recorded."""
+        return not (self.differing or self.unanswered or self.unchecked or self.contradictions)
+
+    @property
+    def failure(self) -> str:
+        """Return why the case fails, "" if it does not; an expected failure that passes is a failure."""
+        if self.expected and not self.skipped:
+            return "passes, though it is listed as an expected failure" if self.agrees else ""
+        if self.unchecked:
+            return f"not checked: {self.unchecked}"
+        lines = [f"{facet} differs" for facet in self.differing]
+        lines += [f"{facet}: {why}" for facet, why in self.unanswered.items()]
+        if self.contradictions:
+            lines.append("another field or call is answered wrongly")
+        return "; ".join(lines)
+
+
+Target = Callable[[Case, list[str]], CaseResult]
+"""Answers some facets of a case, and compares them."""
+
+
+class TargetError(Exception):
+    """A program or cluster that cannot be used any more; the text is for the user."""
+
+
+def replayed(
+    chosen: Iterable[tuple[Case, list[str]]], expected_failures: Collection[str], ask: Ask
+) -> Iterator[CaseResult]:
+    """Yield the result of each case with the verdicts of ``ask``."""
+    return replay_against(chosen, expected_failures, partial(evaluate_case, ask=ask))
+
+
+def replay_against(
+    chosen: Iterable[tuple[Case, list[str]]], expected_failures: Collection[str], target: Target
+) -> Iterator[CaseResult]:
+    """Yield the result of each case; equal cases, which decision logs have many of, are answered once."""
+    known: dict[bytes, CaseResult] = {}
+    for case, facets in chosen:
+        identity = [case.kubernetes, case.policy, list(case.typed), case.input, case.expect, facets]
+        identity.append(case.id if case.is_shipped else "")  # the id says whether a profile has the case
+        key = hashlib.sha256(encode(identity)).digest()
+        if key not in known or known[key].depends_on_time:
+            if len(known) >= _MAX_REMEMBERED:
+                known.clear()
+            known[key] = without_objects(target(case, facets))
+        yield replace(known[key], case=case, expected=case.id in expected_failures)
+
+
+def without_objects(result: CaseResult) -> CaseResult:
+    """Return a result that can still be counted, without the input and the answers that take most of its memory."""
+    return replace(result, case=replace(result.case, input={}, expect=outline_of(result.case.expect)))
+
+
+def loosen(target: Target, selectors: Collection[str], *, by_value: bool) -> Target:
+    """Return a target that compares only the selected facets and fields, and amounts by value if so asked."""
+
+    def replay(case: Case, facets: list[str]) -> CaseResult:
+        result = target(case, facets)
+        expect = result.case.expect  # a cluster shows less than the case has
+        shown = [facet for facet in result.facets if decides_any(facet, expect[facet], selectors)]
+        if result.facets and not shown:
+            return CaseResult(case, [], skipped="the target shows none of the parts")
+
+        loose = replace(result, facets=shown, differing={}, answered={})
+        for facet, whole in result.answered.items():
+            answered = overlay_selected((facet,), selectors, expect[facet], whole)
+            _compare(loose, facet, answered, by_value=by_value)
+        return loose
+
+    return replay
+
+
+def compare_answers(case: Case, facets: list[str], answers: Mapping[str, Any], error: str = "") -> CaseResult:
+    """Return the result of a case with answers by facet; ``error`` says why some are missing."""
+    result = CaseResult(case, facets)
+    for facet in facets:
+        if facet in answers:
+            _compare(result, facet, answers[facet])
+        else:
+            result.unanswered[facet] = f"not answered: {error}"
+    return result
+
+
+def replay_on_service(
+    case: Case, facets: list[str], service: Policy | Call, earlier_digests: Callable[[], Collection[str]] = tuple
+) -> CaseResult:
+    """Answer the facets of a case as the service does, in this process or on a server, and compare them.
+
+    ``earlier_digests`` returns the digests that the service's house rules had in earlier releases.
+    """
+    return _replay_calls(case, facets, ServiceCalls(service, case), earlier_digests)
+
+
+def replay_on_server(
+    case: Case,
+    facets: list[str],
+    server: Call,
+    cross_check: Callable[[CaseResult, Sequence[Exchange]], "Objections"],
+    earlier_digests: Callable[[], Collection[str]] = tuple,
+) -> CaseResult:
+    """Like :func:`replay_on_service`, but also judge the other fields and calls that belong to the facets."""
+    calls = ServiceCalls(server, case)
+    try:
+        result = _replay_calls(case, facets, calls, earlier_digests)
+        objections = cross_check(result, calls.exchanges)
+        result.contradictions = {sentence: found.facet for sentence, found in objections.contradictions.items()}
+        result.doubts = objections.doubts
+        result.lacks = objections.lacks
+    except (RefusedQuestion, UnsupportedRequest) as error:  # a check has asked the server again
+        return compare_answers(case, facets, {}, str(error))
+    except (AttributeError, LookupError, RecursionError, TypeError, ValueError) as error:  # a server can send anything
+        return compare_answers(case, facets, {}, f"the response has malformed JSON in a field: {error}")
+    return result
+
+
+def _replay_calls(
+    case: Case, facets: list[str], calls: ServiceCalls, earlier_digests: Callable[[], Collection[str]]
+) -> CaseResult:
+    result = evaluate_case(case, facets, calls.ask, calls.call)
+    result.depends_on_time = bool(calls.supplied_time)
+    result.reason = next((response.reason for response in calls.responses if response.reason), "")
+    if result.reason:
+        result.unchecked = _why_not_comparable(result, calls.responses, earlier_digests)
+        result.may_have_been_unchecked = bool(result.unchecked)
+    return result
+
+
+def _why_not_comparable(
+    result: CaseResult, responses: Iterable[pb.EvaluateResponse], earlier_digests: Callable[[], Collection[str]]
+) -> str:
+    """Return why an object is unchecked now, if an old case cannot show whether it was unchecked then, too."""
+    case = result.case
+    compares_admission = "admission" in result.facets or "onNode" in result.facets
+    if not _lacks_outcome(case) or not compares_admission:
+        return ""
+    has_same_house_rules = case.policy in earlier_digests()
+    return "" if has_same_house_rules else next(_undecided_rules(case, responses), "")
+
+
+def _lacks_outcome(case: Case) -> bool:
+    """Whether a case expects an answer of podlaw, but cannot tell an admitted object from an unchecked one.
+
+    That holds for what podlaw logged or recorded up to 0.10.0, and for a hand-written case without ``stage``.
+    """
+    if OUTCOME in case.expect or not case.expect.get("admission", {}).get("allowed"):
+        return False
+    return bool(case.policy) or case.id.startswith("recorded/") or "stage" not in case.expect["admission"]
+
+
+def _undecided_rules(case: Case, responses: Iterable[pb.EvaluateResponse]) -> Iterator[str]:
+    """Yield why rules lack an input, unless the case shows that they lacked it when it was recorded."""
+    for response in responses:
+        if response.verdict.policy_digest != case.policy:
+            for finding in response.verdict.findings:
+                is_recorded = finding.summary in case.expect.get("warnings", ())
+                if "undecidedRule" in finding.explanation.more and not is_recorded:
+                    yield finding.summary
+
+
+def evaluate_case(case: Case, facets: list[str], ask: Ask, call: Call | None = None) -> CaseResult:
+    """Answer the facets of a case with ``ask`` and ``call`` (see :class:`CaseEvaluator`), and compare them."""
+    result = CaseResult(case, facets)
+    evaluator = CaseEvaluator(case.input, case.kubernetes, ask, call)
+    for facet in facets:
+        _answer(result, facet, evaluator)
+    return result
+
+
+def _answer(result: CaseResult, facet: str, evaluator: CaseEvaluator) -> None:
+    try:
+        answered = evaluator.answer(facet)
+    except UnsupportedRequest as error:
+        result.unanswered[facet] = f"not answered: {error}"
+    except (CaseError, RequestError) as error:
+        result.unanswered[facet] = f"rejected: {error}"
+    except RefusedQuestion as error:
+        cause = "rejected" if is_refusal(error) else f"the call ends with {name_status(error)}"
+        result.unanswered[facet] = f"{cause}: {error}"
+    except EvaluationFault as error:
+        result.unanswered[facet] = f"fault: {error}"
+    else:
+        _compare(result, facet, answered)
+
+
+def _compare(result: CaseResult, facet: str, answered: Any, *, by_value: bool = False) -> None:
+    expect = result.case.expect
+    if differing := differences(facet, expect[facet], answered, expect, by_value=by_value):
+        result.differing[facet] = differing
+        result.answered[facet] = answered

@@ -1,0 +1,233 @@
+"""Judges what the facets of a case do not show of a server: the other fields, and the calls that callers really make.
+
+1. The first response must not contradict itself.
+2. For a shipped case, it is compared with podlaw's own response.
+3. The call is repeated with the facets that callers use and, for a shipped case, in other forms.
+4. A shipped case is varied, to reach the answers that no case records.
+
+No step excuses anything silently. What is neither right nor known to be wrong is a *doubt*: the case does not fail,
+but the server does not conform either.
+"""
+
+import random
+from collections.abc import Callable, Collection, Sequence
+from dataclasses import dataclass
+from functools import cache, partial
+from typing import Final, TypeVar
+
+from podlaw.conformance.call_forms import FORMS, PLAIN, Form, Service, with_facets
+from podlaw.conformance.case_files.field_selectors import find_compared_facet
+from podlaw.conformance.case_files.format import Case
+from podlaw.conformance.case_files.profiles import PROFILES
+from podlaw.conformance.comparison import differences
+from podlaw.conformance.objections import Contradiction, Objections, attempt
+from podlaw.conformance.replaying import CaseResult
+from podlaw.conformance.servers.contradictions import find_contradictions
+from podlaw.conformance.servers.reference import Reference
+from podlaw.conformance.servers.repeated_questions import (
+    MAIN_CALL,
+    POD_REQUESTS,
+    ask_as_main_call,
+    ask_for_pod_requests,
+    ask_in_form,
+)
+from podlaw.conformance.servers.response_comparison import (
+    OBJECT_FORM,
+    ComparedFields,
+    compare_with_first,
+    compare_with_podlaw,
+)
+from podlaw.conformance.servers.response_fields import FIELDS, JSON_PATCH, OBJECT, ExpectedFrom
+from podlaw.conformance.servers.returned_objects import object_field
+from podlaw.conformance.servers.variations import NODE_VARIATIONS, check_class_after_defaults, check_varied_node
+from podlaw.conformance.service_calls import Exchange
+from podlaw.manifests.decoding.decoder import encode
+from podlaw.messages.requests.facets import DECISION, ON_NODE
+from podlaw.v1 import policy_pb2 as pb
+
+Facets = tuple[str, ...]
+_Item = TypeVar("_Item")
+
+_FORMS_PER_CALL: Final = 2
+_MAIN_CALL_TURNS: Final = 3
+"""A question is repeated as the main call three times as often as in each form."""
+_FIRST_POD: Final = "{metadata: {name: web}, spec: {containers: [{name: app, image: nginx}]}}"
+_FIRST_CALL: Final = "the first call of docs/service.md"
+
+
+class CrossChecker:
+    """Checks one server, or one of its policies. Only the parts of a case that ``selectors`` name are judged."""
+
+    def __init__(self, server: Service, selectors: Collection[str], reference: Reference) -> None:
+        self.server = server
+        self._selectors = selectors
+        self._reference = reference
+        self._doubts_about_first_call = cache(partial(_make_first_call, server))
+
+    def check(self, result: CaseResult, exchanges: Sequence[Exchange]) -> Objections:
+        """Return the objections against the server's answers to a case; ``exchanges`` are the calls for its facets."""
+        calls = [exchange for exchange in exchanges if not exchange.request.question]
+        facet_by_sentence = find_contradictions(calls, result.facets, self._selectors)
+        objections = Objections({sentence: Contradiction(facet) for sentence, facet in facet_by_sentence.items()})
+        if objections:  # a response that contradicts itself is no measure for others
+            return objections
+
+        check = _CaseCheck(result, self.server, self._selectors, self._reference)
+        for first in calls:
+            objections.add(check.check_call(first))
+        if not result.case.is_shipped:  # it may be meant for house rules, so nobody knows which answers are possible
+            return Objections(objections.contradictions)
+
+        if exchanges and not calls:
+            objections.add(check.repeat_questions(exchanges[0].request))
+        objections.add(Objections(doubts=self._doubts_about_first_call(result.case.kubernetes)))
+        return objections
+
+
+def _make_first_call(server: Service, kubernetes: str) -> dict[str, str]:
+    """Return a doubt unless the server answers the call that callers start with, whatever the cases are about."""
+    request = pb.EvaluateRequest(pod=pb.KubernetesObject(text=_FIRST_POD), kubernetes=kubernetes, facets=[DECISION])
+    how_called = f"as YAML text with facets [{DECISION}]"
+
+    def check() -> Objections:
+        if server.evaluate(request).outcome in (pb.ADMISSION_ADMITTED, pb.ADMISSION_REJECTED):
+            return Objections()
+        return Objections(doubts={"": f"{how_called}, outcome neither admits nor rejects a plain Pod"})
+
+    found = attempt(check, PLAIN, how_called, "")
+    return dict.fromkeys([_FIRST_CALL], "".join([*found.contradictions, *found.doubts.values()])) if found else {}
+
+
+@dataclass(slots=True)
+class _CaseCheck:
+    result: CaseResult
+    server: Service
+    selectors: Collection[str]
+    reference: Reference
+
+    @property
+    def case(self) -> Case:
+        return self.result.case
+
+    def check_call(self, first: Exchange) -> Objections:
+        fields = self._select_fields(first.request)
+        objections = self._compare_with_podlaw(first, fields) if self.case.is_shipped else Objections()
+        is_measure_for_forms = self.case.is_shipped and not objections  # another form may be right where this is open
+
+        answered_facets = [tuple(first.request.facets)] if fields else []
+        for facets in _list_usual_facets(first.request):
+            found = self._repeat(first, fields, facets, PLAIN, self.server)
+            if any(field.facet == facets[-1] for field in fields):
+                if _has_answered(found):
+                    answered_facets.append(facets)
+            else:  # the case is about something else, so the server need not offer these facets
+                found.doubts.clear()
+            objections.add(found)
+
+        if is_measure_for_forms and answered_facets and not objections.contradictions:
+            objections.add(self._repeat_in_forms(first, fields, answered_facets))
+            objections.add(self._vary(first, fields))
+        return objections
+
+    def _select_fields(self, request: pb.EvaluateRequest) -> ComparedFields:
+        facet_by_field = {}
+        for field in FIELDS:
+            if (field.in_own_cases or self.case.is_shipped) and field.is_returned_for(request):
+                facet_by_field[field] = find_compared_facet(field.parts, self.result.facets, self.selectors)
+        return {field: facet for field, facet in facet_by_field.items() if facet}
+
+    def _compare_with_podlaw(self, first: Exchange, fields: ComparedFields) -> Objections:
+        in_profile = any(profile.facets_of(self.case) for profile in PROFILES.values())
+        left_out = (ExpectedFrom.SERVER, ExpectedFrom.PODLAW) if in_profile else (ExpectedFrom.SERVER,)
+        compared = {field: facet for field, facet in fields.items() if field.expected_from not in left_out}
+        if not compared:
+            return Objections()
+
+        def check(podlaw: Service) -> Objections:
+            return compare_with_podlaw(first, podlaw.evaluate(first.request), compared, in_profile=in_profile)
+
+        return self.reference.compare(self.case, check)
+
+    def _repeat_in_forms(
+        self, first: Exchange, fields: ComparedFields, answered_facets: Sequence[Facets]
+    ) -> Objections:
+        """All forms with all facets would take too long, so the cases take turns."""
+        turns = [(form, facets) for facets in answered_facets for form in FORMS if form.fits(first.request)]
+        objections = Objections()
+        for form, facets in self._draw(turns, _FORMS_PER_CALL):
+            found = self._repeat(first, fields, facets, form, self.server)
+            on_podlaw = partial(self._repeat_from_start, first, fields, facets, form)
+            objections.add(self.reference.discount(self.case, form, found, on_podlaw))
+        return objections
+
+    def _vary(self, first: Exchange, fields: ComparedFields) -> Objections:
+        if not first.request.HasField("node"):
+            return check_class_after_defaults(first, fields, self.server)
+        variations = [variation for variation in NODE_VARIATIONS if variation.fits(first.request.node)]
+        if not variations:
+            return Objections()
+        (variation,) = self._draw(variations, 1)
+        return self.reference.compare(self.case, partial(check_varied_node, first, fields, variation, self.server))
+
+    def _repeat_from_start(
+        self, first: Exchange, fields: ComparedFields, facets: Facets, form: Form, service: Service
+    ) -> Objections:
+        return self._repeat(first._replace(response=service.evaluate(first.request)), fields, facets, form, service)
+
+    def _repeat(
+        self, first: Exchange, fields: ComparedFields, facets: Facets, form: Form, service: Service
+    ) -> Objections:
+        request = with_facets(first.request, facets)
+        returned = {field: facet for field, facet in fields.items() if field.is_returned_for(request)}
+        how_called = f"{form.name} with facets [{', '.join(facets)}]".lstrip() if facets else form.name
+
+        def check() -> Objections:
+            repeated = first._replace(request=request, response=form.send(request, service))
+            return compare_with_first(first, repeated, returned, form, how_called)
+
+        return attempt(check, form, how_called, self.result.facets[0])
+
+    def repeat_questions(self, request: pb.EvaluateRequest) -> Objections:
+        """Repeat the questions of a case in one other form, as far as the server has answered them rightly."""
+        facets = [facet for facet in self.result.facets if facet in self.selectors and self._is_right(facet)]
+        forms = [form for form in FORMS if form.fits(request)]
+        turns = [*forms, *[MAIN_CALL] * _MAIN_CALL_TURNS]
+        (form,) = self._draw(turns, 1)
+        if form is not MAIN_CALL:
+            return self._run(form, partial(ask_in_form, self.case, facets, form, has_node=request.HasField("node")))
+
+        objections = self._run(form, partial(ask_as_main_call, self.case, facets))
+        if POD_REQUESTS in facets:  # a check of its own, because admission can change this answer and keep the other
+            objections.add(self._run(form, partial(ask_for_pod_requests, self.case)))
+        return objections
+
+    def _run(self, form: Form, check: Callable[[Service], Objections]) -> Objections:
+        """Run a check on the server. Its answers are not judged if the form changes podlaw's own."""
+        return self.reference.discount(self.case, form, check(self.server), check)
+
+    def _is_right(self, facet: str) -> bool:
+        expect, answered = self.case.expect, self.result.answered
+        is_wrong = facet in answered and differences(facet, expect[facet], answered[facet], expect, by_value=True)
+        return facet not in self.result.unanswered and not is_wrong
+
+    def _draw(self, turns: Sequence[_Item], count: int) -> list[_Item]:
+        """A case always gets the same turns, so that it fails in the same way if it is replayed alone."""
+        seed = encode([self.case.kubernetes, self.case.input])
+        return random.Random(seed).sample(turns, count)  # noqa: S311 - nothing is secret
+
+
+def _has_answered(objections: Objections) -> bool:
+    """Whether a call has an answer to compare other calls with. An object in the wrong form can still be read."""
+    return not objections.contradictions and objections.doubts.keys() <= {OBJECT_FORM}
+
+
+def _list_usual_facets(request: pb.EvaluateRequest) -> list[Facets]:
+    has_pod = request.HasField("pod")
+    if request.HasField("node"):
+        return [(ON_NODE,)] if has_pod else []
+    usual: list[Facets] = [(DECISION,)]
+    if object_field(request):
+        usual += [(DECISION, JSON_PATCH), (DECISION, OBJECT)]
+    if has_pod:
+        usual += [("qosClass",), ("podRequests",)]
+    return usual

@@ -1,0 +1,256 @@
+"""Compares a server's response with podlaw's, or with the server's own first response.
+
+Most fields are compared as values. The patch and the returned object are compared by the object that a caller would
+store, because two patches can differ and still lead to the same object.
+
+A difference that proves the server wrong is a contradiction, which fails the case. Any other is at most a doubt, which
+makes the case incomplete.
+"""
+
+import json
+from collections.abc import Iterator, Mapping
+from dataclasses import replace
+from typing import Any, Final, NamedTuple
+
+from podlaw.conformance.call_forms import PLAIN, UNKNOWN_FIELD, Form
+from podlaw.conformance.comparison import ABSENT, Difference
+from podlaw.conformance.objections import Contradiction, Objections
+from podlaw.conformance.servers.response_fields import OBJECT, ExpectedFrom, Field
+from podlaw.conformance.servers.returned_objects import (
+    PatchError,
+    apply_patch,
+    decode_object,
+    object_differences,
+    object_field,
+    stored_part,
+)
+from podlaw.conformance.service_calls import Exchange
+from podlaw.messages.requests.facets import NODE_REPORT, ON_NODE
+from podlaw.messages.requests.objects import encode_like, is_typed, read
+from podlaw.messages.requests.request import OBJECTS
+from podlaw.messages.responses.outcome import is_rejected
+from podlaw.v1 import policy_pb2 as pb
+
+ComparedFields = Mapping[Field, str]
+"""The fields to compare, each with the facet of the case that it concerns."""
+
+OBJECT_FORM: Final = "the form of the returned object"
+"""The subject of the doubt about a server that returns an object in another form than it was sent in."""
+
+_UNDECIDED: Final = ('"DECISION_UNKNOWN"', '"ADMISSION_NOT_CHECKED"')
+"""The values by which a response says that it cannot tell. A :class:`Difference` has its values as JSON."""
+
+
+class _ObjectDifference(NamedTuple):
+    """A place where a server's object differs from podlaw's."""
+
+    found: Difference
+    is_changed_by_podlaw: bool
+    """If not, podlaw has there what the request has, and it is the server that has made a change."""
+
+
+def compare_with_podlaw(
+    first: Exchange, own: pb.EvaluateResponse, fields: ComparedFields, *, in_profile: bool
+) -> Objections:
+    """Judge a server's first response by podlaw's ``own`` response to the same request.
+
+    A difference from podlaw alone is a doubt: it proves no difference from Kubernetes, and podlaw's own forecasts have
+    changed between releases. If the case is ``in_profile``, it is not even that, because a profile asks only for what
+    Kubernetes does. A difference from the recording has failed the case already, so only a damaged object fails it
+    here.
+    """
+    objections = Objections()
+    for field, facet in fields.items():
+        if field.expected_from is ExpectedFrom.REQUEST:
+            objections.add(_judge_object(field, facet, first, own.verdict, in_profile=in_profile))
+        elif doubt := _find_doubt_about_value(field, first.response, own, in_profile=in_profile):
+            objections.doubts.setdefault(field.name, doubt)
+    return objections
+
+
+def _find_doubt_about_value(
+    field: Field, response: pb.EvaluateResponse, own: pb.EvaluateResponse, *, in_profile: bool
+) -> str | None:
+    """Describe the first difference from podlaw that casts a doubt on a field."""
+    for found in field.differences(own, response, by_value=True):
+        # Kubernetes always decides, so no recording backs an answer that podlaw leaves open.
+        expected_from = ExpectedFrom.PODLAW if found.recorded in _UNDECIDED else field.expected_from
+        if expected_from is ExpectedFrom.RECORDING or not in_profile:
+            return expected_from.describe(found)
+    return None
+
+
+def _judge_object(field: Field, facet: str, first: Exchange, own: pb.Verdict, *, in_profile: bool) -> Objections:
+    """Judge the returned object or the patch. A server must keep those parts of the request that podlaw keeps."""
+    name = object_field(first.request)
+    verdict = first.response.verdict
+    if is_rejected(own) or is_rejected(verdict):
+        return Objections()  # nobody stores a rejected object
+    if not own.HasField(name):
+        return Objections()  # there is nothing to compare with
+    if field.facet == OBJECT and not verdict.HasField(name):
+        return Objections(doubts={field.name: f"verdict.{name} is absent"})
+
+    objections = Objections()
+    for found, is_changed_by_podlaw in _compare_object_with_podlaw(field, first, own):
+        if is_changed_by_podlaw:
+            if not in_profile:
+                objections.doubts.setdefault(field.name, ExpectedFrom.PODLAW.describe(found))
+        elif found.recorded == ABSENT:
+            # The server has added a field. That may be right, because Kubernetes sets more defaults than podlaw.
+            sentence = f"{found.place} is {found.answered}, but no recording has that field"
+            objections.doubts.setdefault(field.name, sentence)
+        else:
+            objections.contradictions[ExpectedFrom.REQUEST.describe(found)] = Contradiction(facet)
+    return objections
+
+
+def _compare_object_with_podlaw(field: Field, first: Exchange, own: pb.Verdict) -> Iterator[_ObjectDifference]:
+    """Yield where the server's object differs from podlaw's, in the fields that the API server would store."""
+    name = object_field(first.request)
+    sent = decode_object(first.request, name)
+    expected = decode_object(own, name)
+    try:
+        answered = _read_resulting_object(field, first.response.verdict, name, sent)
+    except PatchError as error:
+        # Such a patch loses the whole object, so it is the whole object that podlaw has changed or kept.
+        is_changed = stored_part(expected, name) != stored_part(sent, name)
+        yield _ObjectDifference(_describe_patch_error(field, error), is_changed_by_podlaw=is_changed)
+        return
+
+    if not any(object_differences(expected, answered)):
+        return  # the usual case, which needs no search for the stored fields
+
+    stored = stored_part(answered, name)
+    changes_by_server = set(object_differences(stored_part(sent, name), stored))
+    for found in object_differences(stored_part(expected, name), stored):
+        # If the server differs from the request just as it differs from podlaw, those two agree.
+        yield _ObjectDifference(_place_in_response(found, field, name), found not in changes_by_server)
+
+
+def compare_with_first(
+    first: Exchange, repeated: Exchange, fields: ComparedFields, form: Form, how_called: str
+) -> Objections:
+    """Judge the response to a repeated call by the first one. ``how_called`` says how the call was repeated.
+
+    In another form, a server may be unable to tell: a house rule may need a field that a typed message lacks.
+    """
+    was_checked = first.response.outcome != pb.ADMISSION_NOT_CHECKED
+    is_checked = repeated.response.outcome != pb.ADMISSION_NOT_CHECKED
+    if form is not PLAIN and was_checked and not is_checked:
+        return Objections(doubts={"outcome": f"{how_called}, the object is not checked: {repeated.response.reason}"})
+
+    objections = Objections()
+    for field, facet in fields.items():
+        for found in _compare_field_with_first(field, first, repeated):
+            sentence = f"{how_called}, {ExpectedFrom.SERVER.describe(found)}"
+            if _may_be_due_to_form(found, field, form):
+                objections.doubts.setdefault(field.name, sentence)
+            else:
+                objections.contradictions[sentence] = Contradiction(facet)
+        if field.facet == OBJECT:
+            objections.add(_check_object_form(first, repeated, how_called))
+    return objections
+
+
+def _may_be_due_to_form(found: Difference, field: Field, form: Form) -> bool:
+    """Whether a server that is right can differ like this, because the form has lost a detail of the request."""
+    if form is PLAIN:
+        return False
+    if found.answered in _UNDECIDED:
+        return True
+    return form.only_casts_doubt(is_about_node=field.facet in (ON_NODE, NODE_REPORT))
+
+
+def _compare_field_with_first(field: Field, first: Exchange, repeated: Exchange) -> Iterator[Difference]:
+    if field.expected_from is ExpectedFrom.REQUEST:
+        return _compare_object_with_first(field, first, repeated.response.verdict)
+    return field.differences(first.response, repeated.response, by_value=False)
+
+
+def _compare_object_with_first(field: Field, first: Exchange, repeated: pb.Verdict) -> Iterator[Difference]:
+    """Yield where the object of a repeated call differs from the one that the first call has returned."""
+    name = object_field(first.request)
+    verdict = first.response.verdict
+    if is_rejected(verdict):
+        return  # nobody stores a rejected object
+    if field.facet == OBJECT and not verdict.HasField(name) and not repeated.HasField(name):
+        return  # both calls agree in returning none
+
+    sent = decode_object(first.request, name)
+    try:
+        answered = _read_resulting_object(field, repeated, name, sent)
+    except PatchError as error:
+        yield _describe_patch_error(field, error)
+        return
+
+    # A server that has returned no object has shown no change, so the caller would store what it has sent.
+    expected = decode_object(verdict, name) if verdict.HasField(name) else sent
+    returned = getattr(repeated, name)
+    if field.facet == OBJECT and is_typed(returned):
+        expected = _keep_typed_fields(expected, returned, name)
+    for found in object_differences(expected, answered):
+        yield _place_in_response(found, field, name)
+
+
+def _keep_typed_fields(value: Any, typed: pb.KubernetesObject, name: str) -> Any:
+    """Return what is left of an object in a message like ``typed``, which has only some of Kubernetes' fields."""
+    _input, kind = OBJECTS[name]
+    return read(encode_like(typed, value), path="", kind=kind, errors=[])
+
+
+def _check_object_form(first: Exchange, repeated: Exchange, how_called: str) -> Objections:
+    """Check the form of both returned objects. If the first one is wrong already, the repetition is not the cause."""
+    if problem := _describe_wrong_form(first):
+        return Objections(doubts={OBJECT_FORM: problem})
+    if problem := _describe_wrong_form(repeated):
+        return Objections(doubts={OBJECT_FORM: f"{how_called}, {problem}"})
+    return Objections()
+
+
+def _describe_wrong_form(exchange: Exchange) -> str | None:
+    """Say how the returned object differs from the form in which it was sent; None if it does not."""
+    name = object_field(exchange.request)
+    sent = getattr(exchange.request, name)
+    returned = getattr(exchange.response.verdict, name)
+    sent_form = sent.WhichOneof("form")
+    returned_form = returned.WhichOneof("form")
+
+    if returned_form is None:
+        return None  # a missing object is a matter of the comparisons
+    if returned_form != sent_form:
+        return f"verdict.{name}.{sent_form} is absent, although the object was sent in that form"
+    if returned_form == "pod" and _has_unknown_field(sent) and not _has_unknown_field(returned):
+        return "verdict.pod has lost a field of a container that the typed message does not know"
+    if returned.text and not returned.text.lstrip().startswith("{"):
+        return f"verdict.{name}.text is not JSON"
+    return None
+
+
+def _has_unknown_field(message: pb.KubernetesObject) -> bool:
+    return UNKNOWN_FIELD in message.SerializeToString()
+
+
+def _read_resulting_object(field: Field, verdict: pb.Verdict, name: str, sent: Any) -> Any:
+    """Return the object that a caller gets from a field; raise :class:`PatchError` if a patch does not fit."""
+    if field.facet == OBJECT:
+        return decode_object(verdict, name)
+    return apply_patch(verdict, sent)
+
+
+def _describe_patch_error(field: Field, error: PatchError) -> Difference:
+    answered = json.dumps(f"cannot be applied: {error}", ensure_ascii=False)
+    return Difference(field.name, "a patch that fits", answered)
+
+
+def _place_in_response(found: Difference, field: Field, name: str) -> Difference:
+    """Add to a place within an object which field of the response has led to that object."""
+    is_whole_object = not found.place  # the server's value is no object at all, but a list, for example
+    if field.facet == OBJECT:
+        if is_whole_object:
+            return Difference(f"verdict.{name}", "an object", found.answered)
+        return replace(found, place=f"{found.place} in verdict.{name}")
+
+    if is_whole_object:
+        return Difference(field.name, "a patch that fits", found.answered)
+    return replace(found, place=f"{found.place} after {field.name}")
