@@ -102,7 +102,7 @@ def test_the_condition_of_the_hint_and_of_the_changelog(podlaw, tmp_path):
     folder = write_rules(tmp_path / "house", {"bound": MISTAKES["absent"]})
     ran = podlaw("rules", "check", folder)
     (advised,) = re.findall("To reject it, write `(.*?)`", " ".join((ran.out + ran.err).split()))
-    assert f"To reject it, write `{advised}`" in (ROOT / "docs/upgrading.md").read_text("utf-8")
+    assert f"To reject it, write `{advised}`" in (ROOT / "CHANGELOG.md").read_text("utf-8")
 
     edit(folder / "bound.yaml", json.dumps(MISTAKES["absent"]["when"]), json.dumps(f"{advised} is absent"))
     policy = Policy.load(folder)

@@ -16,7 +16,6 @@ from tests.serving import wait_until
 from tests.webhook.asking import asked
 
 PAGES = {page.name: page.read_text("utf-8") for page in (ROOT / "README.md", *ROOT.glob("docs/*.md"))}
-del PAGES["upgrading.md"]  # it names what is gone
 MANUAL = "\n".join(PAGES.values())
 CODE = re.findall(r"`([^`\n]+)`", MANUAL) + re.findall(r"^ {4}(?:\$ )?(podlaw .*)", MANUAL, re.MULTILINE)
 
