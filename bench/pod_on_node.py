@@ -14,7 +14,7 @@ from statistics import median
 from bench import full_node
 from podlaw.api import load_rules, node_state
 from podlaw.evaluation.caching.response_cache import ResponseCache
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.server.worker import GARBAGE_THRESHOLD
 from podlaw.v1 import policy_pb2 as pb
 

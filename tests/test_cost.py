@@ -12,7 +12,7 @@ from podlaw.api import evaluate_manifests
 from podlaw.engine import Policy
 from podlaw.engine.runtime.fact_reader import WARM_UP
 from podlaw.evaluation.caching.response_cache import ResponseCache
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import container, deployment, manifest, quota
 from tests.places import ROOT

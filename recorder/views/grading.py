@@ -6,7 +6,7 @@ from enum import StrEnum
 from typing import Final, NamedTuple
 
 from podlaw.engine import Policy
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from recorder.differential.draw import Draw
 from recorder.views.calls import Call, View

@@ -7,7 +7,7 @@ import pytest
 
 from podlaw.cli.commands.check import hints_about
 from podlaw.engine import Policy, PolicyError, Request
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import container, node, pod
 from tests.places import RULES

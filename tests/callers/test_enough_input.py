@@ -11,7 +11,7 @@ from pathlib import Path
 import pytest
 
 from podlaw import cli
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from tests.callers.capture import CAPTURED
 from tests.callers.kinds import KINDS, UNDER_DEFAULT_CLASS

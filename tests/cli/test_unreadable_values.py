@@ -5,7 +5,7 @@ import json
 import pytest
 
 from podlaw.engine import Policy, RequestError
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import quota
 from tests.rule_folders import write

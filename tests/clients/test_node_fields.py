@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from scripts.node_fields import fields
 from tests.kubelet.replay import CAPTURES, capture

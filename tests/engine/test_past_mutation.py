@@ -9,7 +9,7 @@ from podlaw.cases.masking import Masking
 from podlaw.conformance.case_files.format import build_case
 from podlaw.engine import Policy, Request
 from podlaw.evaluation.caching.response_cache import ResponseCache
-from podlaw.evaluation.updates.as_new import respond
+from podlaw.evaluation.call import evaluate
 from podlaw.messages.requests.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import claim, container, namespace, pod
@@ -51,7 +51,7 @@ def test_the_cache_tells_a_pod_with_a_uid_from_one_without(rules, facets, uids):
     expected = {"": pb.ADMISSION_ADMITTED, "1": pb.ADMISSION_REJECTED, "2": pb.ADMISSION_REJECTED}
     for uid in uids:
         request = request_with({"pod": with_metadata(pod(), uid=uid)}, pb.EvaluateRequest(facets=facets))
-        assert respond(request, rules, None, cache).outcome == expected[uid]
+        assert evaluate(request, rules, None, cache).outcome == expected[uid]
 
 
 @pytest.mark.parametrize(("name", "value"), [("pod", pod()), ("persistentVolumeClaim", claim())])
@@ -74,7 +74,7 @@ def test_the_log_says_whether_a_pod_with_a_uid_got_defaults(rules, repeats_mutat
 
     options = pb.EvaluateRequest(repeats_mutation=repeats_mutation)
     request = request_with({"pod": with_metadata(pod(), uid="1")}, options)
-    line = read_request(request, respond(request, rules, None, None), Policies())
+    line = read_request(request, evaluate(request, rules), Policies())
     assert build_case_input(line, with_node=False)["withoutHouseValues"] is logged
 
 

@@ -12,7 +12,7 @@ from podlaw.engine import Policy, PolicyError, Request
 from podlaw.engine.inspection import house_inputs
 from podlaw.engine.syntax.rule_files import rule_files
 from podlaw.evaluation.caching.response_cache import ResponseCache
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import container, pod
 from tests.rule_folders import write

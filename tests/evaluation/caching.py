@@ -4,7 +4,7 @@ import copy
 
 from podlaw.engine import RequestError, UnsupportedRequest
 from podlaw.evaluation.caching.response_cache import ResponseCache
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 
 FACTS = """
 inputs:

@@ -3,7 +3,7 @@
 import pytest
 
 from podlaw.evaluation.caching.response_cache import AdaptiveResponseCache, ResponseCache
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.v1 import policy_pb2 as pb
 
 

@@ -6,7 +6,7 @@ import pytest
 from google.protobuf import json_format
 
 from podlaw.engine import RequestError
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.messages.encoding import Json, decode
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import container, limit_range, node, pod, quota

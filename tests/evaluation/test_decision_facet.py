@@ -8,7 +8,7 @@ from bench.peers.fleets import distinct
 from bench.workloads import request_of, workload
 from podlaw.engine import RequestError
 from podlaw.evaluation.caching.response_cache import ResponseCache
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import container, limit_range, namespace, pod, within
 from tests.language.small import load

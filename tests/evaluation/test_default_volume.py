@@ -9,7 +9,7 @@ from podlaw.core.v1 import core_pb2 as core
 from podlaw.engine import Policy, Request
 from podlaw.engine.runtime.fact_reader import WARM_UP
 from podlaw.evaluation.caching.response_cache import ResponseCache
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.messages.requests import typed
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import container, node, pod, summary, usage

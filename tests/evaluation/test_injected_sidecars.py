@@ -5,7 +5,7 @@ import json
 import pytest
 
 from podlaw.evaluation.caching.response_cache import ResponseCache
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.manifests.documents import Reader
 from podlaw.manifests.units.subjects import Source
 from podlaw.messages.requests.request_builder import request_with

@@ -6,7 +6,7 @@ from math import inf
 import pytest
 
 from podlaw.engine import RequestError
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.server.answering import answer
 from podlaw.server.jobs import Job
 from podlaw.v1 import policy_pb2 as pb

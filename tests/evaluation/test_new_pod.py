@@ -8,7 +8,7 @@ import pytest
 
 from podlaw import api
 from podlaw.engine import Policy, RequestError
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.messages.encoding import Json, decode, encode, encode_response
 from podlaw.v1 import policy_pb2 as pb
 from scripts.archives import unpack

@@ -7,8 +7,8 @@ import pytest
 
 from podlaw.analysis.handover import HandoverConclusions
 from podlaw.engine import Policy
+from podlaw.evaluation.call import evaluate
 from podlaw.evaluation.nodes.node_conclusions import FitConclusions, NodeConclusions, PodConclusions
-from podlaw.evaluation.steps import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import container, pod
 

@@ -8,7 +8,7 @@ import pytest
 from podlaw.analysis.node_report import survey
 from podlaw.api import node_state
 from podlaw.engine import Policy, RequestError
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.messages.responses.outcome import is_rejected
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import GI, MI, container, limit_range, node, pod, summary, usage

@@ -13,7 +13,7 @@ from bench.nodes import node
 from bench.pod_on_node import requests
 from podlaw.engine import Policy, RequestError
 from podlaw.evaluation.caching.response_cache import ResponseCache
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.v1 import policy_pb2 as pb
 
 LARGE = 1 << 26

@@ -5,7 +5,7 @@ from contextlib import chdir
 
 import pytest
 
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.messages.requests import typed
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import deployment, node, pod

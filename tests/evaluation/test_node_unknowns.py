@@ -5,7 +5,7 @@ import json
 import pytest
 
 from podlaw import api
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import GI, HEALTHY, MI, container, node, pod, summary, usage
 

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from podlaw.cases.logs.logged import CaseMaker
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.server.decision_log import Entry
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.response import evaluate_manifests

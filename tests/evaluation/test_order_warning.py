@@ -7,7 +7,7 @@ from itertools import permutations
 import pytest
 
 from podlaw.evaluation.caching.response_cache import ResponseCache
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.ignoring import drop_ignored
 from tests.builders import container, limit_range, pod

@@ -6,7 +6,7 @@ import pytest
 
 from podlaw.cases.logs.logged import CaseMaker
 from podlaw.engine import Policy, RequestError
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.messages.requests.request_builder import request_with
 from podlaw.server.decision_log import Entry
 from podlaw.v1 import policy_pb2 as pb

@@ -2,7 +2,7 @@
 
 import pytest
 
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import GI, MI, container, node, pod
 from tests.slips.gaps import DISK, SHORT_DISK, TWO_LIMITS, limited, measured, request_for, running, state

@@ -9,7 +9,7 @@ from podlaw.cases.logs.logged import CaseMaker
 from podlaw.conformance.case_files.format import build_case
 from podlaw.conformance.replaying import replay_on_service
 from podlaw.evaluation.caching.response_cache import ResponseCache
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.messages.requests.request_builder import request_with
 from podlaw.server.decision_log import Entry
 from podlaw.v1 import policy_pb2 as pb

@@ -12,7 +12,7 @@ from podlaw.cli.cases.remote import server_call
 from podlaw.conformance.service_calls import ServiceCalls
 from podlaw.engine import Policy
 from podlaw.evaluation.caching.response_cache import ResponseCache
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from tests.evaluation.caching import LARGE, answer, changed, evaluated
 from tests.places import CASES, ROOT

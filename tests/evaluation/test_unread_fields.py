@@ -5,7 +5,7 @@ import json
 import pytest
 
 from podlaw.engine import RequestError
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.messages.encoding import Json, decode
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import container, node, pod

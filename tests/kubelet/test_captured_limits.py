@@ -5,7 +5,7 @@ import json
 import pytest
 
 from podlaw import api
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.manifests.json_path import changed
 from podlaw.v1.policy_pb2 import DECISION_NO, DECISION_UNKNOWN, DECISION_YES, EvaluateRequest
 from tests.builders import container

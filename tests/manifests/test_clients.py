@@ -10,7 +10,7 @@ from pathlib import Path
 
 import pytest
 
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import quota, within
 

@@ -4,7 +4,7 @@ import pytest
 
 from podlaw import api
 from podlaw.engine import RequestError
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.response import evaluate_manifests
 

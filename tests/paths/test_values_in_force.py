@@ -8,8 +8,8 @@ import pytest
 from podlaw.cases.masking import Masking
 from podlaw.conformance.case_files.format import build_case
 from podlaw.engine import Policy, Request
+from podlaw.evaluation import call
 from podlaw.evaluation.caching.response_cache import ResponseCache
-from podlaw.evaluation.updates.as_new import respond
 from podlaw.messages.requests.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import claim, deployment, manifest, namespace, pod, quota
@@ -43,7 +43,7 @@ def outcome(folder_with):
     def ask(condition, value, **inputs):
         name = "pod" if value["kind"] == "Pod" else "persistentVolumeClaim"
         request = request_with({name: value, **inputs}, pb.EvaluateRequest(facets=["decision"]))
-        response = respond(request, load(condition), None, responses)
+        response = call.evaluate(request, load(condition), None, responses)
         return pb.Admission.Name(response.outcome).removeprefix("ADMISSION_")
 
     return ask

@@ -23,7 +23,7 @@ from podlaw.v1 import policy_pb2 as pb
 try:
     from podlaw.cli.__main__ import main
     from podlaw.engine import Policy, RequestError
-    from podlaw.evaluation.steps import evaluate
+    from podlaw.evaluation.call import evaluate
 except ModuleNotFoundError:  # the names of 0.1.0
     from cli.__main__ import main
     from messages.evaluation import evaluate

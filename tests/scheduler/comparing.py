@@ -7,7 +7,7 @@ import json
 from collections import defaultdict
 from collections.abc import Iterable
 
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.manifests.json_path import at, changed
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.response import evaluate_manifests

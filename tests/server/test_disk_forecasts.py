@@ -8,7 +8,7 @@ import json
 
 import pytest
 
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import GI, container, node, pod, summary, usage, within
 from tests.server.statements import sent

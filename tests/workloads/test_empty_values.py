@@ -6,7 +6,7 @@ import re
 import pytest
 import yaml
 
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.response import evaluate_manifests
 from tests.builders import claim, container, limit_range, manifest, node, pod, quota

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from podlaw.evaluation.caching.response_cache import ResponseCache
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.messages.requests.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import container, limit_range, pod, quota

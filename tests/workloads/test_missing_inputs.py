@@ -8,7 +8,7 @@ from podlaw import api
 from podlaw.cases.logs.logged import CaseMaker
 from podlaw.engine import Policy, Request, RequestError
 from podlaw.evaluation.caching.response_cache import ResponseCache
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.messages.description import policy_message
 from podlaw.messages.requests.request_builder import request_with
 from podlaw.server.answering import answer

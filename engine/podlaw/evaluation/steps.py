@@ -1,6 +1,4 @@
-"""Evaluates an ``EvaluateRequest``, for the server and the command line.
-
-The main call has five steps, each a method of :class:`_Call`:
+"""The five steps of ``Evaluate``, each a method of :class:`_Call`.
 
 1. ``read_request`` decodes the objects.
 2. ``admit`` runs the rules of the API server: defaults, validation, LimitRanges, quotas and the QoS class.
@@ -60,16 +58,10 @@ _CIRCUMSTANCES: Final = frozenset(
 _NOT_SELECTED: Final = "node-state/not-selected"
 
 
-def evaluate(
-    message: pb.EvaluateRequest,
-    policy: Policy,
-    is_cancelled: IsCancelled | None = None,
-    cache: ResponseCache | None = None,
+def take_steps(
+    message: pb.EvaluateRequest, policy: Policy, is_cancelled: IsCancelled | None, cache: ResponseCache | None
 ) -> pb.EvaluateResponse:
-    """Return the response to a request.
-
-    :func:`podlaw.messages.requests.status.status_of` converts the errors that this raises.
-    """
+    """Return what the rules for the request's own operation say. Only :mod:`.call` uses this."""
     call = _Call(message, policy_for_question(policy, message.question), is_cancelled)
     # Each state of a node is new, so only its objects are cached. The call borrows them until the rules have run.
     node_objects = NodeObjects(cache) if message.HasField("node") else None
@@ -112,14 +104,14 @@ class _Call:
 
     def run_rules(self, request: Request) -> pb.EvaluateResponse:
         """Take steps 2 to 4, or answer the one question that the request names. The result can be cached."""
-        response = self._take_steps(request)
+        response = self._run_rules_once(request)
         if request.operation == BIND and _kubelet_rejects(response.verdict.on_node):
             response = self._repeat_without_usage(request) or response
         if "node" in request.inputs and request.question in COMPARED_QUESTIONS:
             self._compare_with_own_kubelet(request, response)
         return response
 
-    def _take_steps(self, request: Request) -> pb.EvaluateResponse:
+    def _run_rules_once(self, request: Request) -> pb.EvaluateResponse:
         try:
             if self.message.question:
                 return self._answer_question(request)
@@ -138,7 +130,7 @@ class _Call:
         call = replace(self, policy=shipped_policy() or self.policy)
         if not {request.kubernetes, self.versions.kubelet.minor} <= {"", *call.policy.minors}:  # the copy has added it
             call.versions, request = DEFAULT_VERSIONS, replace(request, kubernetes="")
-        shipped = call._take_steps(request)  # noqa: SLF001 - the same class
+        shipped = call._run_rules_once(request)  # noqa: SLF001 - the same class
         pod.findings.extend(finding for finding in shipped.verdict.on_node.findings if finding.name == _NOT_SELECTED)
         if pod.fit.fits == pb.DECISION_YES and _NOT_SELECTED in (finding.name for finding in pod.findings):
             pod.fit.fits = pb.DECISION_UNKNOWN
@@ -147,7 +139,7 @@ class _Call:
     def _repeat_without_usage(self, request: Request) -> pb.EvaluateResponse | None:
         """Answer again for a bound Pod that turns out not to start: its assumed usage, if any, must evict nobody."""
         idle = unstarted(request)
-        return self._take_steps(idle) if idle else None
+        return self._run_rules_once(idle) if idle else None
 
     def _compare_with_own_kubelet(self, request: Request, response: pb.EvaluateResponse) -> None:
         """Add a warning if the request names a version, but the Node has an older one that answers differently."""

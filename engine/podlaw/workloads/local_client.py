@@ -3,7 +3,7 @@
 from collections.abc import Callable
 
 from podlaw.engine import Policy, PolicyError
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import RefusedQuestion
 

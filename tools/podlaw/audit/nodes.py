@@ -17,7 +17,7 @@ from podlaw.audit.question import Question
 from podlaw.audit.rows import Row, RowKind, Tally
 from podlaw.engine import Policy, RequestError
 from podlaw.engine.values.quantity import parse
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.manifests.decoding.decoder import decode_file, encode
 from podlaw.manifests.documents import FILE
 from podlaw.manifests.json_path import text_at

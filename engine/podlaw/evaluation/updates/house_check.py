@@ -73,7 +73,7 @@ class HouseCheck(ABC):
 
     def __init__(self, kind: str, tracer: Tracer, controller: Any = None, *, is_update: bool = True) -> None:
         """``controller`` is the manifest of the workload that has created a Pod, if that is known."""
-        self._kind = kind
+        self.kind = kind
         self._tracer = tracer
         self._controller = controller
         self._is_pod_update = is_update and kind == POD
@@ -101,12 +101,12 @@ class HouseCheck(ABC):
         ``after`` is the changed object as stored. If nothing counts against it, ask :func:`find_doubt`.
         """
         undecided = await self._find_undecided(old, after)
-        if not house_findings(after.verdict, self._kind):
+        if not house_findings(after.verdict, self.kind):
             return UpdateCheck([], undecided, broken_before=set())
 
         before = await self.evaluate_as_stored(old)
-        regressions = await find_regressions(self._tracer, self._kind, before, after)
-        broken_before = {finding.name for finding in house_findings(before.verdict, self._kind)}
+        regressions = await find_regressions(self._tracer, self.kind, before, after)
+        broken_before = {finding.name for finding in house_findings(before.verdict, self.kind)}
         return UpdateCheck(regressions, undecided, broken_before)
 
     async def _find_undecided(self, old: Any, after: Revision) -> list[pb.Finding]:
@@ -152,7 +152,7 @@ class HouseCheck(ABC):
     async def _evaluate_as_written(self, value: Any, late: Collection[LateDefault] = ()) -> tuple[Any, pb.Verdict]:
         """Return an object as its author wrote it, and the verdict on that."""
         evaluate = partial(self._evaluate, late=late)
-        if self._kind != POD:
+        if self.kind != POD:
             return value, await evaluate(value)
 
         changes = as_written.stated_changes(value, self._controller)

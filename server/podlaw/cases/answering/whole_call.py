@@ -19,7 +19,7 @@ from podlaw.cases.answering.own_facets import (
 )
 from podlaw.cases.answering.request_messages import not_a_request, request_message
 from podlaw.engine import FieldViolation, Policy, Request, RequestError
-from podlaw.evaluation.updates.as_new import respond
+from podlaw.evaluation.call import evaluate
 from podlaw.messages.requests.facets import NODE_REPORT, ON_NODE, WHOLE_VERDICT
 from podlaw.messages.requests.nearest_version import with_kubelet_version
 from podlaw.messages.requests.request import admission_inputs
@@ -49,7 +49,7 @@ _NO_LIMIT: Final = "max"
 
 def local_call(policy: Policy, is_cancelled: Callable[[], bool] | None = None) -> Call:
     """Return a function that answers calls in this process, as a server does."""
-    return partial(respond, policy=policy, is_cancelled=is_cancelled, cache=None)
+    return partial(evaluate, policy=policy, is_cancelled=is_cancelled, cache=None)
 
 
 def message_for(given: Mapping[str, Any], kubernetes: str, facet: str) -> pb.EvaluateRequest:

@@ -18,8 +18,9 @@ from podlaw.cases.masking import ANY_VALUE, Masking
 from podlaw.engine import EvaluationFault, Policy, Request, RequestError, UnsupportedRequest
 from podlaw.engine.inspection import inputs_needed
 from podlaw.engine.verdict import UNKNOWN_VARIABLE
+from podlaw.evaluation.call import evaluate
 from podlaw.evaluation.doubts.injected_sidecars import find_injector_signs
-from podlaw.evaluation.updates.as_new import checks_as_new, respond
+from podlaw.evaluation.updates.as_new import checks_as_new
 from podlaw.manifests.json_path import changed
 from podlaw.messages.requests.cluster_versions import choose_versions, versions_of_request
 from podlaw.messages.requests.facets import ON_NODE
@@ -93,7 +94,7 @@ def _answer_as_replayed(
     request = pb.EvaluateRequest(facets=message.facets)
     request.MergeFrom(completed)
     try:
-        return respond(request, policy, None, None)
+        return evaluate(request, policy)
     except (EvaluationFault, RequestError, UnsupportedRequest):
         return None
 

@@ -8,7 +8,7 @@ import msgspec
 from podlaw.cases.answering.sync_cycles import Conclusions, looks
 from podlaw.cli.nodes.conclusions import Measurements, SyncCycle
 from podlaw.engine import Policy
-from podlaw.evaluation.steps import evaluate
+from podlaw.evaluation.call import evaluate
 from podlaw.manifests.json_path import changed
 from podlaw.messages.requests.request_builder import state_with
 from podlaw.messages.responses.verdict import conclusions_json
