@@ -1795,7 +1795,8 @@ type EvaluateManifestsRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The files, with at most 1000 objects to evaluate.
 	Files []*ManifestFile `protobuf:"bytes,1,rep,name=files,proto3" json:"files,omitempty"`
-	// The namespace of objects that name none. Default: "default".
+	// The namespace of objects that name none. Without it, they are evaluated in "default", and a workload is NOT_CHECKED
+	// if a LimitRange or quota in the files would reject it in a namespace that both could be in.
 	Namespace string `protobuf:"bytes,2,opt,name=namespace,proto3" json:"namespace,omitempty"`
 	// The Kubernetes version, as in EvaluateRequest.
 	Kubernetes string `protobuf:"bytes,3,opt,name=kubernetes,proto3" json:"kubernetes,omitempty"`
@@ -2024,8 +2025,8 @@ type EvaluateManifestsResponse struct {
 	NotChecked []*Notice `protobuf:"bytes,7,rep,name=not_checked,json=notChecked,proto3" json:"not_checked,omitempty"`
 	// Warnings about the files themselves.
 	Warnings []*Notice `protobuf:"bytes,8,rep,name=warnings,proto3" json:"warnings,omitempty"`
-	// Set if your objects have no namespace, so that the LimitRanges and quotas in the files did not apply to them. It
-	// lists the namespaces of those LimitRanges and quotas. Repeat the call with one of them as `namespace`.
+	// Set if a LimitRange or quota in the files did not apply to a workload because one of them names no namespace.
+	// Repeat the call with one of these namespaces as `namespace`.
 	SuggestedNamespaces []string `protobuf:"bytes,9,rep,name=suggested_namespaces,json=suggestedNamespaces,proto3" json:"suggested_namespaces,omitempty"`
 	unknownFields       protoimpl.UnknownFields
 	sizeCache           protoimpl.SizeCache

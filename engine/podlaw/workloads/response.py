@@ -10,8 +10,11 @@ from podlaw.manifests.documents import Reader
 from podlaw.manifests.editing.edits import Changes, edits
 from podlaw.manifests.json_path import steps_of
 from podlaw.manifests.objects.kinds import kinds_of
-from podlaw.manifests.problems.notices import Notice
+from podlaw.manifests.problems.namespace_hints import list_named_namespaces
+from podlaw.manifests.problems.notices import UNKNOWN_NAMESPACE, Notice
 from podlaw.manifests.problems.reasons import TOO_MANY
+from podlaw.manifests.reach.doubt_texts import FOR_REQUESTS
+from podlaw.manifests.reach.doubts import Reach
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import Source
 from podlaw.messages.requests.cluster_versions import Origin, assume_control_plane, versions_of_request
@@ -63,6 +66,7 @@ def evaluate_manifests(
     ``control_plane`` is the version of the API server, for a request that names no version.
     """
     documents = read_files(request, policy)
+    Reach([documents], FOR_REQUESTS).note_doubts()
     answered = answer_files(request, documents, policy, is_cancelled, control_plane)
     response = answered.message(documents)
     _add_edits(answered.answers, response.objects)
@@ -155,8 +159,15 @@ def manifests_message(found: Sequence[Answer], documents: Documents) -> pb.Evalu
         outcome=f"ADMISSION_{overall_outcome(found, documents).name}",
         not_checked=map(_notice_message, documents.unchecked),
         warnings=map(_notice_message, input_warnings(documents)),
-        suggested_namespaces=documents.suggested_namespaces,
+        suggested_namespaces=_suggest_namespaces(found, documents),
     )
+
+
+def _suggest_namespaces(found: Sequence[Answer], documents: Documents) -> list[str]:
+    """Return the namespaces that the caller may choose for the objects that name none."""
+    if any(answer.doubt == UNKNOWN_NAMESPACE for answer in found):
+        return sorted(list_named_namespaces(documents.subjects))
+    return documents.suggested_namespaces
 
 
 def _notice_message(notice: Notice) -> pb.Notice:

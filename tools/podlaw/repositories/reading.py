@@ -10,13 +10,9 @@ from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import Source
 from podlaw.repositories.assembly import Assembly
 from podlaw.repositories.dividing.named_constraints import configured_sources
-from podlaw.repositories.dividing.positions import Deployments, Positions
 from podlaw.repositories.dividing.shared_constraints import SharedConstraints
-from podlaw.repositories.dividing.units import Units
 from podlaw.repositories.inputs.settings import Settings
 from podlaw.repositories.renderers.patches import full_path, patch_files
-from podlaw.repositories.sharing.reach import Reach
-from podlaw.repositories.sharing.unit_index import UnitIndex
 
 
 def read(
@@ -57,10 +53,3 @@ def read_sources(given: Iterable[Source], namespace: str = "", settings: Setting
         reader.documents.kubernetes = settings.kubernetes
         reader.documents.state.user = settings.user
     return reader.documents
-
-
-def note_doubts(unit: Documents) -> None:
-    """Give manifests that were read as one unit the doubts about constraints that :func:`read` finds in files."""
-    positions = Positions(Units([unit], outer_names={}, plans=[], rendered=[]), Deployments(), unseen_moves={})
-    index = UnitIndex([unit], unit, undeployed=(), declared=(), common_places=())
-    Reach([unit], (), positions, index, common_files=(), picked_files=()).note_doubts()

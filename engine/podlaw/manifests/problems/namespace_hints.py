@@ -20,6 +20,12 @@ def suggest_namespaces(state: ClusterState) -> set[str]:
     return {name for name in limited if not VARIABLE.search(name)}
 
 
+def list_named_namespaces(subjects: Iterable[Subject]) -> set[str]:
+    """Return the namespaces that objects name without a variable."""
+    names = {subject.namespace for subject in subjects if not subject.has_guessed_namespace}
+    return {name for name in names if not VARIABLE.search(name)}
+
+
 def find_certainly_unused(unused: Iterable[Subject], used_namespaces: Collection[str]) -> list[Subject]:
     """Return the constraints that stay unused, whatever replaces the variables in the names of namespaces."""
     if not used_namespaces:  # the input is about the constraints themselves

@@ -270,6 +270,16 @@ class Subject:
         return generated_name(prefix) if prefix else ""
 
 
+def describe_constraint(constraint: Subject) -> tuple[str, str, str]:
+    """Return a key that is equal if two clusters get the same LimitRange or quota, even from different files."""
+    return constraint.kind, constraint.name, str(constraint.value.get("spec"))
+
+
+def is_from_chart(subject: Subject) -> bool:
+    """Whether Helm has rendered an object; only the source map of a chart makes guesses."""
+    return subject.source is not None and subject.source.guesses is not None
+
+
 def generated_name(prefix: str) -> str:
     """Return the name that the API server makes from ``generateName``, with a placeholder for random characters."""
     return f"{prefix[:_GENERATED_FROM]}{RANDOM}"

@@ -10,7 +10,7 @@ from podlaw.cli.failures import mark_failures
 from podlaw.cli.output.closing import limit_range_advice
 from podlaw.cli.output.page_data import page_data
 from podlaw.cli.page.fixing import fix_object
-from podlaw.cli.page.reading import is_choice_outdated, read_text, suggest_namespaces
+from podlaw.cli.page.reading import is_choice_outdated, read_text
 from podlaw.engine import Policy, RequestError, UnsupportedRequest
 from podlaw.messages.encoding import decode
 from podlaw.messages.requests.status import UnreadableError
@@ -44,7 +44,6 @@ def answer_evaluate(job: Job, policies: Sequence[Policy], is_cancelled: IsCancel
     answers = mark_failures(answered.answers, documents, LocalClient(policy).has_rejecting_house_rules)
 
     message = answered._replace(answers=answers).message(documents)
-    message.suggested_namespaces[:] = suggest_namespaces(answers, documents)
     advice = _ADD_LIMIT_RANGE if limit_range_advice(answers, documents) else ""
     data = page_data(message, answers, documents, advice) | {"namespace": request.namespace}
     return JobResult(json.dumps(data).encode())

@@ -8,8 +8,7 @@ from collections import defaultdict
 from collections.abc import Container, Hashable, Iterable, Iterator
 from dataclasses import replace
 
-from podlaw.manifests.units.subjects import LIMITING, QUOTA, Subject
-from podlaw.repositories.deployers.clusters import describe_constraint
+from podlaw.manifests.units.subjects import LIMITING, QUOTA, Subject, describe_constraint
 from podlaw.repositories.deployers.gitops import Content
 from podlaw.repositories.dividing.units import UnitPlan, UnitReader, Units
 

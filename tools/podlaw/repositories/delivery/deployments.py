@@ -13,13 +13,13 @@ from pathlib import Path
 
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE
 from podlaw.manifests.problems.variables import VARIABLE
+from podlaw.manifests.reach.positions import Deployments, origin_of
 from podlaw.manifests.units.subjects import LIMITING, Source, Subject
 from podlaw.repositories.delivery.deployed import Deployed
 from podlaw.repositories.delivery.routes import Route, Routes, find_routes
 from podlaw.repositories.deployers.gitops import DEPLOYER_GROUPS, Content, DeployedFolder, is_deployer
 from podlaw.repositories.deployers.helm_releases import find_releases, is_helm_release
 from podlaw.repositories.deployers.target_namespaces import moved_subjects
-from podlaw.repositories.dividing.positions import Deployments, origin_of
 from podlaw.repositories.dividing.units import UnitReader, Units
 from podlaw.repositories.inputs.files import Files, is_within, mentions, real
 from podlaw.repositories.inputs.sources import walk

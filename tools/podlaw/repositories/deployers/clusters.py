@@ -1,16 +1,13 @@
-"""Tells the destination clusters of Argo CD and Flux apart."""
+"""Names the destination clusters of Argo CD and Flux, and divides plain files among them."""
 
 from collections.abc import Callable, Mapping
-from itertools import product
 from pathlib import Path
 from typing import Final
 
-from podlaw.manifests.units.contents import Documents
-from podlaw.manifests.units.subjects import Source, Subject
+from podlaw.manifests.reach.clusters import LOCAL
+from podlaw.manifests.units.subjects import Source
 from podlaw.repositories.inputs.files import real
 
-LOCAL: Final = "in-cluster"
-"""The cluster in which Argo CD or Flux itself runs."""
 _LOCAL_SERVERS: Final = ("https://kubernetes.default.svc", "https://kubernetes.default.svc.cluster.local")
 
 
@@ -20,25 +17,6 @@ def cluster_name(name_or_server: str) -> str:
     if text in _LOCAL_SERVERS:
         return LOCAL
     return "" if "{{" in text or "$" in text else text
-
-
-def describe_constraint(constraint: Subject) -> tuple[str, str, str]:
-    """Return a key that is equal if two clusters get the same LimitRange or quota, even from different files."""
-    return constraint.kind, constraint.name, str(constraint.value.get("spec"))
-
-
-def are_apart(unit: Documents, other: Documents) -> bool:
-    """Whether two units are certainly in different clusters."""
-    if not unit.clusters or not other.clusters:
-        return False
-    return all(are_different(first, second) for first, second in product(unit.clusters, other.clusters))
-
-
-def are_different(first: str, second: str) -> bool:
-    """Whether two names of destinations stand for two clusters."""
-    # A name and a URL may stand for the same cluster. Only the local one is known in both forms.
-    are_comparable = LOCAL in (first, second) or ("://" in first) == ("://" in second)
-    return are_comparable and first != second
 
 
 def split_by_cluster(

@@ -23,8 +23,8 @@ from pathlib import Path
 from typing import Final, NamedTuple
 
 from podlaw.manifests.problems.variables import VARIABLE
+from podlaw.manifests.reach.clusters import LOCAL
 from podlaw.manifests.units.subjects import ObjectKey
-from podlaw.repositories.deployers.clusters import LOCAL
 from podlaw.repositories.inputs.folder_names import FOR_ALL, is_environment, without_synonyms
 
 ANY: Final = "*"

@@ -10,9 +10,9 @@ from itertools import chain
 from pathlib import PurePosixPath
 from typing import Any, Final
 
+from podlaw.manifests.reach.clusters import are_apart
 from podlaw.manifests.units.contents import Documents
-from podlaw.manifests.units.subjects import LIMITING, QUOTA, ObjectKey, Subject
-from podlaw.repositories.deployers.clusters import are_apart
+from podlaw.manifests.units.subjects import LIMITING, QUOTA, ObjectKey, is_from_chart
 from podlaw.repositories.inputs.folder_names import differ_in_environment
 
 _EXAMPLE: Final = re.compile(r"(.*/)?((examples|samples)/[^/]+|(example|sample)s?(?=/|$))")
@@ -85,11 +85,6 @@ def example_of(path: str) -> str:
     """Return the example that a folder is in: ``examples/web`` for ``examples/web/base``; "" if there is none."""
     match = _EXAMPLE.match(path)
     return match[0] if match else ""
-
-
-def is_from_chart(subject: Subject) -> bool:
-    """Whether Helm has rendered an object; only the source map of a chart makes guesses."""
-    return subject.source is not None and subject.source.guesses is not None
 
 
 def tenant_of(unit: Documents, namespace: str, is_declared: bool) -> Tenant:

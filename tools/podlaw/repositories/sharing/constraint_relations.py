@@ -24,9 +24,10 @@ from functools import cached_property
 from pathlib import PurePosixPath
 from typing import Final
 
+from podlaw.manifests.reach.clusters import are_apart
 from podlaw.manifests.units.contents import Documents
-from podlaw.repositories.deployers.clusters import are_apart
-from podlaw.repositories.deployers.tenants import Tenant, example_of, is_from_chart
+from podlaw.manifests.units.subjects import is_from_chart
+from podlaw.repositories.deployers.tenants import Tenant, example_of
 from podlaw.repositories.inputs.folder_names import (
     closeness,
     differ_in_environment,

@@ -6,8 +6,7 @@ from functools import cache
 from typing import NamedTuple
 
 from podlaw.manifests.units.contents import Documents
-from podlaw.manifests.units.subjects import LIMITING, ObjectKey, Subject
-from podlaw.repositories.deployers.clusters import describe_constraint
+from podlaw.manifests.units.subjects import LIMITING, ObjectKey, Subject, describe_constraint
 from podlaw.repositories.deployers.tenants import Tenant, tenant_of
 from podlaw.repositories.inputs.settings import UnitSettings
 
@@ -81,6 +80,12 @@ class UnitIndex:
     def share_cluster(self, unit: Documents, owner: Documents) -> bool:
         """Whether Argo CD or Flux certainly deploys both to one cluster."""
         return not unit.clusters.isdisjoint(self._unambiguous_clusters.get(id(owner), ()))
+
+    def are_listed_apart(self, unit: Documents, owner: Documents) -> bool:
+        """Whether ``podlaw.yaml`` shows that the constraints of an owner do not go with a unit."""
+        is_listed = unit.name in self.fully_declared_names
+        are_both_listed = {owner.name, unit.name} <= self.declared_names
+        return (is_listed or are_both_listed) and not self.share_cluster(unit, owner)
 
     def clusters_with(self, constraint: Subject) -> set[str]:
         """Return the clusters that get a constraint, or an equal one from another unit."""

@@ -1,7 +1,7 @@
 """Lists the LimitRanges and quotas of the input that could reach each workload, so that it is tried under them.
 
-The other modules guess which constraints a workload gets. This one makes a wrong guess harmless: a workload that one of
-the other constraints would reject is not checked. Only these facts keep a constraint from being tried:
+Reading guesses which constraints a workload gets. This module makes a wrong guess harmless: a workload that one of the
+other constraints would reject is not checked. Only these facts keep a constraint from being tried:
 
     namespaces     both objects name a namespace, and the names differ
     settings       podlaw.yaml lists all that goes with the unit, or lists both units
@@ -14,18 +14,23 @@ The second trial finds a quota that admits a workload only thanks to the default
 """
 
 from collections import defaultdict
-from collections.abc import Container, Hashable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Container, Hashable, Iterable, Iterator, Sequence
 from functools import cache
 from itertools import chain, product
 
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE, may_be_same
 from podlaw.manifests.problems.variables import VARIABLE
+from podlaw.manifests.reach.clusters import are_apart
+from podlaw.manifests.reach.doubt_texts import (
+    FOR_COMMANDS,
+    NextSteps,
+    doubt_unapplied,
+    explain_addition,
+    explain_removal,
+)
+from podlaw.manifests.reach.positions import Constraint, Position, Positions, Workloads
 from podlaw.manifests.units.contents import Documents, DoubtfulConstraints
-from podlaw.manifests.units.subjects import LIMIT_RANGE, QUOTA, ObjectKey, Subject
-from podlaw.repositories.deployers.clusters import are_apart, describe_constraint
-from podlaw.repositories.dividing.positions import Constraint, Position, Positions, Workloads
-from podlaw.repositories.sharing.doubt_texts import doubt_unapplied, explain_addition, explain_removal
-from podlaw.repositories.sharing.unit_index import UnitIndex
+from podlaw.manifests.units.subjects import LIMIT_RANGE, QUOTA, ObjectKey, Subject, describe_constraint
 
 
 class Reach:
@@ -35,17 +40,20 @@ class Reach:
     ``common_files`` for all units, and has picked the ``picked_files`` for all environments too.
     """
 
-    def __init__(  # noqa: PLR0913 - the two sets of files are named
+    def __init__(  # noqa: PLR0913 - what a repository adds is named
         self,
         units: Sequence[Documents],
-        others: Sequence[Documents],
-        positions: Positions,
-        index: UnitIndex,
+        next_steps: NextSteps = FOR_COMMANDS,
         *,
-        common_files: Container[str],
-        picked_files: Container[str],
+        others: Sequence[Documents] = (),
+        positions: Positions | None = None,
+        are_listed_apart: Callable[[Documents, Documents], bool] = lambda _unit, _owner: False,
+        common_files: Container[str] = (),
+        picked_files: Container[str] = (),
     ) -> None:
-        self._index = index
+        positions = positions or Positions()
+        self._next_steps = next_steps
+        self._are_listed_apart = are_listed_apart
         self._deployments = positions.deployments
         owners = [*units, *others]
         self._ids_of_others = set(map(id, others))
@@ -82,7 +90,7 @@ class Reach:
                 if is_variant or not self._could_reach(position, missing.file, workloads):
                     continue
                 if missing.is_evident:
-                    unit.doubtful_constraints.append(doubt_unapplied(workloads, missing))
+                    unit.doubtful_constraints.append(doubt_unapplied(workloads, missing, self._next_steps))
                 unit.state.mark_missing(LIMIT_RANGE, missing.reason, workloads.namespace)  # not all commands run trials
 
     # What could reach a workload
@@ -117,10 +125,7 @@ class Reach:
 
     def _are_units_apart(self, first: Position, second: Position) -> bool:
         """Whether the settings, the clusters or a common object show that a constraint's unit is not a workload's."""
-        owner, unit = first.owner, second.owner
-        is_listed = unit.name in self._index.fully_declared_names
-        are_both_listed = {owner.name, unit.name} <= self._index.declared_names
-        if (is_listed or are_both_listed) and not self._index.share_cluster(unit, owner):
+        if self._are_listed_apart(second.owner, first.owner):
             return True
         pairs = list(product(first.clusters, second.clusters))
         if pairs and all(self._deployments.are_different(*pair) for pair in pairs):
@@ -197,10 +202,10 @@ class Reach:
         if not added:
             kept = set(map(describe_constraint, subjects))
             removed = [subject for subject in applied if describe_constraint(subject) not in kept]
-            return explain_removal(workloads, constraint, subjects, removed)
+            return explain_removal(workloads, constraint, subjects, removed, self._next_steps)
 
         is_unit = id(constraint.position.owner) not in self._ids_of_others
-        doubt = explain_addition(workloads, constraint, subjects, added, is_in_unit=is_unit)
+        doubt = explain_addition(workloads, constraint, subjects, added, self._next_steps, is_in_unit=is_unit)
         if not self._is_kept_apart_by_guess(constraint.position, workloads.position) or len(subjects) <= len(applied):
             doubt = doubt._replace(reason_against_rejection="")
         if any(subject.kind == QUOTA for subject in subjects):

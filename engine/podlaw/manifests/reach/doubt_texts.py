@@ -1,10 +1,10 @@
-"""Names each doubt about the constraints of a workload, and says which flag or setting settles it."""
+"""Names each doubt about the constraints of a workload, and says which flag, field or setting settles it."""
 
 from collections.abc import Sequence
-from typing import Final
+from typing import Final, NamedTuple
 
 from podlaw.manifests.objects.names import listed
-from podlaw.manifests.problems.missing_constraints import MissingConstraints
+from podlaw.manifests.problems.missing_constraints import EVERYWHERE, MissingConstraints
 from podlaw.manifests.problems.notices import (
     NOT_RENDERED,
     OTHER_UNIT,
@@ -14,11 +14,10 @@ from podlaw.manifests.problems.notices import (
     UNUSED_CONSTRAINTS,
 )
 from podlaw.manifests.problems.variables import HAS_VARIABLES, VARIABLE
+from podlaw.manifests.reach.clusters import are_apart
+from podlaw.manifests.reach.positions import Constraint, Workloads
 from podlaw.manifests.units.contents import DoubtfulConstraints
-from podlaw.manifests.units.subjects import Subject
-from podlaw.repositories.deployers.clusters import are_apart
-from podlaw.repositories.deployers.tenants import is_from_chart
-from podlaw.repositories.dividing.positions import Constraint, Workloads
+from podlaw.manifests.units.subjects import Subject, is_from_chart
 
 _LIST_UNITS: Final = "List both under `units` in podlaw.yaml: as one unit if they are deployed together, else as two"
 _SHOW_CLUSTERS: Final = (
@@ -27,11 +26,32 @@ _SHOW_CLUSTERS: Final = (
 )
 
 
-def explain_addition(
+class NextSteps(NamedTuple):
+    """The advice that differs between a command and a request, whose files are always one unit."""
+
+    set_namespace: str
+    hand_over: str
+    correct_file: str
+
+
+FOR_COMMANDS: Final = NextSteps(
+    set_namespace="pass `-n {namespace}`",
+    hand_over="pipe the result to `-f -`",
+    correct_file="Correct or render {file}, or exclude it in podlaw.yaml",
+)
+FOR_REQUESTS: Final = NextSteps(
+    set_namespace="set `namespace` to {namespace}",
+    hand_over="send the result",
+    correct_file="Correct or render {file}, or leave it out",
+)
+
+
+def explain_addition(  # noqa: PLR0913 - the last one is named
     workloads: Workloads,
     constraint: Constraint,
     tried: Sequence[Subject],
     added: Sequence[Subject],
+    steps: NextSteps,
     *,
     is_in_unit: bool,
 ) -> DoubtfulConstraints:
@@ -41,25 +61,29 @@ def explain_addition(
 
     files = list(dict.fromkeys(subject.file for subject in added))
     title = _describe(added[0]) if len(added) == 1 else f"a LimitRange or quota in {listed(files)}"
-    name, advice = _advise(workloads, constraint) if is_in_unit else _advise_on_undeployed(constraint.subject)
+    name, advice = (
+        _advise(workloads, constraint, added, steps) if is_in_unit else _advise_on_undeployed(constraint.subject)
+    )
     doubt = _make_doubt(workloads, name, f"{title} may apply to it, and would reject it", advice, tried)
     return doubt._replace(reason_against_rejection=f"it is rejected unless {title} applies to it. {advice}")
 
 
 def explain_removal(
-    workloads: Workloads, constraint: Constraint, tried: Sequence[Subject], removed: Sequence[Subject]
+    workloads: Workloads, constraint: Constraint, tried: Sequence[Subject], removed: Sequence[Subject], steps: NextSteps
 ) -> DoubtfulConstraints:
     """Return the doubt that workloads get a constraint without the ``removed`` ones."""
     if _is_one_of_several_environments(constraint, workloads):
         return _explain_environment(workloads, constraint, tried)
     situation = f"{_describe(constraint.subject)} rejects it unless {_describe(removed[0])} is deployed with it"
-    advice = "If it is, name its file with -f, or list all as one unit in podlaw.yaml"
-    return _make_doubt(workloads, OTHER_UNIT, situation, advice, tried)
+    name, advice = OTHER_UNIT, "If it is, name its file with -f, or list all as one unit in podlaw.yaml"
+    if constraint.position.owner is workloads.position.owner and constraint.subject.namespace != workloads.namespace:
+        name, advice = _advise_on_namespaces(workloads, constraint.subject, steps)
+    return _make_doubt(workloads, name, situation, advice, tried)
 
 
-def doubt_unapplied(workloads: Workloads, missing: MissingConstraints) -> DoubtfulConstraints:
+def doubt_unapplied(workloads: Workloads, missing: MissingConstraints, steps: NextSteps) -> DoubtfulConstraints:
     """Return the doubt that workloads get constraints whose content is unknown."""
-    advice = missing.advice or f"Correct or render {missing.file}, or exclude it in podlaw.yaml"
+    advice = missing.advice or steps.correct_file.format(file=missing.file)
     return _make_doubt(workloads, UNAPPLIED_CONSTRAINTS, missing.reason, advice, tried=())
 
 
@@ -78,36 +102,32 @@ def _explain_environment(workloads: Workloads, constraint: Constraint, tried: Se
     return _make_doubt(workloads, REJECTED_IN_ENVIRONMENT, situation, advice, tried)
 
 
-def _advise(workloads: Workloads, constraint: Constraint) -> tuple[str, str]:
+def _advise(
+    workloads: Workloads, constraint: Constraint, added: Sequence[Subject], steps: NextSteps
+) -> tuple[str, str]:
     """Return the name of the doubt about a constraint of a unit, and how to settle it."""
     subject, unit, owner = constraint.subject, workloads.position.owner, constraint.position.owner
     if subject.namespace != workloads.namespace:
-        return _advise_on_namespaces(workloads, constraint)
+        return _advise_on_namespaces(workloads, subject, steps)
+    if all(companion.namespace not in (workloads.namespace, EVERYWHERE) for companion in added):
+        return _advise_on_namespaces(workloads, added[0], steps)
     if workloads.position.clusters and constraint.position.clusters and are_apart(unit, owner):
         return OTHER_UNIT, _SHOW_CLUSTERS.format(min(unit.clusters), min(owner.clusters))
     return OTHER_UNIT, _LIST_UNITS
 
 
-def _advise_on_namespaces(workloads: Workloads, constraint: Constraint) -> tuple[str, str]:
-    subject = constraint.subject
+def _advise_on_namespaces(workloads: Workloads, subject: Subject, steps: NextSteps) -> tuple[str, str]:
     for namespace in (subject.namespace, workloads.namespace):
         if VARIABLE.search(namespace):
-            return (
-                HAS_VARIABLES,
-                f"Replace the variable in the namespace {namespace:.100}, and pipe the result to `-f -`",
-            )
+            return HAS_VARIABLES, f"Replace the variable in the namespace {namespace:.100}, and {steps.hand_over}"
 
     for workload in workloads.subjects[:1]:
         if _lacks_namespace(workload):
-            return (
-                UNKNOWN_NAMESPACE,
-                f"The workload names no namespace: pass `-n {subject.namespace}`, or the right one",
-            )
+            step = steps.set_namespace.format(namespace=subject.namespace)
+            return UNKNOWN_NAMESPACE, f"The workload names no namespace: {step}, or the right one"
     if _lacks_namespace(subject):
-        return (
-            UNKNOWN_NAMESPACE,
-            f"The {subject.kind} names no namespace: pass `-n {workloads.namespace}`, or the right one",
-        )
+        step = steps.set_namespace.format(namespace=workloads.namespace)
+        return UNKNOWN_NAMESPACE, f"The {subject.kind} names no namespace: {step}, or the right one"
     is_moved = workloads.position.namespace != workloads.namespace
     moved, namespace = ("workload", subject.namespace) if is_moved else (subject.kind, workloads.namespace)
     return UNKNOWN_NAMESPACE, (

@@ -1,0 +1,1 @@
+"""Finds the LimitRanges and quotas that could reach each workload. Start at :mod:`.doubts`."""
