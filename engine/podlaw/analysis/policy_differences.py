@@ -2,18 +2,15 @@
 
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import TypeGuard
+from typing import Final, Literal, TypeGuard
 
 from podlaw.analysis.comparison import Statement, by_stage, differing, differing_rules, statements
 from podlaw.engine.errors import EvaluationFault, RequestError, UnsupportedRequest
 from podlaw.engine.policy import Policy
 from podlaw.engine.values.finding_names import NOT_CHECKED
-from podlaw.engine.verdict import Finding, Request, Verdict
+from podlaw.engine.verdict import Finding, Outcome, Request, Verdict
 
-ADMITTED = "admitted"
-REJECTED = "rejected"
-UNCHECKED = "not checked"
-NOT_ANSWERED = "not answered"
+NOT_ANSWERED: Final = "not answered"
 
 
 @dataclass(frozen=True, slots=True)
@@ -24,7 +21,7 @@ class PolicyResult:
     and the rule that could not be decided.
     """
 
-    outcome: str
+    outcome: Outcome | Literal["not answered"]
     texts: tuple[tuple[str, str], ...]
     findings: frozenset[str] = frozenset()
     statements: Mapping[Statement, str] = field(default_factory=dict, compare=False)
@@ -73,21 +70,13 @@ def result_of(evaluate: Callable[[], Verdict]) -> PolicyResult:
 
     texts = _short_texts(verdict)
     return PolicyResult(
-        outcome=_outcome_of(verdict),
+        outcome=verdict.outcome,
         texts=tuple(_with_rule_names(texts)),
         findings=_finding_names(verdict),
         statements=texts,
         lists={name: list(value) for name, value in verdict.conclusions.items() if _is_list_of_names(value)},
         rejected_by=by_stage(verdict.stage, verdict.code) if verdict.is_rejected else "",
     )
-
-
-def _outcome_of(verdict: Verdict) -> str:
-    if verdict.is_rejected:
-        return REJECTED
-    if any(warning.name == NOT_CHECKED for warning in verdict.warnings):
-        return UNCHECKED
-    return ADMITTED
 
 
 def _finding_names(verdict: Verdict) -> frozenset[str]:

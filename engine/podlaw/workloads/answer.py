@@ -3,16 +3,14 @@
 import re
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace
-from enum import StrEnum
 from typing import TYPE_CHECKING, Final
 
-from podlaw.engine.verdict import list_undecided_errors
+from podlaw.engine.verdict import Outcome, list_undecided_errors
 from podlaw.manifests.json_path import changed, is_below, steps_of
 from podlaw.manifests.problems.notices import in_unit
 from podlaw.manifests.units.subjects import LIMIT_RANGE, Subject
 from podlaw.messages.requests.cluster_versions import Version
 from podlaw.messages.responses.outcome import (
-    decide_admission,
     findings_of,
     is_rejected,
     rejections_among,
@@ -55,21 +53,6 @@ AFTER_ERROR: Final = "part of the input cannot be read, and may contain LimitRan
 """Why nothing counts as admitted after an error of reading."""
 
 
-class Outcome(StrEnum):
-    """What podlaw says about an object: the words for the API's ``Admission``."""
-
-    ADMITTED = "admitted"
-    REJECTED = "rejected"
-    NOT_CHECKED = "not checked"
-
-
-OUTCOMES: Final = {
-    pb.ADMISSION_ADMITTED: Outcome.ADMITTED,
-    pb.ADMISSION_REJECTED: Outcome.REJECTED,
-    pb.ADMISSION_NOT_CHECKED: Outcome.NOT_CHECKED,
-}
-
-
 @dataclass(frozen=True, slots=True)
 class Answer:
     """The answer for one subject: a verdict, or the errors of the request as pairs of a field and a text.
@@ -110,7 +93,7 @@ class Answer:
         """Whether the object is admitted, rejected or not checked. The exit status and all formats follow this."""
         has_rejection = self.refused or self.subject.is_rejected_by_cluster
         has_doubt = self.verdict is None or bool(self.why_not_checked)
-        return OUTCOMES[decide_admission(has_rejection=has_rejection, has_doubt=has_doubt)]
+        return Outcome.decide(has_rejection=has_rejection, has_doubt=has_doubt)
 
     @property
     def fails(self) -> bool:

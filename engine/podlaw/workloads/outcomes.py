@@ -3,11 +3,11 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
+from podlaw.engine.verdict import Outcome
 from podlaw.evaluation.doubts.injected_sidecars import INJECTED, may_reject_sidecar
 from podlaw.manifests.problems.notices import Notice
 from podlaw.manifests.units.contents import Documents
-from podlaw.messages.responses.outcome import decide_admission
-from podlaw.workloads.answer import OUTCOMES, Answer, Outcome
+from podlaw.workloads.answer import Answer
 from podlaw.workloads.ignoring import is_ignored
 
 
@@ -25,7 +25,7 @@ def overall_outcome(answers: Sequence[Answer], documents: Documents) -> Outcome:
     """Return "rejected" if an object is; "admitted" only if there are objects, and everything was checked."""
     outcomes = {as_reported(answer).outcome for answer in answers}
     is_complete = outcomes == {Outcome.ADMITTED} and not documents.errors and not documents.unchecked
-    return OUTCOMES[decide_admission(has_rejection=Outcome.REJECTED in outcomes, has_doubt=not is_complete)]
+    return Outcome.decide(has_rejection=Outcome.REJECTED in outcomes, has_doubt=not is_complete)
 
 
 def input_warnings(documents: Documents) -> list[Notice]:

@@ -13,6 +13,7 @@ from collections.abc import Iterable, Iterator
 from functools import lru_cache
 from typing import Any, Final
 
+from podlaw.engine.verdict import Outcome
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.objects.events import happened_before, has_created_since, last_seen
 from podlaw.manifests.objects.kinds import shipped_kinds
@@ -25,7 +26,7 @@ from podlaw.manifests.units.state import ClusterState
 from podlaw.manifests.units.subjects import POD, Owner, Subject
 from podlaw.messages.responses.readable_amounts import readable_sizes
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Answer, Outcome
+from podlaw.workloads.answer import Answer
 from podlaw.workloads.ignoring import is_ignored
 from podlaw.workloads.placing.shipped_questions import ask_shipped_rules
 

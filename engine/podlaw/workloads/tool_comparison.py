@@ -14,10 +14,11 @@ from enum import Enum, auto
 from itertools import chain
 from typing import Final, NamedTuple
 
+from podlaw.engine.verdict import Outcome
 from podlaw.manifests.problems.empty_amounts import documents_as_applied, find_empty_amounts, is_sent_by_helm
 from podlaw.manifests.problems.notices import Notice
 from podlaw.manifests.units.contents import Documents
-from podlaw.workloads.answer import Answer, Outcome
+from podlaw.workloads.answer import Answer
 from podlaw.workloads.chart_comparison import ChartComparison
 from podlaw.workloads.empty_amounts import (
     EmptyAmounts,

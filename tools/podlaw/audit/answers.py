@@ -24,6 +24,7 @@ from podlaw.engine.cache_key.relevance import encode_key
 from podlaw.engine.house_defaults import created_again
 from podlaw.engine.questions import minor_of
 from podlaw.engine.values.quantity import parse
+from podlaw.engine.verdict import Outcome
 from podlaw.evaluation.doubts.injected_sidecars import InjectorSigns, find_injector_signs
 from podlaw.evaluation.doubts.placeholder_containers import doubt_rejection
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
@@ -36,8 +37,7 @@ from podlaw.manifests.problems.variable_marks import mark_variables
 from podlaw.manifests.units.state import ClusterState, written_names_in_inputs
 from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, POD, Subject
 from podlaw.messages.responses.findings import labelled
-from podlaw.messages.responses.outcome import is_own, outcome_of
-from podlaw.workloads.answer import Outcome
+from podlaw.messages.responses.outcome import is_own, why_not_checked
 from podlaw.workloads.empty_amounts import DEPENDS_ON_TOOL_WITH_STEP, EMPTY_AMOUNT, WARNINGS_DEPEND_ON_TOOL
 from podlaw.workloads.ignoring import is_ignored
 from podlaw.workloads.tool_comparison import Difference, ToolResult, compare_tools
@@ -391,7 +391,7 @@ def _summarize(verdict: Verdict, policy: Policy, ignored: Container[str], *, is_
         other_rejections=tuple(dict.fromkeys(rejections[1:])),
         classes={name: str(value) for name, value in verdict.conclusions.items() if declared[name].words},
         reserved=_reserved_amounts(verdict),
-        why_not_checked=outcome_of(verdict).reason,
+        why_not_checked=why_not_checked(verdict),
         error="; ".join(verdict.undecided_errors(uses_details=is_compared)),
     )
 

@@ -11,7 +11,7 @@ from typing import Final
 
 from podlaw.audit.namespace_check import NamespaceRow
 from podlaw.audit.rows import FindingRow, NoteRow, RemarkRow, RowKind
-from podlaw.workloads.answer import Outcome
+from podlaw.engine.verdict import Outcome
 from podlaw.workloads.empty_amounts import DEPENDS_ON_TOOL_WITH_STEP, EMPTY_AMOUNT, WARNINGS_DEPEND_ON_TOOL
 from podlaw.workloads.ignoring import is_ignored
 from podlaw.workloads.tool_comparison import Difference, ToolResult, compare_tools

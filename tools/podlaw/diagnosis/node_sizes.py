@@ -6,11 +6,12 @@ from typing import Final
 from podlaw.cluster.resources import NODES
 from podlaw.diagnosis.inventory import Inventory
 from podlaw.diagnosis.room import NodeRoom
+from podlaw.engine.verdict import Outcome
 from podlaw.manifests.decoding.decoder import decode
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import POD
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Answer, Outcome, RefusedQuestion
+from podlaw.workloads.answer import Answer, RefusedQuestion
 from podlaw.workloads.ignoring import is_ignored
 
 _TOO_LARGE: Final = "nodes/too-small"

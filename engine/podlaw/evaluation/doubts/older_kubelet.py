@@ -5,16 +5,15 @@ from dataclasses import replace
 from typing import Final
 
 from podlaw.engine import Policy, Request
-from podlaw.engine.verdict import Verdict
+from podlaw.engine.verdict import Outcome, Verdict
 from podlaw.messages.requests.cluster_versions import Version
-from podlaw.messages.responses.outcome import outcome_of
 from podlaw.v1 import policy_pb2 as pb
 
 OLDER_KUBELET: Final = "kubernetes/older-kubelet"
 COMPARED_QUESTIONS: Final = ("", "localStorage", "localStorageReport", "nodePressure", "ranking", "rankingReasons")
 """The whole call, and the single questions about evictions."""
 
-_VERBS: Final = {pb.ADMISSION_ADMITTED: "admits", pb.ADMISSION_REJECTED: "rejects"}
+_VERBS: Final = {Outcome.ADMITTED: "admits", Outcome.REJECTED: "rejects"}
 _TOPICS: Final[dict[str, Callable[[pb.PodOnNode], object]]] = {
     "an eviction": lambda pod: (pod.eviction.evicted, {victim.pod: victim.evicted for victim in pod.eviction.victims}),
     "the fit": lambda pod: pod.fit.fits,
@@ -26,8 +25,8 @@ def version_warnings(
     policy: Policy, request: Request, verdict: Verdict, kubelet: str, is_cancelled: Callable[[], bool] | None
 ) -> Iterator[pb.Finding]:
     """Yield a warning if an API server of the kubelet's version gives another outcome."""
-    older_outcome = outcome_of(policy.evaluate(replace(request, kubernetes=kubelet), is_cancelled)).outcome
-    if older_outcome != outcome_of(verdict).outcome:
+    older_outcome = policy.evaluate(replace(request, kubernetes=kubelet), is_cancelled).outcome
+    if older_outcome != verdict.outcome:
         text = (
             f"this outcome is for Kubernetes {request.kubernetes}; the kubelet is older, "
             f"and an API server of {kubelet} {_VERBS.get(older_outcome, 'may reject')} the object: "

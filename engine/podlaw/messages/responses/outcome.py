@@ -1,9 +1,9 @@
 """Decides whether an object is admitted, rejected or not checked, and what is left open about a Pod on a node."""
 
 from collections.abc import Callable, Iterable
-from typing import Final, NamedTuple
+from typing import Final
 
-from podlaw.engine.verdict import SKIPPED_RANGES, Verdict
+from podlaw.engine.verdict import SKIPPED_RANGES, Outcome, Verdict
 from podlaw.manifests.units.state import NOT_CHECKED
 from podlaw.v1 import policy_pb2 as pb
 
@@ -16,15 +16,12 @@ CAUSE: Final = "cause"
 """The key in the explanation of a "not checked" finding that names the warning which it stands for."""
 _EVICTION_PARTS: Final = ("eviction", "nodePressure")
 
-
-class Outcome(NamedTuple):
-    """Whether an object is admitted, rejected or not checked, and why it is not checked."""
-
-    outcome: "pb.Admission"
-    reason: str = ""
-
-
-_WITHOUT_REASON: Final = {outcome: Outcome(outcome) for outcome in (pb.ADMISSION_ADMITTED, pb.ADMISSION_REJECTED)}
+ADMISSIONS: Final = {
+    Outcome.ADMITTED: pb.ADMISSION_ADMITTED,
+    Outcome.REJECTED: pb.ADMISSION_REJECTED,
+    Outcome.NOT_CHECKED: pb.ADMISSION_NOT_CHECKED,
+}
+"""How the API writes each outcome."""
 
 
 def skipped_ranges(verdict: pb.Verdict | None) -> list[str]:
@@ -52,26 +49,22 @@ def rejections_among(findings: Iterable[pb.Finding]) -> list[pb.Finding]:
     return [finding for finding in findings if finding.severity == pb.SEVERITY_REFUSED]
 
 
-def decide_admission(*, has_rejection: bool, has_doubt: bool) -> "pb.Admission":
-    """Return the outcome of a call, an object or a run. A rejection stands despite a doubt; an admission does not."""
-    if has_rejection:
-        return pb.ADMISSION_REJECTED
-    return pb.ADMISSION_NOT_CHECKED if has_doubt else pb.ADMISSION_ADMITTED
+def why_not_checked(verdict: pb.Verdict | Verdict) -> str:
+    """Return why the outcome of a verdict is "not checked"; for another outcome, return an empty text."""
+    reasons = [finding.summary for finding in verdict.findings[:] if finding.name == NOT_CHECKED]
+    return "; ".join(reasons) if reasons and not is_rejected(verdict) else ""
 
 
 def outcome_of(verdict: pb.Verdict | Verdict) -> Outcome:
     """Return the outcome of a verdict."""
-    has_rejection = is_rejected(verdict)
-    findings = () if has_rejection else verdict.findings[:]
-    reason = "; ".join([finding.summary for finding in findings if finding.name == NOT_CHECKED])
-    admission = decide_admission(has_rejection=has_rejection, has_doubt=bool(reason))
-    return Outcome(admission, reason) if reason else _WITHOUT_REASON[admission]
+    return Outcome.decide(has_rejection=is_rejected(verdict), has_doubt=bool(why_not_checked(verdict)))
 
 
 def settle_outcome(response: pb.EvaluateResponse) -> None:
     """Set ``outcome``, ``reason`` and ``allowed`` from the findings of a response."""
     verdict = response.verdict
-    response.outcome, response.reason = outcome_of(verdict)
+    response.reason = why_not_checked(verdict)
+    response.outcome = ADMISSIONS[Outcome.decide(has_rejection=is_rejected(verdict), has_doubt=bool(response.reason))]
     if verdict.allowed != (response.outcome == pb.ADMISSION_ADMITTED):
         verdict.allowed = not verdict.allowed
         verdict.digest = ""  # it was made for the other decision

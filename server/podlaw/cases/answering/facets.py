@@ -18,10 +18,11 @@ from podlaw.cases.answering.node_facets import (
     is_stored,
     totals,
 )
-from podlaw.cases.answering.own_facets import ADMITTED, DEFAULTS, OUTCOME, REJECTED, UNCHECKED, defaults, outcome
+from podlaw.cases.answering.own_facets import DEFAULTS, OUTCOME, defaults, outcome
 from podlaw.cases.answering.request_messages import CheckAsNewRequest
 from podlaw.cases.answering.whole_call import CALL_FACETS, POD_FACETS, Call, message_for
 from podlaw.engine import Request, UnsupportedRequest, Verdict
+from podlaw.engine.verdict import Outcome
 from podlaw.manifests.units.state import NOT_CHECKED
 from podlaw.messages.requests.facets import ON_NODE
 from podlaw.v1 import policy_pb2 as pb
@@ -163,9 +164,8 @@ def _outcome(evaluator: CaseEvaluator) -> str:
     if "pod" in evaluator.given and "nodePods" in evaluator.given:  # what the rules about nodes cannot see counts, too
         return outcome(evaluator.whole_response(ON_NODE))
     verdict = evaluator.judged() if subject_of(evaluator.given) else evaluator.verdict(("limitRanges", *SURROUNDINGS))
-    if _is_rejected(verdict):
-        return REJECTED
-    return UNCHECKED if any(warning.name == NOT_CHECKED for warning in verdict.warnings) else ADMITTED
+    has_doubt = any(warning.name == NOT_CHECKED for warning in verdict.warnings)
+    return Outcome.decide(has_rejection=_is_rejected(verdict), has_doubt=has_doubt).value
 
 
 def _defaults(evaluator: CaseEvaluator) -> dict[str, Any]:

@@ -3,9 +3,10 @@
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any, Final
 
+from podlaw.engine.verdict import Outcome
 from podlaw.manifests.json_path import Steps, at, path_text
 from podlaw.messages.requests.facets import NODE_REPORT
-from podlaw.messages.responses.outcome import outcome_of
+from podlaw.messages.responses.outcome import ADMISSIONS, outcome_of
 from podlaw.v1 import policy_pb2 as pb
 
 OUTCOME: Final = "outcome"
@@ -25,10 +26,7 @@ _COMPANIONS: Final = {
     "evictionOrder": (NODE_EVICTIONS, NODE_REPORT),
 }
 
-ADMITTED: Final = "admitted"
-REJECTED: Final = "rejected"
-UNCHECKED: Final = "not checked"
-_OUTCOMES: Final = {pb.ADMISSION_ADMITTED: ADMITTED, pb.ADMISSION_REJECTED: REJECTED}
+_OUTCOMES: Final = {admission: outcome for outcome, admission in ADMISSIONS.items()}
 _DECISIONS: Final = {pb.DECISION_YES: "yes", pb.DECISION_NO: "no"}
 
 _ANNOTATION: Final = ("metadata", "annotations", "kubernetes.io/limit-ranger")
@@ -42,7 +40,9 @@ def companions_of(paths: Iterable[str]) -> list[str]:
 
 def outcome(response: pb.EvaluateResponse) -> str:
     """Return the outcome of admission. The response of an early release has only a verdict."""
-    return _OUTCOMES.get(response.outcome or outcome_of(response.verdict).outcome, UNCHECKED)
+    if not response.outcome:
+        return outcome_of(response.verdict).value
+    return _OUTCOMES.get(response.outcome, Outcome.NOT_CHECKED).value
 
 
 def defaults(original: Any, patch: Iterable[Mapping[str, Any]]) -> dict[str, Any]:

@@ -31,10 +31,11 @@ from podlaw.cases.answering.facets import (
 )
 from podlaw.cases.answering.messages import read_verdict
 from podlaw.cases.answering.node_facets import POD_TOTAL_FACETS
-from podlaw.cases.answering.own_facets import DEFAULTS, OUTCOME, REJECTED, defaults, outcome
+from podlaw.cases.answering.own_facets import DEFAULTS, OUTCOME, defaults, outcome
 from podlaw.cases.answering.whole_call import CALL_FACETS
 from podlaw.cases.logs.logged_request import LoggedRequest
 from podlaw.engine import Request, RequestError, UnsupportedRequest
+from podlaw.engine.verdict import Outcome
 from podlaw.messages.requests.facets import DECISION, ON_NODE, wanted
 from podlaw.messages.requests.typed import without_unknown
 
@@ -70,7 +71,7 @@ def read_defaults_facet(logged: LoggedRequest, masked_inputs: Mapping[str, Any])
     ``masked_inputs`` are the inputs as the case stores them, with private values hidden.
     """
     has_section = wanted(logged.api_request.facets)
-    if outcome(logged.response) == REJECTED or not any(map(has_section, _SECTIONS_WITH_DEFAULTS)):
+    if outcome(logged.response) == Outcome.REJECTED or not any(map(has_section, _SECTIONS_WITH_DEFAULTS)):
         return {}
 
     verdict = logged.response.verdict

@@ -20,6 +20,7 @@ from podlaw.cli.output.pod_totals import default_lines, storage_lines, stored_de
 from podlaw.cli.output.repeats import RepeatFilter
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.unchecked import notice_lines, unchecked_lines
+from podlaw.engine.verdict import Outcome
 from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.files.kubelet_files import CONFIGURATION
 from podlaw.manifests.units.contents import Documents
@@ -27,7 +28,7 @@ from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, POD
 from podlaw.messages.responses.findings import contradiction, labelled
 from podlaw.messages.responses.fix_notes import fix_advice, own_changes
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Answer, Ask, Outcome, RefusedQuestion
+from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
 from podlaw.workloads.outcomes import input_warnings
 from podlaw.workloads.unit_versions import describe_versions
 

@@ -4,11 +4,12 @@ from collections.abc import Iterator, Sequence
 
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.weights import sign_of
+from podlaw.engine.verdict import Outcome
 from podlaw.manifests.objects.names import counted
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import LIMITING
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Answer, Outcome
+from podlaw.workloads.answer import Answer
 
 
 def admitted_lines(answers: Sequence[Answer], documents: Documents, style: Style) -> Iterator[str]:

@@ -10,11 +10,12 @@ from enum import StrEnum
 from typing import Final
 
 from podlaw.cli.output.weights import is_open
+from podlaw.engine.verdict import Outcome
 from podlaw.manifests.objects.names import counted
 from podlaw.manifests.problems.notices import Notice
 from podlaw.manifests.units.subjects import CLAIM, LIMITING, POD
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Answer, Outcome
+from podlaw.workloads.answer import Answer
 from podlaw.workloads.namespace_findings import is_shortage
 from podlaw.workloads.outcomes import as_reported
 

@@ -11,11 +11,12 @@ from google.protobuf.json_format import MessageToDict
 
 from podlaw.cli.output.admitted_list import choose_sign, choose_usual_sign
 from podlaw.cli.output.closing import describe_applied_constraints, list_checked, namespace_advice
+from podlaw.engine.verdict import Outcome
 from podlaw.manifests.objects.names import counted
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import LIMITING, POD
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Answer, Outcome, error_text
+from podlaw.workloads.answer import Answer, error_text
 from podlaw.workloads.namespace_findings import is_shortage
 from podlaw.workloads.outcomes import as_reported
 from podlaw.workloads.places import Field, field_at, fill_places

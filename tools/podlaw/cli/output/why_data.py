@@ -9,8 +9,8 @@ from podlaw.cli.output.why_commands import measuring_commands, patch_commands, r
 from podlaw.diagnosis.advice import Advice
 from podlaw.diagnosis.diagnoses import Diagnosis
 from podlaw.diagnosis.symptoms import Symptom
+from podlaw.engine.verdict import Outcome
 from podlaw.manifests.units.contents import Documents
-from podlaw.workloads.answer import Outcome
 
 _FAILING: Final = {"outcome": "failing"}
 """Replaces any outcome but a rejection if the cluster reports a failure."""

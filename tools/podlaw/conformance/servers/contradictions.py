@@ -20,7 +20,7 @@ from podlaw.conformance.servers.returned_objects import (
     object_field,
 )
 from podlaw.conformance.service_calls import Exchange
-from podlaw.messages.responses.outcome import is_rejected, outcome_of
+from podlaw.messages.responses.outcome import ADMISSIONS, is_rejected, outcome_of
 from podlaw.v1 import policy_pb2 as pb
 
 _ADMISSIONS: Final = {number: name for name, number in pb.Admission.items()}
@@ -48,7 +48,7 @@ def _check_decision(exchange: Exchange) -> Iterator[str]:
     response = exchange.response
     if not response.HasField("verdict") and not response.outcome:  # the request has only a node
         return
-    decision = outcome_of(response.verdict).outcome
+    decision = ADMISSIONS[outcome_of(response.verdict)]
     # Another implementation may explain its doubt in `reason` alone. That contradicts only a recorded outcome.
     has_explained_doubt = response.outcome == pb.ADMISSION_NOT_CHECKED and response.reason
     if decision == pb.ADMISSION_ADMITTED and has_explained_doubt and not exchange.has_own_facets:
