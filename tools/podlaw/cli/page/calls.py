@@ -6,7 +6,6 @@ from typing import Final
 
 import msgspec
 
-from podlaw.cli.failures import mark_failures
 from podlaw.cli.output.closing import limit_range_advice
 from podlaw.cli.output.page_data import page_data
 from podlaw.cli.page.fixing import fix_object
@@ -17,6 +16,7 @@ from podlaw.messages.requests.status import UnreadableError
 from podlaw.server.answering import IsCancelled
 from podlaw.server.jobs import Job, JobResult
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.failures import mark_failures
 from podlaw.workloads.local_client import LocalClient
 from podlaw.workloads.response import answer_files
 
