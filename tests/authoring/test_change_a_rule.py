@@ -6,8 +6,10 @@ import textwrap
 
 import pytest
 
+from podlaw.api import evaluate
 from podlaw.authoring.testing.policy_tests import run_tests
 from podlaw.engine import Policy
+from tests.builders import container, limit_range, pod
 from tests.edits.edits import NODE, PRESSURE
 from tests.places import ROOT
 from tests.rule_folders import edit, write
@@ -80,6 +82,21 @@ def test_a_rule_is_copied_and_switched_off_as_shown(podlaw, tmp_path, monkeypatc
 
     edit(folder / "policy.yaml", "extends:", re.search("switch off: .*\n", PAGE)[0] + "extends:")
     assert "limit-range-defaulting/max-becomes-default" in Policy.load(folder).rules.simulations
+
+
+@pytest.mark.long
+def test_init_containers_are_exempt_from_the_maximum(podlaw, tmp_path):
+    folder = tmp_path / "my-bounds"
+    podlaw("rules", "copy", "limit-range/maximum", folder)
+    edit(folder / "limit-range.yaml", "when: max is present", re.search("when: max is present and .*", PAGE)[0])
+    rules = Policy.load(folder)
+
+    large = container(name="large", limits={"memory": "2Gi"})
+    small = container(limits={"memory": "1Gi"})
+    for_containers, for_pods = limit_range(max={"memory": "1Gi"}), limit_range(type="Pod", max={"memory": "1Gi"})
+    assert evaluate(pod(small, initContainers=[large]), for_containers, rules=rules, advice=False).allowed
+    assert not evaluate(pod(large, initContainers=[small]), for_containers, rules=rules, advice=False).allowed
+    assert not evaluate(pod(small, initContainers=[large]), for_pods, rules=rules, advice=False).allowed
 
 
 @pytest.mark.long
