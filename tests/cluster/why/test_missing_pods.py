@@ -95,7 +95,7 @@ def test_an_injected_sidecar(namespace, twin):
         text = namespace.failure(*words)
         assert "must specify limits.cpu for: proxy" in text
         answer = namespace.answer(*words)
-        assert (answer["outcome"], answer["verdict"]["allowed"]) == ("not checked", False)
+        assert (answer["outcome"], answer["verdict"]["allowed"]) == ("rejected", False)
         assert len(answer["notes"]) == 1
         assert "such Pod" not in text
         twin.assert_quiet(*words)
