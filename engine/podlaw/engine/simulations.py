@@ -8,7 +8,7 @@ Such a change is a simulation: the answers no longer say what Kubernetes does. E
 """
 
 import json
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 from typing import Final, NamedTuple
 
@@ -129,7 +129,7 @@ def _recorded_digests() -> Digests:
     return {entry["name"]: entry["digest"] for entry in rule_sets if entry["decides"]}
 
 
-def origin_of(tree: PolicyTree, shipped: Callable[[], Digests] = _recorded_digests) -> Provenance:
+def origin_of(tree: PolicyTree) -> Provenance:
     """Compare a copy with the release that it has most in common with; other folders have no origin."""
     if tree.extends and tree.extends not in tree.folders:  # it extends the shipped policy, not a copy
         return Provenance()
@@ -138,7 +138,7 @@ def origin_of(tree: PolicyTree, shipped: Callable[[], Digests] = _recorded_diges
     if not any(_is_copy_of(release, digests) for release in releases):
         return Provenance()
 
-    current = shipped()
+    current = _recorded_digests()
     nearest = max((current, *releases), key=lambda release: len(digests.items() & release.items()))
     changed = sorted(name for name, digest in nearest.items() if digests.get(name) != digest)
     # Two releases can differ only in warnings. Then they have the same digests, and only the versions tell them apart.

@@ -3,7 +3,6 @@
 import hashlib
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from functools import partial
 from typing import TYPE_CHECKING, Any, Final
 
 from podlaw.cases.answering.facets import Ask, CaseError, CaseEvaluator
@@ -88,13 +87,6 @@ Target = Callable[[Case, list[str]], CaseResult]
 
 class TargetError(Exception):
     """A program or cluster that cannot be used any more; the text is for the user."""
-
-
-def replayed(
-    chosen: Iterable[tuple[Case, list[str]]], expected_failures: Collection[str], ask: Ask
-) -> Iterator[CaseResult]:
-    """Yield the result of each case with the verdicts of ``ask``."""
-    return replay_against(chosen, expected_failures, partial(evaluate_case, ask=ask))
 
 
 def replay_against(
