@@ -148,10 +148,7 @@ def origin_of(tree: PolicyTree) -> Provenance:
 
 def _has_earlier_version(tree: PolicyTree) -> bool:
     """Whether a copy has its policy, or one of its rule sets, in an earlier version than the shipped rules."""
-    folder = rule_files.shipped_folder()
-    if folder is None:
-        return False
-    shipped = scan_versions(rule_files.rule_files(folder))
+    shipped = scan_versions(rule_files.rule_files(rule_files.shipped_folder()))
 
     # A folder that extends a copy has a policy of its own, whose version says nothing about the copy.
     if not tree.extends and version_number(tree.policy.version) < version_number(shipped.policy_version):

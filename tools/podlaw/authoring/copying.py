@@ -38,9 +38,10 @@ class Original:
 
 def find_original(name: str) -> Original:
     """Return the rule set that has this name, or has a rule or finding of this name; raise :class:`CopyError`."""
-    policy, shipped = shipped_policy(), shipped_folder()
-    if policy is None or shipped is None:
+    shipped = shipped_folder()
+    if not shipped.is_dir():
         raise CopyError("this installation has no built-in rules: install podlaw again")
+    policy = shipped_policy()
     tree = policy.rules.tree
     subfolders: dict[str, str] = {}
     rule_sets: dict[str, RuleSet] = {}

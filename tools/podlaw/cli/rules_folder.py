@@ -43,7 +43,7 @@ def rules_folder(option: Path | None) -> Path:
             raise NoRulesError(f"{named}: no such folder")
         return named
     shipped = shipped_folder()
-    if shipped is not None:
+    if shipped.is_dir():
         return shipped
     raise NoRulesError(f"this installation has no rules folder: name one with --rules or {VARIABLE}")
 

@@ -77,9 +77,8 @@ class MaskedReads:
         return [name for field in fields for name in self._find_lost_paths(field, case)]
 
     @cached_property
-    def _shipped_masking(self) -> Masking | None:
-        policy = shipped_policy()
-        return Masking(policy) if policy else None
+    def _shipped_masking(self) -> Masking:
+        return Masking(shipped_policy())
 
     def _find_lost_paths(self, field: pb.FieldRead, case: Case) -> Iterator[str]:
         """Yield the path of a field, or those of its entries, if rules need a value that is masked or left out."""
@@ -97,7 +96,7 @@ class MaskedReads:
 
     def _may_be_left_out(self, field: pb.FieldRead, case: Case) -> bool:
         """Whether an absent field may have been in the request. A log keeps all that the built-in rules read."""
-        if not _drops_unread_fields(case, field.input) or self._shipped_masking is None:
+        if not _drops_unread_fields(case, field.input):
             return False
         path = tuple(field.path)
         if self._shipped_masking.can_read(field.input, path) and path != _HOST_NETWORK:

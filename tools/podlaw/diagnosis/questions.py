@@ -6,7 +6,6 @@ from typing import Any, Final, TypeVar
 
 import msgspec
 
-from podlaw.cluster.errors import ClusterError
 from podlaw.diagnosis.conclusions import (
     AddedPart,
     BackOff,
@@ -135,7 +134,4 @@ def _ask(question: str, result_type: type[_Conclusions], **inputs: Any) -> _Conc
 
 @cache
 def _policy() -> Policy:
-    policy = shipped_policy()
-    if policy is None:
-        raise ClusterError("this installation lacks the shipped rules, which `why` needs")
-    return policy.parts["diagnosis"]
+    return shipped_policy().parts["diagnosis"]

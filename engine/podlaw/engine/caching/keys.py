@@ -221,8 +221,7 @@ def _digest_baseline(root: RuleFiles) -> tuple[str, ...]:
     The loader compares a folder without ``extends`` with the shipped rules, to tell which rules and fields are its own.
     An exact copy has none, so it can use the entries of the shipped folder.
     """
-    folder = shipped_folder()
-    shipped = _list_files_affecting_answers(rule_files(folder)) if folder else []
+    shipped = _list_files_affecting_answers(rule_files(shipped_folder()))
     is_exact_copy = _list_files_affecting_answers(root) == shipped
     if is_exact_copy and files_match_release(shipped):
         return ()

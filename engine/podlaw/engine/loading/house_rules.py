@@ -33,8 +33,6 @@ def fingerprint(rule: Rule) -> str:
 def shipped_originals(files: RuleFiles, rule_sets: Collection[RuleSet], parse: Parse) -> Iterator[RuleSet]:
     """Yield the shipped rule sets that have the names of those in a folder."""
     folder = shipped_folder()
-    if folder is None:
-        return
     shipped_by_content = {file.data: file for file in rule_files(folder).files}
 
     # An exact copy serves as its own original, so only the originals of edited files have to be parsed.

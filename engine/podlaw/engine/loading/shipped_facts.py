@@ -14,14 +14,12 @@ from podlaw.engine.syntax.yaml_nodes import read
 
 def shipped_facts() -> tuple[FactSchema, ...]:
     """Return the fact schemas of the shipped policy and its subpolicies."""
-    folder = rule_files.shipped_folder()
-    return _facts_in(folder) if folder is not None else ()
+    return _facts_in(rule_files.shipped_folder())
 
 
 def shipped_locations() -> frozenset[Hashable]:
     """Return the input, the path and the type of each field in these schemas."""
-    folder = rule_files.shipped_folder()
-    return _locations_in(folder) if folder is not None else frozenset()
+    return _locations_in(rule_files.shipped_folder())
 
 
 @cache

@@ -34,8 +34,8 @@ class ApiField(NamedTuple):
 
 def api_folder() -> Path | None:
     """Return the folder of the table, None if this installation has no rules."""
-    rules = shipped_folder()
-    return rules / "api" if rules and (rules / "api").is_dir() else None
+    folder = shipped_folder() / "api"
+    return folder if folder.is_dir() else None
 
 
 @cache

@@ -171,10 +171,7 @@ def _matches(name: str, value: Any, patterns: Iterable[str]) -> bool:
 @cache
 def shipped_kinds() -> Kinds:
     """Return the table that comes with podlaw."""
-    folder = shipped_folder()
-    if folder is None:
-        return Kinds([])
-    text = (folder / "kinds.yaml").read_text("utf-8")
+    text = (shipped_folder() / "kinds.yaml").read_text("utf-8")
     return Cache.of_user().kept(kinds_key(text), lambda: [yaml.load(text, yaml.CSafeLoader)], Kinds)
 
 

@@ -27,7 +27,7 @@ def namespace_inputs(message: pb.EvaluateRequest, errors: list[FieldViolation]) 
 def policy_for_question(policy: Policy, question: str) -> Policy:
     """Return the policy for a question: a copy of the rules without ``namespace/`` uses the shipped folder."""
     if question == QUESTION and question not in policy.outline.questions():
-        return shipped_policy() or policy
+        return shipped_policy()
     return policy
 
 

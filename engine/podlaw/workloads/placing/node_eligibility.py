@@ -3,7 +3,7 @@
 from typing import Any
 
 from podlaw.manifests.json_path import at, changed
-from podlaw.workloads.placing.shipped_questions import ask_whether
+from podlaw.workloads.placing.shipped_questions import ask_shipped_rules
 
 
 def selection_of(pod: Any) -> dict[str, Any] | None:
@@ -43,4 +43,5 @@ def is_kept_off_by_taint(template: Any, node: Any) -> bool:
 
 
 def _ask(conclusion: str, pod: Any, node: Any, *, if_unknown: bool = False) -> bool:
-    return ask_whether("nodeEligibility", conclusion, {"waitingPod": pod, "candidateNode": node}, if_unknown=if_unknown)
+    conclusions = ask_shipped_rules("nodeEligibility", {"waitingPod": pod, "candidateNode": node})
+    return bool(conclusions.get(conclusion, if_unknown))

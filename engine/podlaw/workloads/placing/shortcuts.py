@@ -25,7 +25,7 @@ def find_shortcuts(ask: Ask, policy_digest: str) -> Shortcuts:
     """Return what the rules allow with which ``ask`` has given an answer. Of a server's, only the digest is known."""
     client = getattr(ask, "__self__", None)
     policy = client.policy if isinstance(client, LocalClient) else shipped_policy()
-    if policy is None or policy.digest != policy_digest:
+    if policy.digest != policy_digest:
         return Shortcuts()
     if policy.rules.files is not None and policy.rules.files.is_shipped and not policy.rules.simulations:
         return Shortcuts(may_share_fits=True, may_skip_full_nodes=True)

@@ -57,8 +57,7 @@ def run_tests(policy: Policy, folder: Path) -> Iterator[TestResult]:
     problems = [problem for node in suites.values() for problem in _check_ranges(policy, node)]
     if problems:
         raise PolicyError(problems)
-    shipped = shipped_folder()
-    is_built_in = shipped is not None and folder.resolve().is_relative_to(shipped.resolve())
+    is_built_in = folder.resolve().is_relative_to(shipped_folder().resolve())
     return chain.from_iterable(_run_suite(policy, node, is_built_in=is_built_in) for node in suites.values())
 
 

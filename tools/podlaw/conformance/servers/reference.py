@@ -20,9 +20,8 @@ _NO_REFERENCE: Final = {
 
 def load_built_in_rules() -> Policy | None:
     """Return the rules of this installation, whatever ``PODLAW_RULES`` says; None if they are missing or broken."""
-    folder = shipped_folder()
     try:
-        return Policy.load(folder) if folder else None
+        return Policy.load(shipped_folder())
     except PolicyError:
         return None
 

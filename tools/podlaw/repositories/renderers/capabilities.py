@@ -26,8 +26,6 @@ def capabilities(settings: Settings) -> Capabilities:
         minor, patch = version.groups(default=".0")
     else:
         policy = Policy.load(settings.rules) if settings.rules else shipped_policy()
-        if policy is None:
-            return Capabilities("", [], set())
         minor = policy.outline.policy.minors[0]
         patch = ".0"
 
