@@ -15,6 +15,7 @@ from podlaw.messages.requests.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Ask
 from podlaw.workloads.placing.node_room import replicas_in
+from podlaw.workloads.placing.pod_identity import bound_node
 from podlaw.workloads.placing.shortcuts import find_shortcuts
 
 _MEBI: Final = 2**20
@@ -70,7 +71,7 @@ class NodeRoom:
 
         nodes = [node for node in all_nodes.items if _may_use(pod, node)]
         if not nodes:
-            if name := _node_name(pod):
+            if name := bound_node(pod):
                 yield f"Node {name} is gone."
             else:
                 yield "No node matches its node selector, affinity and tolerations."
@@ -101,7 +102,7 @@ class NodeRoom:
             return []
 
         # The node of the old Pod always counts: a taint for pressure goes away when that pressure ends.
-        nodes = [node for node in all_nodes if name_of(node) == _node_name(old) or _may_use(new, node)]
+        nodes = [node for node in all_nodes if name_of(node) == bound_node(old) or _may_use(new, node)]
         requests = self._total_requests(new, nodes[0]) if nodes else {}
         if not requests:
             return []
@@ -124,7 +125,7 @@ class NodeRoom:
     def count_in_place_of(self, old_pods: Sequence[Any], new: Any, enough: int) -> int:
         """Return how many copies of a new Pod the nodes hold once the old Pods are gone, but at most ``enough``."""
         old_uids = set(map(uid_of, old_pods))
-        old_nodes = set(map(_node_name, old_pods))
+        old_nodes = set(map(bound_node, old_pods))
         count = 0
         for node in self._inventory.listing(NODES).items:
             # The nodes of the old Pods always count: a taint for pressure goes away when that pressure ends.
@@ -143,11 +144,11 @@ class NodeRoom:
 
     def _find_shortages(self, pod: Any, node: Any, requests: dict[str, str], ignored_uid: str = "") -> list[Shortage]:
         """Return what one node lacks for a Pod, without counting the Pod that has ``ignored_uid``."""
-        if not ignored_uid and _node_name(pod):
+        if not ignored_uid and bound_node(pod):
             ignored_uid = uid_of(pod)  # a Pod that is on the node does not compete with itself
 
         # Pods that request the same resources share one evaluation of the node, whatever their amounts.
-        key = (name_of(node), ignored_uid, _node_name(pod), *requests)
+        key = (name_of(node), ignored_uid, bound_node(pod), *requests)
         is_shared = key in self._cached_fits and find_shortcuts(self._ask, self._policy_digest).may_share_fits
         if not is_shared:
             neighbours = [other for other in self._pods_on(node) if uid_of(other) != ignored_uid]
@@ -168,7 +169,7 @@ class NodeRoom:
 
     def _evaluate_fit(self, pod: Any, node: Any, neighbours: list[Any]) -> list[pb.ResourceFit]:
         """Return what is requested and what is free of each resource, on a node that runs the ``neighbours``."""
-        is_bound = bool(_node_name(pod))  # then the kubelet counts what it has allocated
+        is_bound = bool(bound_node(pod))  # then the kubelet counts what it has allocated
         state = pb.NodeState(stored=not is_bound, node={"manifest": encode(node)})
         state.pods.extend(pb.KubernetesObject(manifest=encode(neighbour)) for neighbour in neighbours)
 
@@ -188,7 +189,7 @@ def _describe_shortages(pod: Any, by_node: dict[str, list[Shortage]]) -> Iterato
             f"Its requests fit on node {closest}, but the cluster wins: other Pods may just have ended, or"
             " something else keeps the Pod away, such as a volume, a port or Pod affinity."
         )
-    elif _node_name(pod):
+    elif bound_node(pod):
         yield from (shortage.text("its node") for shortage in shortages)
     elif is_of_daemon_set(pod):
         yield from (shortage.text("its node") for shortage in shortages)
@@ -237,11 +238,7 @@ def _distance_from_fitting(shortages: list[Shortage]) -> tuple[int, float]:
     return len(shortages), -sum(shortage.share for shortage in shortages)
 
 
-def _node_name(pod: Any) -> str:
-    return text_at(pod, "spec", "nodeName")
-
-
 def _may_use(pod: Any, node: Any) -> bool:
-    if name := _node_name(pod):
+    if name := bound_node(pod):
         return name_of(node) == name
     return is_eligible(pod, node)

@@ -22,7 +22,7 @@ from sys import intern
 from typing import Any, NamedTuple
 
 from podlaw.engine.runtime.facts import Emptied, FactRecord
-from podlaw.engine.runtime.json_compare import put
+from podlaw.engine.runtime.json_compare import look_up, put
 from podlaw.engine.runtime.own_fields import has_unchanged_amounts
 from podlaw.engine.runtime.record_classes import has_amounts, has_facts
 from podlaw.engine.syntax.facts import FactSchema, Field, Kind
@@ -75,7 +75,7 @@ class Restorer:
 
     def _write_facts(self, owner: FactRecord, field: Field, value: Any, result: Json) -> Json:
         """Write a nested fact or a list of them. An unchanged fact is restored as the very object that was read."""
-        in_request = _look_up(owner.source, field.path)  # an unchanged fact must not undo an overlapping field
+        in_request = look_up(owner.source, field.path)  # an unchanged fact must not undo an overlapping field
         if field.type.kind:
             new = self.restore(value)
             is_unchanged = new is in_request or _is_same_flat_object(new, in_request)
@@ -88,7 +88,7 @@ class Restorer:
 
 def _write_amounts(owner: FactRecord, field: Field, value: Any, result: Json) -> Json:
     """Write a resource list or a single quantity."""
-    old = _look_up(result, field.path)
+    old = look_up(result, field.path)
     if field.is_own and has_unchanged_amounts(owner, field, old):
         return result  # 8000 stays 8000
     if isinstance(value, dict):
@@ -108,12 +108,6 @@ def select_changeable(kind: Kind) -> list[Field]:
 def overlaps_any(field: Field, others: Iterable[Field]) -> bool:
     """Whether the path of a field begins with that of another, or the other way round."""
     return any(field.path[: len(other.path)] == other.path[: len(field.path)] for other in others)
-
-
-def _look_up(value: Any, path: tuple[str, ...]) -> Any:
-    for step in path:
-        value = value.get(step) if type(value) is dict else None
-    return value
 
 
 def _with_field(original: Json, path: tuple[str, ...], value: Any) -> Json:
