@@ -31,7 +31,7 @@ from podlaw.engine.syntax.yaml_reader import (
     events,
     mark_at,
 )
-from podlaw.manifests.decoding.scalars import Resolved, json_value, key_text, number, plain, tagged
+from podlaw.manifests.decoding.scalars import Scalar, json_value, key_text, number, plain, tagged
 from podlaw.manifests.files.compressed_files import compression_of
 from podlaw.manifests.files.dumps import advise_on_size, without_logs
 from podlaw.manifests.files.helm_output import without_helm_prose
@@ -240,14 +240,15 @@ class JsonReader(YamlReader):
         return dict(sorted(content.items())) if isinstance(content, dict) else content
 
 
-def _resolve_scalar(event: Any) -> Resolved:
-    """Return the type and value of a scalar, from its tag, style and text."""
+def _resolve_scalar(event: Any) -> Scalar:
+    """Return the value of a scalar, from its tag, style and text."""
+    text: str = event.value
     if event.tag is not None:
         short_tag = event.tag.removeprefix(TAG) if event.tag.startswith(TAG) else ""
-        return tagged(short_tag, event.value)
+        return tagged(short_tag, text)
     if event.implicit[0] and not event.style:  # neither quoted nor a block
-        return plain(event.value)
-    return Resolved("str", event.value)
+        return plain(text)
+    return text
 
 
 def manifest_events(text: str) -> Iterator[Any]:

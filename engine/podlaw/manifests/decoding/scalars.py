@@ -18,21 +18,30 @@ import binascii
 import math
 import re
 from decimal import Decimal
-from typing import Any, Final, NamedTuple, Self
+from types import NoneType
+from typing import Any, Final, Self
+
+Scalar = str | int | float | bool | None
 
 MAX_DIGITS: Final = 512
 MAX_EXPONENT_DIGITS: Final = 6
 
-_CONSTANTS: Final[dict[str, tuple[str, Any]]] = {
-    **dict.fromkeys(("", "~", "null", "Null", "NULL"), ("null", None)),
+_CONSTANTS: Final[dict[str, Scalar]] = {
+    **dict.fromkeys(("", "~", "null", "Null", "NULL"), None),
     **{
-        spelling: ("bool", value)
+        spelling: value
         for value, words in ((True, ("true", "yes", "y", "on")), (False, ("false", "no", "n", "off")))
         for word in words
         for spelling in (word, word.capitalize(), word.upper())
     },
-    **{sign + word: ("float", float(f"{sign}inf")) for word in (".inf", ".Inf", ".INF") for sign in ("", "+", "-")},
-    **dict.fromkeys((".nan", ".NaN", ".NAN"), ("float", math.nan)),
+    **{sign + word: float(f"{sign}inf") for word in (".inf", ".Inf", ".INF") for sign in ("", "+", "-")},
+    **dict.fromkeys((".nan", ".NaN", ".NAN"), math.nan),
+}
+_TYPES_BY_TAG: Final[dict[str, tuple[type, ...]]] = {
+    "int": (int,),
+    "float": (float, int),
+    "bool": (bool,),
+    "null": (NoneType,),
 }
 _INTEGER = re.compile(r"[-+]?(?:0[xX][0-9a-fA-F]+|0[bB][01]+|0[oO]?[0-7]+|0|[1-9][0-9]*)")
 _FLOAT = re.compile(r"[-+]?(?:\.[0-9]+|[0-9]+(?:\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?")
@@ -65,13 +74,6 @@ class Number(Decimal):
         return type(self), (self.literal,)
 
 
-class Resolved(NamedTuple):
-    """A scalar's type, by the short name of its tag, and its value."""
-
-    type: str
-    value: Any
-
-
 def number(literal: str) -> int | Number:
     """Return the number of a JSON literal, with its spelling; raise ValueError if it is too long for a quantity."""
     digits, _, exponent = literal.lower().partition("e")
@@ -82,51 +84,44 @@ def number(literal: str) -> int | Number:
     return int(literal)
 
 
-def plain(text: str) -> Resolved:
-    """Return the type and value of a plain scalar; raise ValueError for a number that is too long."""
-    constant = _CONSTANTS.get(text)
-    if constant is not None:
-        return Resolved(*constant)
+def plain(text: str) -> Scalar:
+    """Return the value of a plain scalar; raise ValueError for a number that is too long."""
+    if text in _CONSTANTS:
+        return _CONSTANTS[text]
     if text[0] in "+-0123456789":
         return _resolve_number(text)
     if text[0] == "." and _FLOAT.fullmatch(text):
         return _resolve_float(text, text)
-    return Resolved("str", text)
+    return text
 
 
-def tagged(tag: str, text: str) -> Resolved:
-    """Return the type and value of a scalar with a tag, given by its short name; an unknown tag gives a text."""
+def tagged(tag: str, text: str) -> Scalar:
+    """Return the value of a scalar with a tag, given by its short name; an unknown tag gives a text."""
     if tag == "binary":
-        return Resolved("str", _decode_binary(text))
+        return _decode_binary(text)
     if tag not in _TYPES_BY_TAG:
-        return Resolved("str", text)
-    resolved = plain(text)
-    if resolved.type not in _TYPES_BY_TAG[tag]:
+        return text
+    value = plain(text)
+    if type(value) not in _TYPES_BY_TAG[tag]:
         raise ValueError(f"`{text[:40]}` cannot be read as !!{tag}")
-    return resolved
+    return value
 
 
-def json_value(found: Resolved) -> Any:
+def json_value(value: Scalar) -> Any:
     """Return the JSON value; raise ValueError for infinity and NaN."""
-    if found.type == "float":
-        return number(_format_like_go(found.value))
-    return found.value
+    return number(_format_like_go(value)) if isinstance(value, float) else value
 
 
-def key_text(found: Resolved) -> str:
+def key_text(value: Scalar) -> str:
     """Return the JSON key for a scalar that is the key of a mapping."""
-    match found.type:
-        case "null":
-            raise ValueError("a key cannot be null")
-        case "bool":
-            return "true" if found.value else "false"
-        case "float":
-            return str(json_value(found))
-        case _:
-            return str(found.value)
+    if value is None:
+        raise ValueError("a key cannot be null")
+    if isinstance(value, bool):
+        return "true" if value else "false"
+    return str(json_value(value))
 
 
-def _resolve_number(text: str) -> Resolved:
+def _resolve_number(text: str) -> int | float | str:
     digits = text.replace("_", "")
     if len(digits) > MAX_DIGITS and _FLOAT.fullmatch(digits):
         raise ValueError(f"the number {text[:20]}... is too long")
@@ -135,8 +130,8 @@ def _resolve_number(text: str) -> Resolved:
         value = _parse_integer(digits)
         allowed = _INT64 if digits[0] in "+-" else _UINT64
         if value in allowed:
-            return Resolved("int", value)
-    return _resolve_float(digits, text) if _FLOAT.fullmatch(digits) else Resolved("str", text)
+            return value
+    return _resolve_float(digits, text) if _FLOAT.fullmatch(digits) else text
 
 
 def _parse_integer(digits: str) -> int:
@@ -149,10 +144,10 @@ def _parse_integer(digits: str) -> int:
     return sign * int(bare, 8 if is_octal else 10)
 
 
-def _resolve_float(digits: str, text: str) -> Resolved:
+def _resolve_float(digits: str, text: str) -> float | str:
     """Return the float, or the text if it exceeds 64 bits."""
     value = float(digits)
-    return Resolved("float", value) if math.isfinite(value) else Resolved("str", text)
+    return value if math.isfinite(value) else text
 
 
 def _format_like_go(value: float) -> str:
@@ -179,11 +174,3 @@ def _decode_binary(text: str) -> str:
         return base64.b64decode("".join(text.split()), validate=True).decode("utf-8", "replace")
     except binascii.Error:
         raise ValueError("cannot be read as !!binary") from None
-
-
-_TYPES_BY_TAG: Final[dict[str, tuple[str, ...]]] = {
-    "int": ("int",),
-    "float": ("float", "int"),
-    "bool": ("bool",),
-    "null": ("null",),
-}
