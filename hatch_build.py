@@ -1,6 +1,10 @@
-"""Adds the recorded cases to the wheel, compressed. An editable installation reads those of the checkout."""
+"""Adds the recorded cases to the wheel, compressed. An editable installation reads those of the checkout.
+
+If ``PODLAW_SHIPPED_CACHE`` names a folder that ``scripts/fill_cache.py`` has filled, the wheel gets that too.
+"""
 
 import gzip
+import os
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import Any
@@ -16,6 +20,9 @@ class CompressedCases(BuildHookInterface):
         self._folder = TemporaryDirectory()
         if version == "editable":
             return
+        if cache := os.environ.get("PODLAW_SHIPPED_CACHE"):
+            build_data["force_include"][cache] = "podlaw/shipped_cache"
+
         files = sorted(Path(self.root).glob("tests/cases/*.jsonl"))
         if not files:
             raise FileNotFoundError("tests/cases has no .jsonl file, but the wheel needs the recorded cases")

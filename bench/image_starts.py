@@ -24,7 +24,8 @@ rules:
 - {name: one container, when: size(pod.containers) = 1, deny: the Pod has only one container}
 """
 _POD = "{kind: Pod, metadata: {name: web}, spec: {containers: [{name: app, image: a}]}}"
-_FILL = "from podlaw.server.image_cache import fill; fill()"
+_FILL = "-m", "scripts.fill_cache", "--bytecode"
+_FILL_OF_0_15 = "-c", "from podlaw.server.image_cache import fill; fill()"
 
 
 class Image:
@@ -34,7 +35,8 @@ class Image:
         """Fill the cache."""
         self.checkout, self.cache = checkout.resolve(), cache
         self._python = "env", f"XDG_CACHE_HOME={cache}", str(self.checkout / ".venv" / "bin" / "python")
-        subprocess.run([*self._python, "-c", _FILL], cwd=checkout, check=True)  # noqa: S603
+        fill = _FILL if (checkout / "scripts/fill_cache.py").exists() else _FILL_OF_0_15
+        subprocess.run([*self._python, *fill], cwd=checkout, check=True)  # noqa: S603
         self._original = shutil.copytree(cache, f"{cache}-original")
 
     def measure_start(self) -> float:

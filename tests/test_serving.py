@@ -5,6 +5,7 @@ import sys
 import pytest
 
 from podlaw.engine import Policy
+from podlaw.engine.caching.keys import bytecode_key
 from podlaw.engine.caching.modules import Module
 from tests.cluster.api_server import running
 from tests.dead_servers import describe_deaths
@@ -56,5 +57,5 @@ def test_the_versions_for_which_house_rules_are_compiled(tmp_path, compiles_all)
         policy = Policy.load(folder)
 
     keys = {minor: policy.rules.keys.module(Module(minor, None, "CREATE").name) for minor in policy.minors}
-    compiled = tuple(minor for minor, key in keys.items() if policy.rules.cache.read(key))
+    compiled = tuple(minor for minor, key in keys.items() if policy.rules.cache.read(bytecode_key(key)))
     assert compiled == (policy.minors if compiles_all else (policy.default_minor,))

@@ -151,9 +151,9 @@ def webhook_response(client, path, memory):
 @pytest.mark.parametrize("user", [(), (USER,)], ids=["user of the image", "arbitrary user"])
 def test_any_user_gets_the_compiled_rules(user):
     code = (
-        "import os, sys; from podlaw.engine.policy import shipped_policy;"
+        "import os; from podlaw.engine.policy import shipped_policy;"
         "from podlaw.engine.precompilation import precompile;"
-        "sys.modules['podlaw.engine.compiler'] = None;"  # importing it now fails
+        "import podlaw.engine.caching.modules as modules; del modules._compile;"  # compiling now fails
         "assert os.geteuid() != 0, 'the container runs as root';"
         "assert list(precompile(shipped_policy())), 'no compiled rules were loaded'"
     )

@@ -4,7 +4,7 @@ import pytest
 
 from podlaw.engine import Policy
 from podlaw.engine.cache import MAX_ENTRIES, Cache
-from podlaw.server import image_cache
+from scripts.fill_cache import fill
 from tests.places import RULES
 
 VERSIONS_PER_YEAR = 3
@@ -21,8 +21,7 @@ def test_the_cache_of_the_image_has_room_for_another_year(monkeypatch):
 
     monkeypatch.setattr(Cache, "kept", count_without_compiling)
     policy = Policy.load(RULES)
-    monkeypatch.setattr(image_cache, "shipped_policy", lambda: policy)
-    image_cache.fill()
+    fill(policy, with_bytecode=True)
 
     per_version = len(names) / len(policy.minors)
     assert per_version > len(policy.operations)

@@ -1,10 +1,10 @@
 """Caches compiled and checked rules on disk.
 
-The cache never changes an answer. The key of an entry covers its name, the code that makes it and the Python version.
-``caching/keys.py`` makes all names.
+The cache never changes an answer. The key of an entry covers its name and the code that makes it.
+``caching/keys.py`` makes all names. What the user's folder lacks is looked up in :data:`SHIPPED_FOLDER`.
 
-An entry is read only if it is intact and nobody but the user or root can have written it: the entries of an image
-belong to root, and serve any user. If anything is wrong with the cache, everything is computed without it.
+An entry is read only if it is intact, and in the user's folder only if nobody but the user or root can have written it.
+If anything is wrong with the cache, everything is computed without it.
 """
 
 import contextlib
@@ -23,6 +23,9 @@ from podlaw.engine.syntax.api_fields import api_folder
 
 MAX_ENTRIES: Final = 1024
 """The maximum number of entries; the least recently used are removed first."""
+
+SHIPPED_FOLDER: Final = Path(__file__).parents[1] / "shipped_cache"
+"""The read-only entries of a released wheel or an image. They are trusted like the code beside them."""
 
 _DIGEST_BYTES: Final = 32
 _SUFFIX: Final = ".compiled"
@@ -67,20 +70,18 @@ class Cache:
 
     def read(self, name: str) -> Any:
         """Return the data of an entry, None if there is none that can be trusted."""
-        path = self._path(name)
-        return _read(path) if path is not None else None
+        file_name = self._file_name(name)
+        data = _read(self._folder / file_name, _read_if_trusted) if self._folder else None
+        return _read(SHIPPED_FOLDER / file_name, Path.read_bytes) if data is None else data
 
     def write(self, name: str, make: Callable[[], Any]) -> None:
         """Store data that :mod:`marshal` can write; ``make`` is called only if the folder can be written."""
-        path = self._path(name)
-        if path is not None:
+        if self._folder:
             with contextlib.suppress(OSError):
-                _write(path, make)
+                _write(self._folder / self._file_name(name), make)
 
-    def _path(self, name: str) -> Path | None:
-        if self._folder is None:
-            return None
-        return self._folder / (hashlib.sha256(self._key + name.encode()).hexdigest() + _SUFFIX)
+    def _file_name(self, name: str) -> str:
+        return hashlib.sha256(self._key + name.encode()).hexdigest() + _SUFFIX
 
 
 @contextlib.contextmanager
@@ -110,8 +111,8 @@ def user_folder() -> Path | None:
 
 @cache
 def code_digest(package: Path) -> bytes:
-    """Return the digest of a package's code and schemas, and of the Python version."""
-    digest = hashlib.sha256(sys.version.encode())
+    """Return the digest of a package's code and schemas."""
+    digest = hashlib.sha256()
     paths = (f"{folder}/{name}" for folder, _, names in os.walk(package) for name in names)
     for path in sorted(path for path in paths if path.endswith((".py", ".json"))):
         with open(path, "rb", buffering=0) as file:  # noqa: PTH123 - pathlib would double the time
@@ -119,23 +120,28 @@ def code_digest(package: Path) -> bytes:
     return digest.digest()
 
 
-def _read(path: Path) -> Any:
-    """Return the data in a file, None if it is missing, damaged, or others can have written it."""
-    flags = os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK  # follow no link, and do not wait for a named pipe
+def _read(path: Path, read_bytes: Callable[[Path], bytes]) -> Any:
+    """Return the data in a file, None if it is missing, damaged, or not trusted."""
     try:
-        with open(os.open(path, flags), "rb") as file:  # noqa: PTH123 - a descriptor
-            if not _is_trusted(os.fstat(file.fileno())):
-                return None
-            digest = file.read(_DIGEST_BYTES)
-            data = file.read()
-            with contextlib.suppress(OSError):  # the entries of an image are read-only
-                os.utime(file.fileno())  # so that `remove_oldest` keeps it
+        content = memoryview(read_bytes(path))
     except OSError:
         return None
 
+    digest, data = content[:_DIGEST_BYTES], content[_DIGEST_BYTES:]
     if digest != _digest(path, data):
         return None
-    return marshal.loads(data)  # noqa: S302 - intact, and written by this user or root
+    return marshal.loads(data)  # noqa: S302 - intact and trusted
+
+
+def _read_if_trusted(path: Path) -> bytes:
+    """Return the bytes of a file; raise OSError if it is missing, or others can have written it."""
+    flags = os.O_RDONLY | os.O_NOFOLLOW | os.O_NONBLOCK  # follow no link, and do not wait for a named pipe
+    with open(os.open(path, flags), "rb") as file:  # noqa: PTH123 - a descriptor
+        if not _is_trusted(os.fstat(file.fileno())):
+            raise PermissionError(path)
+        with contextlib.suppress(OSError):  # the folder can be read-only
+            os.utime(file.fileno())  # so that `remove_oldest` keeps it
+        return file.read()
 
 
 def _is_trusted(status: os.stat_result) -> bool:
@@ -145,7 +151,7 @@ def _is_trusted(status: os.stat_result) -> bool:
     return stat.S_ISREG(status.st_mode) and has_trusted_owner and not others_can_write
 
 
-def _digest(path: Path, data: bytes) -> bytes:
+def _digest(path: Path, data: bytes | memoryview) -> bytes:
     """Return the digest of an entry; it includes the file name, so that a renamed entry is rejected."""
     digest = hashlib.blake2b(path.name.encode(), digest_size=_DIGEST_BYTES)
     digest.update(data)

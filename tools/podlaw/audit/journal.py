@@ -9,6 +9,7 @@ repository with charts or overlays, starts over.
 import hashlib
 import json
 import os
+import sys
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
@@ -110,6 +111,7 @@ def _fingerprint(question: Question, parts: Sequence[Part], files: Iterable[Path
     day, _, _ = question.time.partition("T")  # the exceptions of rules expire with a day
     stats = {file: file.stat() for file in files}
     dependencies = (
+        sys.version,
         [
             code_digest(Path(import_module(f"podlaw.{name}").__path__[0]))
             for name in ("analysis", "audit", "engine", "evaluation", "manifests", "messages", "workloads")

@@ -1,7 +1,8 @@
 """The keys of the entries in the cache on disk: what each depends on, and why that is enough.
 
 An entry is never invalidated. When something changes that it depends on, its key must change. ``Cache.of_user`` adds
-the engine's code, the JSON files that it reads and the version of Python to every key, so those here cover only rules.
+the engine's code and the JSON files that it reads to every key, so those here cover only rules. The entries about the
+shipped rules suit every Python, except for bytecode.
 
 There are two kinds of entries:
 
@@ -25,9 +26,11 @@ When you add a key, add an edit that must change it to ``tests/engine/test_stale
 
 import hashlib
 import marshal
+import sys
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from functools import cached_property, lru_cache
+from importlib.util import MAGIC_NUMBER
 from typing import TYPE_CHECKING
 
 from podlaw.engine.loading.plain_data import meaning, to_data
@@ -72,7 +75,9 @@ class PolicyKeys:
         has_shipped_root = files.is_shipped or files.extends_shipped
         baseline = () if has_shipped_root else _digest_baseline(root=chain[0])
         may_replace_shipped_rules = files.simulates
-        rules_digest = _digest_values(digests, baseline, files.extends_shipped, may_replace_shipped_rules)
+        # A user's rules can have any character, and Python's version decides which are letters.
+        python = sys.version if files.extends or baseline else ""
+        rules_digest = _digest_values(digests, baseline, files.extends_shipped, may_replace_shipped_rules, python)
         return cls(
             folder=files.folder,
             rules_digest=rules_digest,
@@ -174,6 +179,11 @@ class SharedModuleKeys:
         rules = to_data(extended, left_out=frozenset(("Example",)))
         # Version 2 of the format has no references to shared objects, so equal data gives equal bytes.
         return hashlib.sha256(marshal.dumps(rules, 2) + _digest_settings(tree)).digest()
+
+
+def bytecode_key(module_key: str) -> str:
+    """Return the key of a module's bytecode for this Python. The module's own key is that of its text."""
+    return f"{module_key}/{MAGIC_NUMBER.hex()}"
 
 
 def parsed_root_key(files: RuleFiles) -> str:
