@@ -9,6 +9,7 @@ not enough that a rule reads only such fields: its conditions must also fail for
 
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
+from typing import Final
 
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.expressions import Checker
@@ -17,6 +18,9 @@ from podlaw.engine.checker.reachability import named
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.checker.unknown_labels import walk_with_definitions
 from podlaw.engine.syntax.api_fields import read_api_file
+
+_TRUE_WITHOUT_A_VALUE: Final = ("absent", "empty", "!=", "<", "<=", "every", "no")
+"""The tests, comparisons and quantifiers that usually hold if their value is absent, or has an empty fallback."""
 
 
 def find_harmless_sources(roots: Iterable[Term], rule: CheckedRule | None, checker: Checker) -> Iterator[Term]:
@@ -28,63 +32,61 @@ def find_harmless_sources(roots: Iterable[Term], rule: CheckedRule | None, check
 
     for term in (term for root in roots for term in root.all()):
         for loop in term.loops:
-            if _OtherVolume(loop.name, checker).is_skipped_by(term):
+            if _OtherVolume(loop.name, checker).is_skipped_by_loop(term):
                 yield named(loop.source)
 
 
 @dataclass(frozen=True, slots=True)
 class _OtherVolume:
-    """A loop's variable, while it is a volume that has none of the sources under "never added"."""
+    """A loop's variable, while it is a volume without the fields that the cluster never adds, such as `emptyDir`."""
 
     slot: str
     checker: Checker
 
     def is_skipped_by_rule(self, rule: CheckedRule) -> bool:
         """Whether the volume fails a `where` of a rule, or all of its cases."""
-        filters = [binding.where for binding in rule.shape.bindings if binding.where]
-        if not all(self._can_give(where, result=True) for where in filters):
-            return True
-        return not any(case.when is None or self._can_give(case.when, result=True) for case in rule.cases)
+        fails_a_filter = any(self._predict(binding.where) is False for binding in rule.shape.bindings)
+        return fails_a_filter or all(self._predict(case.when) is False for case in rule.cases)
 
-    def is_skipped_by(self, loop: Term) -> bool:
+    def is_skipped_by_loop(self, loop: Term) -> bool:
         """Whether the volume makes no difference to an aggregate or a quantifier."""
-        if loop.where is not None and not self._can_give(loop.where, result=loop.data != "every"):
-            return True
-        return loop.data in ("sum", "max", "min") and self._reads_source(loop.parts[0])
+        where = self._predict(loop.where)
+        if loop.data == "every":
+            return where is True
+        has_no_amount = loop.data in ("sum", "max", "min") and any(map(self._reads_lacking_field, loop.parts))
+        return where is False or has_no_amount
 
-    def _can_give(self, condition: Term, *, result: bool) -> bool:
-        """Whether a condition can have a result for this volume."""
-        if not self._reads_source(condition):
-            return True
-        condition = self._expand(condition)
-        if condition.operation == "not":
-            return self._can_give(condition.parts[0], result=not result)
-        if condition.operation in ("and", "or"):
-            parts = (self._can_give(part, result=result) for part in condition.parts)
-            needs_all_parts = (condition.operation == "and") == result
-            return all(parts) if needs_all_parts else any(parts)
-        return self._holds_without_source(condition) == result
+    def _predict(self, condition: Term | None) -> bool | None:
+        """Return the result of a condition for this volume; None if the fields that it lacks do not decide that."""
+        if condition is None or not self._reads_lacking_field(condition):
+            return None
+        match named(condition):
+            case Term(operation="apply") as use:
+                return self._predict(self._write_out_definition(use))
+            case Term(operation="not", parts=(operand,)):
+                result = self._predict(operand)
+                return None if result is None else not result
+            case Term(operation="and" | "or" as operation, parts=operands):
+                results = set(map(self._predict, operands))
+                decisive = operation == "or"
+                if decisive in results:
+                    return decisive
+                return None if None in results else not decisive
+            case Term(operation="otherwise", parts=(_, fallback)):
+                return fallback.data is True
+            case test:
+                return test.data in _TRUE_WITHOUT_A_VALUE
 
-    def _holds_without_source(self, test: Term) -> bool:
-        """Return the usual result of a single test if the value that it reads is absent, or has an empty fallback."""
-        if test.operation == "otherwise":
-            return test.parts[1].data is True
-        return test.data in ("absent", "empty", "!=", "<", "<=", "every", "no")
+    def _write_out_definition(self, use: Term) -> Term:
+        """Return the condition that a definition such as `volume.isInMemory` stands for."""
+        definition = self.checker.definition(use.data, use.tree)
+        return write_out(definition.body, arguments=dict(zip(definition.slots, use.parts, strict=True)))
 
-    def _expand(self, term: Term) -> Term:
-        """Return the condition that a named value or a definition such as `volume.isInMemory` stands for."""
-        term = named(term)
-        if term.operation != "apply":
-            return term
-        definition = self.checker.definition(term.data, term.tree)
-        return self._expand(write_out(definition.body, arguments=dict(zip(definition.slots, term.parts, strict=True))))
-
-    def _reads_source(self, term: Term) -> bool:
-        """Whether a term reads one of those sources of this volume."""
+    def _reads_lacking_field(self, term: Term) -> bool:
         if self.slot not in term.slots():
             return False
-        sources = read_api_file("set-by-cluster.json").get("never added", ())
+        never_added = read_api_file("set-by-cluster.json").get("never added", ())
         kinds = self.checker.fact_schema.kinds
         fields = (part.data for part in walk_with_definitions([term], self.checker) if part.operation == "field")
         paths = (kinds[kind].fields[name].path for kind, name in fields if kind == "Volume")
-        return any(path and f"Volume.{path[0]}" in sources for path in paths)
+        return any(path and f"Volume.{path[0]}" in never_added for path in paths)

@@ -25,100 +25,95 @@ from podlaw.repositories.delivery.patched_children import (
     may_patch_through,
 )
 from podlaw.repositories.deployers.gitops import DeployedFolder, is_deployer
-from podlaw.repositories.dividing.planning import Planner
 from podlaw.repositories.dividing.positions import as_unrendered
 from podlaw.repositories.dividing.units import UnitReader
 from podlaw.repositories.inputs.files import real
+from podlaw.repositories.renderers.discovery import Discovery
 
 
-class UnrenderedTargets:
-    """Finds the constraints that a deployer deploys, but that no unit has as they are deployed."""
+def list_hidden_constraints(deployed: Deployed, discovery: Discovery, reader: UnitReader) -> Iterator[Documents]:
+    """Yield an owner for each constraint that a deployer deploys, but that no unit has as it is deployed."""
+    parents = _find_patching_parents(deployed)
+    for deployer, top, folder in deployed.all_targets():
+        if deployed.may_be_from_upstream(top, folder):
+            target = _Target(deployed, top, folder, deployer, parents[deployer.place])
+            if target.has_unrendered_part(reader):
+                yield from target.list_unrendered(discovery, reader)
+            yield from target.list_moved()
 
-    def __init__(self, deployed: Deployed, planner: Planner, reader: UnitReader) -> None:
-        self._deployed = deployed
-        self._reader = reader
-        self._discovery = planner.discovery
-        self._patching_parents: dict[str, list[Subject]] = defaultdict(list)
-        """The parents whose patches are not applied, by the place of the child."""
-        for parent, child in self._list_unpatched_children():
-            self._patching_parents[child.place].append(parent)
 
-    def _list_unpatched_children(self) -> Iterator[tuple[Subject, Subject]]:
-        for parent, top, target in self._deployed.all_targets():
-            if self._deployed.lacks_overlay(top, target) and self._deployed.may_be_from_upstream(top, target):
-                for content in self._deployed.read_contents(top, target):
-                    yield from ((parent, child) for child in filter(is_deployer, content.objects))
+def _find_patching_parents(deployed: Deployed) -> defaultdict[str, list[Subject]]:
+    """Return the deployers whose patches are not applied, by the place of each deployer that they deploy."""
+    parents = defaultdict(list)
+    for parent, top, folder in deployed.all_targets():
+        if deployed.lacks_overlay(top, folder) and deployed.may_be_from_upstream(top, folder):
+            for content in deployed.read_contents(top, folder):
+                for child in filter(is_deployer, content.objects):
+                    parents[child.place].append(parent)
+    return parents
 
-    def list_constraints(self) -> Iterator[Documents]:
-        """Yield an owner for each such constraint."""
-        for deployer, top, target in self._deployed.all_targets():
-            if not self._deployed.may_be_from_upstream(top, target):
-                continue
-            if self._has_unrendered_part(top, target):
-                yield from self._list_unrendered(deployer, top, target)
-            if self._deployed.lacks_overlay(top, target) or deployer.place in self._patching_parents:
-                yield from self._list_moved(deployer, top, target)
 
-    def _has_unrendered_part(self, top: Path, target: DeployedFolder) -> bool:
-        paths = self._deployed.list_target(top, target)
-        if not paths:
-            return False
-        if "components" in target.overlay.settings and self._deployed.lacks_overlay(top, target):
-            return True
-        if target.is_flux and self._deployed.build_path(top, target) in self._reader.failed_builds:
-            return True
-        return not self._reader.failed.isdisjoint(paths)
+class _Target:
+    """A folder with its deployer, and with the ``parents`` that may patch that deployer."""
 
-    def _list_unrendered(self, deployer: Subject, top: Path, target: DeployedFolder) -> Iterator[Documents]:
-        folder = self._deployed.target_folder(top, target)
-        components = items_at(deployer.value, "spec", "components")
-        excludes = self._discovery.settings.excludes
-        kustomizations = self._discovery.kustomizations.as_flux_builds(folder, components, excludes)
-        has_own_patches = any(kustomization.may_change_amounts for kustomization in kustomizations)
-        has_own_moves = not _overrides_namespaces(target) and any(item.may_move_objects for item in kustomizations)
+    def __init__(
+        self, deployed: Deployed, top: Path, folder: DeployedFolder, deployer: Subject, parents: list[Subject]
+    ) -> None:
+        self._folder = folder
+        self._deployer = deployer
+        self._parents = parents
+        self._real_path = deployed.target_folder(top, folder)
+        self._build_path = deployed.build_path(top, folder)
+        self._paths = deployed.list_target(top, folder)
+        self._lacks_overlay = deployed.lacks_overlay(top, folder)
+        self._subjects = [subject for content in deployed.read_contents(top, folder) for subject in content.subjects]
 
-        contents = self._deployed.read_contents(top, target)
-        read_files = {real(subject.file) for content in contents for subject in content.subjects}
-        for written in self._reader.find_constraints(kustomizations):
+    def has_unrendered_part(self, reader: UnitReader) -> bool:
+        """Whether a component was not built, or the folder or something in it does not render."""
+        lacks_components = self._lacks_overlay and "components" in self._folder.overlay.settings
+        has_failed_build = self._folder.is_flux and self._build_path in reader.failed_builds
+        return bool(self._paths) and (lacks_components or has_failed_build or not reader.failed.isdisjoint(self._paths))
+
+    def list_unrendered(self, discovery: Discovery, reader: UnitReader) -> Iterator[Documents]:
+        """Yield the constraints in its files that no unit has, or that one of its kustomizations may move."""
+        components = items_at(self._deployer.value, "spec", "components")
+        excludes = discovery.settings.excludes
+        kustomizations = discovery.kustomizations.as_flux_builds(self._real_path, components, excludes)
+        namespace = self._folder.namespace
+        overrides_namespaces = bool(namespace) and self._folder.moves_all
+        has_own_moves = not overrides_namespaces and any(item.may_move_objects for item in kustomizations)
+        has_own_patches = any(item.may_change_amounts for item in kustomizations)
+        read_files = {real(subject.file) for subject in self._subjects}
+        advice = f"A part of what {self._deployer.title} deploys is not rendered: correct that, or pipe it to `-f -`"
+
+        for written in reader.find_constraints(kustomizations):
             if real(written.file) in read_files and not has_own_moves:
                 continue
-            constraint = _as_deployed(written, target)
-            if has_own_moves or self._find_mover(deployer, constraint, lacks_overlay=True):
+            constraint = written
+            if overrides_namespaces or (namespace and written.has_guessed_namespace):
+                constraint = replace(written, namespace=namespace, has_guessed_namespace=False)
+            if has_own_moves or self._find_mover(constraint, lacks_patches=True):
                 constraint = replace(constraint, namespace=EVERYWHERE)
-            advice = f"A part of what {deployer.title} deploys is not rendered: correct that, or pipe it to `-f -`"
-            may_be_patched = has_own_patches or self._may_be_patched(deployer, constraint)
-            yield as_unrendered(constraint, target.path, advice, may_be_patched=may_be_patched, cluster=target.cluster)
+            yield self._as_owner(constraint, advice, may_be_patched=has_own_patches or self._may_patch(constraint))
 
-    def _list_moved(self, deployer: Subject, top: Path, target: DeployedFolder) -> Iterator[Documents]:
+    def list_moved(self) -> Iterator[Documents]:
         """Yield the constraints that were read, but in a namespace that they may not stay in."""
-        lacks_overlay = self._deployed.lacks_overlay(top, target)
-        subjects = (subject for content in self._deployed.read_contents(top, target) for subject in content.subjects)
-        for constraint in (subject for subject in subjects if subject.kind in LIMITING):
-            if mover := self._find_mover(deployer, constraint, lacks_overlay=lacks_overlay):
+        for constraint in (subject for subject in self._subjects if subject.kind in LIMITING):
+            if mover := self._find_mover(constraint, lacks_patches=self._lacks_overlay):
                 advice = f"{mover.title} may move it to this namespace, and is not checked: {PIPE_FLUX_BUILD}"
                 moved = replace(constraint, namespace=EVERYWHERE)
-                may_be_patched = self._may_be_patched(deployer, constraint)
-                yield as_unrendered(moved, target.path, advice, may_be_patched=may_be_patched, cluster=target.cluster)
+                yield self._as_owner(moved, advice, may_be_patched=self._may_patch(constraint))
 
-    def _find_mover(self, deployer: Subject, constraint: Subject, *, lacks_overlay: bool) -> Subject | None:
-        """Return a deployer or its parent, if its unapplied patches may put a constraint into another namespace."""
-        if lacks_overlay and may_move(deployer, constraint):
-            return deployer
-        parents = self._patching_parents.get(deployer.place, ())
-        return next((parent for parent in parents if may_move_through(parent, deployer, constraint)), None)
+    def _find_mover(self, constraint: Subject, *, lacks_patches: bool) -> Subject | None:
+        """Return the deployer or a parent, if its unapplied patches may put a constraint into another namespace."""
+        if lacks_patches and may_move(self._deployer, constraint):
+            return self._deployer
+        return next((parent for parent in self._parents if may_move_through(parent, self._deployer, constraint)), None)
 
-    def _may_be_patched(self, deployer: Subject, constraint: Subject) -> bool:
-        if may_patch(deployer, constraint):
-            return True
-        parents = self._patching_parents.get(deployer.place, ())
-        return any(may_patch_through(parent, deployer, constraint) for parent in parents)
+    def _may_patch(self, constraint: Subject) -> bool:
+        through_parent = any(may_patch_through(parent, self._deployer, constraint) for parent in self._parents)
+        return through_parent or may_patch(self._deployer, constraint)
 
-
-def _overrides_namespaces(target: DeployedFolder) -> bool:
-    return target.moves_all and bool(target.namespace)
-
-
-def _as_deployed(constraint: Subject, target: DeployedFolder) -> Subject:
-    if _overrides_namespaces(target) or (target.namespace and constraint.has_guessed_namespace):
-        return replace(constraint, namespace=target.namespace, has_guessed_namespace=False)
-    return constraint
+    def _as_owner(self, constraint: Subject, advice: str, *, may_be_patched: bool) -> Documents:
+        folder = self._folder
+        return as_unrendered(constraint, folder.path, advice, may_be_patched=may_be_patched, cluster=folder.cluster)
