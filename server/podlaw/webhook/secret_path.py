@@ -126,8 +126,10 @@ class SecretPath:
                 raise ClusterError(f"{older} answers only on {self._plain_path}: let the rollout finish")
             if not self._is_stopped:
                 configuration = self._renew(configuration)
+        self._disown_fields(configuration)
 
-        # Give up the ownership of the fields, or `helm rollback` would fail with a conflict.
+    def _disown_fields(self, configuration: Any) -> None:
+        """Give up the ownership of the written fields, or `helm rollback` would fail with a conflict."""
         owners = items_at(configuration, "metadata", "managedFields")
         others = [owner for owner in owners if owner.get("manager") != _FIELD_MANAGER]
         if len(others) < len(owners):
@@ -162,8 +164,10 @@ class SecretPath:
         # `kubectl apply` deletes a field that is in this annotation, and no longer in the manifest.
         annotations = configuration["metadata"].get("annotations", {})
         applied = json.loads(annotations.get(_LAST_APPLIED) or "{}")
-        if [service.pop("path") for service in _services_in(applied) if "path" in service]:
-            annotations[_LAST_APPLIED] = json.dumps(applied)
+        for service in _services_in(applied):
+            if "path" in service:
+                del service["path"]
+                annotations[_LAST_APPLIED] = json.dumps(applied)
 
         stored = self._store(configuration)
         self._answer_on({path})

@@ -43,30 +43,31 @@ def find_original(name: str) -> Original:
         raise CopyError("this installation has no built-in rules: install podlaw again")
     policy = shipped_policy()
     tree = policy.rules.tree
-    subfolders: dict[str, str] = {}
-    rule_sets: dict[str, RuleSet] = {}
-    for subpolicy in (tree, *tree.parts.values()):
-        rule_sets |= subpolicy.rule_sets
-        subfolders |= dict.fromkeys(subpolicy.rule_sets, subpolicy.subfolder)
+    subpolicies = {set_name: part for part in (tree, *tree.parts.values()) for set_name in part.rule_sets}
+    rule_sets = {set_name: part.rule_sets[set_name] for set_name, part in subpolicies.items()}
 
     set_name, _, rule_name = _resolve_name(name, rule_sets).partition("/")
     rule_set = rule_sets[set_name]
     rules = [rule for rule in rule_set.rules if not rule_name or short_name(rule.name) == rule_name]
-    findings = {rule.finding(set_name) for rule in rules}
-
-    repeated_in: dict[str, list[str]] = {}
-    for group in group_defaults(rule_sets.values()):
-        for other in group if findings.intersection(group) else ():
-            other_set, _, other_rule = other.partition("/")
-            if other_set != set_name and other_rule not in repeated_in.setdefault(other_set, []):
-                repeated_in[other_set].append(other_rule)
+    repeated_in = _find_same_defaults({rule.finding(set_name) for rule in rules}, rule_sets)
+    repeated_in.pop(set_name, None)
 
     source = shipped / rule_set.place.file.partition("/")[2]
     files = {}
     for file in (source, source.with_suffix(".examples.yaml")):
         if file.exists():
-            files[Path(subfolders[set_name], file.name)] = _SCHEMA_LINE.sub(b"", file.read_bytes())
+            files[Path(subpolicies[set_name].subfolder, file.name)] = _SCHEMA_LINE.sub(b"", file.read_bytes())
     return Original(tree.policy.name, set_name, rules[0].name if rule_name else "", files, repeated_in)
+
+
+def _find_same_defaults(findings: set[str], rule_sets: dict[str, RuleSet]) -> dict[str, list[str]]:
+    """Return the names of the rules that set the same defaults as those with these findings, by rule set."""
+    groups = (group for group in group_defaults(rule_sets.values()) if findings.intersection(group))
+    rules_by_set: dict[str, list[str]] = {}
+    for finding in dict.fromkeys(finding for group in groups for finding in group):
+        set_name, _, rule_name = finding.partition("/")
+        rules_by_set.setdefault(set_name, []).append(rule_name)
+    return rules_by_set
 
 
 def _resolve_name(name: str, rule_sets: dict[str, RuleSet]) -> str:

@@ -11,7 +11,6 @@ class DuplicateKeyError(Exception):
     """An object has a key twice."""
 
     def __init__(self, key: str) -> None:
-        """Take the key."""
         super().__init__(key)
         self.key = key
 

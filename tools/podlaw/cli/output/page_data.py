@@ -3,7 +3,7 @@
 They draw this data, and decide nothing themselves.
 """
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from enum import StrEnum
 from typing import Any
 
@@ -44,7 +44,7 @@ def page_data(
     usual_sign = choose_usual_sign(answers, documents)
     only_constraints = all(answer.subject.kind in LIMITING for answer in answers)
 
-    shown = []
+    shown: dict[_State, list[Answer]] = {state: [] for state in _State}
     for answer, card, errors in zip(answers, data["objects"], _locate_errors(answers), strict=True):
         own_findings = [answer.findings[index] for index in card["ownFindings"]]
         state = _choose_state(answer, own_findings)
@@ -55,7 +55,7 @@ def page_data(
         if answer.fails:
             card["fails"] = True
         if is_shown:
-            shown.append((answer, state))
+            shown[state].append(answer)
     for notice, entry in zip(documents.unchecked, data["notChecked"], strict=True):
         if notice.fails:
             entry["fails"] = True
@@ -100,29 +100,25 @@ def _locate_errors(answers: Sequence[Answer]) -> list[list[dict[str, Any]]]:
     ]
 
 
-def _write_headline(shown: Sequence[tuple[Answer, _State]], documents: Documents) -> str:
+def _write_headline(shown: Mapping[_State, list[Answer]], documents: Documents) -> str:
     """Return the worst thing about a run, in a sentence."""
-
-    def having(wanted: _State) -> list[Answer]:
-        return [answer for answer, state in shown if state is wanted]
-
-    total = len(shown) + len(documents.unchecked)
-    if rejected := having(_State.REJECTED):
+    total = sum(map(len, shown.values())) + len(documents.unchecked)
+    if rejected := shown[_State.REJECTED]:
         return f"Kubernetes rejects {_name_some(rejected, total)}"
     if documents.errors:
         return "Not checked: part of the input cannot be read"
 
-    unchecked = having(_State.NOT_CHECKED)
+    unchecked = shown[_State.NOT_CHECKED]
     doubted = [answer for answer in unchecked if answer.fails]
     if left_out := sum(notice.fails for notice in documents.unchecked):
         return f"Not checked: Kubernetes may reject {len(doubted) + left_out} of {counted(total, 'object')}"
     if doubted:
         return f"Not checked: Kubernetes may reject {_name_some(doubted, total)}"
-    if short := having(_State.SHORT_OF_QUOTA):
+    if short := shown[_State.SHORT_OF_QUOTA]:
         return _describe_shortage(short)
     if unchecked or documents.unchecked:
         return f"Not checked: {len(unchecked) + len(documents.unchecked)} of {counted(total, 'object')}"
-    return _describe_admitted([answer for answer, _ in shown])
+    return _describe_admitted(shown[_State.WITH_WARNINGS] + shown[_State.ADMITTED])
 
 
 def _name_some(answers: Sequence[Answer], total: int) -> str:

@@ -9,7 +9,7 @@ from pathlib import Path
 from typing import Final
 
 from podlaw.conformance.case_files.log_lines import has_decision
-from podlaw.manifests.files.compressed_files import decompressed, read_lines
+from podlaw.manifests.files.compressed_files import COMPRESSIONS, decompressed, read_lines
 
 _ROTATION: Final = r"([-._]\d[-\dT.:_]*)?(\.(gz|zst|bz2|xz|lz4|zip))?"
 """What rotation adds to a name, as in ``decisions.jsonl.1`` and ``decisions.jsonl-20270105.gz``."""
@@ -68,7 +68,7 @@ def with_rotated_target(file: Path) -> Iterator[Path]:
 def _is_compressed_copy(file: Path) -> bool:
     """Whether ``gzip --keep`` has made a file. Without that option, the plain file is a new log of the same name."""
     plain = file.with_suffix("")
-    if file.suffix not in (".gz", ".zst") or not has_cases(plain):
+    if file.suffix not in [compression.suffix for compression in COMPRESSIONS] or not has_cases(plain):
         return False
     with suppress(OSError), file.open("rb") as packed, decompressed(packed) as copy, plain.open("rb") as original:
         return all(chunk == original.read(len(chunk)) for chunk in iter(lambda: copy.read(_CHUNK_BYTES), b""))

@@ -34,8 +34,9 @@ _NOT_SELECTED: Final = "node(s) didn't match Pod's node affinity/selector"
 def repair_logged(inputs: Mapping[str, Any], expect: Mapping[str, Any], request_id: str) -> dict[str, Any]:
     """Return the inputs of a logged call with the meaning that they had when it was answered."""
     repaired = _evenly_masked(inputs)
-    for repair in (_with_volume_sources, _without_masked_injection, _without_masked_values):
-        repaired = repair(repaired)
+    repaired = _with_volume_sources(repaired)
+    repaired = _without_masked_injection(repaired)
+    repaired = _without_masked_values(repaired)
     repaired = _without_lost_labels(repaired, expect)
     return _with_webhook_defaults(repaired, request_id)
 
