@@ -1,4 +1,4 @@
-"""podlaw as a library: ``Evaluate`` of the service, in your own process. See docs/library.md."""
+"""podlaw as a library: ``Evaluate`` in your own process. See docs/library.md, and start at :mod:`.evaluation`."""
 
 from podlaw.api.evaluation import Outcome, evaluate, load_rules, outcome_of
 from podlaw.api.inputs import Manifest

@@ -1,1 +1,1 @@
-"""The parts of ``podlaw cases`` that only the command line needs."""
+"""The parts of ``podlaw cases`` that only the command line needs. Start at ``cli/commands/replay.py``."""

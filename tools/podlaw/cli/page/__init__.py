@@ -1,6 +1,6 @@
 """Answers the calls of the web page with the code of ``podlaw evaluate``, so that the page decides nothing itself.
 
-The calls are not part of the API. Only ``podlaw ui`` serves them, with workers that :mod:`.loader` starts.
+Start at :mod:`.calls`. They are not part of the API: only ``podlaw ui`` serves them, through :mod:`.loader`.
 """
 
 from typing import Final
