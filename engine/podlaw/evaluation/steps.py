@@ -127,7 +127,7 @@ class _Call:
 
     def _check_selection_by_shipped_rules(self, request: Request, pod: pb.PodOnNode) -> None:
         """Take back the "fits" of a copy of older rules if the Pod excludes the Node, which these cannot see."""
-        call = replace(self, policy=shipped_policy() or self.policy)
+        call = replace(self, policy=shipped_policy())
         if not {request.kubernetes, self.versions.kubelet.minor} <= {"", *call.policy.minors}:  # the copy has added it
             call.versions, request = DEFAULT_VERSIONS, replace(request, kubernetes="")
         shipped = call._run_rules_once(request)  # noqa: SLF001 - the same class

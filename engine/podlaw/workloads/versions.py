@@ -10,9 +10,9 @@ from typing import Final
 
 from podlaw.analysis.comparison import VerdictComparison, compare
 from podlaw.analysis.orders import RANDOM_ORDER
-from podlaw.engine.verdict import DECLARED, REFUSED, WARNING, Finding, Firing, RuleReference, Value, Verdict
+from podlaw.engine.verdict import DECLARED, REFUSED, WARNING, Finding, Firing, Value, Verdict
 from podlaw.manifests.units.contents import Documents
-from podlaw.messages.responses.findings import rule_message
+from podlaw.messages.responses.findings import read_rule, rule_message
 from podlaw.messages.responses.outcome import is_rejected
 from podlaw.messages.responses.verdict import conclusions_json
 from podlaw.v1 import policy_pb2 as pb
@@ -110,7 +110,7 @@ def _read_verdict(message: pb.Verdict) -> Verdict:
         trace=tuple(
             Firing(
                 firing.stage,
-                rule=_read_rule(firing.rule),
+                rule=read_rule(firing.rule),
                 bindings=firing.bindings,
                 effect=firing.effect,
                 comparisons=(),
@@ -126,17 +126,4 @@ def _read_verdict(message: pb.Verdict) -> Verdict:
 def _read_finding(message: pb.Finding) -> Finding:
     severity = REFUSED if message.severity == pb.SEVERITY_REFUSED else WARNING
     texts = message.summary, message.stage, message.message, message.field, message.type
-    return Finding(severity, *texts, _read_rule(message.rule), {}, (), message.reported)
-
-
-def _read_rule(rule: pb.RuleReference) -> RuleReference:
-    return RuleReference(
-        ruleset=rule.ruleset,
-        version=rule.version,
-        rule=rule.rule,
-        case=rule.case,
-        file=rule.file,
-        line=rule.line,
-        since=rule.since,
-        until=rule.until,
-    )
+    return Finding(severity, *texts, read_rule(message.rule), {}, (), message.reported)

@@ -8,7 +8,8 @@ from podlaw.analysis.policy_differences import Difference, are_alike, difference
 from podlaw.conformance.case_files.format import Case
 from podlaw.conformance.service_calls import ServiceCalls
 from podlaw.engine import Policy, Request
-from podlaw.engine.verdict import REFUSED, WARNING, Finding, Origin, RuleReference, Value, Verdict
+from podlaw.engine.verdict import REFUSED, WARNING, Finding, Origin, Value, Verdict
+from podlaw.messages.responses.findings import read_rule
 from podlaw.messages.responses.outcome import is_rejected
 from podlaw.messages.responses.verdict import conclusions_json
 from podlaw.v1 import policy_pb2 as pb
@@ -71,7 +72,7 @@ def _read_finding(message: pb.Finding) -> Finding:
         message=message.message,
         field=message.field,
         type=message.type,
-        rule=replace(_read_rule(message.rule), ruleset=rule_set, rule=rule, named_in_full=True),
+        rule=replace(read_rule(message.rule), ruleset=rule_set, rule=rule, named_in_full=True),
         explanation=dict(message.explanation.more),
         comparisons=(),
         reported=message.reported,
@@ -80,9 +81,5 @@ def _read_finding(message: pb.Finding) -> Finding:
 
 def _read_value(message: pb.Value) -> Value:
     kind = pb.OriginKind.Name(message.origin.kind).removeprefix("ORIGIN_KIND_").lower()
-    rule = _read_rule(message.origin.rule) if message.origin.HasField("rule") else None
+    rule = read_rule(message.origin.rule) if message.origin.HasField("rule") else None
     return Value(message.path, message.subject, message.list, message.resource, message.value, Origin(kind, rule=rule))
-
-
-def _read_rule(message: pb.RuleReference) -> RuleReference:
-    return RuleReference(**{name: getattr(message, name) for name in message.DESCRIPTOR.fields_by_name})

@@ -139,6 +139,11 @@ def rule_message(rule: RuleReference) -> pb.RuleReference:
     return pb.RuleReference(**{name: getattr(rule, name) for name in pb.RuleReference.DESCRIPTOR.fields_by_name})
 
 
+def read_rule(message: pb.RuleReference) -> RuleReference:
+    """Return the rule that a message names."""
+    return RuleReference(**{name: getattr(message, name) for name in message.DESCRIPTOR.fields_by_name})
+
+
 def finding_message(finding: Finding, into: pb.Finding | None = None) -> pb.Finding:
     """Return the message of a finding, still without the name of its object; ``into`` is an empty one to fill."""
     message = pb.Finding() if into is None else into
