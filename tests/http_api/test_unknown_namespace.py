@@ -109,6 +109,33 @@ def test_the_names_of_files_keep_no_limit_range_away(server):
     assert call(server.url, "EvaluateManifests", {"files": files}).json["outcome"] == "ADMISSION_NOT_CHECKED"
 
 
+def test_a_quota_cannot_rely_on_the_defaults_of_another_environment(server):
+    objects = {
+        "web.json": deployment("shop"),
+        "dev/bounds.json": limit_range("shop", memory="1Gi"),
+        "prod/budget.json": quota("shop", memory="4Gi"),
+    }
+    files = [{"name": name, "text": json.dumps(item)} for name, item in objects.items()]
+    workload = call(server.url, "EvaluateManifests", {"files": files}).json["objects"][0]
+    assert workload["outcome"] == "ADMISSION_NOT_CHECKED"
+    assert workload["reason"].endswith("Correct that, or send only the constraints that it is deployed with")
+
+
+def test_an_equal_quota_with_more_usage_is_tried_too(server):
+    full = quota("shop", cpu="4") | {"status": {"hard": {"limits.cpu": "4"}, "used": {"limits.cpu": "4"}}}
+    assert evaluated(server, [deployment(), quota("blog", cpu="4"), full])["outcome"] == "ADMISSION_NOT_CHECKED"
+
+
+@pytest.mark.parametrize("namespace", ["", "default"])
+@pytest.mark.parametrize(("maximum", "status"), [("1", 1), ("2", 0)])
+def test_the_command_tries_a_namesake_of_another_namespace_too(podlaw, tmp_path, namespace, maximum, status):
+    objects = [deployment(), limit_range(namespace, cpu="4"), limit_range("shop", cpu=maximum)]
+    files = [tmp_path / f"{number}.json" for number in range(len(objects))]
+    for file, item in zip(files, objects, strict=True):
+        file.write_text(json.dumps(item))
+    assert podlaw("evaluate", "-f", *files).status == status
+
+
 NEAR_MISSES = {
     "the request names the namespace of the workload": ([deployment(), limit_range("shop", cpu="1")], "default"),
     "the request names the namespace of the LimitRange": ([deployment("shop"), limit_range(cpu="1")], "default"),

@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
 from dataclasses import replace
 
+from podlaw.manifests.json_path import at
 from podlaw.manifests.units.contents import Documents, DoubtfulConstraints
 from podlaw.manifests.units.state import ClusterState
 from podlaw.manifests.units.subjects import LIMITING, QUOTA, Subject, without_usage
@@ -83,7 +84,7 @@ class _Trials:
 
     def _find_rejection(self, subject: Subject, constraints: Sequence[Subject], kubernetes: str) -> str:
         """Return why constraints reject a workload; "" if they do not."""
-        key = str(subject.value), _describe_specs(constraints)
+        key = str(subject.value), _describe_constraints(constraints)
         if key in self._passed:
             return ""
         trial = self._try(subject, constraints, kubernetes)
@@ -126,12 +127,14 @@ class _Trials:
         return self._shortages[key]
 
     def _add_up(self, namespace: str, users: Sequence[Subject], constraints: Sequence[Subject], kubernetes: str) -> str:
-        key = tuple(map(_describe_demand, users)), _describe_specs(constraints)
+        unused = [_without_quota_usage(constraint) for constraint in constraints]  # it may include the users
+        description = _describe_constraints(unused)
+        key = tuple(map(_describe_demand, users)), description
         if key in self._passed:
             return ""
-        unused = [_without_quota_usage(constraint) for constraint in constraints]  # it may include the users
         trial = self._isolate(namespace, [replace(user, namespace=namespace) for user in users], unused)
         alone = list(self._evaluate(trial, kubernetes))
+        self._passed.update((str(answer.subject.value), description) for answer in alone if not answer.refused)
         shortage = _describe_lack_of_room(alone, with_namespaces(alone, trial, self._ask))
         if not shortage:
             self._passed.add(key)
@@ -145,8 +148,13 @@ class _Trials:
         return replace(self._unit.with_state(state, subjects), skipped=self._unit.skipped.copy())
 
 
-def _describe_specs(constraints: Iterable[Subject]) -> Hashable:
-    return tuple(sorted(str(constraint.value.get("spec")) for constraint in constraints))
+def _describe_constraints(constraints: Iterable[Subject]) -> Hashable:
+    return tuple(sorted(str((constraint.value.get("spec"), _list_usage(constraint))) for constraint in constraints))
+
+
+def _list_usage(constraint: Subject) -> list[object]:
+    used = at(constraint.value, ("status", "used"))
+    return [(name, amount) for name, amount in used.items() if amount != "0"] if isinstance(used, dict) else []
 
 
 def _describe_demand(user: Subject) -> Hashable:

@@ -32,17 +32,20 @@ class NextSteps(NamedTuple):
     set_namespace: str
     hand_over: str
     correct_file: str
+    pick_constraints: str
 
 
 FOR_COMMANDS: Final = NextSteps(
     set_namespace="pass `-n {namespace}`",
     hand_over="pipe the result to `-f -`",
     correct_file="Correct or render {file}, or exclude it in podlaw.yaml",
+    pick_constraints="list it in podlaw.yaml as one unit with",
 )
 FOR_REQUESTS: Final = NextSteps(
     set_namespace="set `namespace` to {namespace}",
     hand_over="send the result",
     correct_file="Correct or render {file}, or leave it out",
+    pick_constraints="send only",
 )
 
 
@@ -57,7 +60,7 @@ def explain_addition(  # noqa: PLR0913 - the last one is named
 ) -> DoubtfulConstraints:
     """Return the doubt that workloads get a constraint, with all that are ``tried``. They lack the ``added`` ones."""
     if is_in_unit and _is_one_of_several_environments(constraint, workloads):
-        return _explain_environment(workloads, constraint, tried)
+        return _explain_environment(workloads, constraint, tried, steps)
 
     files = list(dict.fromkeys(subject.file for subject in added))
     title = _describe(added[0]) if len(added) == 1 else f"a LimitRange or quota in {listed(files)}"
@@ -73,7 +76,7 @@ def explain_removal(
 ) -> DoubtfulConstraints:
     """Return the doubt that workloads get a constraint without the ``removed`` ones."""
     if _is_one_of_several_environments(constraint, workloads):
-        return _explain_environment(workloads, constraint, tried)
+        return _explain_environment(workloads, constraint, tried, steps)
     situation = f"{_describe(constraint.subject)} rejects it unless {_describe(removed[0])} is deployed with it"
     name, advice = OTHER_UNIT, "If it is, name its file with -f, or list all as one unit in podlaw.yaml"
     if constraint.position.owner is workloads.position.owner and constraint.subject.namespace != workloads.namespace:
@@ -95,10 +98,12 @@ def _is_one_of_several_environments(constraint: Constraint, workloads: Workloads
     return bool(constraint.likely_environments) and has_same_namespace and has_no_destination
 
 
-def _explain_environment(workloads: Workloads, constraint: Constraint, tried: Sequence[Subject]) -> DoubtfulConstraints:
+def _explain_environment(
+    workloads: Workloads, constraint: Constraint, tried: Sequence[Subject], steps: NextSteps
+) -> DoubtfulConstraints:
     environment = min(constraint.likely_environments)
     situation = f"its path names no environment, and the LimitRanges and quotas of {environment} alone reject it"
-    advice = "Correct that, or list it in podlaw.yaml as one unit with the constraints that it is deployed with"
+    advice = f"Correct that, or {steps.pick_constraints} the constraints that it is deployed with"
     return _make_doubt(workloads, REJECTED_IN_ENVIRONMENT, situation, advice, tried)
 
 

@@ -28,7 +28,7 @@ from podlaw.manifests.reach.doubt_texts import (
     explain_addition,
     explain_removal,
 )
-from podlaw.manifests.reach.positions import Constraint, Position, Positions, Workloads
+from podlaw.manifests.reach.positions import Constraint, Layout, Position, Positions, Workloads
 from podlaw.manifests.units.contents import Documents, DoubtfulConstraints
 from podlaw.manifests.units.subjects import LIMIT_RANGE, QUOTA, ObjectKey, Subject, describe_constraint
 
@@ -46,12 +46,12 @@ class Reach:
         next_steps: NextSteps = FOR_COMMANDS,
         *,
         others: Sequence[Documents] = (),
-        positions: Positions | None = None,
+        layout: Layout | None = None,
         are_listed_apart: Callable[[Documents, Documents], bool] = lambda _unit, _owner: False,
         common_files: Container[str] = (),
         picked_files: Container[str] = (),
     ) -> None:
-        positions = positions or Positions()
+        positions = Positions(units, layout)
         self._next_steps = next_steps
         self._are_listed_apart = are_listed_apart
         self._deployments = positions.deployments
@@ -101,13 +101,12 @@ class Reach:
         namespaces = [namespace, EVERYWHERE, *self._variable_namespaces] if is_known else self._constraints
         nearby = [constraint for name in namespaces for constraint in self._constraints.get(name, ())]
 
-        applied = _list_applied(workloads)
-        applied_places = {subject.place for subject in applied}
+        applied_places = {subject.place for subject in _list_applied(workloads)}
         return [
             constraint
             for constraint in nearby
             if self._could_reach(constraint.position, constraint.subject.file, workloads)
-            and (constraint.subject.place in applied_places or not self._is_replaced(constraint, applied))
+            and (constraint.subject.place in applied_places or not self._is_replaced(constraint, workloads))
         ]
 
     def _could_reach(self, position: Position, file: str, workloads: Workloads) -> bool:
@@ -150,10 +149,12 @@ class Reach:
             self._definitions[id(unit)] = {subject.object_key: subject for subject in unit.subjects}
         return self._definitions[id(unit)]
 
-    def _is_replaced(self, constraint: Constraint, applied: Iterable[Subject]) -> bool:
+    def _is_replaced(self, constraint: Constraint, workloads: Workloads) -> bool:
         """Whether the user has let another constraint of its name win. The order within a folder says nothing."""
         subject = constraint.subject
-        for other in applied:
+        if constraint.position.namespace not in (workloads.namespace, EVERYWHERE):
+            return False  # they would meet in another namespace than that of the applied ones
+        for other in _list_applied(workloads):
             if (other.kind, other.name) != (subject.kind, subject.name):
                 continue
             if subject.file in self._picked_files or other.file in self._picked_files:

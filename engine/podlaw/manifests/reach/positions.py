@@ -5,13 +5,15 @@ Take the overlay ``web/prod``, whose Deployment names no namespace, and which Fl
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Container, Iterator, Mapping
+from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
+from functools import cache
 from typing import Final, NamedTuple
 
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE, MissingConstraints
 from podlaw.manifests.problems.variables import HAS_VARIABLES
 from podlaw.manifests.reach.clusters import are_different
+from podlaw.manifests.reach.folder_names import environments_in, find_common_prefix, is_environment, split_path
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import LIMITING, Source, Subject, is_from_chart
 
@@ -45,6 +47,16 @@ class Deployments:
     are_different: Callable[[str, str], bool] = are_different
     """Whether two names certainly stand for two clusters."""
     seem_different: Callable[[str, str], bool] = are_different
+
+
+@dataclass(frozen=True, slots=True)
+class Layout:
+    """What a repository adds to the positions. Units go by their names."""
+
+    deployments: Deployments = field(default_factory=Deployments)
+    plain_names: Container[str] = ("",)
+    with_namespace: Container[str] = ()
+    unseen_moves: Mapping[str, set[str]] = field(default_factory=dict)
 
 
 class Position(NamedTuple):
@@ -84,19 +96,17 @@ class Constraint:
     """Like those of the position, but a part of a name is enough, as in ``limits/prod-eu.yaml``."""
 
 
-@dataclass(frozen=True, kw_only=True)
 class Positions:
-    """Lists the objects of all units with their positions. The default is for one unit, whose paths say nothing."""
+    """Lists the objects of all units with their positions. Without a ``layout``, the input is one unit."""
 
-    deployments: Deployments = field(default_factory=Deployments)
-    plain_names: Container[str] = ("",)
-    """The units of plain files."""
-    with_namespace: Container[str] = ()
-    """The units for which a namespace is set."""
-    unseen_moves: Mapping[str, set[str]] = field(default_factory=dict)
-    """Further namespaces that the objects of a unit may get, by its name."""
-    environments: Callable[[Documents, str], frozenset[str]] = lambda _unit, _file: frozenset()
-    likely_environments: Callable[[str], frozenset[str]] = lambda _path: frozenset()
+    def __init__(self, units: Iterable[Documents], layout: Layout | None = None) -> None:
+        self._layout = layout or Layout()
+        self.deployments = self._layout.deployments
+        self._is_one_unit = layout is None
+        files = {subject.file for unit in units for subject in unit.subjects}
+        self._common_names = find_common_prefix(files) if len(files) > 1 else []
+        """The folders around all files say nothing, even if one is called `dev`."""
+        self._environments = cache(self._find_environments)
 
     def list_workloads(self, unit: Documents) -> list[Workloads]:
         """Return the workloads of a unit in groups. One that may go to several namespaces is in several."""
@@ -122,9 +132,10 @@ class Positions:
             if subject.kind not in LIMITING or subject.error:
                 continue
             certain_clusters = owner.clusters.difference(self.deployments.guessed_clusters.get(origin_of(subject), ()))
-            path = subject.file if owner.name in self.plain_names else owner.name
+            path = subject.file if owner.name in self._layout.plain_names else owner.name
+            environments = frozenset(environments_in("/".join(self._split(path))))
             for position in self._locate(subject, owner):
-                yield Constraint(position, subject, certain_clusters, self.likely_environments(path))
+                yield Constraint(position, subject, certain_clusters, environments)
 
     def list_unapplied(self, owner: Documents) -> Iterator[tuple[Position, MissingConstraints]]:
         """Yield what a unit or an unused file shows of constraints that could not be read."""
@@ -134,23 +145,23 @@ class Positions:
             in_file = (item for item in owner.state.objects if item.file == missing.file and item.kind in LIMITING)
             is_open = any(self._lacks_namespace(item, owner) for item in in_file)
             namespace = EVERYWHERE if is_open else missing.namespace or EVERYWHERE
-            environments = self.environments(owner, missing.file)
+            environments = self._environments(owner.name, owner.split_from, missing.file)
             yield Position(owner, namespace, environments, owner.clusters, owner.name), missing
 
     def _locate(self, subject: Subject, owner: Documents) -> Iterator[Position]:
         origin = origin_of(subject)
-        environments = self.environments(owner, subject.file)
+        environments = self._environments(owner.name, owner.split_from, subject.file)
         clusters = frozenset() if origin in self.deployments.guessed_clusters else owner.clusters
 
         bundle = owner.name or subject.file  # an unused file has no name
-        if owner.name in self.plain_names:
+        if owner.name in self._layout.plain_names:
             bundle = subject.file if origin in self.deployments.with_deployer else _APPLIED_BY_HAND
 
         namespaces = {subject.namespace}
         if self._lacks_namespace(subject, owner):
             namespaces = {*self.deployments.target_namespaces.get(origin, [EVERYWHERE])}
         namespaces.update(self.deployments.further_namespaces.get(origin, ()))
-        namespaces.update(self.unseen_moves.get(owner.name, ()))
+        namespaces.update(self._layout.unseen_moves.get(owner.name, ()))
         if EVERYWHERE in namespaces:
             namespaces = {EVERYWHERE}
         for namespace in sorted(namespaces):
@@ -159,4 +170,23 @@ class Positions:
     def _lacks_namespace(self, subject: Subject, owner: Documents) -> bool:
         """Whether nothing names the namespace of an object. A chart may have written the assumed one itself."""
         is_assumed = is_from_chart(subject) and subject.namespace == "default"
-        return subject.has_guessed_namespace or (is_assumed and owner.name not in self.with_namespace)
+        return subject.has_guessed_namespace or (is_assumed and owner.name not in self._layout.with_namespace)
+
+    def _find_environments(self, unit_name: str, split_from: str, file: str) -> frozenset[str]:
+        if self._is_one_unit:  # its files go together, whatever they are called
+            return frozenset()
+        if split_from:  # as in `plain files for prod`
+            return self._name_environments([unit_name.removeprefix(f"{split_from} for ")])
+        folder, _, _ = unit_name.partition(" ")  # as in `web/prod in cluster eu`
+        of_releases = [self._name_environments([path]) for path in self.deployments.release_paths.get(unit_name, ())]
+        if not all(of_releases):  # such a release may be in any environment
+            of_releases = []
+        return self._name_environments([folder, file]).union(*of_releases)
+
+    def _name_environments(self, paths: Iterable[str]) -> frozenset[str]:
+        return frozenset(name for path in paths for name in self._split(path) if is_environment(name))
+
+    def _split(self, path: str) -> list[str]:
+        names = split_path(path)
+        length = len(self._common_names)
+        return names[length:] if names[:length] == self._common_names else names

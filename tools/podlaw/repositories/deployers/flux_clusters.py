@@ -24,8 +24,8 @@ from typing import Final, NamedTuple
 
 from podlaw.manifests.problems.variables import VARIABLE
 from podlaw.manifests.reach.clusters import LOCAL
+from podlaw.manifests.reach.folder_names import FOR_ALL, is_environment, without_synonyms
 from podlaw.manifests.units.subjects import ObjectKey
-from podlaw.repositories.inputs.folder_names import FOR_ALL, is_environment, without_synonyms
 
 ANY: Final = "*"
 """Stands for the cluster of a root that may be in any."""

@@ -20,15 +20,15 @@ from itertools import combinations
 from typing import NamedTuple
 
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE, may_be_same
-from podlaw.manifests.units.contents import Documents
-from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, QUOTA, Source, Subject
-from podlaw.repositories.inputs.folder_names import (
+from podlaw.manifests.reach.folder_names import (
     closeness,
     differ_in_environment,
     environments_in,
     is_environment,
     split_path,
 )
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, QUOTA, Source, Subject
 
 Folders = Mapping[Source | None, str]
 """The chart or overlay that each rendered source comes from."""

@@ -11,9 +11,9 @@ from pathlib import PurePosixPath
 from typing import Any, Final
 
 from podlaw.manifests.reach.clusters import are_apart
+from podlaw.manifests.reach.folder_names import differ_in_environment
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import LIMITING, QUOTA, ObjectKey, is_from_chart
-from podlaw.repositories.inputs.folder_names import differ_in_environment
 
 _EXAMPLE: Final = re.compile(r"(.*/)?((examples|samples)/[^/]+|(example|sample)s?(?=/|$))")
 

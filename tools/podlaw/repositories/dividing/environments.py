@@ -8,10 +8,10 @@ from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
 
 from podlaw.manifests.json_path import text_at
+from podlaw.manifests.reach.folder_names import without_synonyms
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.state import NAMESPACE
 from podlaw.manifests.units.subjects import LIMITING, Subject
-from podlaw.repositories.inputs.folder_names import without_synonyms
 
 Identity = tuple[str, str, str, str]
 """The API group, kind, namespace and name of an object."""

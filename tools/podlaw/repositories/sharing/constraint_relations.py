@@ -25,15 +25,15 @@ from pathlib import PurePosixPath
 from typing import Final
 
 from podlaw.manifests.reach.clusters import are_apart
-from podlaw.manifests.units.contents import Documents
-from podlaw.manifests.units.subjects import is_from_chart
-from podlaw.repositories.deployers.tenants import Tenant, example_of
-from podlaw.repositories.inputs.folder_names import (
+from podlaw.manifests.reach.folder_names import (
     closeness,
     differ_in_environment,
     environments_in,
     is_environment,
 )
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import is_from_chart
+from podlaw.repositories.deployers.tenants import Tenant, example_of
 from podlaw.repositories.sharing.unit_index import ConstraintDefinition, UnitIndex, Variant
 
 _DEFAULT_NAMESPACE: Final = "default"

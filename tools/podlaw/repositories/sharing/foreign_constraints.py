@@ -16,9 +16,9 @@ from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
+from podlaw.manifests.reach.folder_names import FOR_ALL, split_path
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import ObjectKey
-from podlaw.repositories.inputs.folder_names import FOR_ALL, split_path
 from podlaw.repositories.sharing.namespace_paths import NamespacePaths, Workload
 
 _Variants = dict[str, Documents]

@@ -13,11 +13,11 @@ from pathlib import Path
 from typing import NamedTuple
 
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE
+from podlaw.manifests.reach.folder_names import ENVIRONMENTS, environments_in, find_common_prefix, split_path
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import LIMITING, Subject
 from podlaw.repositories.dividing.units import Units
 from podlaw.repositories.inputs.files import real
-from podlaw.repositories.inputs.folder_names import ENVIRONMENTS, environments_in, find_common_prefix, split_path
 
 
 class Constraint(NamedTuple):

@@ -10,10 +10,10 @@ names then decide: ``web/dev`` and ``api/dev`` form one group, and ``web/prod`` 
 from collections import defaultdict
 from collections.abc import Container, Iterator, Sequence
 
+from podlaw.manifests.reach.folder_names import closeness
 from podlaw.manifests.units.contents import Documents, SharedNamespace
 from podlaw.manifests.units.subjects import QUOTA
 from podlaw.repositories.deployers.tenants import Tenant, tenant_of
-from podlaw.repositories.inputs.folder_names import closeness
 
 
 def share_quotas(units: Sequence[Documents], declared: Container[str]) -> list[SharedNamespace]:
