@@ -61,8 +61,10 @@ class _OtherVolume:
         if condition is None or not self._reads_lacking_field(condition):
             return None
         match named(condition):
-            case Term(operation="apply") as use:
-                return self._predict(self._write_out_definition(use))
+            case Term(operation="apply", data=name, parts=values, tree=tree):  # such as `volume.isInMemory`
+                definition = self.checker.definition(name, tree)
+                arguments = dict(zip(definition.slots, values, strict=True))
+                return self._predict(write_out(definition.body, arguments=arguments))
             case Term(operation="not", parts=(operand,)):
                 result = self._predict(operand)
                 return None if result is None else not result
@@ -76,11 +78,6 @@ class _OtherVolume:
                 return fallback.data is True
             case test:
                 return test.data in _TRUE_WITHOUT_A_VALUE
-
-    def _write_out_definition(self, use: Term) -> Term:
-        """Return the condition that a definition such as `volume.isInMemory` stands for."""
-        definition = self.checker.definition(use.data, use.tree)
-        return write_out(definition.body, arguments=dict(zip(definition.slots, use.parts, strict=True)))
 
     def _reads_lacking_field(self, term: Term) -> bool:
         if self.slot not in term.slots():

@@ -41,7 +41,7 @@ def answer_evaluate(job: Job, policies: Sequence[Policy], is_cancelled: IsCancel
         request.namespace = ""
     documents = read_text(request, policy)
     answered = answer_files(request, documents, policy, is_cancelled)
-    answers = mark_failures(answered.answers, documents, LocalClient(policy).has_rejecting_house_rules)
+    answers = mark_failures(answered.answers, documents, policy.has_rejecting_house_rules)
 
     message = answered._replace(answers=answers).message(documents)
     advice = _ADD_LIMIT_RANGE if limit_range_advice(answers, documents) else ""
