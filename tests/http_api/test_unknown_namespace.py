@@ -101,6 +101,12 @@ def test_the_suggested_namespace_settles_the_doubt(server, objects):
     assert evaluated(server, objects, namespace="shop")["outcome"] == "ADMISSION_REJECTED"
 
 
+def test_another_version_does_not_admit_it_either(server):
+    workload = evaluated(server, [deployment(), limit_range("shop", cpu="1")], compareWith="1.35")["objects"][0]
+    assert not workload["comparison"].get("allowed")
+    assert workload["comparison"]["errors"] == [workload["reason"]]
+
+
 def test_the_names_of_files_keep_no_limit_range_away(server):
     files = [
         {"name": "dev/web.json", "text": json.dumps(deployment())},

@@ -105,6 +105,10 @@ def answer_files(
         )
     )
 
+    for answer, comparison in zip(results, other_version.comparisons, strict=False):
+        if answer.doubt:  # the trials come after the comparison
+            comparison.CopyFrom(pb.VersionComparison(kubernetes=comparison.kubernetes, errors=[answer.reason]))
+
     has_report = bool(request.node.summary or request.node.metrics or report.pods)
     return FileAnswers(results, other_version.comparisons, report if has_report else None)
 
