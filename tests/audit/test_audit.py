@@ -135,6 +135,7 @@ def test_a_running_pod_counts_once_although_an_empty_amount_is_read_twice(audit,
 def test_what_is_not_asked_about(audit):
     """Finished Pods are not created again, and what a workload owns is asked about there."""
     owned = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "web-5d9c", "ownerReferences": [WEB]}}
+    owned["spec"] = builders.deployment()["spec"]
     facts = audit([pod("aaaaa", phase="Succeeded"), owned, {"kind": "Secret", "apiVersion": "v1"}])
     assert of(facts, "left") == [
         {"reason": "ReplicaSet of a workload", "count": 1},
@@ -293,7 +294,7 @@ def test_objects_without_an_answer(audit, podlaw, tmp_path):
         (f"{file}:4", ""),
         (f"{file}:5", ""),
     ]
-    assert found[1]["reason"] == "pod.spec.containers: must be a list"
+    assert found[1]["reason"] == "spec.containers must be a list"
     assert found[3]["reason"] == "items is not a list"
     file.write_text(json.dumps({"kind": "List", "items": [broken, broken]}))
     assert "2 objects without an answer" in podlaw("audit", "-f", file).out

@@ -79,10 +79,11 @@ def running(temporary, *command):
 def test_secrets_are_counted_but_not_written(podlaw, export, monkeypatch, is_repository):
     written = []
 
-    def read_folder(_tally, _question, _parts, folder, **_):
+    def read_folder(tally, folder):
         written.extend(file.read_text("latin-1") for file in folder.iterdir())
+        return tally
 
-    monkeypatch.setattr(audit, "add_remarks", read_folder)
+    monkeypatch.setattr(audit, "_remove_folder_name", read_folder)
     repository = export.parent.parent
     (repository / "dev").mkdir()
     (repository / "dev" / "export.json").write_text(export.read_text().replace('"replicas": 1', '"replicas": 2'))
@@ -90,7 +91,7 @@ def test_secrets_are_counted_but_not_written(podlaw, export, monkeypatch, is_rep
 
     assert "secrets" in ran.out
     assert PRIVATE not in "".join(written)
-    assert "last-applied-configuration" in "".join(written)  # house rules can read that of a workload
+    assert is_repository or "last-applied-configuration" in "".join(written)  # house rules can read that of a workload
 
 
 @pytest.mark.long

@@ -47,7 +47,7 @@ def test_the_assumption_comes_before_the_advice(podlaw, command):
     text = words(ran.out)
     assert text.index(ASSUMPTION) < min(text.index("Raise "), text.index("or run 1 replica"))
     assert all(text.count(way) == 1 for way in WAYS_OUT)
-    assert ran.status == (0 if "audit" in command else 1)
+    assert ran.status == 1
 
 
 def test_the_needed_quota_has_it_too(podlaw):

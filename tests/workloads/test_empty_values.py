@@ -85,12 +85,12 @@ def test_no_command_decides_for_one_tool(podlaw, save, command, name):
     file = save(SCENES[name].objects)
     before = file.read_text()
     ran = podlaw(*command.split(), "-f", file)
-    assert ran.status == (1 if command in ("evaluate --fix", "explain") else 0)
+    assert ran.status == (0 if command.startswith("upgrade") else 1)
     assert re.search(r"depends\s+on\s+the\s+tool", ran.out + ran.err)
     assert file.read_text() == before
 
 
-@pytest.mark.parametrize(("name", "statuses"), [("rival", [0, 1]), ("labels", [0, 0]), ("too-large", [1, 1])])
+@pytest.mark.parametrize(("name", "statuses"), [("rival", [1, 1]), ("labels", [0, 0]), ("too-large", [1, 1])])
 def test_an_audit_agrees(podlaw, save, name, statuses):
     file = save(SCENES[name].objects)
     assert [podlaw("audit", *strict, "-f", file).status for strict in ([], ["--strict"])] == statuses
@@ -131,6 +131,6 @@ def test_the_fix_of_another_amount_stays(podlaw, save):
 
 
 @pytest.mark.parametrize("name", ["limit", "rival"])
-def test_an_audit_names_the_command_that_shows_the_line(podlaw, save, name):
+def test_an_audit_names_the_empty_amount(podlaw, save, name):
     file = save(SCENES[name].objects)
-    assert "`podlaw evaluate` shows its line" in " ".join(podlaw("audit", "-f", file).out.split())
+    assert "has no value: `kubectl apply` drops it" in " ".join(podlaw("audit", "-f", file).out.split())

@@ -81,7 +81,8 @@ def assert_admitted(podlaw, path, is_admitted):
     assert (json.loads(evaluated)["pods"][0]["outcome"] == "admitted") == is_admitted, evaluated
 
     audited = podlaw("audit", "-f", path, "-o", "jsonl").out
-    unchecked = [fact["workload"] for fact in map(json.loads, audited.splitlines()) if fact.get("fact") == "unchecked"]
+    facts = [fact for fact in map(json.loads, audited.splitlines()) if fact.get("fact") in ("unchecked", "failed")]
+    unchecked = [fact.get("workload") or fact["object"] for fact in facts]
     assert ("/web" not in " ".join(unchecked)) == is_admitted, audited
 
     recorded = podlaw("cases", "record", "-f", path).out
@@ -159,7 +160,7 @@ def test_limits_in_a_template(podlaw, tmp_path, namespace, is_checked):
     text = f"apiVersion: v1\nkind: LimitRange\nmetadata:\n  namespace: {namespace}\n"
     (tmp_path / "limits.yaml").write_text("{{ if .On }}\n" + text + "{{ end }}\n")
     assert_admitted(podlaw, tmp_path, is_checked)
-    assert podlaw("audit", "-f", tmp_path).status == 0
+    assert podlaw("audit", "-f", tmp_path).status == (0 if is_checked else 1)
 
 
 @pytest.mark.parametrize(

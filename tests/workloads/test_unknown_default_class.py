@@ -42,5 +42,4 @@ def test_a_claim_under_the_quota_of_a_class(podlaw, tmp_path, command, objects, 
     file.write_text("\n---\n".join(map(json.dumps, objects)))
     ran = podlaw(command, "-f", str(file))
     assert ("not checked" in ran.out) == (expected == "not checked")
-    failing = ("rejected", "not checked") if command == "evaluate" else ("rejected",)
-    assert ran.status == int(expected in failing)
+    assert ran.status == int(expected in ("rejected", "not checked"))

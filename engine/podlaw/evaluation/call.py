@@ -18,16 +18,19 @@ def evaluate(
     policy: Policy,
     is_cancelled: IsCancelled | None = None,
     cache: ResponseCache | None = None,
+    *,
+    silenced_rules: tuple[str, ...] = (),
 ) -> pb.EvaluateResponse:
     """Return the response to a request. If the rules read the time and the request has none, it gets the current one.
 
+    The findings of ``silenced_rules`` are left out, for a caller who knows that the request lacks what they read.
     :func:`podlaw.messages.requests.status.status_of` converts the errors that this raises.
     """
     lacks_time = not message.time and _reads_time(message, policy)
     if lacks_time:
         message.time = now()
 
-    response = take_steps(message, policy, is_cancelled, cache)
+    response = take_steps(message, policy, is_cancelled, cache, silenced_rules)
     if _has_rules_for_new_objects(message, policy) and response.outcome != pb.ADMISSION_REJECTED:
         ask = partial(evaluate, policy=policy, is_cancelled=is_cancelled, cache=cache)
         if objections := find_objections(message, response.verdict.kubernetes, policy, ask, is_cancelled):

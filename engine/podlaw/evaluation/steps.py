@@ -59,14 +59,18 @@ _NOT_SELECTED: Final = "node-state/not-selected"
 
 
 def take_steps(
-    message: pb.EvaluateRequest, policy: Policy, is_cancelled: IsCancelled | None, cache: ResponseCache | None
+    message: pb.EvaluateRequest,
+    policy: Policy,
+    is_cancelled: IsCancelled | None,
+    cache: ResponseCache | None,
+    silenced_rules: tuple[str, ...],
 ) -> pb.EvaluateResponse:
     """Return what the rules for the request's own operation say. Only :mod:`.call` uses this."""
     call = _Call(message, policy_for_question(policy, message.question), is_cancelled)
     # Each state of a node is new, so only its objects are cached. The call borrows them until the rules have run.
     node_objects = NodeObjects(cache) if message.HasField("node") else None
     try:
-        request = call.read_request(node_objects)
+        request = call.read_request(node_objects, silenced_rules)
         if cache is None or node_objects is not None or "objects" in request.inputs or request.has_variables:
             response = call.run_rules(request)
         else:
@@ -90,12 +94,12 @@ class _Call:
     """Taken from the whole request, because the cache removes the labels and annotations that no rule reads."""
     lost_reads: Sequence[LostRead] = ()
 
-    def read_request(self, node_objects: NodeObjects | None) -> Request:
+    def read_request(self, node_objects: NodeObjects | None, silenced_rules: tuple[str, ...]) -> Request:
         """Return the inputs of the rules, or raise one error with everything that is wrong in the message."""
         request = engine_request(self.message, self.policy, node_objects)
         self.lost_reads = () if request.question else find_lost_reads(self.message, request, self.policy)
-        if self.lost_reads:
-            request = replace(request, silenced_rules=tuple(read.rule for read in self.lost_reads))
+        if self.lost_reads or silenced_rules:
+            request = replace(request, silenced_rules=(*silenced_rules, *(read.rule for read in self.lost_reads)))
         self.injector_signs = find_injector_signs(request, self.policy)
         self.versions = versions_of_request(self.message, self.policy.minors, request.inputs.get("node"))
         if self.versions.kubelet.minor == request.kubernetes:

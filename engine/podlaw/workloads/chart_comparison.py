@@ -7,7 +7,7 @@ Helm sends 0 for ``cpu:``, but `kubectl apply` of the rendered chart drops the k
   the settings ignore this doubt.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Sequence
 from copy import deepcopy
 from dataclasses import replace
 from itertools import chain
@@ -69,15 +69,6 @@ class ChartComparison:
                 result = answer
             results.append(without_fix(result) if amounts.fix_fills_limit(result) else result)
         return results, warnings
-
-    def find_dependent(self, helm_answers: Iterable[Answer]) -> Iterator[Answer]:
-        """Yield one of Helm's answers for each object that only one of the tools gets rejected."""
-        for key, answers in group_by_object(helm_answers).items():
-            rejected = [answer for answer in answers if answer.refused]
-            if rejected and not _has_rejection(self._by_kubectl[key]):
-                yield rejected[0]
-            elif not rejected and key in self._maybe_rejected:
-                yield answers[0]
 
     def _find_maybe_rejected(self, documents: Documents, evaluate: Evaluate) -> set[ObjectKey]:
         """Return the objects that are rejected if `kubectl apply` sends the charts whose tool is unknown."""

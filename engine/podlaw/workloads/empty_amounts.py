@@ -31,11 +31,6 @@ from podlaw.workloads.places import Field, fill_places
 
 EMPTY_AMOUNT: Final = "manifest/empty-amount"
 DEPENDS_ON_TOOL: Final = "an amount has no value, so the outcome depends on the tool that applies it"
-DEPENDS_ON_TOOL_WITH_STEP: Final = f"{DEPENDS_ON_TOOL}: `podlaw evaluate` shows its line"
-"""The reason in a report that has no lines, such as an audit."""
-WARNINGS_DEPEND_ON_TOOL: Final = (
-    "an amount has no value, and some tools store 0, which has a warning: `podlaw evaluate` shows its line"
-)
 _MAX_WARNINGS: Final = 10
 """How many amounts of one object get a warning."""
 

@@ -19,7 +19,7 @@ from podlaw.engine.verdict import UNDECIDED_RULE, Outcome
 from podlaw.manifests.problems.notices import UNAPPLIED_PATCH, Notice
 from podlaw.manifests.problems.variables import HAS_VARIABLES, without_resources
 from podlaw.manifests.units.contents import Documents
-from podlaw.manifests.units.state import NOT_CHECKED
+from podlaw.manifests.units.state import EVERYWHERE, NOT_CHECKED
 from podlaw.manifests.units.subjects import LIMITING, QUOTA, Subject
 from podlaw.messages.responses.outcome import CAUSE
 from podlaw.workloads.answer import Answer
@@ -39,7 +39,9 @@ def mark_failures(answers: Sequence[Answer], documents: Documents, has_house_rul
     ``has_house_rules`` tells whether a house rule can reject a Pod or claim. It is called only for variables.
     """
     units = {unit.name: unit for unit in documents.units}
-    documents.unchecked = [_mark_notice(notice, units[notice.unit], has_house_rules) for notice in documents.unchecked]
+    documents.unchecked = [
+        _mark_notice(notice, units.get(notice.unit, documents), has_house_rules) for notice in documents.unchecked
+    ]
     return [_mark_answer(answer, units[answer.unit], has_house_rules) for answer in answers]
 
 
@@ -65,6 +67,8 @@ def _mark_answer(answer: Answer, unit: Documents, has_house_rules: Callable[[], 
         answer = replace(answer, fails_for_quota=True)
     if not (answer.why_not_checked or answer.subject.unknown_usage) or answer.has_error:
         return answer
+    if any((kind, EVERYWHERE) in unit.state.missing_objects for kind in unit.state.deciding_classes(answer.subject)):
+        return answer  # a cluster does not show its classes to this user
 
     doubts = list(_list_own_doubts(answer, unit, has_house_rules))
     for doubt in doubts:

@@ -91,13 +91,6 @@ class ToolComparison:
             self._add_warnings(warnings)
         yield from answers
 
-    def find_dependent_on_helm(self, evaluate: Evaluate) -> list[Answer]:
-        """Return the answers that `kubectl apply` of the rendered charts would turn into or out of a rejection."""
-        if not self._in_charts.subjects:
-            return []
-        charts = ChartComparison(self._written, self._in_charts, evaluate)
-        return list(charts.find_dependent(evaluate(self.applied)))
-
     def _add_warnings(self, warnings: Iterable[Notice]) -> None:
         known = set(self._written.warnings)
         self._written.warnings += [warning for warning in dict.fromkeys(warnings) if warning not in known]

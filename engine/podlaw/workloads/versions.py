@@ -60,13 +60,13 @@ class OtherVersion:
 
 def compare_messages(before: pb.Verdict, after: pb.Verdict) -> VerdictComparison:
     """Return how two verdicts differ, and why. Reported totals are listed only beside another change."""
-    old, new = _read_verdict(before), _read_verdict(after)
-    if are_treated_alike(old, new):
+    old, new = read_verdict(before), read_verdict(after)
+    if _are_treated_alike(old, new):
         return VerdictComparison(changes=(), cause=None)
     return compare(old, new)
 
 
-def are_treated_alike(before: Verdict, after: Verdict) -> bool:
+def _are_treated_alike(before: Verdict, after: Verdict) -> bool:
     """Whether two verdicts differ in nothing but totals that are only reported."""
     return not compare(_without_reported_totals(before), _without_reported_totals(after)).changes
 
@@ -91,7 +91,7 @@ def comparison_message(before: Answer, after: Answer, kubernetes: str) -> pb.Ver
     )
 
 
-def _read_verdict(message: pb.Verdict) -> Verdict:
+def read_verdict(message: pb.Verdict) -> Verdict:
     """Return the parts of a verdict that are compared; advice is not among them."""
     return Verdict(
         allowed=not is_rejected(message),
@@ -126,4 +126,6 @@ def _read_verdict(message: pb.Verdict) -> Verdict:
 def _read_finding(message: pb.Finding) -> Finding:
     severity = REFUSED if message.severity == pb.SEVERITY_REFUSED else WARNING
     texts = message.summary, message.stage, message.message, message.field, message.type
-    return Finding(severity, *texts, read_rule(message.rule), {}, (), message.reported)
+    about = {"resource": message.explanation.resource, "at": message.explanation.at}
+    explanation = {key: text for key, text in (*about.items(), *message.explanation.more.items()) if text}
+    return Finding(severity, *texts, read_rule(message.rule), explanation, (), message.reported)

@@ -4,8 +4,8 @@
 several times:
 
 1. :mod:`.survey` splits the files into parts, and collects the LimitRanges, quotas and classes.
-2. :mod:`.counting` evaluates the objects of each part, in any order and any process, and tallies :mod:`.rows`.
-3. :mod:`.namespaces` and :mod:`.nodes` add what takes all objects of a namespace or node together.
-4. :mod:`.remarks` and :mod:`.failed_pods` add what the input lacks, and what its statuses report.
+2. :mod:`.counting` evaluates the Pods that exist, in any order and any process, and tallies :mod:`.rows`.
+3. :mod:`.namespaces` sends all other objects through the pipeline of `evaluate`, one namespace at a time.
+4. :mod:`.nodes`, :mod:`.remarks` and :mod:`.failed_pods` add evictions, what the input lacks, and past failures.
 5. :mod:`.summary` groups the tally for the report.
 """

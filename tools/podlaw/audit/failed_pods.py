@@ -5,6 +5,7 @@ are read once more, and sorted by namespace.
 """
 
 from collections.abc import Collection, Iterable, Iterator
+from contextlib import suppress
 from itertools import accumulate
 from pathlib import Path
 from typing import Final
@@ -14,13 +15,14 @@ import re2
 from podlaw.audit.decoding import objects_in
 from podlaw.audit.files import Part, records
 from podlaw.audit.namespace_files import (
+    Entry,
     Objects,
     ObjectWriter,
     file_of,
     load_objects,
     looks_like_owned_pod,
-    namespace_of,
 )
+from podlaw.audit.objects import namespace_of
 from podlaw.audit.question import NamespaceKey
 from podlaw.audit.rows import TroubledWorkload
 from podlaw.manifests.objects.names import workload_name
@@ -46,7 +48,8 @@ def read_troubled_namespaces(
                 continue
             for value, kind in objects_in(record, part):
                 if kind == POD and (part.cluster, namespace_of(value), workload_name(value, POD).name) in workloads:
-                    writer.append(file_of((part.cluster, namespace_of(value)), folder), value, kind)
+                    with suppress(RecursionError):  # `counting` has reported it
+                        writer.append(file_of((part.cluster, namespace_of(value)), folder), Entry(value, kind))
     writer.flush()
 
     for key in sorted({(cluster, namespace) for cluster, namespace, _ in workloads}):

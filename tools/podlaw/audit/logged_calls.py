@@ -4,19 +4,32 @@ A log masks what the rules that answered cannot read, and a typed message never 
 a value is *blind*. Its findings mean nothing, and neither do those that depend on a default which it sets.
 """
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from functools import cache
 from typing import Any, NamedTuple
 
 from podlaw.audit.objects import Found
+from podlaw.audit.sides import Sides
+from podlaw.cases.answering.request_messages import request_message
 from podlaw.conformance.case_files.format import Case
 from podlaw.conformance.masked_reads import MaskedReads, describe_masked, may_lack_values
-from podlaw.engine import Policy, Verdict
+from podlaw.engine import Policy, Request
 from podlaw.engine.dependent_findings import DependentFindings
-from podlaw.engine.input_adapter import NOT_CHECKED
-from podlaw.engine.verdict import REFUSED, UNDECIDED_RULE, UNREADABLE_FIELD, WARNING, Finding
+from podlaw.engine.questions import minor_of
+from podlaw.engine.verdict import UNDECIDED_RULE, UNREADABLE_FIELD
+from podlaw.evaluation.call import evaluate
 from podlaw.evaluation.doubts.field_reads import field_reads_by_rule
 from podlaw.evaluation.doubts.lost_reads import find_logged_lost_reads
+from podlaw.evaluation.doubts.withdrawal import withdraw_rejection
+from podlaw.manifests.json_path import items_at, text_at
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import Subject
+from podlaw.messages.responses.outcome import rejections_among
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer
+from podlaw.workloads.ignoring import drop_ignored
+from podlaw.workloads.versions import read_verdict
 
 
 class BlindRules(NamedTuple):
@@ -27,6 +40,51 @@ class BlindRules(NamedTuple):
 
 
 class LoggedCalls:
+    """Evaluates logged calls again on all sides of an audit."""
+
+    def __init__(self, sides: Sides) -> None:
+        self._sides = sides
+        self._compare_logs_with = cache(_Reads)
+
+    def ask_sides(self, found: Found, namespace: Documents, cluster: str, *, with_trace: bool) -> list[Answer]:
+        """Return the answer of each side. ``namespace`` has the constraints for a call that was logged without any."""
+        subject = Subject(found.kind, found.value, "", found.namespace)
+        inputs = namespace.state.inputs_for(subject) | dict(found.beside)
+
+        answers = []
+        doubt = ""
+        for side in self._sides.question.sides:
+            policy, options = self._sides.policy(side), self._sides.options(side, cluster, with_trace=with_trace)
+            reads = self._compare_logs_with(policy, minor_of(policy.outline, options.kubernetes))
+            blind = reads.find_blind_rules(found, inputs)
+            request = request_message(Request(_with_proposed_ranges(inputs, side.ranges_in(found.namespace))))
+            request.MergeFrom(options)
+
+            response = evaluate(request, policy, silenced_rules=blind.names if blind else ())
+            if blind:
+                reads.keep_certain(response, blind, inputs)
+                doubt = doubt or blind.reason
+            verdict = drop_ignored(response.verdict, namespace.ignored)
+            answers.append(Answer(subject, [], verdict, why_not_checked=response.reason))
+        return _keep_new_rejection(answers, doubt) if doubt and len(answers) > 1 else answers
+
+
+def _with_proposed_ranges(inputs: dict[str, Any], proposed: Mapping[str, Any]) -> dict[str, Any]:
+    kept = [stored for stored in items_at(inputs, "limitRanges") if text_at(stored, "metadata", "name") not in proposed]
+    return inputs | {"limitRanges": [*kept, *proposed.values()]}
+
+
+def _keep_new_rejection(answers: Sequence[Answer], reason: str) -> list[Answer]:
+    """Reduce a comparison for which a log lacks values to what is certain: that the last side rejects the object."""
+    old, new = answers
+    if new.refused and old.refused:
+        return [replace(new), new]  # no other difference is certain
+    if new.refused:
+        return [old, new]
+    return [replace(answer, verdict=pb.Verdict(allowed=True), why_not_checked=reason) for answer in answers]
+
+
+class _Reads:
     """Compares the logged creations of objects with what one policy reads in one Kubernetes version."""
 
     def __init__(self, policy: Policy, minor: str) -> None:
@@ -52,36 +110,20 @@ class LoggedCalls:
             return None
         return BlindRules(tuple(dict.fromkeys(names)), describe_masked(masked_paths) or lost_reads[0].description)
 
-    def keep_certain(self, verdict: Verdict, blind: BlindRules, inputs: Mapping[str, Any]) -> Verdict:
-        """Return a verdict with only the findings that hold whatever the blind rules do; it never admits."""
-        independent = self._dependent_findings.drop(verdict.findings, blind.names, inputs)
-        certain = [finding for finding in independent if not _may_be_about_mask(finding, blind)]
-        rejections = [finding for finding in certain if finding.severity == REFUSED]
-        warnings = [finding for finding in certain if finding.severity == WARNING]
-        if not rejections:
-            findings = _build_not_checked(blind.reason), *warnings
-            return replace(verdict, allowed=False, stage="", code=0, findings=findings)
-
-        # Kubernetes may have stopped at a rejection that is gone now.
-        first, *others = rejections
-        return replace(verdict, stage=first.stage, findings=(replace(first, reported=True), *others, *warnings))
+    def keep_certain(self, response: pb.EvaluateResponse, blind: BlindRules, inputs: Mapping[str, Any]) -> None:
+        """Keep only the findings that hold whatever the blind rules do. The response then never admits."""
+        verdict = response.verdict
+        findings = read_verdict(verdict).findings
+        independent = self._dependent_findings.drop(findings, blind.names, inputs)
+        for message, finding in zip(verdict.findings[:], findings, strict=True):
+            if finding not in independent or _may_be_about_mask(message, blind):
+                verdict.findings.remove(message)
+        if not rejections_among(verdict.findings):
+            withdraw_rejection(verdict)
+            response.reason = blind.reason
 
 
-def _may_be_about_mask(finding: Finding, blind: BlindRules) -> bool:
+def _may_be_about_mask(finding: pb.Finding, blind: BlindRules) -> bool:
     """Whether a finding calls a value unreadable, and names no rule that has seen the real values."""
-    return UNREADABLE_FIELD in finding.explanation and finding.explanation.get(UNDECIDED_RULE) in (None, *blind.names)
-
-
-def _build_not_checked(reason: str) -> Finding:
-    return Finding(
-        severity=WARNING,
-        summary=reason,
-        stage="",
-        message=reason,
-        field="",
-        type="",
-        rule=NOT_CHECKED,
-        explanation={},
-        comparisons=(),
-        reported=False,
-    )
+    explanation = finding.explanation.more
+    return UNREADABLE_FIELD in explanation and explanation.get(UNDECIDED_RULE) in (None, *blind.names)

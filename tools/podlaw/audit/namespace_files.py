@@ -4,16 +4,15 @@ import hashlib
 import pickle
 import re
 from collections import defaultdict
-from contextlib import suppress
 from pathlib import Path
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
 import re2
 
 from podlaw.audit.question import NamespaceKey
 from podlaw.manifests.decoding.decoder import ManifestError
 from podlaw.manifests.documents import MAX_OBJECTS, Place, Reader
-from podlaw.manifests.json_path import text_at
+from podlaw.manifests.json_path import Steps
 from podlaw.manifests.objects.kinds import Kinds
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import Source
@@ -25,13 +24,21 @@ _POD: Final = re2.compile(rb"kind[\"']?\s*:\s*[\"']?Pod[\"',\s]")
 _PHASE: Final = re.compile(rb"phase[\"']?\s*:\s*[\"']?(?:Pending|Running|Succeeded|Failed)")
 _LIST: Final = re2.compile(rb"kind[\"']?\s*:\s*[\"']?\w*List\b")
 
-Objects = list[tuple[dict[str, Any], str]]
-"""Objects with their kinds."""
+
+class Entry(NamedTuple):
+    """An object with its kind, and the place of its record."""
+
+    value: dict[str, Any]
+    kind: str
+    file: str = ""
+    line: int = 0
+
+    def locate(self, _path: Steps) -> tuple[str, int, int]:
+        """Return the file, line and column of a field. Only the start of its record is known."""
+        return self.file, self.line, 0
 
 
-def namespace_of(value: Any) -> str:
-    """Return the namespace of an object in an audit."""
-    return text_at(value, "metadata", "namespace") or "default"
+Objects = list[Entry]
 
 
 def file_of(namespace: NamespaceKey, folder: Path) -> Path:
@@ -56,11 +63,9 @@ class ObjectWriter:
         self._waiting: dict[Path, list[bytes]] = defaultdict(list)
         self._count = 0
 
-    def append(self, file: Path, value: dict[str, Any], kind: str) -> None:
-        """Add an object to a file."""
-        waiting = self._waiting[file]
-        with suppress(RecursionError):  # `counting` reports an object that is nested too deeply
-            waiting.append(pickle.dumps((value, kind)))
+    def append(self, file: Path, entry: Entry) -> None:
+        """Add an object to a file; raise :class:`RecursionError` if it is nested too deeply."""
+        self._waiting[file].append(pickle.dumps(entry))
         self._count += 1
         if self._count % _MAX_BUFFERED == 0:
             self.flush()
@@ -78,10 +83,10 @@ def read_objects(objects: Objects, namespace: str, kinds: Kinds) -> Documents:
 
     :raises ManifestError: if they are too many.
     """
-    reader = Reader(namespace, kinds=kinds)
-    source = Source("", b"")
-    for number, (value, kind) in enumerate(objects):
-        reader.add(value, Place(source, number, (number,)), kind)
+    reader = Reader("", kinds=kinds)
+    for number, entry in enumerate(objects):
+        source = Source(entry.file, b"", origin=entry.locate)
+        reader.add(entry.value, Place(source, entry.line, (number,)), entry.kind)
     if reader.is_over_limit:
         raise ManifestError(f"namespace {namespace} has too many objects, over {MAX_OBJECTS:,}: audit fewer at a time")
     return reader.documents

@@ -3,82 +3,80 @@
 The objects of a namespace can be anywhere in the input, which may not fit into memory.
 """
 
-from collections.abc import Iterable, Iterator
+from collections import Counter
+from collections.abc import Container, Iterator, Sequence
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import NamedTuple
 
-from podlaw.audit.decoding import objects_in
+from podlaw.audit.decoding import TOO_DEEP, objects_in
 from podlaw.audit.files import Part, records
-from podlaw.audit.namespace_files import ObjectWriter, file_of, looks_like_owned_pod, namespace_of
-from podlaw.audit.objects import Found, found
+from podlaw.audit.namespace_files import Entry, ObjectWriter, file_of, looks_like_owned_pod
+from podlaw.audit.objects import is_logged_call, namespace_of
 from podlaw.audit.question import NamespaceKey
+from podlaw.audit.rows import RowKind, Tally
 from podlaw.audit.secret_data import without_data
-from podlaw.engine import Policy
-from podlaw.manifests.json_path import text_at
-from podlaw.manifests.objects.kinds import Kinds, kinds_of
 from podlaw.manifests.objects.stored_pods import is_exported_pod
-from podlaw.manifests.problems.undecodable import undecodable
-from podlaw.manifests.units.state import SURROUNDINGS
-from podlaw.manifests.units.subjects import POD, Subject
-from podlaw.messages.requests.namespace_inputs import has_namespace_rules
+from podlaw.manifests.units.subjects import POD
+from podlaw.workloads.saved_failures import is_rejection_event
 
 
 class SortedObjects(NamedTuple):
     """The result of sorting."""
 
     files: dict[NamespaceKey, Path]
-    """The file of each namespace that needs a check as a whole. One with only well-formed Pods usually does not."""
-    custom_owners: tuple[str, ...]
-    """The uids of the custom resources that create Pods or claims."""
+    """The file of each namespace that is yet to be evaluated."""
+    errors: Tally
 
 
-def sort_objects(parts: Iterable[Part], folder: Path, rules: Path, *, with_running: bool = False) -> SortedObjects:
-    """Write the objects of each namespace to a file in ``folder``, in the order of the input."""
-    policy = Policy.load(rules)
-    kinds = kinds_of(policy)
-    files: dict[NamespaceKey, Path] = {}
-    custom_owners = set()
+def sort_objects(
+    parts: Sequence[Part], folder: Path, unit_files: Container[str], *, with_running: bool = False
+) -> SortedObjects:
+    """Write the objects of each namespace to a file in ``folder``, in the order of the input.
+
+    The objects in ``unit_files`` are evaluated with their repository, and serve here only as evidence of past failures.
+    """
+    result = SortedObjects({}, Counter())
     writer = ObjectWriter()
 
+    def write(part: Part, entry: Entry) -> None:
+        namespace = part.cluster, namespace_of(entry.value)
+        try:
+            writer.append(file_of(namespace, folder), entry)
+        except RecursionError:
+            result.errors[RowKind.ERROR, f"{entry.file}:{entry.line}", "", TOO_DEEP] += 1
+        if part.file not in unit_files:
+            result.files[namespace] = file_of(namespace, folder)
+
+    with_events = set()
     for part in parts:
-        for value, kind in _read_namespaced_objects(part, with_running=with_running):
-            namespace = part.cluster, namespace_of(value)
-            file = file_of(namespace, folder)
-            if kind != POD or with_running or has_namespace_rules(policy) or _has_wrong_type(value, kinds):
-                files[namespace] = file
-            if _is_custom_workload(value, kind, kinds):
-                custom_owners.add(text_at(value, "metadata", "uid"))
-            writer.append(file, value, kind)
+        for entry in _read_entries(part, with_running=with_running):
+            write(part, entry)
+            if is_rejection_event(entry.value, entry.kind):
+                with_events.add((part.cluster, namespace_of(entry.value)))
+
+    # Only the running Pods show whether such an event is out of date.
+    for part in parts if with_events and not with_running else ():
+        for entry in _read_entries(part, with_running=True):
+            if is_running_pod(entry) and (part.cluster, namespace_of(entry.value)) in with_events:
+                write(part, entry)
 
     writer.flush()
-    return SortedObjects(files, tuple(sorted(custom_owners - {""})))
+    return result
 
 
-def _read_namespaced_objects(part: Part, *, with_running: bool) -> Iterator[tuple[dict[str, Any], str]]:
+def _read_entries(part: Part, *, with_running: bool) -> Iterator[Entry]:
     """Yield the objects in a part of a file; running Pods only on request, since the usage of a quota includes them."""
     for record in records(part):
         if not with_running and looks_like_owned_pod(record.data):
             continue  # most records are such Pods, and decoding takes far longer
 
         for value, kind in objects_in(record, part):
-            if not kind or not isinstance(value, dict) or kind in SURROUNDINGS:
-                continue
-            if with_running or not is_running_pod(value, kind):
-                yield without_data(value, kind), kind
+            if isinstance(value, dict) and not is_logged_call(value):
+                entry = Entry(without_data(value, kind), kind, part.file, record.line)
+                if with_running or not is_running_pod(entry):
+                    yield entry
 
 
-def is_running_pod(value: Any, kind: str) -> bool:
+def is_running_pod(entry: Entry) -> bool:
     """Whether an object is a Pod that was exported from a cluster."""
-    return kind == POD and is_exported_pod(value)
-
-
-def _has_wrong_type(pod: dict[str, Any], kinds: Kinds) -> bool:
-    return any(undecodable(Subject(POD, pod, "", ""), kinds))
-
-
-def _is_custom_workload(value: Any, kind: str, kinds: Kinds) -> bool:
-    """Whether an object is a custom resource that creates Pods or claims."""
-    entry = kinds.find(kind, value)
-    if not entry or entry.is_built_in:
-        return False
-    return any(isinstance(created, Found) for created in found(value, kind, kinds))
+    return entry.kind == POD and is_exported_pod(entry.value)

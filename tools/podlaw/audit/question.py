@@ -49,8 +49,6 @@ class Question:
     """Why objects such as LimitRanges may be missing from the input, by cluster, kind and namespace."""
     ignored: tuple[str, ...] = ()
     """The names of the warnings to leave out."""
-    custom_owners: tuple[str, ...] = ()
-    """The uids of the custom workloads in the input. The workloads that they own are not counted again."""
     user: Mapping[str, Any] | None = None
     namespaces: tuple[Any, ...] = ()
     """The Namespaces of the settings; those of a cluster replace them."""

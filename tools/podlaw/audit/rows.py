@@ -40,6 +40,8 @@ class RowKind(StrEnum):
     """An object has no answer."""
     NOT_CHECKED = "unchecked"
     """No rule rejects an object, but something that it depends on is not known."""
+    FAILURE = "failure"
+    """Repeats a doubt or a shortage of quota that fails the run."""
     SKIPPED = "left"
     WARNING = "warning"
     """Something in a manifest is misspelt or repeated, or a rule warns about a workload."""
@@ -62,8 +64,6 @@ class RowKind(StrEnum):
     """A decision log reports lost calls, which another gap may include too. The fields are those of a ``Gap``."""
     SAVED = "saved"
     """A status reports a rejected or pending Pod. The fields are the workload and the text."""
-    REJECTION_EVENT = "rejection event"
-    """An event says that a Pod was not created. The fields are the cluster and the namespace."""
     TROUBLED = "troubled"
     """The fields are a :class:`TroubledWorkload`."""
     IN_NAMESPACE = "in namespace"
@@ -89,6 +89,7 @@ FIELDS: Final[dict[str, tuple[str, ...]]] = {
     RowKind.REQUESTS: ("source", "namespace", "resource", "side"),
     RowKind.ERROR: ("place", "object", "reason"),
     RowKind.NOT_CHECKED: ("workload", "reason"),
+    RowKind.FAILURE: ("workload", "reason"),
     RowKind.WARNING: ("place", "reason"),
     RowKind.NOTE: ("text",),
     RowKind.MISSING_CALL: (),
@@ -115,13 +116,6 @@ class RemarkRow(NamedTuple):
 
     kind: str
     title: str
-    text: str
-
-
-class NoteRow(NamedTuple):
-    """A ``NOTE``, which changes no exit status."""
-
-    kind: str
     text: str
 
 

@@ -9,6 +9,7 @@ from podlaw.audit.counting import count
 from podlaw.audit.files import Part
 from podlaw.audit.question import Question
 from podlaw.audit.rows import Tally
+from podlaw.audit.sides import Sides
 from podlaw.engine.cache import no_garbage
 from podlaw.processes import ProcessPool
 
@@ -29,7 +30,7 @@ class Worker:
 
         :raises PolicyError: if they have errors.
         """
-        self._answers = Answers(question)
+        self._answers = Answers(Sides(question))
 
     def count(self, part: Part) -> Counted:
         """Return the tally of a part."""

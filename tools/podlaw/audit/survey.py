@@ -3,8 +3,10 @@
 The *surrounding* objects are LimitRanges, quotas, Namespaces and classes.
 """
 
+from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass, field
+from pathlib import Path
 from typing import Any, Final
 
 import re2
@@ -16,6 +18,7 @@ from podlaw.manifests.decoding.decoder import ManifestError
 from podlaw.manifests.documents import MAX_OBJECTS, PAGE, Reader
 from podlaw.manifests.documents import Place as Origin
 from podlaw.manifests.json_path import at
+from podlaw.manifests.objects.stored_pods import is_stored
 from podlaw.manifests.problems.notices import Notice
 from podlaw.manifests.units.state import SURROUNDINGS
 from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, Source, Subject, without_usage
@@ -46,6 +49,8 @@ class Survey:
     incomplete: list[Notice] = field(default_factory=list)
     nodes: dict[str, list[Any]] = field(default_factory=dict)
     """The Nodes that report a version, by cluster."""
+    rivals: tuple[str, ...] = ()
+    """The places of two constraints in plain files that seem to be for different environments."""
 
 
 def survey(files: Iterable[tuple[str, str]], constraints: Iterable[Subject] = ()) -> Survey:
@@ -69,12 +74,25 @@ def survey(files: Iterable[tuple[str, str]], constraints: Iterable[Subject] = ()
             )
 
     if "" in readers:
+        result.rivals = _find_rivals(readers[""].documents.state.objects)
         for subject in constraints:
             readers[""].documents.state.add_stored(subject)
 
     for cluster, reader in readers.items():
         _add_cluster(result, cluster, reader)
     return result
+
+
+def _find_rivals(objects: Iterable[Subject]) -> tuple[str, ...]:
+    """Return two constraints of one namespace in different folders, unless a cluster can have stored both."""
+    by_namespace: dict[str, list[Subject]] = defaultdict(list)
+    for constraint in (item for item in objects if item.kind in LIMITING):
+        for other in by_namespace[constraint.namespace]:
+            are_stored = is_stored(constraint.value) and is_stored(other.value) and constraint.title != other.title
+            if Path(constraint.file).parent != Path(other.file).parent and not are_stored:
+                return other.place, constraint.place
+        by_namespace[constraint.namespace].append(constraint)
+    return ()
 
 
 def _survey_file(result: Survey, file: str, cluster: str, reader: Reader) -> None:

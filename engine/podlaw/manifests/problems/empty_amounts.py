@@ -93,15 +93,3 @@ def is_in_helm_release(subject: Subject) -> bool:
 def as_sent_without_guess(subject: Subject) -> Subject:
     """Return a subject as `kubectl apply` sends it, unless the input says that Helm does."""
     return subject if is_in_helm_release(subject) else as_sent_by_kubectl(subject)
-
-
-def with_zeros(value: Any) -> Any:
-    """Return an object of any kind with 0 in place of the empty amounts in it, and in its templates."""
-    if isinstance(value, list):
-        return list(map(with_zeros, value))
-    if not isinstance(value, dict):
-        return value
-    if "spec" in value:
-        for path in find_empty_amounts(value):
-            value = changed(value, path, "0")
-    return {key: with_zeros(inner) for key, inner in value.items()}

@@ -29,9 +29,11 @@ class Inputs:
     kubelet_configs: dict[Node, Any] = field(default_factory=dict)
     unit_nodes: dict[str, list[Any]] = field(default_factory=dict)
     """The Nodes of each unit of a repository, including shared ones."""
-    units_of_no_environment: list[Documents] = field(default_factory=list)
-    """The units with workloads that get the constraints of several environments at once."""
-    rendered_units: list[Documents] = field(default_factory=list)
-    """The units of a repository, as they were before their export."""
+    repository: Documents | None = None
+    """The manifests that are evaluated together, instead of being read from ``files``."""
+    unit_files: set[str] = field(default_factory=set)
+    """The ``files`` that were exported from its units."""
+    is_pooled: bool = False
+    """Whether the plain files are from several folders that were not divided into units."""
     injecting_namespaces: dict[tuple[str, str], Any] = field(default_factory=dict)
     """The Namespaces of live clusters that may ask for a sidecar, by cluster and name."""

@@ -10,17 +10,14 @@ from podlaw.audit.files import Part
 from podlaw.audit.namespace_files import read_objects
 from podlaw.audit.question import Question
 from podlaw.audit.rows import RemarkRow, ReportedText, Row, RowKind, TroubledWorkload, in_cluster
+from podlaw.audit.sides import Sides
 from podlaw.diagnosis.inventory import created_at
 from podlaw.diagnosis.saved import with_deaths
 from podlaw.diagnosis.saved_workloads import SavedWorkloads
-from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
-from podlaw.manifests.objects.kinds import kinds_of
 from podlaw.manifests.objects.stored_pods import reports_trouble
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import POD, Subject
-from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.ignoring import is_ignored
-from podlaw.workloads.local_client import LocalClient
 from podlaw.workloads.saved_failures import DIED
 from podlaw.workloads.single_objects import single_answers
 
@@ -38,17 +35,14 @@ def death_rows(
     if is_ignored(DIED, question.ignored):
         return
     (side,) = question.sides
-    policy = Policy.load(side.rules)
-    ask = LocalClient(policy, errors=(EvaluationFault, RequestError, UnsupportedRequest)).ask
+    sides = Sides(question)
+    ask = sides.ask(side)
 
     for (cluster, namespace), objects in read_troubled_namespaces(troubled, parts, folder):
-        documents = read_objects(objects, namespace, kinds_of(policy))
+        documents = read_objects(objects, namespace, sides.kinds)
         workloads = SavedWorkloads(documents.state.objects)
         documents.subjects = list(_find_troubled_pods(documents, workloads))
-        template = pb.EvaluateRequest(
-            kubernetes=side.kubernetes or question.versions.get(cluster, ""), time=question.time
-        )
-        answers = list(single_answers(documents, template, ask))
+        answers = list(single_answers(documents, sides.options(side, cluster), ask))
 
         causes: dict[str, str] = {}
         for answer in with_deaths(answers, documents, ask, is_audit=True):

@@ -14,6 +14,7 @@ _MAX_ROWS: Final = 1000
 """How many rows a table has at most."""
 
 _TITLES: Final = {
+    RowKind.FAILURE: "doubts and shortages that fail the audit",
     RowKind.OVER_LIMIT: "Pods over a limit on disk space",
     RowKind.NEAR_LIMIT: "Pods near a limit on disk space",
     RowKind.EVICTED_FIRST: "Pods that are evicted first if their node runs short",
@@ -40,7 +41,7 @@ def _tables(tally: Tally, sides: int) -> Iterator[Table]:
         cells = [(f"{tally[kind, *row]:,}", *row) for row in fields_of(tally, kind)]
         if cells:
             title = f"{number(tally, kind):,} {noun}"
-            yield _table(title, ("count", *FIELDS[kind]), cells, is_bad=kind == RowKind.OVER_LIMIT)
+            yield _table(title, ("count", *FIELDS[kind]), cells, is_bad=kind in (RowKind.FAILURE, RowKind.OVER_LIMIT))
 
 
 def _table(title: str, headings: Sequence[str], rows: Sequence[Sequence[str]], *, is_bad: bool) -> Table:

@@ -4,10 +4,10 @@ import argparse
 from pathlib import Path
 from typing import Final
 
+from podlaw.audit.manifest_rows import input_rows
 from podlaw.cli.audits.collected import Inputs
-from podlaw.cli.audits.environments import has_doubts
 from podlaw.cli.audits.plain_files import expand_names, find_plain_files
-from podlaw.cli.audits.units import export_units, read_repository, unanswered_rows
+from podlaw.cli.audits.units import export_units, read_repository
 from podlaw.cli.nodes.files import NodeFiles
 from podlaw.manifests.decoding.decoder import ManifestError
 from podlaw.manifests.json_path import text_at
@@ -23,21 +23,19 @@ def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
     :raises ClusterError: if a cluster cannot be used, or something in it cannot be read.
     :raises ManifestError: if a file that should have the statistics of a node has none.
     """
-    collected = Inputs()
     repository = read_repository(options)
-    collected.units_of_no_environment.extend(filter(has_doubts, repository.documents.units))
-    rendered = repository.documents if repository.paths else Documents()
+    collected = Inputs(repository=repository.documents, is_pooled=repository.is_pooled)
+    rendered = repository.documents or Documents()
     plain_files = find_plain_files(options.filename or (), repository.paths, folder)
 
     collected.files.extend((file, _NO_CLUSTER) for file in plain_files.names)
-    collected.files.extend(export_units(rendered, folder))
-    if len(rendered.units) > 1:
-        collected.rendered_units.extend(rendered.units)
+    for file, name in export_units(rendered, folder):
+        collected.files.append((file, name))
+        collected.unit_files.add(file)
     for unit, nodes in zip(rendered.units, nodes_of_units(rendered), strict=True):
         collected.unit_nodes[unit.name] = nodes
 
-    collected.unanswered.extend(unanswered_rows(rendered))
-    collected.unanswered.extend(unanswered_rows(plain_files.left_out))
+    collected.unanswered.extend(input_rows(plain_files.left_out, _NO_CLUSTER).elements())
     for unit in (*rendered.units, plain_files.left_out):
         for (kind, namespace), reason in unit.state.missing_objects.items():
             collected.missing_objects[unit.name, kind, namespace] = reason

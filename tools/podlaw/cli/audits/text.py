@@ -63,7 +63,9 @@ def summary(tally: Tally, style: Style, units: Units, sides: int) -> Iterator[st
     for kind, title, group in groups(tally, sides):
         if group:
             is_undeserved_tick = _SIGNS_OF_GROUPS[kind] == _TICK and not is_complete(tally)
-            yield style.heading(_QUESTION_MARK if is_undeserved_tick else _SIGNS_OF_GROUPS[kind], title)
+            sign = _QUESTION_MARK if is_undeserved_tick else _SIGNS_OF_GROUPS[kind]
+            has_failure = any((RowKind.FAILURE, finding.workload, finding.reason) in tally for finding in group)
+            yield style.heading(_CROSS if has_failure else sign, title)
             yield from _group_lines(group, style, _MAX_REJECTIONS if kind == RowKind.REJECTED else _MAX_LISTED)
         elif kind == RowKind.REJECTED and not number(tally, RowKind.NAMESPACE_WARNING):
             yield _no_rejection_heading(tally, title, style)
@@ -110,8 +112,11 @@ def _remark_lines(tally: Tally, style: Style) -> Iterator[str]:
             remarks = [fields for fields in remarks if fields not in already_shown]
         if remarks:
             count = sum(tally[kind, *fields] for fields in remarks)
-            yield style.heading(heading.sign, f"{counted(count, heading.noun)}{heading.suffix}: -o jsonl lists all")
-            for example in _choose_examples(remarks) if kind == RowKind.WARNING else remarks[:1]:
+            failures = [fields for fields in remarks if (RowKind.FAILURE, *fields) in tally]
+            title = f"{counted(count, heading.noun)}{heading.suffix}: -o jsonl lists all"
+            yield style.heading(_CROSS if failures else heading.sign, title)
+            examples = _choose_examples(remarks) if kind == RowKind.WARNING else remarks[:1]
+            for example in failures[:_MAX_LISTED] or examples:
                 yield from _under_heading(": ".join(field for field in example if field), style)
 
 

@@ -1,85 +1,92 @@
-"""Lets an audit treat each unit of a repository as a cluster.
+"""Reads the folders of an audit as `evaluate` does, and lets the audit treat each unit as a cluster.
 
-A unit is a set of objects that are deployed together, such as a chart or an overlay. An audit reads only plain files,
-so each unit is rendered first, and written to a file like the export of a cluster.
+A unit is a set of objects that are deployed together, such as a chart or an overlay.
 """
 
 import argparse
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import chain
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
-from podlaw.audit.rows import Row, RowKind
-from podlaw.audit.secret_data import KINDS_WITH_DATA, without_data
+from podlaw.audit.objects import is_existing_pod
+from podlaw.audit.secret_data import without_data
+from podlaw.cli.audits.plain_files import AUDITED_SUFFIXES
 from podlaw.cli.cluster_version import common_minors
+from podlaw.cli.manifest_input import turn_into_errors
 from podlaw.cli.project import settings_for
 from podlaw.cli.rules_folder import named_folders
 from podlaw.manifests.decoding.decoder import encode
-from podlaw.manifests.decoding.read_error import ReadError
 from podlaw.manifests.json_path import changed
-from podlaw.manifests.problems.empty_amounts import is_sent_by_helm, with_zeros
-from podlaw.manifests.problems.misspellings import DUPLICATE_KEY, UNKNOWN_KIND
+from podlaw.manifests.objects.stored_pods import is_stored
 from podlaw.manifests.problems.notices import Notice
-from podlaw.manifests.units.contents import OTHER_FILE, Documents
+from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.state import is_surrounding
-from podlaw.manifests.units.subjects import LIMITING, Subject
+from podlaw.manifests.units.subjects import LIMITING
 from podlaw.repositories.deployers.gitops import is_deployer
-from podlaw.repositories.deployers.helm_releases import is_helm_release
 from podlaw.repositories.inputs.settings import Settings
-from podlaw.repositories.inputs.sources import SUFFIXES, inside
+from podlaw.repositories.inputs.sources import SUFFIXES, file_source, inside
 from podlaw.repositories.reading import read
 from podlaw.repositories.renderers.discovery import MARKERS
-from podlaw.workloads.ignoring import is_ignored
 from podlaw.workloads.unit_versions import starts_of_units, version_to_render
 
 _MAX_PLAIN_BYTES: Final = 16 * 1024 * 1024
 """Above this total size, plain files count as the export of a cluster, which must not be held in memory."""
+_EXPORTS: Final = AUDITED_SUFFIXES - SUFFIXES
+_UID: Final = re.compile(rb"\buid[\"']?\s*:")
 
 
 class Repository(NamedTuple):
     """The result of looking for a repository among the paths of ``-f``."""
 
-    paths: Sequence[str]
+    paths: Sequence[str] = ()
     """The paths that form it; empty if all are plain files."""
-    documents: Documents
-    """What had to be read to find that out."""
+    documents: Documents | None = None
+    is_pooled: bool = False
+    """Whether files of several folders count as one cluster, although they may be for several environments."""
 
 
 def read_repository(options: argparse.Namespace) -> Repository:
-    """Read the paths of ``-f`` as a repository, if they look like one."""
-    paths = [path for path in map(Path, options.filename or ()) if path.is_dir() or path.suffix in SUFFIXES]
-    may_have_units = any(path.is_dir() or path.name in MARKERS for path in paths)
-    if options.nodes or not may_have_units:
-        return Repository(paths=(), documents=Documents())
-
-    settings = settings_for(options)
+    """Read the paths of ``-f`` as a repository, unless it makes no difference to read them as one export."""
+    named = [Path(name) for name in options.filename or ()]
+    paths = [path for path in named if path.is_dir() or path.suffix in SUFFIXES]
     listings = {path: _list_files(path) for path in paths}
     files = [file for file in chain.from_iterable(listings.values()) if file.is_file()]
-    if not _looks_like_repository(files, settings):
-        return Repository(paths=(), documents=Documents())
+    if not files:
+        return Repository()
+
+    settings = settings_for(options)
+    has_folders = len({file.parent for file in files}) > 1
+    needs_rendering = settings.render and any(file.name in MARKERS for file in files)
+    is_large = sum(file.stat().st_size for file in files) > _MAX_PLAIN_BYTES
+    if options.nodes or (is_large and not needs_rendering):
+        return Repository(is_pooled=has_folders)
+    has_export = paths != named or any(inside(path, _EXPORTS) for path in paths if path.is_dir())
+    may_have_units = needs_rendering or has_folders or settings.exclude
+    if not may_have_units and (has_export or any(map(_is_export, files))):
+        return Repository()
 
     names = [str(path) for path in paths if listings[path]]
     documents = _read_units(names, settings, options)
-    has_units = len(documents.units) > 1
     has_gitops_objects = any(map(is_deployer, documents.state.objects))  # such as an Application of Argo CD
-    is_repository = has_units or has_gitops_objects or settings.exclude
-    return Repository(names if is_repository else (), documents)
+    # The constraints of an export must reach the plain files, which matters more than their doubts.
+    has_doubts = bool(documents.doubtful_constraints) and not has_export
+    if len(documents.units) > 1 or has_gitops_objects or settings.exclude or has_doubts:
+        turn_into_errors(documents)
+        return Repository(names, documents)
+    return Repository()
 
 
 def _list_files(path: Path) -> Sequence[Path]:
     return inside(path, {*SUFFIXES, *MARKERS}) if path.is_dir() else [path]
 
 
-def _looks_like_repository(files: Sequence[Path], settings: Settings) -> bool:
-    """Guess from names and sizes whether it is worth reading the files into memory."""
-    if settings.render and any(file.name in MARKERS for file in files):
-        return True
-    if sum(file.stat().st_size for file in files) > _MAX_PLAIN_BYTES:
-        return False
-    folders = {file.parent for file in files}
-    return len(folders) > 1 or bool(settings.exclude)
+def _is_export(file: Path) -> bool:
+    """Guess whether a file has objects of a cluster."""
+    source = file_source(file)
+    return bool(_UID.search(source.data))
 
 
 def _read_units(names: Sequence[str], settings: Settings, options: argparse.Namespace) -> Documents:
@@ -110,7 +117,10 @@ def _specs_of(unit: Documents) -> list[Any]:
 
 
 def export_units(documents: Documents, folder: Path) -> Iterator[tuple[str, str]]:
-    """Write each unit to a file in a folder; yield the files with the names of the units."""
+    """Write what each unit has of a cluster to a file in a folder; yield the files with the names of the units.
+
+    The Pods that exist are audited from there, like those of any export.
+    """
     for number, unit in enumerate(documents.units):
         if unit.subjects:
             file = folder / f"unit-{number}.jsonl"
@@ -119,56 +129,18 @@ def export_units(documents: Documents, folder: Path) -> Iterator[tuple[str, str]
 
 
 def _objects_to_export(unit: Documents) -> Iterator[Any]:
-    """Yield the Namespaces, classes and constraints of a unit, including shared ones, and then its workloads."""
+    """Yield the Namespaces, classes and constraints of a unit, including shared ones, and its stored objects."""
     state = unit.state
     for (kind, _), value in state.surroundings.items():
         yield {**value, "kind": kind}
 
     for constraint in chain(*state.limit_ranges.values(), *state.quotas.values()):
-        manifest = _value_to_export(constraint)
+        manifest = constraint.value
         if isinstance(manifest.get("metadata"), dict):  # its namespace can be a stand-in for a variable
             manifest = changed(manifest, ("metadata", "namespace"), constraint.namespace)
         yield {**manifest, "kind": constraint.kind}
 
-    for subject in _audited_objects(unit):
-        yield {**_value_to_export(subject), "kind": subject.kind}
-
-
-def _value_to_export(subject: Subject) -> Any:
-    """Return a manifest as Helm stores it, and with a note of its deployer. The file does not tell who sends it."""
-    if subject.kind in KINDS_WITH_DATA:
-        return without_data(subject.value, subject.kind)
-    manifest = with_zeros(subject.value) if is_sent_by_helm(subject) else subject.value
-    return subject.source.delivery.note_deployer(manifest) if subject.source else manifest
-
-
-def _audited_objects(unit: Documents) -> Iterator[Subject]:
-    """Yield the objects that are evaluated or counted, without those already reported as unchecked."""
-    evaluated = {subject.object_key for subject in unit.subjects}
-    unchecked = {notice.title for notice in unit.unchecked}
-    for subject in unit.state.objects:
-        if subject.kind in ("", *LIMITING) or is_surrounding(subject):
-            continue
-        # A HelmRelease without a notice was checked through its chart, which is exported in its place.
-        is_handled_elsewhere = subject.title in unchecked or is_deployer(subject) or is_helm_release(subject)
-        if subject.object_key in evaluated or not is_handled_elsewhere:
-            yield subject
-
-
-def unanswered_rows(documents: Documents) -> Iterator[Row]:
-    """Yield the rows of a tally about what was not read or not checked."""
-    for error in map(ReadError.of, documents.errors):
-        yield RowKind.ERROR, error.place, "", error.reason
-    for notice in documents.unchecked:
-        yield RowKind.NOT_CHECKED, notice.label, notice.text
-    for name, units in documents.shared_namespaces:
-        reason = f"{len(units)} units share its quota: `podlaw evaluate` adds them up"
-        yield RowKind.NOT_CHECKED, f"Namespace {name}", reason
-
-    # What causes these warnings is not exported, so the audit would not find it again.
-    for notice in documents.warnings:
-        if notice.name in (DUPLICATE_KEY, UNKNOWN_KIND) and not is_ignored(notice.name, documents.ignored):
-            yield RowKind.WARNING, notice.place, notice.text
-
-    for _ in range(documents.skipped[OTHER_FILE]):
-        yield RowKind.SKIPPED, OTHER_FILE
+    for subject in state.objects:
+        exists = is_stored(subject.value) or is_existing_pod(subject.value, subject.kind)
+        if exists and subject.kind not in LIMITING and not is_surrounding(subject):
+            yield {**without_data(subject.value, subject.kind), "kind": subject.kind}

@@ -1,0 +1,249 @@
+"""Sends the manifests of a namespace or a repository through the pipeline of `evaluate`, and counts the answers.
+
+An answer has findings about the Pod or claim alone, which count once for each replica, and findings about its whole
+object or namespace, such as a shortage of quota, which count once.
+"""
+
+import re
+from collections import Counter
+from collections.abc import Container, Hashable, Iterable, Iterator, Sequence
+from copy import deepcopy
+from dataclasses import replace
+from typing import Any, Final, NamedTuple
+
+from podlaw.audit.answer_rows import Label, count_rows, find_error, needs_trace
+from podlaw.audit.objects import is_existing_pod, workload_title
+from podlaw.audit.question import Side
+from podlaw.audit.replacements import add_quota_usage, preview_replacements
+from podlaw.audit.rows import (
+    PLANNED,
+    RUNNING,
+    ConstraintTitle,
+    FindingRow,
+    ObjectTitle,
+    Row,
+    RowKind,
+    Tally,
+    in_cluster,
+)
+from podlaw.audit.sides import Sides, with_proposed_ranges
+from podlaw.manifests.decoding.read_error import ReadError
+from podlaw.manifests.json_path import items_at, text_at
+from podlaw.manifests.objects.kinds import shipped_kinds
+from podlaw.manifests.problems.empty_amounts import documents_as_applied
+from podlaw.manifests.problems.skipped import NEEDS_NO_PODS, OF_WORKLOAD
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import CLAIM, KINDS, LIMITING, POD, Subject
+from podlaw.messages.responses.findings import labelled
+from podlaw.messages.responses.notes import is_note
+from podlaw.messages.responses.outcome import rejections_among
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads import pipeline
+from podlaw.workloads.answer import Answer
+from podlaw.workloads.double_counting import DOUBLE_COUNTING_ADVICE
+from podlaw.workloads.failures import mark_failures
+from podlaw.workloads.namespace_findings import APPLY, is_shortage
+from podlaw.workloads.outcomes import input_warnings
+from podlaw.workloads.saved_failures import SAVED_FAILURE, SAVED_RESIZE, SAVED_SHORTAGE
+
+_ORDINAL: Final = re.compile(r"-\d+$")
+
+
+class _Parts(NamedTuple):
+    """An answer, divided into what it says about the Pod or claim alone, and the findings of the later steps."""
+
+    whole: Answer
+    alone: Answer
+    shared: list[pb.Finding]
+
+
+def count_manifests(sides: Sides, documents: Documents, cluster: str, running_pods: Sequence[Any] = ()) -> Tally:
+    """Return the rows about some manifests. Each unit of a repository counts as a cluster of that name.
+
+    The Pods that would replace ``running_pods`` under proposed LimitRanges count against the quotas.
+    """
+
+    def evaluate_sides(*, with_trace: bool) -> tuple[Documents, list[list[_Parts]]]:
+        by_side = []
+        for side in sides.question.sides:
+            copy = _copy_for_side(sides, side, documents, cluster, running_pods)
+            by_side.append(_evaluate(sides, side, copy, sides.options(side, cluster, with_trace=with_trace)))
+        return copy, [[objects[key] for objects in by_side if key in objects] for key in by_side[-1]]
+
+    evaluated, objects = evaluate_sides(with_trace=False)
+    if any(needs_trace([parts.alone for parts in by_side]) for by_side in objects):
+        evaluated, objects = evaluate_sides(with_trace=True)
+
+    is_comparison = len(sides.question.sides) > 1
+    tally = input_rows(evaluated, cluster, may_fail=not is_comparison)
+    owners = {text_at(subject.owner.value, "metadata", "uid") for subject in documents.subjects if subject.owner} - {""}
+    for by_side in objects:
+        answers = [parts.alone for parts in by_side]
+        label = _label(answers[-1].subject, answers[-1].unit or cluster)
+        tally.update(_count_alone(label, answers, owners, sides))
+        tally.update(_new_shared_rows(by_side, label.cluster, is_comparison=is_comparison))
+    return tally
+
+
+def _evaluate(sides: Sides, side: Side, documents: Documents, options: pb.EvaluateRequest) -> dict[Hashable, _Parts]:
+    """Return the answers of one side, under keys that hold for all sides."""
+    names_alone: dict[Hashable, set[str]] = {}
+
+    def note_names(answers: Iterable[Answer]) -> Iterator[Answer]:
+        for answer in answers:
+            names_alone[_identify(answer)] = {finding.name for finding in answer.findings}
+            yield answer
+
+    answers = list(pipeline.answers(documents, options, sides.ask(side), observe=note_names))
+    marked = mark_failures(answers, documents, sides.policy(side).has_rejecting_house_rules)
+    return {_identify(answer): _divide(answer, names_alone.get(_identify(answer), ())) for answer in marked}
+
+
+def _divide(answer: Answer, names_alone: Container[str]) -> _Parts:
+    shared = [finding for finding in answer.findings if finding.name not in names_alone]
+    if answer.verdict is None or not shared:
+        return _Parts(answer, answer, [])
+    verdict = deepcopy(answer.verdict)
+    verdict.ClearField("findings")
+    verdict.findings.extend(finding for finding in answer.findings if finding.name in names_alone)
+    return _Parts(answer, replace(answer, verdict=verdict), shared)
+
+
+def _copy_for_side(sides: Sides, side: Side, documents: Documents, cluster: str, running: Sequence[Any]) -> Documents:
+    """Return the documents with the LimitRanges of a side, in a copy that the pipeline may add to."""
+    copy = documents_as_applied(documents, lambda subject: subject)
+    copy.skipped, copy.warnings, copy.remarks = copy.skipped.copy(), copy.warnings.copy(), copy.remarks.copy()
+    for unit in copy.units if side.limit_ranges else ():
+        unit.state = with_proposed_ranges(unit.state, side, {item.namespace for item in unit.subjects})
+        if running and unit.state.quotas:
+            options, policy = sides.options(side, cluster), sides.policy(side)
+            replacements = preview_replacements(unit, running, cluster, options, sides.ask(side), policy=policy)
+            add_quota_usage(replacements, unit.state)
+    return copy
+
+
+def _identify(answer: Answer) -> Hashable:
+    subject = answer.subject
+    return answer.unit, subject.place, subject.path, subject.kind, subject.title
+
+
+def input_rows(documents: Documents, cluster: str, *, may_fail: bool = True) -> Tally:
+    """Return the rows about what was not read, not checked or skipped, and about mistakes in manifests."""
+    tally: Tally = Counter({(RowKind.SKIPPED, reason): count for reason, count in documents.skipped.items()})
+    tally.update((RowKind.ERROR, error.place, "", error.reason) for error in map(ReadError.of, documents.errors))
+    for notice in documents.unchecked:
+        tally[RowKind.NOT_CHECKED, in_cluster(notice.label, cluster), notice.text] += 1
+        if notice.fails and may_fail:
+            tally[RowKind.FAILURE, in_cluster(notice.label, cluster), notice.text] += 1
+    for notice in input_warnings(documents):
+        tally[RowKind.WARNING, notice.place, f"{notice.title}: {notice.text}"] += 1
+    if DOUBLE_COUNTING_ADVICE in documents.remarks:
+        tally[RowKind.NOTE, DOUBLE_COUNTING_ADVICE] = 1
+    return tally
+
+
+def _label(subject: Subject, cluster: str) -> Label:
+    """Return a label that replicas share. The claims ``data-db-0`` and ``data-db-1`` are both ``data-db-N``."""
+    owner, title = subject.owner, subject.title
+    if owner is not None and "ephemeral" in subject.path:
+        title = f"{owner.kind} {subject.namespace}/{owner.name}"
+    elif subject.kind == CLAIM and (owner is None or "volumeClaimTemplates" in subject.path):
+        title = f"{CLAIM} {subject.namespace}/{_ORDINAL.sub('-N', subject.name)}"
+    elif subject.kind == POD and owner is None:
+        title = workload_title(subject.value, POD)
+    return Label(PLANNED if owner else RUNNING, title, subject.namespace, cluster)
+
+
+def _count_alone(label: Label, answers: Sequence[Answer], owners: Container[str], sides: Sides) -> Tally:
+    """Return the rows about a Pod or claim alone, for all its replicas. ``owners`` are the uids of all workloads."""
+    subject = answers[-1].subject
+    manifest = subject.owner.value if subject.owner else subject.value
+    kind, _, _ = subject.object_key
+    if subject.kind not in (POD, CLAIM) or is_existing_pod(manifest, kind):  # `counting` has that Pod
+        return Counter()
+    if _is_made_from_template(manifest, kind, owners):
+        return Counter([(RowKind.SKIPPED, kind + OF_WORKLOAD)] if subject.kind in (POD, kind) else [])
+    replicas = subject.owner.wanted if subject.owner else 1
+    if not replicas and not subject.error:
+        return Counter([(RowKind.SKIPPED, kind + NEEDS_NO_PODS)] if subject.kind == POD else [])
+
+    if error := find_error(answers):
+        return Counter([(RowKind.ERROR, subject.place, label.title, error)])
+    rows = count_rows(label, answers, sides.last_policy)
+    if not answers[-1].reason:
+        rows[RowKind.IN_NAMESPACE, label.cluster, label.namespace, PLANNED] = 1
+    return Counter({row: amount * replicas for row, amount in rows.items()})
+
+
+def _is_made_from_template(manifest: Any, kind: str, owners: Container[str]) -> bool:
+    """Whether the owner of an object says what will be created: a workload, or a Pod for an ephemeral volume."""
+    for owner in items_at(manifest, "metadata", "ownerReferences") if kind != POD else ():
+        is_volume = text_at(manifest, "metadata", "name").startswith(f"{text_at(owner, 'name')}-")
+        if shipped_kinds().is_built_in_workload(owner) or (text_at(owner, "kind") == POD and is_volume):
+            return True
+        if kind not in KINDS and text_at(owner, "uid") in owners:
+            return True
+    return False
+
+
+def _new_shared_rows(by_side: Sequence[_Parts], cluster: str, *, is_comparison: bool) -> list[Row]:
+    """Return the rows about a whole object; of two sides, those that only the second has."""
+    *earlier, last = by_side
+    known = {_identify_problem(row) for parts in earlier for row in _shared_rows(parts, cluster)}
+    rows = [row for row in _shared_rows(last, cluster) if _identify_problem(row) not in known]
+    return [row for row in rows if not (is_comparison and row[0] == RowKind.SAVED)]
+
+
+def _identify_problem(row: Row) -> Row:
+    """Return a row without its text, in which amounts differ from side to side."""
+    if isinstance(row, FindingRow):
+        return row.kind.removeprefix("also "), row.rule
+    return row[:2]
+
+
+def _shared_rows(parts: _Parts, cluster: str) -> Iterator[Row]:
+    """Yield the rows about a whole object. For a LimitRange, a quota or a Service, these are all that it has."""
+    answer = parts.whole
+    subject = answer.subject
+    kind, namespace, name = subject.object_key
+    label = Label(PLANNED, f"{kind} {namespace}/{name}", namespace, cluster)
+    if subject.kind not in (POD, CLAIM) and answer.reason and not answer.has_error:
+        yield RowKind.NOT_CHECKED, label.title, answer.reason
+        if answer.fails_for_doubt:
+            yield RowKind.FAILURE, label.title, answer.reason
+
+    for number, finding in enumerate(_select_rejections(parts)):
+        row = label.row(RowKind.ALSO_REJECTED if number else RowKind.REJECTED, finding.name, labelled(finding))
+        if subject.kind in LIMITING:
+            row = row._replace(workload=ConstraintTitle(label.title))
+        elif finding.stage == APPLY:
+            row = row._replace(workload=ObjectTitle(label.title))
+        yield row
+    if subject.kind in LIMITING and not answer.refused:
+        yield from ((RowKind.WARNING, label.title, labelled(finding)) for finding in parts.alone.warnings)
+    for finding in parts.shared:
+        if finding.severity == pb.SEVERITY_WARNING:
+            yield from _warning_rows(finding, answer, label)
+
+
+def _select_rejections(parts: _Parts) -> list[pb.Finding]:
+    """Return the rejections of a whole object. If its Pod or claim is rejected alone, that says more."""
+    if parts.whole.subject.kind in LIMITING:
+        return parts.whole.refusals
+    return [finding for finding in rejections_among(parts.shared) if finding.rule.house or not parts.alone.refused]
+
+
+def _warning_rows(finding: pb.Finding, answer: Answer, label: Label) -> Iterator[Row]:
+    owner, text = answer.subject.owner, labelled(finding)
+    if finding.name == SAVED_FAILURE and owner:  # a ReplicaSet has the title of its Deployment
+        is_owned = _is_made_from_template(owner.value, owner.kind, ())
+        title = in_cluster(workload_title(owner.value, owner.kind), label.cluster) if is_owned else label.title
+        yield RowKind.SAVED, title, finding.summary
+    elif finding.name in (SAVED_SHORTAGE, SAVED_RESIZE):
+        yield RowKind.SAVED, _label(answer.subject, label.cluster).title, finding.summary
+    elif is_note(finding):
+        yield RowKind.NOTE, f"Namespace {in_cluster(label.namespace, label.cluster)}: {text}."
+    else:
+        yield label.row(RowKind.NAMESPACE_WARNING, finding.name, text)
+        if answer.fails_for_quota and is_shortage(finding):
+            yield RowKind.FAILURE, label.title, text

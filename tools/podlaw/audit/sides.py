@@ -1,0 +1,78 @@
+"""Prepares what each side of an audit asks with: its rules, its Kubernetes version and its constraints.
+
+A *side* is one setup of rules, version and LimitRanges; an audit has one, or compares two.
+"""
+
+from collections.abc import Iterable
+from dataclasses import replace
+from typing import Final
+
+from podlaw.audit.question import Question, Side
+from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
+from podlaw.manifests.objects.kinds import kinds_of
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.state import ClusterState
+from podlaw.manifests.units.subjects import LIMIT_RANGE, Subject
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Ask
+from podlaw.workloads.local_client import LocalClient
+
+OBJECT_ERRORS: Final = (EvaluationFault, RequestError, UnsupportedRequest)
+"""The errors that concern one object, and so do not end an audit."""
+
+
+class Sides:
+    """Holds what all objects of an audit share: the rules of each side, and the state of each cluster."""
+
+    def __init__(self, question: Question) -> None:
+        """Load the rules.
+
+        :raises PolicyError: if they have errors.
+        """
+        self.question = question
+        self._policies = {side.rules: Policy.load(side.rules) for side in question.sides}
+        self._states = question.states()
+        self.last_policy = self.policy(question.sides[-1])
+        self.kinds = kinds_of(self.last_policy)
+
+    def policy(self, side: Side) -> Policy:
+        """Return the rules of a side."""
+        return self._policies[side.rules]
+
+    def ask(self, side: Side) -> Ask:
+        """Return a function that evaluates in this process."""
+        return LocalClient(self.policy(side), errors=OBJECT_ERRORS).ask
+
+    def options(self, side: Side, cluster: str, *, with_trace: bool = False) -> pb.EvaluateRequest:
+        """Return the base of all requests. An object that is created again passes the mutating webhooks again."""
+        return pb.EvaluateRequest(
+            kubernetes=side.kubernetes or self.question.versions.get(cluster, ""),
+            time=self.question.time,
+            repeats_mutation=True,
+            trace=pb.TRACE_LEVEL_FIRINGS if with_trace else None,
+        )
+
+    def complete(self, documents: Documents, cluster: str, namespaces: Iterable[str]) -> None:
+        """Add to the documents what their cluster has for some namespaces: constraints, classes and the user."""
+        known, state = self._states[cluster], documents.state
+        documents.ignored = dict.fromkeys(self.question.ignored, "")
+        state.surroundings, state.user = known.surroundings, known.user
+        state.missing_objects |= known.missing_objects
+
+        for namespace in namespaces:
+            present = {(constraint.kind, constraint.name) for constraint in state.all_constraints_in(namespace)}
+            for constraint in known.all_constraints_in(namespace):
+                if (constraint.kind, constraint.name) not in present:
+                    state.add_values(constraint.kind, [constraint.value], namespace)
+            if reason := known.missing_constraints_in(namespace):
+                state.mark_missing(LIMIT_RANGE, reason, namespace)
+
+
+def with_proposed_ranges(state: ClusterState, side: Side, namespaces: Iterable[str]) -> ClusterState:
+    """Return a state with the LimitRanges that a side proposes for some namespaces."""
+    limit_ranges = dict(state.limit_ranges)
+    for namespace in namespaces:
+        proposed = side.ranges_in(namespace)
+        kept = [stored for stored in limit_ranges.get(namespace, ()) if stored.name not in proposed]
+        limit_ranges[namespace] = kept + [Subject(LIMIT_RANGE, value, "", namespace) for value in proposed.values()]
+    return replace(state, limit_ranges=limit_ranges)
