@@ -13,7 +13,6 @@ import difflib
 import os
 import re
 import shutil
-import subprocess
 import sys
 import tempfile
 from collections.abc import Callable, Sequence
@@ -22,8 +21,9 @@ from itertools import count
 from pathlib import Path
 from statistics import median
 
+from bench.peers.loading import print_row
+from bench.processes import Run, cpu_seconds, memory, run
 from bench.serving import free_address, running
-from bench.starting import cpu_seconds, memory
 from bench.workloads import ROOT
 
 HOUSE_RULE = """\
@@ -74,28 +74,6 @@ TEST = "rules test my"
 EVALUATE = "evaluate -f pod.yaml --rules my"
 PROPOSE_FIX = "evaluate -f request-above-default-limit.yaml -f limit-range.yaml --rules my"
 SERVE = "serve"
-
-
-@dataclass(frozen=True)
-class Run:
-    """What a command has cost, and what it has printed."""
-
-    seconds: float
-    mebibytes: float
-    output: str = ""
-
-
-def run(command: Sequence[str], folder: Path, expected_status: int = 0) -> Run:
-    """Run a command in a folder, and exit if it ends with another status."""
-    with tempfile.TemporaryFile("w+") as log:
-        process = subprocess.Popen(command, cwd=folder, stdout=log, stderr=log)  # noqa: S603
-        _, status, usage = os.wait4(process.pid, 0)
-        process.returncode = os.waitstatus_to_exitcode(status)
-        log.seek(0)
-        output = log.read()
-    if process.returncode != expected_status:
-        sys.exit(f"{' '.join(command)} ended with status {process.returncode}:\n{output}")
-    return Run(usage.ru_utime + usage.ru_stime, usage.ru_maxrss / 1024, re.sub("[0-9a-f]{64}", "DIGEST", output))
 
 
 class Author:
@@ -171,7 +149,6 @@ class Step:
 
 
 STEPS = (
-    Step("first `evaluate`, without house rules", Author.empty_cache, "evaluate -f pod.yaml"),
     Step("first `rules check`", Author.empty_cache, CHECK),
     Step("`rules check`, nothing changed", Author.change_nothing, CHECK),
     Step("`rules check` after an edit", Author.edit_rule, CHECK),
@@ -210,17 +187,12 @@ def format_cost(runs: Sequence[Run]) -> list[str]:
     return [f"{median(run.seconds for run in runs):.2f} s", f"{max(run.mebibytes for run in runs):.0f} MiB"]
 
 
-def print_row(*cells: str) -> None:
-    """Print a row of a Markdown table at once."""
-    sys.stdout.write(f"| {' | '.join(cells)} |\n")
-    sys.stdout.flush()
-
-
 def print_comparison(title: str, here: Sequence[Run], there: Sequence[Run]) -> None:
     """Print the row for two checkouts, and any difference between their last outputs."""
     speed_up = median(theirs.seconds / ours.seconds for ours, theirs in zip(here, there, strict=True))
     print_row(title, *format_cost(here), *format_cost(there), f"{speed_up:.2f}")
-    their_lines, our_lines = (runs[-1].output.splitlines(keepends=True) for runs in (there, here))
+    texts = (re.sub("[0-9a-f]{64}", "DIGEST", last.output + last.errors) for last in (there[-1], here[-1]))
+    their_lines, our_lines = (text.splitlines(keepends=True) for text in texts)
     sys.stderr.writelines(difflib.unified_diff(their_lines, our_lines, "there", "here", n=0))
 
 
@@ -258,8 +230,7 @@ def main() -> None:
     if options.opa:
         command = options.opa, "test", str(ROOT / "bench/peers/disk.rego")
         runs = [run(command, Path.cwd()) for _ in range(options.rounds)]
-        seconds, _ = format_cost(runs)  # Linux counts the memory of this process too, which is more than OPA's
-        print_row("`opa test`, two tests", seconds)
+        print_row("`opa test`, two tests", *format_cost(runs))
 
 
 if __name__ == "__main__":

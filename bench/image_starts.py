@@ -10,8 +10,8 @@ from pathlib import Path
 
 import grpc
 
+from bench.processes import children, cpu_seconds, memory
 from bench.serving import Running, free_address, running
-from bench.starting import children, cpu_seconds, memory
 from bench.workloads import ROOT
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.v1.policy_pb2_grpc import PolicyServiceStub

@@ -1,29 +1,33 @@
-"""Compares this checkout with the last release, in turns, and prints the speed-ups as a table in Markdown.
+"""Measures calls, starts and reloads, and prints a table in Markdown. It needs Linux.
 
-The other checkout needs `make install`, with this version of Python.
-bench/README.md describes the method.
+    python -m bench.release [FOLDER] [--only TEXT ...]
 
-    python -m bench.release FOLDER
+FOLDER is another checkout, such as the last release. It needs `make install`, with this version of Python.
+The two take turns, and must agree. A ratio is the other's cost divided by this one's, so higher is better.
 """
 
 import argparse
 import gc
+import sys
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack
 from math import ceil
 from pathlib import Path
 from statistics import median
 
-from bench import checkouts
+from bench import checkouts, node_peers
 from bench.image_starts import Image
 from bench.peers.fleets import replicas
 from bench.peers.loading import BATCH, Load, LoadGenerator, machine, print_row
 from bench.peers.services import Podlaw
 from bench.workloads import ROOT
 
-SERVED = {"w4, `onNode`, batches": Load("w4", 4, BATCH), "w4, `onNode`, 50 callers": Load("w4", 50, 1)}
+SERVED = {"replicas, `onNode`, batches": Load("w4", 4, BATCH), "replicas, `onNode`, 50 callers": Load("w4", 50, 1)}
+OVER_HTTP = {"new node, JSON over HTTP": False, "known node, JSON over HTTP": True}
+"""Whether the node, which has 110 Pods, is known."""
+STARTS = "start from the image's cache", "start with house rules", "reload with one new house rule", "peak of a reload"
 IN_PROCESS = {
     "new node, `onNode`": "new-node",
     "known node, `onNode`": "known-node",
@@ -32,70 +36,90 @@ IN_PROCESS = {
     "500 Pods, disk pressure": "disk-pressure-500",
     "known node, `nodeReport`": "typed-report",
     "known node, no facets": "plain-call",
-    "w5, `onNode`": "w5-on-node",
-    "w5, values and patch": "w5",
-    "w5, no facets": "w5-all",
-    "w5, `decision`": "w5-decision",
+    "unique Pods, `onNode`": "w5-on-node",
+    "unique Pods, values and patch": "w5",
+    "unique Pods, no facets": "w5-all",
+    "unique Pods, `decision`": "w5-decision",
 }
 
-Row = tuple[str, str, float, float]
-"""A title, a unit, and the costs in this checkout and in the other one."""
+Row = tuple[str, str, Sequence[float]]
+"""A title, a unit, and the cost in each checkout."""
 
 
-def starts(images: list[Image], options: argparse.Namespace) -> Iterator[Row]:
+def selected(titles: Iterable[str], options: argparse.Namespace) -> list[str]:
+    """Return the titles that ``--only`` asks for."""
+    return [title for title in titles if any(text in title for text in options.only)]
+
+
+def python_of(checkout: Path) -> Path:
+    """Return the Python that has a checkout installed."""
+    return checkout.resolve() / ".venv" / "bin" / "python"
+
+
+def starts(folders: list[Path], options: argparse.Namespace) -> Iterator[Row]:
     """Yield the rows for starts and for a reload."""
-    rounds = [[image.measure_start() for image in images] for _ in range(options.rounds)]
-    here, there = map(median, zip(*rounds, strict=True))
-    yield "start from the image's cache", "s", here, there
-    start, reload, peak = zip(*(image.measure_reload() for image in images), strict=True)
-    yield "the same with house rules", "s", *start
-    yield "reload with one new house rule", "s", *reload
-    yield "peak memory of that reload", "MiB", *peak
+    with tempfile.TemporaryDirectory() as scratch, ThreadPoolExecutor() as threads:
+        images = list(threads.map(Image, folders, (Path(scratch, "here"), Path(scratch, "there"))))
+        rounds = [[image.measure_start() for image in images] for _ in range(options.rounds)]
+        start = list(map(median, zip(*rounds, strict=True)))
+        with_house_rules = zip(*(image.measure_reload() for image in images), strict=True)
+        yield from zip(STARTS, ("s", "s", "s", "MiB"), (start, *with_house_rules), strict=True)
 
 
-def served(other: Path, options: argparse.Namespace) -> Iterator[Row]:
-    """Yield the rows for two servers that answer replicas."""
-    services = [Podlaw(checkout.resolve() / ".venv" / "bin" / "python") for checkout in (ROOT, other)]
+def served(folders: list[Path], options: argparse.Namespace) -> Iterator[Row]:
+    """Yield the rows for servers that answer replicas."""
+    services = [Podlaw(python_of(folder)) for folder in folders]
     items = replicas(options.pods)
     with ExitStack() as stack:
         generator = LoadGenerator(Path(stack.enter_context(tempfile.TemporaryDirectory())), options.seconds)
         for service in services:
             stack.enter_context(service.run())
-        for title, load in SERVED.items():
-            runs = [generator.prepared(service, ("onNode",), load, items) for service in services]
+        for title in selected(SERVED, options):
+            runs = [generator.prepared(service, ("onNode",), SERVED[title], items) for service in services]
             for run in runs:
                 run()  # fills the response cache of each worker
             rounds = [[1000 / run().rate for run in runs] for _ in range(options.rounds)]
-            here, there = map(median, zip(*rounds, strict=True))
-            yield title, "ms", here, there
+            yield title, "ms", list(map(median, zip(*rounds, strict=True)))
 
 
-def in_process(images: list[Image], options: argparse.Namespace) -> Iterator[Row]:
+def over_http(folders: list[Path], options: argparse.Namespace) -> Iterator[Row]:
+    """Yield the rows for servers that get the plain call with a node as JSON."""
+    with ExitStack() as stack:
+        servers = [node_peers.start_http(stack, str(python_of(folder))) for folder in folders]
+        for title in selected(OVER_HTTP, options):
+            yield title, "ms", node_peers.milliseconds(servers, 110, options.rounds, is_known=OVER_HTTP[title])
+
+
+def in_process(folders: list[Path], options: argparse.Namespace) -> Iterator[Row]:
     """Yield the rows for calls from bytes to bytes."""
     checkouts.use_one_core()
     with ExitStack() as stack:
-        workers = [stack.enter_context(checkouts.worker(image.checkout, image.cache)) for image in images]
-        for title, name in IN_PROCESS.items():
+        workers = [stack.enter_context(checkouts.worker(folder)) for folder in folders]
+        for title in selected(IN_PROCESS, options):
+            name = IN_PROCESS[title]
             calls = ceil(options.node_calls / 4) if name == "disk-pressure-500" else options.node_calls
-            here, there = checkouts.microseconds(workers, checkouts.requests_of(name, options.pods, calls))
-            yield title, "ms", here / 1000, there / 1000
+            times = checkouts.microseconds(workers, checkouts.requests_of(name, options.pods, calls))
+            yield title, "ms", [time / 1000 for time in times]
 
 
-def rows(options: argparse.Namespace) -> Iterator[Row]:
-    """Yield all rows."""
-    if options.replicas:
-        yield from served(options.folder, options)
-    with tempfile.TemporaryDirectory() as folder, ThreadPoolExecutor() as threads:
-        images = list(threads.map(Image, (ROOT, options.folder), (Path(folder, "here"), Path(folder, "there"))))
-        yield from starts(images, options)
-        yield from in_process(images, options)  # this comes last, because it keeps the process to one core
+def rows(folders: list[Path], options: argparse.Namespace) -> Iterator[Row]:
+    """Yield the selected rows."""
+    if options.replicas and selected(SERVED, options):
+        yield from served(folders, options)
+    if selected(OVER_HTTP, options):
+        yield from over_http(folders, options)
+    if selected(STARTS, options):
+        yield from starts(folders, options)
+    if selected(IN_PROCESS, options):
+        yield from in_process(folders, options)  # this comes last, because it keeps the process to one core
 
 
 def main() -> None:
     """Print the table."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("folder", type=Path, help="the other checkout")
-    parser.add_argument("--replicas", action="store_true", help="also load two servers with w4; it needs Go")
+    parser.add_argument("folder", type=Path, nargs="?", help="the other checkout")
+    parser.add_argument("--only", nargs="+", default=[""], metavar="TEXT", help="only rows with one of these texts")
+    parser.add_argument("--replicas", action="store_true", help="also load servers with replicas; it needs Go")
     parser.add_argument("--rounds", type=int, default=3)
     parser.add_argument("--seconds", type=float, default=2.0, help="of each measurement of a server")
     parser.add_argument("--pods", type=int, default=2000, help="in each fleet")
@@ -103,13 +127,22 @@ def main() -> None:
     options = parser.parse_args()
     if min(options.rounds, options.node_calls) < 1 or options.seconds <= 0 or options.pods < BATCH:
         parser.error(f"--rounds, --node-calls and --seconds must be positive, and --pods at least {BATCH}")
-    if not (options.folder / ".venv").is_dir():
+    if options.folder and not (options.folder / ".venv").is_dir():
         parser.error(f"{options.folder} has no .venv: run `make install` there")
+    if not selected([*SERVED, *OVER_HTTP, *STARTS, *IN_PROCESS], options):
+        parser.error("no row has one of these texts: run without --only to see the rows")
     gc.disable()  # the fleets are millions of objects that stay
-    print_row(machine(), "this checkout", "the other", "ratio")
-    print_row(*["---"] * 4)
-    for title, unit, here, there in rows(options):
-        print_row(title, f"{here:.4g} {unit}", f"{there:.4g} {unit}", f"{there / here:.2f}")
+
+    folders, columns = [ROOT], ["measurement", "this checkout"]
+    if options.folder:
+        folders.append(options.folder)
+        columns += ["the other", "ratio"]
+    sys.stdout.write(f"{machine()}\n")
+    print_row(*columns)
+    print_row(*["---"] * len(columns))
+    for title, unit, costs in rows(folders, options):
+        here, *others = costs
+        print_row(title, *(f"{cost:.3g} {unit}" for cost in costs), *(f"{there / here:.2f}" for there in others))
 
 
 if __name__ == "__main__":

@@ -55,6 +55,6 @@ def running(command: Sequence[str], is_ready: Callable[[str], bool] = lambda _: 
             process.terminate()
 
 
-def podlaw_server(address: str, python: str = sys.executable) -> AbstractContextManager[Running]:
-    """Run ``podlaw serve`` with its default settings, and wait until everything is compiled."""
-    return running((python, "-m", "podlaw", "serve", "--listen", address), lambda log: '"prepared"' in log)
+def podlaw_server(address: str, python: str = sys.executable, *options: str) -> AbstractContextManager[Running]:
+    """Run ``podlaw serve``, and wait until everything is compiled."""
+    return running((python, "-m", "podlaw", "serve", "--listen", address, *options), lambda log: '"prepared"' in log)

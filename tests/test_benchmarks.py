@@ -6,8 +6,10 @@ import sys
 
 import pytest
 
-from bench import evaluation, nodes, pod_on_node, quantity, soak, workloads
+from bench import evaluation, node_peers, nodes, pod_on_node, processes, quantity, soak, workloads
 from podlaw.engine import Request
+from podlaw.evaluation.call import evaluate
+from podlaw.v1 import policy_pb2 as pb
 from tests.places import ROOT
 
 
@@ -35,11 +37,18 @@ def test_the_benchmark_of_nodes_runs(monkeypatch, capsys):
     assert "report of 2 Pods" in capsys.readouterr().out
 
 
-def test_the_benchmark_of_a_pod_on_a_node_runs(monkeypatch, capsys):
-    monkeypatch.setattr(pod_on_node, "SIZES", (3,))
-    monkeypatch.setattr(pod_on_node, "CALLS", 1)
-    pod_on_node.main()  # exits if the Pod gets no ranks
-    assert "3 Pods, new" in capsys.readouterr().out
+def test_a_call_with_a_node_has_all_that_is_compared_with_opa(policy):
+    request = pb.EvaluateRequest.FromString(next(pod_on_node.requests(2, is_known=False, facets=())))
+    node_peers.add_shortage(request, {"pods": "1"})
+    decision = node_peers.decision_of(evaluate(request, policy))
+    assert decision.lacking == ["Too many pods"]
+    assert decision.first_for_disk == "node-0-0-0"  # the only other Pod
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="other systems count memory in other units")
+def test_the_memory_of_a_command_is_its_own(tmp_path):
+    ballast = b"x" * (64 << 20)
+    assert processes.run(["true"], tmp_path).mebibytes < len(ballast) >> 20
 
 
 def test_the_benchmark_of_quantities_runs(monkeypatch, capsys):

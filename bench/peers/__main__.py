@@ -16,11 +16,9 @@ import sys
 import tempfile
 from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, nullcontext
-from itertools import islice
 from pathlib import Path
 from statistics import median
 
-from bench import pod_on_node
 from bench.peers.fleets import Item, distinct, replicas
 from bench.peers.loading import BATCH, Load, LoadGenerator, Result, batches, machine, print_row
 from bench.peers.services import Cerbos, Opa, Podlaw, Service
@@ -29,17 +27,14 @@ from bench.workloads import NAMES, workload
 CHECKED = 300
 """How many Pods of a fleet all services must agree on."""
 
-NODE_REQUESTS = 200
-"""A worker keeps far fewer nodes, so a new one is new again when its turn comes back."""
-
-CALLS = {"`onNode`": ("onNode",), "no facets": (), "`decision`": ("decision",), "three facets": Podlaw.facets}
+CALLS = {"no facets": (), "`onNode`": ("onNode",), "`decision`": ("decision",)}
+FLEETS = {"w4": "replicas", "w5": "unique Pods"}
 
 ROWS = {
-    Load("w4", 1, 1): ("`onNode`",),
-    Load("w4", 50, 1): ("`onNode`", "no facets"),
-    Load("w4", 4, BATCH): ("`onNode`", "`decision`"),
-    Load("w5", 50, 1): ("`onNode`", "three facets"),
-    Load("w5", 4, BATCH): ("three facets", "`decision`"),
+    Load("w4", 50, 1): ("no facets",),
+    Load("w5", 1, 1): ("no facets",),
+    Load("w5", 50, 1): ("no facets", "`onNode`", "`decision`"),
+    Load("w5", 4, BATCH): ("`decision`",),
 }
 """The calls for each load. The peers have one call, and are measured once for all."""
 
@@ -72,16 +67,7 @@ def measure_fleet(
         results = [[run() for run in (*own, *others)] for _ in range(rounds)]
     callers = "batches" if load.size > 1 else f"{load.callers} caller{'s' * (load.callers > 1)}"
     for number, call in enumerate(ROWS[load]):
-        yield f"{load.workload}, {call}, {callers}", [[one[number], *one[len(own) :]] for one in results]
-
-
-def measure_nodes(generator: LoadGenerator, podlaw: Podlaw, rounds: int) -> Iterator[tuple[str, list[list[Result]]]]:
-    """Yield the rows for one caller who asks about a Pod on a full node, which no peer can answer."""
-    with podlaw.run():
-        for is_known, facet in ((False, "onNode"), (True, "onNode"), (True, "nodeReport")):
-            requests = pod_on_node.requests(110, is_known=is_known, facets=(facet,), signal="memory.available")
-            run = generator.sending(podlaw, Load("node", 1, 1), islice(requests, NODE_REQUESTS))
-            yield f"{'known' if is_known else 'new'} node, `{facet}`, 1 caller", [[run()] for _ in range(rounds)]
+        yield f"{FLEETS[load.workload]}, {call}, {callers}", [[one[number], *one[len(own) :]] for one in results]
 
 
 def cells(rounds: list[list[Result]]) -> list[str]:
@@ -89,16 +75,22 @@ def cells(rounds: list[list[Result]]) -> list[str]:
     columns = [tuple(zip(*results, strict=True)) for results in zip(*rounds, strict=True)]
     by_peer = ([results[0][0] / results[peer][0] for results in rounds] for peer in range(1, len(columns)))
     return [
-        *(f"{median(rates):,.0f} ({median(tails):.0f})" for rates, tails in columns),
+        *(f"{median(rates):,.0f} ({median(tails):.0f})" for rates, tails, _ in columns),
         *(f"{median(ratios):.1f} ({min(ratios):.1f} to {max(ratios):.1f})" for ratios in by_peer),
     ]
+
+
+def memory_cells(rounds: list[list[Result]]) -> list[str]:
+    """Return the most memory of each service, then podlaw's divided by each peer's."""
+    ours, *theirs = sizes = [max(result.mebibytes for result in results) for results in zip(*rounds, strict=True)]
+    return [*(f"{size:.0f} MiB" for size in sizes), *(f"{ours / size:.1f}" for size in theirs)]
 
 
 def main() -> None:
     """Print the table."""
     parser = argparse.ArgumentParser(prog="python -m bench.peers", description=__doc__)
     parser.add_argument("--rounds", type=int, default=3)
-    parser.add_argument("--seconds", type=float, default=2.0, help="of each measurement")
+    parser.add_argument("--seconds", type=float, default=1.0, help="of each measurement")
     parser.add_argument("--pods", type=int, default=10_000 * min(os.cpu_count() or 1, 16), help="in each fleet")
     options = parser.parse_args()
     if options.rounds < 1 or options.seconds <= 0 or options.pods < BATCH:
@@ -118,13 +110,14 @@ def main() -> None:
             check_agreement(podlaw, peers, fleets)
         sys.stdout.write(f"{machine()}.\nPods per second (99th percentile of a call, in ms):\n\n")
         titles = [f"{service.name} {service.version()}" for service in services]
-        print_row("", *titles, *(f"podlaw / {peer.name}" for peer in peers))
+        print_row("load", *titles, *(f"podlaw / {peer.name}" for peer in peers))
         print_row(*["---"] * 2 * len(services))
+        all_rounds = []
         for load in ROWS:
             for title, rounds in measure_fleet(generator, services, load, fleets[load.workload], options.rounds):
                 print_row(title, *cells(rounds))
-        for title, rounds in measure_nodes(generator, podlaw, options.rounds):
-            print_row(title, *cells(rounds), *["-"] * 2 * len(peers))
+                all_rounds += rounds
+        print_row("memory", *memory_cells(all_rounds))
 
 
 if __name__ == "__main__":

@@ -9,7 +9,7 @@ import subprocess
 import sys
 import sysconfig
 import tempfile
-from collections.abc import Callable, Iterable, Sequence
+from collections.abc import Callable, Sequence
 from contextlib import nullcontext
 from functools import partial
 from pathlib import Path
@@ -17,6 +17,7 @@ from typing import NamedTuple
 
 from bench.peers.fleets import Item
 from bench.peers.services import FOLDER, Podlaw, Service
+from bench.processes import memory
 from bench.workloads import ROOT
 
 BATCH = 50
@@ -34,10 +35,11 @@ class Load(NamedTuple):
 
 
 class Result(NamedTuple):
-    """Pods per second, and the 99th percentile of a call in milliseconds."""
+    """Pods per second, the 99th percentile of a call in milliseconds, and the server's memory afterwards."""
 
     rate: float
     tail: float
+    mebibytes: float
 
 
 class LoadGenerator:
@@ -55,10 +57,7 @@ class LoadGenerator:
             service.facets = facets
         else:
             items = items[:PEER_PODS]
-        return self.sending(service, load, map(service.request, batches(items, load.size)))
-
-    def sending(self, service: Service, load: Load, requests: Iterable[bytes]) -> Callable[[], Result]:
-        """Return a function that measures a service with these requests."""
+        requests = map(service.request, batches(items, load.size))
         with tempfile.NamedTemporaryFile(dir=self._folder, delete=False) as file:
             file.writelines(len(request).to_bytes(4) + request for request in requests)
         return partial(self._measure, service, load, file.name)
@@ -75,7 +74,7 @@ class LoadGenerator:
         command = [str(self._folder / "load"), *(f"-{name}={value}" for name, value in options.items())]
         with service.run() if needs_empty_cache else nullcontext():
             result = json.loads(subprocess.check_output(command))  # noqa: S603
-        return Result(result["rate"] * load.size, result["p99"])
+            return Result(result["rate"] * load.size, result["p99"], memory(service.pid))
 
 
 def machine() -> str:

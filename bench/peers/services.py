@@ -6,8 +6,8 @@ import sys
 import urllib.request
 from abc import ABC, abstractmethod
 from collections import Counter
-from collections.abc import Sequence
-from contextlib import AbstractContextManager
+from collections.abc import Iterator, Sequence
+from contextlib import AbstractContextManager, contextmanager
 from functools import cached_property
 from importlib.metadata import version
 from pathlib import Path
@@ -37,14 +37,22 @@ class Service(ABC):
     def __init__(self) -> None:
         """Select the port."""
         self.address = free_address()
+        self.pid = 0
+
+    @contextmanager
+    def run(self) -> Iterator[None]:
+        """Run the server, and note its process."""
+        with self.start() as server:
+            self.pid = server.pid
+            yield
 
     @abstractmethod
     def version(self) -> str:
         """Return the version of the program."""
 
     @abstractmethod
-    def run(self) -> AbstractContextManager[Running]:
-        """Run the server."""
+    def start(self) -> AbstractContextManager[Running]:
+        """Start the server."""
 
     @abstractmethod
     def url(self, is_batch: bool) -> str:
@@ -79,8 +87,8 @@ class Podlaw(Service):
         """Return the installed version."""
         return version("podlaw")
 
-    def run(self) -> AbstractContextManager[Running]:
-        """Run the server, which logs each call."""
+    def start(self) -> AbstractContextManager[Running]:
+        """Start the server, which logs each call."""
         return podlaw_server(self.address, str(self._python))
 
     def url(self, is_batch: bool) -> str:
@@ -109,8 +117,8 @@ class Opa(Service):
         """Ask the program."""
         return _words("opa", "version")[1]
 
-    def run(self) -> AbstractContextManager[Running]:
-        """Run the server without a log of calls."""
+    def start(self) -> AbstractContextManager[Running]:
+        """Start the server without a log of calls."""
         options = ("--skip-version-check", "--log-level=error", f"--addr={self.address}", str(FOLDER / "limits.rego"))
         return running(("opa", "run", "--server", *options), lambda _: is_listening(self.address))
 
@@ -140,8 +148,8 @@ class Cerbos(Service):
         """Ask the program."""
         return _words("cerbos", "--version")[0]
 
-    def run(self) -> AbstractContextManager[Running]:
-        """Run the server without a log of calls."""
+    def start(self) -> AbstractContextManager[Running]:
+        """Start the server without a log of calls."""
         settings = {
             "server.grpcListenAddr": self.address,
             "server.httpListenAddr": free_address(),
