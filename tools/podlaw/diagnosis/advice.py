@@ -2,6 +2,7 @@
 
 from dataclasses import dataclass, field
 
+from podlaw.diagnosis.conclusions import Probe
 from podlaw.manifests.units.subjects import Subject
 
 
@@ -19,15 +20,6 @@ class Proposal:
     before: str
     after: str
     purpose: str = ""
-
-
-@dataclass(frozen=True, slots=True)
-class Probe:
-    """A command that measures usage from within a container, which runs in ``pod``."""
-
-    container: str
-    command: tuple[str, ...]
-    pod: str = ""
 
 
 @dataclass(frozen=True, slots=True)

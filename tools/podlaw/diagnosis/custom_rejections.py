@@ -8,10 +8,9 @@ Some controllers, such as a Spark driver, report a rejected Pod only in their lo
 from collections.abc import Iterator, Sequence
 from typing import Any, Final
 
-from podlaw.cluster.errors import UnreadableError
 from podlaw.cluster.resources import LIMIT_RANGES, PODS
 from podlaw.diagnosis.inventory import Inventory, name_of, uid_of
-from podlaw.diagnosis.owners import has_custom_group, owners_of
+from podlaw.diagnosis.owners import has_custom_group, owners_of, read_referenced
 from podlaw.diagnosis.questions import meaning_of, rejecting_bounds, reports_success
 from podlaw.diagnosis.symptoms import Symptom, Topic, has_failed
 from podlaw.manifests.json_path import at, items_at, text_at
@@ -26,7 +25,8 @@ def rejections_in(namespace: str, inventory: Inventory) -> Iterator[Symptom]:
     """Yield the latest rejection of each custom resource that has an event about one, unless it is over."""
     for events in _rejection_events(namespace, inventory).values():
         event = max(events, key=last_seen)
-        if resource := _read_resource(event["involvedObject"], inventory):
+        reference = event["involvedObject"]
+        if resource := read_referenced(reference, text_at(reference, "namespace"), inventory):
             yield from _examine(resource, event, inventory)
 
 
@@ -55,24 +55,6 @@ def _uid_if_rejection(event: Any) -> Iterator[str]:
 def _is_rejection(text: str) -> bool:
     is_sentence = " " in text  # a status can have thousands of names and times, which need not go to the rules
     return is_sentence and meaning_of("", text).rejected_by == "apiServer"
-
-
-def _read_resource(reference: Any, inventory: Inventory) -> Any:
-    """Return the object that an event is about: None if it has been deleted, and a stub if it cannot be read."""
-    metadata = {key: text_at(reference, key) for key in ("name", "namespace", "uid")}
-    version, kind = text_at(reference, "apiVersion"), text_at(reference, "kind")
-    stub = {"apiVersion": version, "kind": kind, "metadata": metadata}
-    try:
-        resource = inventory.resource_of(version, kind)
-    except UnreadableError:
-        return stub
-    if resource is None:
-        return None
-
-    listing = inventory.listing(resource, metadata["namespace"])
-    if matches := listing.where(("metadata", "uid"), metadata["uid"]):
-        return matches[0]
-    return stub if listing.error else None
 
 
 def _examine(resource: Any, event: Any, inventory: Inventory) -> Iterator[Symptom]:

@@ -14,23 +14,26 @@ The first of these cases that applies decides::
     admit       passes the dry run, but reports a failure      a note
 """
 
+import json
 from collections.abc import Iterable
 from copy import deepcopy
 from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
-from podlaw.diagnosis.added_parts import describe_added_part
 from podlaw.diagnosis.inventory import created_at
 from podlaw.diagnosis.live_unit import LiveObject
 from podlaw.diagnosis.observation import Observation
+from podlaw.diagnosis.questions import added_part
 from podlaw.diagnosis.symptoms import Symptom, Topic
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.objects.rollouts import ROLLING_KINDS, update_progress
 from podlaw.manifests.units.subjects import CLAIM, EXCEEDED_QUOTA, POD, Subject
+from podlaw.messages.responses.readable_amounts import readable_sizes
 from podlaw.messages.responses.topics import NO_ROOM, FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
 from podlaw.workloads.namespace_findings import APPLY, CONTROLLERS
+from podlaw.workloads.namespace_request import AMOUNTS
 
 _SHORTAGES: Final = (*NO_ROOM, FindingTopic.UPDATE, FindingTopic.LEFTOVERS)
 
@@ -84,7 +87,7 @@ def _describe_outdated_dry_run(answer: Answer) -> str:
 def _describe_cluster_rejection(answer: Answer, *, is_in_back_off: bool) -> str:
     """Say why the cluster rejects what the rules admit. Unlike a dry run, a controller's report can be out of date."""
     has_dry_run = answer.subject.dry_run is not None
-    if added := describe_added_part(answer):  # such as an injected sidecar
+    if added := _describe_added_part(answer):  # such as an injected sidecar
         return added if has_dry_run else f"{added} {_MAY_BE_OUTDATED}"
     if _is_cluster_rejection_explained(answer):
         return ""
@@ -101,6 +104,25 @@ def _describe_cluster_rejection(answer: Answer, *, is_in_back_off: bool) -> str:
         f"{disagreement} If you have just changed a LimitRange or quota, the controller may still be in its back-off."
         " --dry-run shows whether the cluster still rejects it."
     )
+
+
+def _describe_added_part(answer: Answer) -> str:
+    """Return what admission adds to a rejected Pod, with the remedies; "" if the rejection shows nothing of that."""
+    subject, verdict = answer.subject, answer.verdict
+    if subject.kind != POD or verdict is None or answer.why_not_checked:
+        return ""
+
+    conclusions = verdict.conclusions.more
+    evidence = {
+        "message": " ".join(subject.cluster_message.split()),
+        "pod": subject.value,
+        "isAdmitted": not answer.refused,
+        "broken": [{"resource": finding.explanation.resource} for finding in answer.refusals],
+        "limitRanges": [limit_range.value for limit_range in answer.limit_ranges],
+        "quotas": [quota.value for quota in answer.quotas],
+        "needs": json.loads(conclusions[AMOUNTS].json) if AMOUNTS in conclusions else [],
+    }
+    return readable_sizes(added_part(evidence))
 
 
 def _is_cluster_rejection_explained(answer: Answer) -> bool:

@@ -1,24 +1,13 @@
 """Asks the shipped rules in ``rules/diagnosis`` what the reports of a cluster mean."""
 
 from collections.abc import Mapping
-from functools import cache, lru_cache
-from typing import Any, Final, TypeVar
+from functools import lru_cache
+from typing import Any, Final
 
 import msgspec
 
-from podlaw.diagnosis.conclusions import (
-    AddedPart,
-    BackOff,
-    DeathConclusions,
-    FailureState,
-    NodeEligibility,
-    PatchTarget,
-    RaisedRequest,
-    RejectingBounds,
-    ReportMeaning,
-    UpdateObstacle,
-)
-from podlaw.engine import Policy, Request
+from podlaw.diagnosis.conclusions import DeathConclusions, PatchTarget, ReportMeaning
+from podlaw.engine import Request
 from podlaw.engine.policy import shipped_policy
 from podlaw.manifests.json_path import at, text_at
 
@@ -36,27 +25,25 @@ INPUTS: Final = (
 )
 """The inputs that ``podlaw why`` and the placement of Pods supply."""
 
-_Conclusions = TypeVar("_Conclusions")
-
 
 @lru_cache(maxsize=1024)
 def failure_topic(name: str, status: str, reason: str = "") -> str:
     """Return the topic of a condition or field of a status if it is a failure, else ""."""
     state = {"type": name, "status": status, "reason": reason}
-    return _ask("failureState", FailureState, reportedState=state).failure_topic
+    return str(_ask("failureState", reportedState=state).get("failureTopic", ""))
 
 
 @lru_cache(maxsize=1024)
 def reports_success(name: str, status: str) -> bool:
     """Whether a condition or field of a status says that a custom resource works, or has done its work."""
-    return _ask("failureState", FailureState, reportedState={"type": name, "status": status}).is_success
+    return bool(_ask("failureState", reportedState={"type": name, "status": status}).get("isSuccess"))
 
 
 @lru_cache(maxsize=1024)
 def meaning_of(reason: str, message: str, exit_code: int | None = None) -> ReportMeaning:
     """Return the conclusions about the words of a status or event."""
     report = {"reason": reason, "message": " ".join(message.split()), "exitCode": exit_code}
-    return _ask("reportMeaning", ReportMeaning, clusterReport=report)
+    return msgspec.convert(_ask("reportMeaning", clusterReport=report), ReportMeaning)
 
 
 def death_sign(report: Any) -> str:
@@ -71,67 +58,62 @@ def death_sign(report: Any) -> str:
 
 def failure_hint(reason: str, value: Any) -> str:
     """Return what the spec of an object says about its failure, "" if nothing."""
-    return _ask("reportMeaning", ReportMeaning, clusterReport={"reason": reason, "about": value}).failure_hint
+    return str(_ask("reportMeaning", clusterReport={"reason": reason, "about": value}).get("failureHint", ""))
 
 
 def patch_target(workload: Any, pod: Any = None) -> PatchTarget:
     """Return what a user should know before patching a workload."""
-    return _ask("patchTarget", PatchTarget, patched={"workload": workload, "pod": pod})
+    return msgspec.convert(_ask("patchTarget", patched={"workload": workload, "pod": pod}), PatchTarget)
 
 
 def recreation_for(workload: Any, field: str) -> str:
     """Return how to change an immutable field of a workload, "" if the rules know no safe way."""
-    return _ask("patchTarget", PatchTarget, patched={"workload": workload, "field": field}).recreation
+    return str(_ask("patchTarget", patched={"workload": workload, "field": field}).get("recreation", ""))
 
 
 def room_warning(workload: Any, replicas: int, capacity: int | None) -> str:
     """Return why an update may have no room if the nodes hold ``capacity`` of its new Pods; "" if it has room."""
     update = {"workload": workload, "replicas": replicas, "capacity": capacity}
-    return _ask("raisedRequest", RaisedRequest, plannedUpdate=update).room_warning
+    return str(_ask("raisedRequest", plannedUpdate=update).get("roomWarning", ""))
 
 
 def retries_by_restart(workload: Any) -> bool:
     """Whether a restart is the way to end the back-off of a workload's controller. Otherwise an annotation is."""
-    return _ask("backOff", BackOff, backingOff=workload).retry_by == "restart"
+    return _ask("backOff", backingOff=workload).get("retryBy") == "restart"
 
 
 def added_part(evidence: Mapping[str, Any]) -> str:
     """Return what a rejection shows of the parts that admission adds to a Pod, "" if nothing."""
-    return _ask("addedPart", AddedPart, rejectedPod=evidence).added_part
+    return str(_ask("addedPart", rejectedPod=evidence).get("addedPart", ""))
 
 
 def rejecting_bounds(message: str, limit_ranges: list[Any]) -> str:
     """Return the bounds that a rejection quotes, with their LimitRange; "" unless exactly one has them."""
     evidence = {"message": " ".join(message.split()), "limitRanges": limit_ranges}
-    return _ask("rejectingBounds", RejectingBounds, rejectedPod=evidence).rejecting_bounds
+    return str(_ask("rejectingBounds", rejectedPod=evidence).get("rejectingBounds", ""))
 
 
 def is_eligible(pod: Any, node: Any) -> bool:
     """Whether the node selector, the required node affinity and the tolerations of a Pod allow a node."""
-    return _ask("nodeEligibility", NodeEligibility, waitingPod=pod, candidateNode=node).is_eligible_node
+    return bool(_ask("nodeEligibility", waitingPod=pod, candidateNode=node).get("isEligibleNode"))
 
 
 def update_advice(workload: Any, pod: Any, topic: str) -> str:
     """Return what lets an unfinished update get past a Pod that is not ready, "" if the rules know nothing."""
     update = {"workload": workload, "pod": pod, "topic": topic}
-    return _ask("updateObstacle", UpdateObstacle, unfinishedUpdate=update).update_advice
+    return str(_ask("updateObstacle", unfinishedUpdate=update).get("updateAdvice", ""))
 
 
 def pressure_advice(pod: Any, node: Any) -> str:
     """Return which pressure keeps a Pod away from a node, "" if none does or something else does too."""
-    return _ask("nodeEligibility", NodeEligibility, waitingPod=pod, candidateNode=node).pressure_advice
+    return str(_ask("nodeEligibility", waitingPod=pod, candidateNode=node).get("pressureAdvice", ""))
 
 
 def death_of(evidence: Mapping[str, Any]) -> DeathConclusions:
     """Return the cause of an eviction or a kill, and the advice; nothing if the evidence names no cause."""
-    return _ask("death", DeathConclusions, death=evidence)
+    return msgspec.convert(_ask("death", death=evidence), DeathConclusions)
 
 
-def _ask(question: str, result_type: type[_Conclusions], **inputs: Any) -> _Conclusions:
-    verdict = _policy().evaluate(Request(inputs, question=question))
-    return msgspec.convert(verdict.conclusions, result_type)
-
-
-@cache
-def _policy() -> Policy:
-    return shipped_policy().parts["diagnosis"]
+def _ask(question: str, **inputs: Any) -> Mapping[str, Any]:
+    """Return the conclusions by their names in ``facts.yaml``. One is absent if no rule applies."""
+    return shipped_policy().parts["diagnosis"].evaluate(Request(inputs, question=question)).conclusions
