@@ -5,7 +5,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from fractions import Fraction
-from functools import cached_property, partial
+from functools import cached_property
 from pathlib import Path
 from typing import Final, NamedTuple
 
@@ -16,7 +16,6 @@ from podlaw.fixing.dependents import UncheckedDependents
 from podlaw.fixing.files import WritableFiles
 from podlaw.fixing.guard import Effect, FixGuard, Judgement, Objection, is_rewritten
 from podlaw.fixing.homes import Homes
-from podlaw.fixing.probes import has_effect
 from podlaw.fixing.proposals import Computed, NoProposal, Proposal, changes_of, files_of, proposal_for
 from podlaw.fixing.runs import AnswerKey, Run
 from podlaw.fixing.trials import Evaluate, Trial, TrialRunner, watch_charts
@@ -131,9 +130,8 @@ class FixPlanner:
 
     def _propose_fix(self, key: AnswerKey, answer: Answer, failures: Failures) -> Proposal | Objection:
         """Return the changes for an object, or an objection if they have failed a trial or must not be written."""
-        probe = partial(has_effect, answer, self._draft, self._files)
         try:
-            proposal = proposal_for(answer, self._draft, self._files, probe)
+            proposal = proposal_for(answer, self._draft, self._files)
         except Computed as reason:
             return Objection(str(reason), home="computation")
         except NoProposal as reason:

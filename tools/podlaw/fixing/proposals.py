@@ -1,17 +1,19 @@
 """Turns the advice about a rejected object into changes of files."""
 
 from collections import defaultdict
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Iterable, Mapping
+from dataclasses import replace
 from pathlib import Path
 from typing import NamedTuple
 
 from podlaw.fixing.files import WritableFiles
 from podlaw.manifests.editing.positions import FieldPath
-from podlaw.manifests.editing.rewriting import rewritten, value_at
-from podlaw.manifests.json_path import at, steps_of
-from podlaw.manifests.units.subjects import FieldInFile
+from podlaw.manifests.editing.rewriting import RewriteError, rewritten, value_at
+from podlaw.manifests.json_path import Steps, at, steps_of
+from podlaw.manifests.units.subjects import FieldInFile, Source
 from podlaw.repositories.inputs.drafts import Draft
-from podlaw.repositories.inputs.files import real
+from podlaw.repositories.inputs.files import documents_in, real
+from podlaw.repositories.inputs.programs import RenderError
 from podlaw.repositories.renderers.template_literals import with_literal
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
@@ -51,19 +53,15 @@ def fields_of(*proposals: Proposal) -> set[FieldInFile]:
     return {change.written for proposal in proposals for change in proposal}
 
 
-Probe = Callable[[FieldChange, pb.Change], bool]
-"""Renders one change of a file, and returns whether it gives the object the amount of the advice."""
-
-
-def proposal_for(answer: Answer, draft: Draft, files: WritableFiles, probe: Probe) -> Proposal:
+def proposal_for(answer: Answer, draft: Draft, files: WritableFiles) -> Proposal:
     """Return the changes of a draft that fix a rejected object; raise :class:`NoProposal` if there are none."""
-    proposal = frozenset(_locate_change(answer, change, draft, files, probe) for change in changes_of(answer))
+    proposal = frozenset(_locate_change(answer, change, draft, files) for change in changes_of(answer))
     if len(fields_of(proposal)) < len(proposal):
         raise NoProposal("one value sets several of its amounts, which need different changes")
     return proposal
 
 
-def _locate_change(answer: Answer, change: pb.Change, draft: Draft, files: WritableFiles, probe: Probe) -> FieldChange:
+def _locate_change(answer: Answer, change: pb.Change, draft: Draft, files: WritableFiles) -> FieldChange:
     """Find the field in a file that sets an amount of an object; raise :class:`NoProposal` if there is none."""
     subject = answer.subject
     source = subject.source
@@ -85,7 +83,7 @@ def _locate_change(answer: Answer, change: pb.Change, draft: Draft, files: Writa
     if source.guesses:
         for written in source.guesses(path):
             guess = FieldChange(written._replace(file=real(written.file)), change.after)
-            if change.after.endswith(written.suffix) and probe(guess, change):
+            if change.after.endswith(written.suffix) and _has_effect(answer, draft, files, guess, change):
                 return guess
 
     if traced is not None:
@@ -93,6 +91,36 @@ def _locate_change(answer: Answer, change: pb.Change, draft: Draft, files: Writa
     if amount is None:
         raise NoProposal(f"{source.label} takes no further amount from a values file or patch")
     raise Computed(f"the amount is computed, or comes from an archive: no single line sets it for {source.label}")
+
+
+def _has_effect(answer: Answer, draft: Draft, files: WritableFiles, guess: FieldChange, change: pb.Change) -> bool:
+    """Whether editing the line in ``guess`` gives an object the amount that ``change`` advises.
+
+    Only the object's chart is rendered, once with the edit and once without.
+    """
+    subject = answer.subject
+    try:
+        trial = replace(draft, files=with_proposals(draft.files, [frozenset([guess])], files))
+    except RewriteError:
+        return False
+
+    path = (*subject.path, *steps_of(change.path))
+    jobs = [job for job in draft.readers_of([guess.written.file]) if job.unit_name == answer.unit]
+    for job in jobs:
+        before = job.render(draft)
+        after = job.render(trial)
+        if isinstance(before, RenderError) or isinstance(after, RenderError) or len(before) != len(after):
+            continue
+        for old, new in zip(before, after, strict=True):
+            is_subject = subject.source and old.label == subject.source.label and old.data == subject.source.data
+            if is_subject and _read_amount(new, path) == change.after:
+                return True
+    return False
+
+
+def _read_amount(source: Source, path: Steps) -> str:
+    documents = [document.value for document in documents_in(source.data)]
+    return str(at(documents, path, ""))
 
 
 def with_proposals(

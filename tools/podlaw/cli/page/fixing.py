@@ -66,7 +66,7 @@ def fix_object(text: str, index: int, options: pb.EvaluateManifestsRequest, clie
 def _follow_advice(answer: Answer, files: WritableFiles, objection: str) -> Fix:
     """Write the advice about one object, for a person who decides against the ``objection``."""
     try:
-        proposal = proposal_for(answer, Draft(folder=None), files, probe=lambda *_: False)  # only templates are probed
+        proposal = proposal_for(answer, Draft(folder=None), files)
         contents = with_proposals({}, [proposal], files)
     except (NoProposal, RewriteError) as error:
         return Fix(objection=str(error))
