@@ -104,8 +104,7 @@ def render_chart(chart: Path, settings: UnitSettings, cluster: Capabilities, fil
         chart = _copy_with_dependencies(chart, helm, files, runner)
 
     command = [helm, "template", f"--namespace={settings.namespace or 'default'}"]
-    if cluster.version:
-        command += [f"--kube-version={cluster.version}", f"--api-versions={','.join(cluster.apis)}"]
+    command += [f"--kube-version={cluster.version}", f"--api-versions={','.join(cluster.apis)}"]
     # Helm splits the name of a values file at commas, and fetches what looks like a URL, so it gets copies.
     values = [(name, files.data(real(name))) for name in settings.values]
     if settings.inline:

@@ -451,12 +451,9 @@ def _helm_options(
     if helm is None:
         raise RenderError("install helm, or use --no-render", is_error=True)
 
-    options = ["--enable-helm", f"--helm-command={helm}"]
     capabilities = cluster()
-    if capabilities.version:
-        options.append(f"--helm-kube-version={capabilities.version}")
-        options += [f"--helm-api-versions={api}" for api in capabilities.apis]
-    return options
+    options = ["--enable-helm", f"--helm-command={helm}", f"--helm-kube-version={capabilities.version}"]
+    return options + [f"--helm-api-versions={api}" for api in capabilities.apis]
 
 
 def _is_safe_for_helm(kustomization: Kustomization) -> bool:
