@@ -15,7 +15,7 @@ from podlaw.manifests.problems.missing_constraints import EVERYWHERE
 from podlaw.manifests.problems.variables import VARIABLE
 from podlaw.manifests.reach.positions import Deployments, origin_of
 from podlaw.manifests.units.subjects import LIMITING, Source, Subject
-from podlaw.repositories.delivery.deployed import Deployed
+from podlaw.repositories.delivery.deployed import Deployed, folder_at
 from podlaw.repositories.delivery.routes import Route, Routes, find_routes
 from podlaw.repositories.deployers.gitops import DEPLOYER_GROUPS, Content, DeployedFolder, is_deployer
 from podlaw.repositories.deployers.helm_releases import find_releases, is_helm_release
@@ -44,12 +44,12 @@ def find_deployments(deployed: Deployed, units: Units, reader: UnitReader) -> De
 
 
 def _note_unfollowed_targets(deployed: Deployed, reader: UnitReader, deployments: Deployments) -> None:
-    for _, top, target in deployed.all_targets():
-        if not deployed.may_be_from_upstream(top, target):
+    for _, target in deployed.all_targets():
+        if not deployed.may_be_from_upstream(target):
             continue
-        for content in (*deployed.read_contents(top, target), *deployed.list_stand_ins(top, target, reader.stand_ins)):
+        for content in (*deployed.read_contents(target), *deployed.list_stand_ins(target, reader.stand_ins)):
             _note_moves(content, target, reader.namespace, deployments)
-        for content in _list_possible_constraints(deployed, top, target):
+        for content in _list_possible_constraints(deployed, target):
             _note_unseen_route(content, target, deployments)
 
 
@@ -57,10 +57,9 @@ def _note_unrendered_deployers(
     deployed: Deployed, deployers: Iterable[tuple[Subject, bool]], deployments: Deployments
 ) -> None:
     for deployer, may_be_patched in deployers:
-        top = deployed.top_folder(deployer)
-        for written in deployed.read_targets(deployer, top):
+        for written in deployed.read_targets(deployer):
             target = written._replace(namespace=EVERYWHERE) if may_be_patched else written
-            for content in deployed.read_contents(top, written) if deployed.may_be_from_upstream(top, written) else ():
+            for content in deployed.read_contents(written) if deployed.may_be_from_upstream(written) else ():
                 _note_unseen_route(content, target, deployments)
 
 
@@ -105,28 +104,28 @@ def _note_unseen_route(content: Content, target: DeployedFolder, deployments: De
         deployments.further_namespaces[origin_of(subject)].add(target.namespace)
 
 
-def _list_possible_constraints(deployed: Deployed, top: Path, target: DeployedFolder) -> Iterator[Content]:
+def _list_possible_constraints(deployed: Deployed, target: DeployedFolder) -> Iterator[Content]:
     """Yield the constraints in the files that a target may deploy, if podlaw cannot follow its path."""
-    if folders := _list_possible_folders(deployed, top, target):
+    if folders := _list_possible_folders(deployed, target):
         for content in chain.from_iterable(deployed.contents.values()):
             constraints = (subject for subject in content.subjects if subject.kind in LIMITING)
             if inside := [subject for subject in constraints if is_within(real(subject.file), folders)]:
                 yield content._replace(subjects=inside)
 
 
-def _list_possible_folders(deployed: Deployed, top: Path, target: DeployedFolder) -> set[Path]:
+def _list_possible_folders(deployed: Deployed, target: DeployedFolder) -> set[Path]:
     """Return the folders that hold a target whose path has a variable, or that is a base or has a chart or a link."""
-    if not target.path or not deployed.may_be_from_checkout(top, target):
+    if not target.path or not deployed.may_be_from_checkout(target):
         return set()
     if variable := VARIABLE.search(target.path):
         before_variable = target.path[: variable.start()]
         known_path, _, _ = before_variable.rpartition("/")
-        return {deployed.target_folder(top, target._replace(path=known_path))}
+        return {folder_at(target.top, known_path)}
 
-    folder = deployed.target_folder(top, target)
-    if deployed.read_paths_of(top, target) or not folder.is_relative_to(top):
+    folder = target.folder
+    if deployed.read_paths_of(target) or not folder.is_relative_to(target.top):
         return set()
-    if folder == top and not deployed.is_own_source(top, target):  # any repository has the path `.`
+    if folder == target.top and not deployed.is_own_source(target):  # any repository has the path `.`
         return set()
     return {folder, *map(real, walk(folder, ()).links)}
 

@@ -76,22 +76,22 @@ class FluxUnits:
         self._reader.needless_overlays.clear()
         deployed = follow_deployers(units, self._planner, self._reader)
         needless, needed = set(), set()
-        for deployer, top, target in deployed.all_targets():
+        for deployer, target in deployed.all_targets():
             if not target.overlay.digest:
                 continue
-            if self._can_skip_build(deployer, top, target, deployed):
+            if self._can_skip_build(deployer, target, deployed):
                 needless.add(target.overlay.digest)
             else:
                 needed.add(target.overlay.digest)  # its copies in other clusters may have other paths
         self._reader.needless_overlays.update(needless - needed)
 
-    def _can_skip_build(self, deployer: Subject, top: Path, target: DeployedFolder, deployed: Deployed) -> bool:
-        if "components" in target.overlay.settings or not deployed.is_own_source(top, target):
+    def _can_skip_build(self, deployer: Subject, target: DeployedFolder, deployed: Deployed) -> bool:
+        if "components" in target.overlay.settings or not deployed.is_own_source(target):
             return False
-        paths = deployed.list_target(top, target)
+        paths = deployed.list_target(target)
         if not paths or not all(map(self._is_in_input, paths)):  # only a build shows a folder that is partly missing
             return False
-        return self._patch_filter.are_needless(deployer.value.get("spec"), deployed.target_folder(top, target))
+        return self._patch_filter.are_needless(deployer.value.get("spec"), target.folder)
 
     def _note_written_deployers(self, deployed: Deployed) -> None:
         for deployer, content in deployed.deployers:
@@ -101,13 +101,12 @@ class FluxUnits:
     def _find_builds(self, deployed: Deployed, known: Container[Path]) -> dict[Path, _Build]:
         """Return the builds by their paths. The ``known`` paths are units or plain files already."""
         builds: dict[Path, _Build] = {}
-        for deployer, top, target in deployed.all_targets():
-            if not target.is_flux or not deployed.is_own_source(top, target):
+        for deployer, target in deployed.all_targets():
+            if not target.is_flux or not deployed.is_own_source(target):
                 continue
-            folder = deployed.target_folder(top, target)
-            path = target.overlay.path_in(folder)
-            if path not in builds and self._needs_build(target, deployed.list_target(top, target), known):
-                flux = describe_build(deployer, top, target.overlay)
+            folder, path = target.folder, target.build_path
+            if path not in builds and self._needs_build(target, deployed.list_target(target), known):
+                flux = describe_build(deployer, target.top, target.overlay)
                 all_kustomizations, excludes = self._planner.discovery.kustomizations, self._reader.settings.excludes
                 if kustomizations := all_kustomizations.as_flux_builds(folder, flux.components, excludes):
                     name = f"{self._planner.files.label(folder)} via {deployer.name}"
@@ -184,7 +183,7 @@ def _paths_read_by(builds: Iterable[_Build]) -> set[Path]:
 
 def _list_unbuilt_paths(deployed: Deployed, builds: Mapping[Path, Any]) -> Iterator[Path]:
     """Yield the paths that a deployer may take as podlaw has first read them."""
-    for _, top, target in deployed.possible_targets():
-        has_build = target.is_flux and target.overlay.path_in(deployed.target_folder(top, target)) in builds
-        if not has_build and deployed.may_be_from_checkout(top, target):
-            yield from deployed.list_target(top, target)
+    for _, target in deployed.possible_targets():
+        has_build = target.is_flux and target.build_path in builds
+        if not has_build and deployed.may_be_from_checkout(target):
+            yield from deployed.list_target(target)

@@ -14,17 +14,16 @@ from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.objects.delivery import Omission
 from podlaw.manifests.problems.variables import VARIABLE
 from podlaw.manifests.units.subjects import Subject
-from podlaw.repositories.delivery.deployed import BOOTSTRAP_SOURCE, Deployed, source_overrides, target_folder
+from podlaw.repositories.delivery.deployed import BOOTSTRAP_SOURCE, Deployed, source_overrides
 from podlaw.repositories.deployers.gitops import DeployedFolder
 from podlaw.repositories.deployers.helm_releases import Release, find_releases
 from podlaw.repositories.inputs.settings import NAME
 
 
 class Route(NamedTuple):
-    """One deployer of a path. ``top`` is the top folder of its repository."""
+    """One deployer of a path."""
 
     deployer: Subject
-    top: Path
     target: DeployedFolder
     is_certain: bool
 
@@ -55,42 +54,42 @@ def find_routes(deployed: Deployed) -> Routes:
     """Return the routes of the paths that were read. Deployers of other repositories give none."""
     routes = defaultdict(list)
     for route in _follow_deployers(deployed):
-        for path in deployed.read_paths_of(route.top, route.target):
+        for path in deployed.read_paths_of(route.target):
             routes[path].append(route)
     for chart, releases in find_releases(deployed.units).items():
-        routes[chart] += (_route_of_release(release, chart) for release in releases)
+        routes[chart] += map(_route_of_release, releases)
     return dict(routes)
 
 
 def _follow_deployers(deployed: Deployed) -> Iterator[Route]:
     targets = list(deployed.possible_targets())
     # A generator that podlaw cannot run may deploy the very folders that a selector filters out.
-    has_unknown_paths = any("{{" in target.path for _, _, target in targets)
-    for deployer, top, target in targets:
+    has_unknown_paths = any("{{" in target.path for _, target in targets)
+    for deployer, target in targets:
         if target.omission is Omission.EVERYTHING:
-            counts = deployed.is_from_checkout(top, target) and not has_unknown_paths
+            counts = deployed.is_from_checkout(target) and not has_unknown_paths
         else:
-            counts = deployed.may_be_from_checkout(top, target)
+            counts = deployed.may_be_from_checkout(target)
         if counts:
-            yield Route(deployer, top, target, _is_certain(top, target, deployed))
+            yield Route(deployer, target, _is_certain(target, deployed))
 
 
-def _is_certain(top: Path, target: DeployedFolder, deployed: Deployed) -> bool:
+def _is_certain(target: DeployedFolder, deployed: Deployed) -> bool:
     """Whether the amounts that podlaw has read arrive in a namespace that it knows, if only as a variable of Flux."""
     namespace = VARIABLE.sub("x", target.namespace) if target.is_flux else target.namespace
     if target.may_change_amounts or not re.fullmatch(NAME, namespace or "default"):
         return False
-    if not target.is_flux and source_overrides(target_folder(top, target)):
+    if not target.is_flux and source_overrides(target.folder):
         return False
     lacks_git_repository = bool(target.source_name) and not target.url
-    return lacks_git_repository or deployed.is_from_checkout(top, target)
+    return lacks_git_repository or deployed.is_from_checkout(target)
 
 
-def _route_of_release(release: Release, chart: Path) -> Route:
+def _route_of_release(release: Release) -> Route:
     spec = release.subject.value.get("spec")
     namespace = text_at(spec, "targetNamespace") or release.subject.namespace
     target = release.target or DeployedFolder(url="", revision="", path="", namespace=namespace, unapplied=())
     omission = Omission.NOTHING if at(spec, ("test", "enable")) else Omission.HELM_TESTS
     # Unlike a Flux Kustomization, Helm leaves an object in the namespace that it names.
     target = target._replace(omission=omission, is_flux=False, moves_all=False)
-    return Route(release.subject, chart, target, is_certain=release.target is not None)
+    return Route(release.subject, target, is_certain=release.target is not None)

@@ -10,7 +10,6 @@ If a patch that podlaw has not applied can move a LimitRange or quota, that obje
 from collections import defaultdict
 from collections.abc import Iterator
 from dataclasses import replace
-from pathlib import Path
 
 from podlaw.manifests.json_path import items_at
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE
@@ -34,53 +33,49 @@ from podlaw.repositories.renderers.discovery import Discovery
 def list_hidden_constraints(deployed: Deployed, discovery: Discovery, reader: UnitReader) -> Iterator[Documents]:
     """Yield an owner for each constraint that a deployer deploys, but that no unit has as it is deployed."""
     parents = _find_patching_parents(deployed)
-    for deployer, top, folder in deployed.all_targets():
-        if deployed.may_be_from_upstream(top, folder):
-            target = _Target(deployed, top, folder, deployer, parents[deployer.place])
-            if target.has_unrendered_part(reader):
-                yield from target.list_unrendered(discovery, reader)
-            yield from target.list_moved()
+    for deployer, target in deployed.all_targets():
+        if deployed.may_be_from_upstream(target):
+            folder = _Folder(deployed, target, deployer, parents[deployer.place])
+            if folder.has_unrendered_part(reader):
+                yield from folder.list_unrendered(discovery, reader)
+            yield from folder.list_moved()
 
 
 def _find_patching_parents(deployed: Deployed) -> defaultdict[str, list[Subject]]:
     """Return the deployers whose patches are not applied, by the place of each deployer that they deploy."""
     parents = defaultdict(list)
-    for parent, top, folder in deployed.all_targets():
-        if deployed.lacks_overlay(top, folder) and deployed.may_be_from_upstream(top, folder):
-            for content in deployed.read_contents(top, folder):
+    for parent, target in deployed.all_targets():
+        if deployed.lacks_overlay(target) and deployed.may_be_from_upstream(target):
+            for content in deployed.read_contents(target):
                 for child in filter(is_deployer, content.objects):
                     parents[child.place].append(parent)
     return parents
 
 
-class _Target:
+class _Folder:
     """A folder with its deployer, and with the ``parents`` that may patch that deployer."""
 
-    def __init__(
-        self, deployed: Deployed, top: Path, folder: DeployedFolder, deployer: Subject, parents: list[Subject]
-    ) -> None:
-        self._folder = folder
+    def __init__(self, deployed: Deployed, target: DeployedFolder, deployer: Subject, parents: list[Subject]) -> None:
+        self._target = target
         self._deployer = deployer
         self._parents = parents
-        self._real_path = deployed.target_folder(top, folder)
-        self._build_path = deployed.build_path(top, folder)
-        self._paths = deployed.list_target(top, folder)
-        self._lacks_overlay = deployed.lacks_overlay(top, folder)
-        self._subjects = [subject for content in deployed.read_contents(top, folder) for subject in content.subjects]
+        self._paths = deployed.list_target(target)
+        self._lacks_overlay = deployed.lacks_overlay(target)
+        self._subjects = [subject for content in deployed.read_contents(target) for subject in content.subjects]
 
     def has_unrendered_part(self, reader: UnitReader) -> bool:
         """Whether a component was not built, or the folder or something in it does not render."""
-        lacks_components = self._lacks_overlay and "components" in self._folder.overlay.settings
-        has_failed_build = self._folder.is_flux and self._build_path in reader.failed_builds
+        lacks_components = self._lacks_overlay and "components" in self._target.overlay.settings
+        has_failed_build = self._target.is_flux and self._target.build_path in reader.failed_builds
         return bool(self._paths) and (lacks_components or has_failed_build or not reader.failed.isdisjoint(self._paths))
 
     def list_unrendered(self, discovery: Discovery, reader: UnitReader) -> Iterator[Documents]:
         """Yield the constraints in its files that no unit has, or that one of its kustomizations may move."""
         components = items_at(self._deployer.value, "spec", "components")
         excludes = discovery.settings.excludes
-        kustomizations = discovery.kustomizations.as_flux_builds(self._real_path, components, excludes)
-        namespace = self._folder.namespace
-        overrides_namespaces = bool(namespace) and self._folder.moves_all
+        kustomizations = discovery.kustomizations.as_flux_builds(self._target.folder, components, excludes)
+        namespace = self._target.namespace
+        overrides_namespaces = bool(namespace) and self._target.moves_all
         has_own_moves = not overrides_namespaces and any(item.may_move_objects for item in kustomizations)
         has_own_patches = any(item.may_change_amounts for item in kustomizations)
         read_files = {real(subject.file) for subject in self._subjects}
@@ -115,5 +110,5 @@ class _Target:
         return through_parent or may_patch(self._deployer, constraint)
 
     def _as_owner(self, constraint: Subject, advice: str, *, may_be_patched: bool) -> Documents:
-        folder = self._folder
-        return as_unrendered(constraint, folder.path, advice, may_be_patched=may_be_patched, cluster=folder.cluster)
+        target = self._target
+        return as_unrendered(constraint, target.path, advice, may_be_patched=may_be_patched, cluster=target.cluster)

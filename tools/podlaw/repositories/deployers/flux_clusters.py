@@ -26,6 +26,7 @@ from podlaw.manifests.problems.variables import VARIABLE
 from podlaw.manifests.reach.clusters import LOCAL
 from podlaw.manifests.reach.folder_names import FOR_ALL, is_environment, without_synonyms
 from podlaw.manifests.units.subjects import ObjectKey
+from podlaw.repositories.deployers.gitops import DeployedFolder
 
 ANY: Final = "*"
 """Stands for the cluster of a root that may be in any."""
@@ -35,11 +36,8 @@ class Link(NamedTuple):
     """One target of a deployer, which podlaw has read from the plain file or rendered folder ``source``."""
 
     source: Path
-    top: Path
     key: ObjectKey
-    is_flux: bool
-    cluster: str
-    folder: Path
+    target: DeployedFolder
     paths: Sequence[Path]
     """The plain files and rendered folders of the target."""
     is_guess: bool
@@ -66,10 +64,12 @@ class _Namesakes:
     def bootstrap_two_clusters(self) -> bool:
         """Whether each deploys its own folder. Variables could make their names differ, or their paths equal."""
         for link in (*self.first, *self.second):
-            if VARIABLE.search(f"{link.key} {link.folder}") or not link.source.is_relative_to(link.folder):
+            if VARIABLE.search(f"{link.key} {link.target.folder}") or not link.source.is_relative_to(
+                link.target.folder
+            ):
                 return False
-        first_folders = {link.folder for link in self.first}
-        return first_folders.isdisjoint(link.folder for link in self.second)
+        first_folders = {link.target.folder for link in self.first}
+        return first_folders.isdisjoint(link.target.folder for link in self.second)
 
 
 class FluxClusters:
@@ -125,7 +125,7 @@ class FluxClusters:
 
         kustomizations = defaultdict(list)
         for link in links:
-            if link.is_flux:
+            if link.target.is_flux:
                 kustomizations[link.key].append(link)
         return dict(kustomizations)
 
@@ -172,7 +172,7 @@ def _pass_on_clusters(
             continue
         clusters[source].add(cluster)
         for link in links[source]:
-            destination = cluster if link.cluster in ("", LOCAL) else link.cluster
+            destination = cluster if link.target.cluster in ("", LOCAL) else link.target.cluster
             waiting += ((path, destination) for path in link.paths)
     return dict(clusters)
 
@@ -184,14 +184,14 @@ def _name_clusters(roots: Iterable[Path], links: _LinksBySource) -> dict[Path, s
     """Return the cluster of each root that has one: the name of its folder, or the path if that name is ambiguous."""
     root_links: list[Link] = []
     for root in roots:
-        root_links += (link for link in links[root] if link.is_flux)
+        root_links += (link for link in links[root] if link.target.is_flux)
     folders = _find_cluster_folders(root_links)
     short_names = _name_after_folders(folders)
     ambiguous = _find_shared_names(root_links, short_names, folders) | _list_destinations(links)
 
     names = {}
     for root, name in short_names.items():
-        top = links[root][0].top
+        top = links[root][0].target.top
         names[root] = f"./{folders[root].relative_to(top)}" if name in ambiguous else name
     return names
 
@@ -216,7 +216,7 @@ def _find_shared_names(root_links: Iterable[Link], names: Mapping[Path, str], fo
 
 def _list_destinations(links: _LinksBySource) -> set[str]:
     """Return the clusters that deployers name. A folder of the same name need not be for that cluster."""
-    return {link.cluster for of_source in links.values() for link in of_source}
+    return {link.target.cluster for of_source in links.values() for link in of_source}
 
 
 # Finding the folders of clusters
@@ -224,8 +224,8 @@ def _list_destinations(links: _LinksBySource) -> set[str]:
 
 def _find_cluster_folders(root_links: Iterable[Link]) -> dict[Path, Path]:
     """Return the folder of the cluster for each root that has one."""
-    links = [link for link in root_links if link.source.is_relative_to(link.top)]
-    bootstrapped = {link.folder for link in links if link.source in link.paths}
+    links = [link for link in root_links if link.source.is_relative_to(link.target.top)]
+    bootstrapped = {link.target.folder for link in links if link.source in link.paths}
     with_same_roots = _find_folders_with_same_roots(links)
 
     folders = {}
@@ -268,7 +268,7 @@ def _find_folders_with_same_roots(links: Iterable[Link]) -> set[Path]:
     holders: dict[tuple[ObjectKey, Path], set[Path]] = defaultdict(set)
     for link in links:
         for path in _list_enclosing_paths(link):
-            if path != link.top:
+            if path != link.target.top:
                 holders[link.key, path.parent].add(path)
 
     found: set[Path] = set()
@@ -280,9 +280,9 @@ def _find_folders_with_same_roots(links: Iterable[Link]) -> set[Path]:
 
 def _list_enclosing_paths(link: Link) -> list[Path]:
     """Return the source of a link and the folders around it, from the inside up to the top of the repository."""
-    return [path for path in (link.source, *link.source.parents) if path.is_relative_to(link.top)]
+    return [path for path in (link.source, *link.source.parents) if path.is_relative_to(link.target.top)]
 
 
 def _list_enclosing_subfolders(link: Link) -> list[Path]:
     """Return the enclosing folders without the top, whose name depends on who has cloned the repository."""
-    return [path for path in _list_enclosing_paths(link) if path != link.top and path.is_dir()]
+    return [path for path in _list_enclosing_paths(link) if path != link.target.top and path.is_dir()]
