@@ -8,7 +8,7 @@ podlaw therefore evaluates the object a second time, without them, and warns if 
 from collections.abc import Sequence
 from dataclasses import replace
 
-from podlaw.engine.verdict import WARNING, Finding, Request, RuleReference
+from podlaw.engine.verdict import Finding, Request, RuleReference, new_warning
 
 ASSUMED = RuleReference("defaults", "", "assumed", 0, "", 0, house=True)
 """Takes the place of a rule in the warning, which it gives the name ``defaults/assumed``."""
@@ -47,15 +47,4 @@ def assumed_defaults(rules: Sequence[RuleReference], rejection: Finding) -> Find
     text = f"admitted only if a mutating webhook applies {names}{otherwise}{rejection.message}"
     rule = replace(ASSUMED, file=rules[0].file, line=rules[0].line)
     explanation = {HOUSE_DENIAL: rejection.message} if rejection.rule.house else {}
-    return Finding(
-        WARNING,
-        text,
-        stage=rejection.stage,
-        message=text,
-        field="",
-        type="",
-        rule=rule,
-        explanation=explanation,
-        comparisons=(),
-        reported=False,
-    )
+    return new_warning(text, rule, explanation, stage=rejection.stage)

@@ -14,7 +14,7 @@ from podlaw.engine.runtime.read_errors import ReadErrors
 from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.outline import Outline
 from podlaw.engine.values.own_names import unqualified
-from podlaw.engine.verdict import WARNING, Finding, Request, RuleReference
+from podlaw.engine.verdict import Finding, Request, RuleReference, new_warning
 
 NOT_CHECKED = RuleReference("inputs", "", "not checked", 0, "", 0)
 
@@ -80,18 +80,7 @@ class InputAdapter:
 
 def _make_warning(input_name: str) -> Finding:
     message = f"{input_name}: not checked, because these rules lack this input; the shipped rules have it"
-    return Finding(
-        WARNING,
-        message,
-        stage="",
-        message=message,
-        field="",
-        type="",
-        rule=NOT_CHECKED,
-        explanation={},
-        comparisons=(),
-        reported=False,
-    )
+    return new_warning(message, NOT_CHECKED, explanation={})
 
 
 def _is_data(value: Any) -> bool:
