@@ -3,11 +3,10 @@
 from collections.abc import Iterator, Set
 from enum import Enum, auto
 
-from podlaw.engine.checker.dependencies import words_in
+from podlaw.engine.checker.dependencies import find_used_words
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.effects import Deny
-from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.rule_tree import Rule
 
 
@@ -36,13 +35,8 @@ def find_house_reach(policy: Policy, *, stage: str, subpolicy: str, inputs: Set[
 
 
 def _find_house_rules(tree: PolicyTree, stage_name: str, inputs: Set[str]) -> Iterator[Rule]:
-    definitions = [definition for rule_set in tree.visible_rule_sets for definition in rule_set.definitions]
-
-    def words_behind(word: str) -> set[str]:
-        return words_in(*(definition.trees for definition in definitions if definition.name == word))
-
     for stage in tree.policy.stages:
         rule_sets = [tree.rule_sets[name] for name in stage.rule_sets if name in tree.rule_sets]
         for rule in filter(tree.is_house, (rule for rule_set in rule_sets for rule in rule_set.rules)):
-            if stage.name == stage_name or inputs & reached(words_in(rule), words_behind):
+            if stage.name == stage_name or inputs & find_used_words(tree.visible_rule_sets, rule):
                 yield rule

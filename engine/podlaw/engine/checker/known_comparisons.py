@@ -3,7 +3,7 @@
 from collections.abc import Iterable, Iterator
 from typing import Any, Final, NamedTuple
 
-from podlaw.engine.checker.reachability import MIRRORED, OPPOSITES, ORDERS
+from podlaw.engine.checker.reachability import MIRRORED, OPPOSITES, ORDERS, named
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.values.quantity import Quantity
 
@@ -31,9 +31,8 @@ class KnownComparison(NamedTuple):
 
 def list_known_comparisons(condition: Term, holds: bool) -> Iterator[KnownComparison]:
     """Yield the comparisons that follow from the result of a condition. Those of amounts come in both directions."""
-    if condition.definition is not None:
-        yield from list_known_comparisons(condition.definition, holds)
-    elif condition.operation == "not":
+    condition = named(condition)
+    if condition.operation == "not":
         yield from list_known_comparisons(condition.parts[0], not holds)
     elif (condition.operation, holds) in (("and", True), ("or", False)):
         for part in condition.parts:
@@ -50,8 +49,7 @@ def list_known_comparisons(condition: Term, holds: bool) -> Iterator[KnownCompar
 
 def strip_conversions(amount: Term) -> str:
     """Return the identity that `request`, `amount(request)` and `request otherwise 0` have in common."""
-    if amount.definition is not None:
-        return strip_conversions(amount.definition)
+    amount = named(amount)
     if amount.operation == "call" and amount.data in _KEEPING_ZERO:
         return strip_conversions(amount.parts[0])
     if amount.operation == "otherwise" and _is_zero(amount.parts[1]):

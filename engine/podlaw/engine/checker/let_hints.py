@@ -4,7 +4,7 @@ from collections.abc import Iterable
 from decimal import Decimal
 
 from podlaw.engine.checker.terms import Term
-from podlaw.engine.syntax.expression_tree import Tree, expressions
+from podlaw.engine.syntax.expression_tree import Tree, list_nodes
 from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet
 from podlaw.engine.syntax.types import QUANTITY, Type
 
@@ -57,4 +57,4 @@ def _list_declarations(rule_sets: Iterable[RuleSet], file: str) -> list[Rule | D
 
 
 def _contains(part: object, use: Tree) -> bool:
-    return any(node is use for tree in expressions((part,), Tree, without=("examples",)) for node in tree.walk())
+    return any(node is use for node in list_nodes(part))

@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.effects import Deny, Fill
-from podlaw.engine.syntax.expression_tree import Tree, expressions
+from podlaw.engine.syntax.expression_tree import Tree, list_nodes
 from podlaw.engine.syntax.rule_tree import Case, Rule
 
 
@@ -71,5 +71,4 @@ def _list_written_cases(rule: Rule) -> list[Case[Tree]]:
 
 
 def _contains(whole: Rule | Tree, node: Tree) -> bool:
-    roots = expressions(whole, Tree, ("examples",))
-    return any(other.place == node.place for root in roots for other in root.walk())
+    return any(other.place == node.place for other in list_nodes(whole))

@@ -8,6 +8,7 @@ the test `namespace is present`. ``missing_inputs`` then answers "not checked" i
 
 from collections.abc import Iterable, Iterator
 
+from podlaw.engine.checker.dependencies import walk_with_definitions
 from podlaw.engine.checker.expressions import Checker
 from podlaw.engine.checker.implied_terms import find_completed_value
 from podlaw.engine.checker.scope import Scope
@@ -22,21 +23,8 @@ def make_input_tests(conditions: Iterable[Term], place: Place, checker: Checker)
     if not unknown_inputs:  # most policies have none, and need no search
         return
 
-    completed = filter(None, map(find_completed_value, walk_with_definitions(conditions, checker)))
-    inputs = {term.data for term in walk_with_definitions(completed, checker) if term.operation == "input"}
+    completed = filter(None, map(find_completed_value, walk_with_definitions(conditions, checker.find_body)))
+    inputs = {term.data for term in walk_with_definitions(completed, checker.find_body) if term.operation == "input"}
     for name in sorted(inputs & unknown_inputs):
         subject = Tree("name", name, (), place, written=name)
         yield checker.term(Tree("test", "present", (subject,), place, written=f"{name} is present"), Scope())
-
-
-def walk_with_definitions(terms: Iterable[Term], checker: Checker) -> Iterator[Term]:
-    """Yield all subterms, and those of the definitions that they use."""
-    pending = list(terms)
-    visited: set[str] = set()
-    while pending:
-        for term in pending.pop().all():
-            yield term
-            if term.operation == "apply" and term.data not in visited:
-                visited.add(term.data)
-                if body := checker.find_body(term.data):
-                    pending.append(body)

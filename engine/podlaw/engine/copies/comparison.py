@@ -7,10 +7,10 @@ Suppose that a folder copies a file with one rule and two definitions, and edits
 That gives three :class:`CopiedDeclaration` objects, of which only one has ``edited_minors``: ``("1.38",)``.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 
-from podlaw.engine.checker.dependencies import words_in
+from podlaw.engine.checker.dependencies import find_used_words
 from podlaw.engine.copies.fingerprints import (
     Declaration,
     digest_by_minor,
@@ -21,7 +21,6 @@ from podlaw.engine.copies.fingerprints import (
 from podlaw.engine.loading.declarations import list_definitions
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.released_copies import is_released, is_released_name
-from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.internal_words import folder_of
 from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet
 from podlaw.engine.syntax.tables import Table
@@ -145,12 +144,3 @@ def _is_alike(first: Declaration, second: Declaration) -> bool:
 
 def _get_subfolder(declaration: Declaration) -> str:
     return declaration.place.file.split("/")[1]
-
-
-def find_used_words(rule_sets: Iterable[RuleSet], *users: object) -> set[str]:
-    """Return the words that some rules or definitions use, directly or through the definitions of ``rule_sets``."""
-    definitions: dict[str, list[Definition]] = {}
-    for rule_set in rule_sets:
-        for definition in rule_set.definitions:
-            definitions.setdefault(definition.name, []).append(definition)
-    return reached(words_in(*users), lambda name: words_in(*definitions.get(name, ())))

@@ -13,7 +13,7 @@ from typing import Final
 
 from podlaw.engine.loading.declarations import list_definitions
 from podlaw.engine.loading.digest_format import published_digest
-from podlaw.engine.loading.replacing import explained_rules
+from podlaw.engine.loading.replacing import group_by_name
 from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet
 from podlaw.engine.syntax.tables import Table
 from podlaw.engine.values.minors import covers
@@ -26,9 +26,7 @@ Declaration = Rule | Definition | Table
 
 def group_variants(rule_set: RuleSet) -> dict[str, list[Declaration]]:
     """Return each declaration's variants for different Kubernetes versions. A rule has the name of its findings."""
-    variants: dict[str, list[Declaration]] = {}
-    for rule in explained_rules(rule_set):
-        variants.setdefault(rule.finding(rule_set.name), []).append(rule)
+    variants: dict[str, list[Declaration]] = {name: [*rules] for name, rules in group_by_name(rule_set).items()}
     for _, declared in list_definitions([rule_set]):
         variants.setdefault(declared.name, []).append(declared)
     return variants

@@ -16,7 +16,8 @@ The warnings do not change the exit status, even with ``--strict``. A server log
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Final
 
-from podlaw.engine.copies.comparison import CopiedDeclaration, find_used_words, list_copies
+from podlaw.engine.checker.dependencies import find_used_words
+from podlaw.engine.copies.comparison import CopiedDeclaration, list_copies
 from podlaw.engine.copies.edits import Edit, find_unedited_rules, list_edits
 from podlaw.engine.copies.fingerprints import Declaration, group_variants
 from podlaw.engine.copies.users import UserIndex

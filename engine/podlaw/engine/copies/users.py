@@ -20,8 +20,8 @@ from typing import NamedTuple
 from podlaw.engine.copies.fingerprints import Declaration, select_active
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.replacing import explained_rules
-from podlaw.engine.syntax.expression_tree import Tree, expressions
-from podlaw.engine.syntax.rule_tree import Definition, Rule
+from podlaw.engine.syntax.expression_tree import list_nodes
+from podlaw.engine.syntax.rule_tree import Definition, Rule, list_variables
 from podlaw.engine.syntax.tables import Table
 from podlaw.engine.values.own_names import unqualified
 
@@ -104,13 +104,9 @@ def _index_words(tree: PolicyTree) -> dict[str, list[_User]]:
         users = [_User(rule.finding(rule_set.name), rule) for rule in explained_rules(rule_set)]
         users += [_User(definition.name, definition) for definition in rule_set.definitions]
         for user in users:
-            for word in {node.word for node in _list_nodes(user.declaration)}:
+            for word in {node.word for node in list_nodes(user.declaration)}:
                 index[word].append(user)
     return index
-
-
-def _list_nodes(declaration: Declaration) -> list[Tree]:
-    return [node for tree in expressions(declaration, Tree, without=("examples",)) for node in tree.walk()]
 
 
 def _refers_to(user: Declaration, used: Declaration, *, only_values: bool) -> bool:
@@ -123,7 +119,7 @@ def _refers_to(user: Declaration, used: Declaration, *, only_values: bool) -> bo
         field    pod.isLarge     a definition with exactly one parameter
         name     sizeOf          a table or a definition without parameters, unless a variable has that name
     """
-    nodes = _list_nodes(user)
+    nodes = list_nodes(user)
     mentions = [node for node in nodes if node.word == used.name]
     if only_values and isinstance(used, Table):
         under_keys = [operand for node in nodes if node.form == "keys" for operand in node.parts]
@@ -132,13 +128,4 @@ def _refers_to(user: Declaration, used: Declaration, *, only_values: bool) -> bo
     forms = {node.form for node in mentions}
     if isinstance(used, Definition) and used.given:
         return "call" in forms or ("field" in forms and len(used.given) == 1)
-    return "name" in forms and unqualified(used.name) not in _list_variables(user, nodes)
-
-
-def _list_variables(declaration: Declaration, nodes: list[Tree]) -> set[str]:
-    names = {loop.name for node in nodes for loop in node.loops}
-    if isinstance(declaration, Rule):
-        names.update(dict(declaration.lets), (binding.loop.name for binding in declaration.bindings))
-    elif isinstance(declaration, Definition):
-        names.update(dict(declaration.lets), dict(declaration.given))
-    return names
+    return "name" in forms and unqualified(used.name) not in list_variables(nodes, user)

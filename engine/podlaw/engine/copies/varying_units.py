@@ -7,7 +7,7 @@ cancels out there, but not in ``comparedLimit > comparedMax + 100``.
 from collections.abc import Iterator, Mapping
 
 from podlaw.engine.errors import Problem
-from podlaw.engine.syntax.expression_tree import Tree, expressions
+from podlaw.engine.syntax.expression_tree import Tree, list_nodes
 from podlaw.engine.syntax.rule_tree import Rule
 
 _WHOLE_NUMBER = "compared"
@@ -22,8 +22,7 @@ _HINT = (
 def check_varying_units(rule: Rule) -> Iterator[Problem]:
     """Yield a warning for each comparison of such a value with one that has a fixed unit."""
     varying = {name: value.word for name, value in rule.lets if value.form == "call" and value.word in _VARYING}
-    nodes = (node for tree in expressions(rule, Tree, without=("examples",)) for node in tree.walk())
-    for comparison in (node for node in nodes if node.form == "compare"):
+    for comparison in (node for node in list_nodes(rule) if node.form == "compare"):
         names = sorted(node.word for node in comparison.walk() if node.form == "name" and node.word in varying)
         if names and not all(_scales_with_unit(side, varying) for side in comparison.parts):
             message = f"the type and unit of `{names[0]}` depend on the Kubernetes version, so this comparison may too"

@@ -19,7 +19,7 @@ from podlaw.engine.loading.qualifying import rewritten
 from podlaw.engine.syntax import types
 from podlaw.engine.syntax.effects import Assignment, NewFact, fact_left
 from podlaw.engine.syntax.expression_parser import parse
-from podlaw.engine.syntax.expression_tree import Tree, expressions
+from podlaw.engine.syntax.expression_tree import Tree, expressions, list_nodes
 from podlaw.engine.syntax.facts import FactSchema, Field
 from podlaw.engine.syntax.internal_words import folder_of
 from podlaw.engine.syntax.rule_tree import RuleSet
@@ -118,9 +118,7 @@ def with_added_fields(rule_set: RuleSet, schema: FactSchema, added: _Fields, fol
             return fill_gained_fields(schema, added, node, qualify_names=False)
         return {}
 
-    new_facts: list[object] = []
-    for tree in expressions(rule_set, Tree, without=("examples",)):
-        new_facts += [subtree for subtree in tree.walk() if subtree.form == "fact"]
+    new_facts: list[object] = [node for node in list_nodes(rule_set) if node.form == "fact"]
     new_facts += [fact_left(case.effect) for rule in rule_set.rules for case in rule.cases]
 
     is_affected = any(map(fill, new_facts))  # if not, rewriting would copy every node for nothing

@@ -3,10 +3,10 @@
 from collections.abc import Iterable
 from typing import Final
 
-from podlaw.engine.syntax.expression_tree import Tree, expressions
+from podlaw.engine.syntax.expression_tree import list_nodes
 from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.outline import PolicyFile
-from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet
+from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet, list_variables
 
 NODE_INPUTS: Final = frozenset(("node", "nodePods"))
 CANNOT_REJECT: Final = "a rule about a node can only warn, not reject"
@@ -42,12 +42,6 @@ def _spell_use(definition: Definition) -> str:
 
 def _find_uses(user: Rule | Definition) -> set[str]:
     """Return the names that are not variables. What follows a dot or has arguments is returned as ``NAME()``."""
-    trees = [tree for root in expressions(user, Tree, without=("examples",)) for tree in root.walk()]
-    variables = {name for name, _ in user.lets} | {loop.name for tree in trees for loop in tree.loops}
-    if isinstance(user, Rule):
-        variables.update(binding.loop.name for binding in user.bindings)
-    else:
-        variables.update(name for name, _ in user.given)
-
-    names = {tree.word for tree in trees if tree.form == "name"} - variables
+    trees = list_nodes(user)
+    names = {tree.word for tree in trees if tree.form == "name"} - list_variables(trees, user)
     return names | {f"{tree.word}()" for tree in trees if tree.form in ("field", "call")}

@@ -1,12 +1,12 @@
 """Finds the fields with ``only if read`` that no rule reads. Evaluations do not know them, so they cost nothing."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
 from podlaw.engine.syntax.expression_tree import Tree, expressions
 from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.rule_files import RuleFiles
-from podlaw.engine.syntax.rule_tree import Rule, RuleSet
+from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet, list_variables
 from podlaw.engine.syntax.types import innermost
 from podlaw.engine.values.own_names import unqualified
 
@@ -36,13 +36,12 @@ def _is_read(schema: FactSchema, kind: str, name: str, rule_sets: Collection[Rul
     candidate_files = _find_files_with(files, name) | _find_files_with(files, f"{kind}(")
     inputs_of_other_kinds = {word for word, declared in schema.inputs.items() if declared.type.name != kind}
 
-    for scope, variables in _list_scopes(rule_sets, candidate_files):
+    for scope, owners in _list_scopes(rule_sets, candidate_files):
         trees = expressions(scope, Tree, without=("examples",))
         if all({name, kind}.isdisjoint(tree.words()) for tree in trees):
             continue  # this is known without unpacking the expressions
         nodes = [node for tree in trees for node in tree.walk()]
-        loop_variables = {loop.name for node in nodes for loop in node.loops}
-        unrelated = inputs_of_other_kinds - variables - loop_variables  # a variable hides the input of its name
+        unrelated = inputs_of_other_kinds - list_variables(nodes, *owners)  # a variable hides the input of its name
         for node in nodes:
             if node.form == "field" and unqualified(node.word) == name and node.parts[0].written not in unrelated:
                 return True
@@ -56,25 +55,17 @@ def _find_files_with(files: RuleFiles, text: str) -> set[str]:
     return {file.name for file in (*files.base, *files.files) if isinstance(file.data, bytes) and encoded in file.data}
 
 
-def _list_scopes(rule_sets: Collection[RuleSet], files: set[str]) -> Iterator[tuple[object, set[str]]]:
-    """Yield all shared explanations, and the rules and definitions in some files; each with its variables."""
+def _list_scopes(
+    rule_sets: Collection[RuleSet], files: set[str]
+) -> Iterator[tuple[object, Sequence[Rule | Definition]]]:
+    """Yield all shared explanations, and the rules and definitions in some files; each with its variables' owners."""
     for rule_set in rule_sets:
         if rule_set.explain:
-            yield rule_set.explain, _variables_of(*rule_set.rules)
-        for rule in rule_set.rules:
-            if rule.place.file in files:
-                yield rule, _variables_of(rule)
-        for definition in rule_set.definitions:
-            if definition.place.file in files:
-                yield definition, {name for name, _ in (*definition.given, *definition.lets)}
-
-
-def _variables_of(*rules: Rule) -> set[str]:
-    names: set[str] = set()
-    for rule in rules:
-        names.update(name for name, _ in rule.lets)
-        names.update(binding.loop.name for binding in rule.bindings)
-    return names
+            yield rule_set.explain, rule_set.rules
+        declarations: list[Rule | Definition] = [*rule_set.rules, *rule_set.definitions]
+        for declaration in declarations:
+            if declaration.place.file in files:
+                yield declaration, [declaration]
 
 
 def without_fields(schema: FactSchema, fields: Fields) -> FactSchema:

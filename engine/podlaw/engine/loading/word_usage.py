@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Set
 
-from podlaw.engine.syntax.expression_tree import Tree, expressions
+from podlaw.engine.syntax.expression_tree import list_nodes
 from podlaw.engine.syntax.rule_tree import Definition
 from podlaw.engine.syntax.tables import Table
 
@@ -20,7 +20,6 @@ def find_dependents(candidates: Iterable[Definition | Table], names: Set[str]) -
 
 def used_words(node: object) -> Iterable[str]:
     """Yield the words in the expressions within a node, such as `isLarge` and `pod` in `isLarge(pod)`."""
-    for tree in expressions(node, Tree, without=("examples",)):
-        for subtree in tree.walk():
-            if subtree.form != "text":
-                yield subtree.word.partition(" ")[0]  # the word of a new fact has its fields after the kind
+    for subtree in list_nodes(node):
+        if subtree.form != "text":
+            yield subtree.word.partition(" ")[0]  # the word of a new fact has its fields after the kind

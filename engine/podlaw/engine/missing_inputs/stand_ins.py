@@ -12,6 +12,7 @@ from math import prod
 from typing import Any, Final
 
 from podlaw.engine.missing_inputs.reads import Location, Reads
+from podlaw.engine.runtime.json_compare import descend
 from podlaw.engine.syntax.types import TEXT
 
 MAX_STAND_INS: Final = 64
@@ -94,14 +95,8 @@ def _build_inputs(stand_in: Mapping[Location, _Choice]) -> dict[str, Any]:
             continue
         if location.type == TEXT:
             *steps, key = location.path
-            _ensure_object(inputs, steps)[key] = value
+            descend(inputs, steps)[key] = value
         else:
             *steps, key, element = location.path
-            _ensure_object(inputs, steps).setdefault(key, []).append(element)
+            descend(inputs, steps).setdefault(key, []).append(element)
     return inputs
-
-
-def _ensure_object(value: dict[str, Any], steps: list[str]) -> dict[str, Any]:
-    for step in steps:
-        value = value.setdefault(step, {})
-    return value

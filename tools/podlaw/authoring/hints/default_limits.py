@@ -9,10 +9,10 @@ A container that requests 2Gi gets a limit below its request, and Kubernetes the
 from collections.abc import Iterator
 
 from podlaw.engine.checker.checked_rules import CheckedRule
+from podlaw.engine.checker.dependencies import walk_with_definitions
 from podlaw.engine.checker.expressions import Checker
 from podlaw.engine.checker.listed_values import read_section
 from podlaw.engine.checker.terms import Term
-from podlaw.engine.checker.unknown_labels import walk_with_definitions
 from podlaw.engine.errors import Problem
 from podlaw.engine.syntax.effects import Fill
 from podlaw.engine.syntax.expression_tree import Tree, expressions
@@ -59,7 +59,7 @@ def _reads_request(terms: list[Term], resource: Term, checker: Checker) -> bool:
     """Whether some terms can read the request for a resource."""
     listed = checker.missing.listed
     filled = listed.presence.list_values(resource)
-    for term in walk_with_definitions(terms, checker):
+    for term in walk_with_definitions(terms, checker.find_body):
         entry = listed.find_request(term)
         if entry is None:
             continue

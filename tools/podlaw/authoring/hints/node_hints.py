@@ -11,7 +11,8 @@ from collections.abc import Iterator, Sequence
 from typing import Final
 
 from podlaw.engine import EvaluationFault, Policy, Problem, Request, RequestError
-from podlaw.engine.copies.comparison import CopiedDeclaration, find_used_words, list_copies
+from podlaw.engine.checker.dependencies import find_used_words
+from podlaw.engine.copies.comparison import CopiedDeclaration, list_copies
 from podlaw.engine.copies.fingerprints import Declaration
 from podlaw.engine.errors import Place, UnsupportedRequest
 from podlaw.engine.loading.digest_format import published_digest

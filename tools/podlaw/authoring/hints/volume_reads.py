@@ -12,11 +12,11 @@ from dataclasses import dataclass
 from typing import Final
 
 from podlaw.engine.checker.checked_rules import CheckedRule
+from podlaw.engine.checker.dependencies import walk_with_definitions
 from podlaw.engine.checker.expressions import Checker
 from podlaw.engine.checker.named_values import write_out
 from podlaw.engine.checker.reachability import named
 from podlaw.engine.checker.terms import Term
-from podlaw.engine.checker.unknown_labels import walk_with_definitions
 from podlaw.engine.syntax.api_fields import read_api_file
 
 _TRUE_WITHOUT_A_VALUE: Final = ("absent", "empty", "!=", "<", "<=", "every", "no")
@@ -84,6 +84,7 @@ class _OtherVolume:
             return False
         never_added = read_api_file("set-by-cluster.json").get("never added", ())
         kinds = self.checker.fact_schema.kinds
-        fields = (part.data for part in walk_with_definitions([term], self.checker) if part.operation == "field")
+        parts = walk_with_definitions([term], self.checker.find_body)
+        fields = (part.data for part in parts if part.operation == "field")
         paths = (kinds[kind].fields[name].path for kind, name in fields if kind == "Volume")
         return any(path and f"Volume.{path[0]}" in never_added for path in paths)
