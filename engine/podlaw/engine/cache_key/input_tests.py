@@ -53,7 +53,7 @@ def write_input_tests(
             if field is not None:
                 name_field = declared.type.name, field.name  # such as ("Pod", "name")
                 tests = uses.find_tests(name_field, can_be_shown=True)
-                write_tests(writer, function, tests, needs=uses.find_needed_inputs(name_field, can_be_shown=True))
+                write_tests(writer, function, tests, needs=uses.find_needed_inputs(name_field))
                 names += f"{name!r}: ({field.path!r}, {function}), "
     return InputTests(texts="{" + texts + "}", names="{" + names + "}")
 

@@ -119,13 +119,9 @@ def classify_copies(
 
 def drop_copies(folder: Files, shipped: Iterable[Definition | Table], unedited: Set[str], dropping: Dropping) -> Files:
     """Return the files of a folder without those ``unedited`` copies that mean the shipped definitions."""
-    match dropping:
-        case Dropping.NONE:
-            return folder
-        case Dropping.PUBLIC:
-            dropped = unedited & {declared.name for declared in shipped if _keeps_its_meaning(declared)}
-        case Dropping.ALL:
-            dropped = unedited
+    dropped = unedited
+    if dropping is Dropping.PUBLIC:
+        dropped = unedited & {declared.name for declared in shipped if _keeps_its_meaning(declared)}
 
     files = dict(folder)
     for path, file in folder.items():

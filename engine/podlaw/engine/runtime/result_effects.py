@@ -56,14 +56,13 @@ def note(effects: Effects, run: CaseRun, facts: Facts) -> None:
         effects.record_firing(run.action, facts, comparisons)
 
 
-def add_note(effects: Effects, action: Action, fields: FactRecord | dict[str, Any]) -> None:
-    """Append a new fact, or one made of these fields, to the notes that a case names."""
+def add_note(effects: Effects, action: Action, fact: FactRecord) -> None:
+    """Append a new fact to the notes that a case names."""
     if action.note is None:
         return
-    name, kind = action.note
+    name, _kind = action.note
     effects.changed = True
     notes = effects.environment.notes[name]
-    fact = effects.environment.fact(kind, fields, 0) if isinstance(fields, dict) else fields
     fact.position = len(notes)
     notes.append(fact)
 
