@@ -10,7 +10,8 @@ The result of a check is a ``SoundPolicy``: a policy without errors.
 """
 
 from collections import ChainMap
-from collections.abc import Mapping, Sequence
+from collections.abc import Sequence
+from functools import partial
 from typing import TYPE_CHECKING, Final
 
 from podlaw.engine.caching.keys import PolicyKeys
@@ -71,13 +72,9 @@ class Checks:
         results = dict(zip(names, policies, strict=True))
 
         for name, policy in results.items():
-            passed_now = policy.touched
-            if passed_now.keys() != passed_before[name].keys():
-                self._store_passed_rules(name, passed_now)
+            if policy.touched.keys() != passed_before[name].keys():
+                cache.write(self._keys_of(name).checked_rules(), partial(dict, policy.touched))
         return results
-
-    def _store_passed_rules(self, name: str, fields_by_digest: Mapping[bytes, object]) -> None:
-        self._source.cache.write(self._keys_of(name).checked_rules(), lambda: dict(fields_by_digest))
 
     def _has_passed_key(self, name: str) -> str:
         return self._keys_of(name).about_rules("is sound")

@@ -38,7 +38,7 @@ class BlockWriter:
 
     def add_statement(self, statement: str) -> None:
         """Add a statement, which may have several lines, unless the block has an equal one."""
-        self.block.add(statement)
+        self.block.statements[statement] = None
 
     def format_term(self, term: Term) -> str:
         """Return the code of a term for a new statement."""
@@ -105,7 +105,8 @@ class BlockWriter:
         self.block.write(output, depth)
 
     def _open(self, header: str, generator: ExpressionCode) -> "BlockWriter":
-        return BlockWriter(self.block.within(header), generator, self._local_names)
+        body = self.block.blocks.setdefault(header, CodeBlock())
+        return BlockWriter(body, generator, self._local_names)
 
     def _name_local(self, content: str) -> str:
         return self._local_names.setdefault(content, f"t{len(self._local_names)}")

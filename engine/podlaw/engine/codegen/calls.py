@@ -81,7 +81,7 @@ def _format_cached_call(code: CodeGenerator, number: int, arguments: list[str]) 
         key = key_again = str(number)
 
     # None is a valid result, so `e` serves as the marker of a missing one.
-    result = code.temporary()
+    result = code.module.new_temporary()
     is_cached = f"({result} := {cache}.get({key}, e)) is not e"
     call = format_call(f"d{number}", later_uses)
     return f"({result} if {is_cached} else {cache}.setdefault({key_again}, {call}))"
@@ -116,7 +116,7 @@ def format_body(code: CodeGenerator, definition: CheckedDefinition, arguments: I
     has_loops = any(term.loops for term in definition.body.all())
     storage = _IN_LIST if has_loops else _IN_VARIABLE
     for let in definition.lets:
-        variables[let.slot] = let.slot if has_loops else code.temporary()
+        variables[let.slot] = let.slot if has_loops else code.module.new_temporary()
         assignments.append(storage.setup.format(name=variables[let.slot]))
 
     let_forms = {let.slot: storage.use for let in definition.lets}

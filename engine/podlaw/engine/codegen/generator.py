@@ -110,9 +110,5 @@ class CodeGenerator(ABC):
         """Return the code for the first use of a value, and for later ones."""
         if is_plain(code):
             return ReusedValue(code, code)
-        name = self.temporary()
+        name = self.module.new_temporary()
         return ReusedValue(f"({name} := {code})", name)
-
-    def temporary(self) -> str:
-        """Return a new variable for use within an expression."""
-        return self.module.new_temporary()

@@ -10,16 +10,56 @@ With `pod` in ``t0``, this becomes the expression ``(part0(e, t0) if t0.f_contai
             return True
         return False
 
-The two ``return`` statements are the *fold* of `any`. ``aggregates.py`` has the folds of `sum`, `list` and the others.
+The two ``return`` statements are the *fold* of `any`. :func:`_choose_fold` has those of `sum`, `list` and the others.
+
+Python calls a function with plain loops several times as fast as it runs a generator.
 """
 
+from typing import NamedTuple
+
 from podlaw.engine.checker.terms import Term
-from podlaw.engine.codegen.aggregates import Fold, fold_of
 from podlaw.engine.codegen.generator import CodeGenerator, is_plain
 from podlaw.engine.codegen.operators import ARITHMETIC
 from podlaw.engine.codegen.writer import Writer, format_call
 from podlaw.engine.syntax.expression_tree import Loop
-from podlaw.engine.syntax.types import QUANTITIES, QUANTITY
+from podlaw.engine.syntax.types import INT64, NUMBER, QUANTITIES, QUANTITY
+
+
+class Fold(NamedTuple):
+    """The code of a loop: ``start`` comes before it, ``step`` is its body, and ``result`` is returned after it."""
+
+    start: str
+    step: str
+    result: str
+    empty: str = ""
+    """The result without elements, if it is simple; it saves the call."""
+
+
+_FOLDS = {
+    "any": Fold("", "return True", "False", "False"),
+    "every": Fold("", "if not {condition}: return False", "True", "True"),
+    "first": Fold("", "return {element}", "None"),
+    "last": Fold("last = None", "last = {element}", "last"),
+    "count": Fold("count = 0", "count += 1", "count"),
+    "map": Fold("entries = {}", "entries[{key}] = {element}", "entries"),
+}
+_FOLD_OF_NO = Fold("", "return False", "True", "True")
+"""For `no x in xs where ...`."""
+_RESULTS = {"list": "tuple(items)", "max": "largest(items)", "min": "min(items, default=None)"}
+_SUMS_OF_ITEMS = {QUANTITY: ("sum_quantities(items)", ""), QUANTITIES: ("sum_by_resource(items)", "{}")}
+
+
+def _choose_fold(term: Term) -> Fold:
+    """Return how an aggregate or quantifier combines its elements."""
+    if term.data in _FOLDS or term.operation == "quantifier":
+        return _FOLDS.get(term.data, _FOLD_OF_NO)
+    if term.data == "sum" and term.type in _SUMS_OF_ITEMS:
+        return Fold("items = []", "items.append({element})", *_SUMS_OF_ITEMS[term.type])
+    if term.data == "sum":
+        return Fold("total = 0", "total += {element}", "wrapped(total)" if term.type in (INT64, NUMBER) else "total")
+    if term.type == QUANTITIES:  # `max of` resource lists
+        return Fold("total = {}", "total = combined(total, {element}, larger)", "total", "{}")
+    return Fold("items = []", "items.append({element})", _RESULTS[term.data], "()" if term.data == "list" else "")
 
 
 def format_aggregate(code: CodeGenerator, term: Term) -> str:
@@ -31,7 +71,7 @@ def format_aggregate(code: CodeGenerator, term: Term) -> str:
 
     # Skip the call for an empty list, if that is cheap to test.
     source = term.loops[0].source
-    result_if_empty = fold_of(term).empty
+    result_if_empty = _choose_fold(term).empty
     if result_if_empty and source.operation == "field":
         elements = code.of(source)
         if is_plain(elements):
@@ -41,7 +81,7 @@ def format_aggregate(code: CodeGenerator, term: Term) -> str:
 
 def format_fold(code: CodeGenerator, term: Term) -> str:
     """Return the body of the function for an aggregate or quantifier."""
-    fold = fold_of(term)
+    fold = _choose_fold(term)
     writer = Writer()
     writer.line(1, fold.start)
     # The `where` of `every` is its claim. All others use it to select elements.
