@@ -5,7 +5,7 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, S
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Any, Final
 
-from podlaw.cases.answering.facets import Ask, CaseError, CaseEvaluator
+from podlaw.cases.answering.facets import CaseError, CaseEvaluator
 from podlaw.cases.answering.own_facets import OUTCOME
 from podlaw.cases.answering.whole_call import Call
 from podlaw.conformance.call_forms import is_refusal, name_status
@@ -175,7 +175,11 @@ def replay_on_server(
 def _replay_calls(
     case: Case, facets: list[str], calls: ServiceCalls, earlier_digests: Callable[[], Collection[str]]
 ) -> CaseResult:
-    result = evaluate_case(case, facets, calls.ask, calls.call)
+    result = CaseResult(case, facets)
+    evaluator = CaseEvaluator(case.input, case.kubernetes, calls.ask, calls.call)
+    for facet in facets:
+        _answer(result, facet, evaluator)
+
     result.depends_on_time = bool(calls.supplied_time)
     result.reason = next((response.reason for response in calls.responses if response.reason), "")
     if result.reason:
@@ -214,15 +218,6 @@ def _undecided_rules(case: Case, responses: Iterable[pb.EvaluateResponse]) -> It
                 is_recorded = finding.summary in case.expect.get("warnings", ())
                 if "undecidedRule" in finding.explanation.more and not is_recorded:
                     yield finding.summary
-
-
-def evaluate_case(case: Case, facets: list[str], ask: Ask, call: Call | None = None) -> CaseResult:
-    """Answer the facets of a case with ``ask`` and ``call`` (see :class:`CaseEvaluator`), and compare them."""
-    result = CaseResult(case, facets)
-    evaluator = CaseEvaluator(case.input, case.kubernetes, ask, call)
-    for facet in facets:
-        _answer(result, facet, evaluator)
-    return result
 
 
 def _answer(result: CaseResult, facet: str, evaluator: CaseEvaluator) -> None:

@@ -11,8 +11,7 @@ from typing import NamedTuple, TypeVar
 
 from podlaw.analysis.node_aliases import with_aliases
 from podlaw.analysis.own_notes import without_notes
-from podlaw.cases.answering.facets import Answered
-from podlaw.cases.answering.messages import read_verdict
+from podlaw.cases.answering.messages import Answered, read_verdict
 from podlaw.cases.answering.own_facets import OWN_FACETS
 from podlaw.cases.answering.request_messages import request_message
 from podlaw.cases.answering.whole_call import Call, local_call

@@ -8,21 +8,16 @@ server.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from typing import Any, Final, Protocol
+from functools import partial
+from typing import Any, Final
 
-from podlaw.cases.answering.node_facets import (
-    NODE_FACETS,
-    POD_TOTAL_FACETS,
-    SURROUNDINGS,
-    HasConclusions,
-    is_stored,
-    totals,
-)
+from podlaw.cases.answering.messages import Answered
+from podlaw.cases.answering.node_facets import NODE_FACETS, POD_TOTAL_FACETS, SURROUNDINGS, is_stored, totals
 from podlaw.cases.answering.own_facets import DEFAULTS, OUTCOME, defaults, outcome
 from podlaw.cases.answering.request_messages import CheckAsNewRequest
 from podlaw.cases.answering.whole_call import CALL_FACETS, POD_FACETS, Call, message_for
 from podlaw.engine import Request, UnsupportedRequest, Verdict
-from podlaw.engine.verdict import Outcome
+from podlaw.engine.verdict import Finding, Outcome
 from podlaw.manifests.units.state import NOT_CHECKED
 from podlaw.messages.requests.facets import ON_NODE
 from podlaw.v1 import policy_pb2 as pb
@@ -30,38 +25,6 @@ from podlaw.v1 import policy_pb2 as pb
 
 class CaseError(Exception):
     """A case that cannot be evaluated; the text says why."""
-
-
-class Denial(Protocol):
-    """One denial or warning of a verdict."""
-
-    @property
-    def name(self) -> str: ...  # noqa: D102
-    @property
-    def message(self) -> str: ...  # noqa: D102
-    @property
-    def field(self) -> str: ...  # noqa: D102
-    @property
-    def summary(self) -> str: ...  # noqa: D102
-    @property
-    def type(self) -> str: ...  # noqa: D102
-    @property
-    def root(self) -> str: ...  # noqa: D102
-
-
-class Answered(HasConclusions, Protocol):
-    """The parts of a verdict that facets need."""
-
-    @property
-    def stage(self) -> str: ...  # noqa: D102
-    @property
-    def refusals(self) -> Sequence[Denial]: ...  # noqa: D102
-    @property
-    def warnings(self) -> Sequence[Denial]: ...  # noqa: D102
-    @property
-    def objects(self) -> Mapping[str, Any]: ...  # noqa: D102
-    @property
-    def patches(self) -> Mapping[str, list[dict[str, Any]]]: ...  # noqa: D102
 
 
 Ask = Callable[[Request], Answered]
@@ -155,7 +118,7 @@ def subject_of(given: Mapping[str, Any]) -> str:
     return next((name for name in ("pod", "persistentVolumeClaim") if name in given), "")
 
 
-def _is_rejected(verdict: HasConclusions) -> bool:
+def _is_rejected(verdict: Answered) -> bool:
     """In a case, ``allowed`` only says that nothing rejects the object. The engine's also needs decided rules."""
     return verdict.is_rejected if isinstance(verdict, Verdict) else not verdict.allowed
 
@@ -205,24 +168,21 @@ def _check(evaluator: CaseEvaluator) -> list[str]:
     return [refusal.message for refusal in evaluator.judged("check").refusals]
 
 
-def _validation_facet(name: str) -> Callable[[CaseEvaluator], list[list[Any]]]:
-    """Return a function that lists the errors of each object in an input, such as ``limitRanges``."""
+def _validation(name: str, evaluator: CaseEvaluator) -> list[list[Any]]:
+    """List the errors of each object in an input, such as ``limitRanges``."""
+    # In a case with a Pod or claim, these inputs belong to the request about that object.
+    circumstances = () if subject_of(evaluator.given) else ("namespace", "time", "user")
+    verdict = evaluator.verdict((name, *circumstances))
 
-    def validation(evaluator: CaseEvaluator) -> list[list[Any]]:
-        # In a case with a Pod or claim, these inputs belong to the request about that object.
-        circumstances = () if subject_of(evaluator.given) else ("namespace", "time", "user")
-        verdict = evaluator.verdict((name, *circumstances))
-        objects = evaluator.given.get(name) or ()
-        errors = []
-        for index in range(len(objects)):
-            root = f"{name}[{index}]"
-            errors.append([_error(refusal) for refusal in verdict.refusals if refusal.root == root])
-        return errors
-
-    return validation
+    objects = evaluator.given.get(name) or ()
+    errors = []
+    for index in range(len(objects)):
+        root = f"{name}[{index}]"
+        errors.append([_error(refusal) for refusal in verdict.refusals if refusal.root == root])
+    return errors
 
 
-def _error(refusal: Denial) -> str | dict[str, str]:
+def _error(refusal: Finding | pb.Finding) -> str | dict[str, str]:
     if not refusal.field:
         return refusal.message
     return {"field": refusal.field, "type": refusal.type, "detail": refusal.message}
@@ -249,29 +209,21 @@ def _requests_and_limits(resources: Mapping[str, Any]) -> dict[str, Any]:
     return {name: dict(resources.get(name) or {}) for name in ("requests", "limits")}
 
 
-def _call_facet(facet: str) -> Callable[[CaseEvaluator], Any]:
-    """Return a function that reads a facet from the response to a whole call."""
-
-    def answer(evaluator: CaseEvaluator) -> Any:
-        if (answered := CALL_FACETS[facet](evaluator.whole_response(facet))) is None:
-            raise UnsupportedRequest(f"the response lacks {facet}")
-        return answered
-
-    return answer
+def _call_facet(facet: str, evaluator: CaseEvaluator) -> Any:
+    """Read a facet from the response to a whole call."""
+    if (answered := CALL_FACETS[facet](evaluator.whole_response(facet))) is None:
+        raise UnsupportedRequest(f"the response lacks {facet}")
+    return answered
 
 
-def _conclusion_facet(name: str) -> Callable[[CaseEvaluator], Any]:
-    """Return a function that answers a facet with the conclusion of the same name."""
-
-    def conclusion(evaluator: CaseEvaluator) -> Any:
-        verdict = totals(evaluator) if name in POD_TOTAL_FACETS and is_stored(evaluator) else evaluator.judged()
-        if "pod" in evaluator.given and not verdict.conclusions and _is_rejected(verdict):
-            return None  # the Pod cannot be decoded, so there are no conclusions
-        if name not in verdict.conclusions:
-            raise UnsupportedRequest(f"this policy does not conclude {name}")
-        return verdict.conclusions[name]
-
-    return conclusion
+def _conclusion(name: str, evaluator: CaseEvaluator) -> Any:
+    """Answer a facet with the conclusion of the same name."""
+    verdict = totals(evaluator) if name in POD_TOTAL_FACETS and is_stored(evaluator) else evaluator.judged()
+    if "pod" in evaluator.given and not verdict.conclusions and _is_rejected(verdict):
+        return None  # the Pod cannot be decoded, so there are no conclusions
+    if name not in verdict.conclusions:
+        raise UnsupportedRequest(f"this policy does not conclude {name}")
+    return verdict.conclusions[name]
 
 
 VALIDATIONS: Final = ("limitRangeValidation", "resourceQuotaValidation")
@@ -285,13 +237,13 @@ FACETS: Final[dict[str, Callable[[CaseEvaluator], Any]]] = {
     OUTCOME: _outcome,
     DEFAULTS: _defaults,
     "warnings": _warnings,
-    "limitRangeValidation": _validation_facet("limitRanges"),
-    "resourceQuotaValidation": _validation_facet("resourceQuotas"),
+    "limitRangeValidation": partial(_validation, "limitRanges"),
+    "resourceQuotaValidation": partial(_validation, "resourceQuotas"),
     "limitRangerInject": _inject,
     "limitRangerCheck": _check,
-    **{name: _conclusion_facet(name) for name in _CONCLUSIONS},
+    **{name: partial(_conclusion, name) for name in _CONCLUSIONS},
     **NODE_FACETS,
-    **{facet: _call_facet(facet) for facet in CALL_FACETS},
+    **{facet: partial(_call_facet, facet) for facet in CALL_FACETS},
 }
 
 FACETS_BY_INPUT: Final[dict[str, tuple[str, ...]]] = {

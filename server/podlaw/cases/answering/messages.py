@@ -2,12 +2,13 @@
 
 import json
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from typing import Any, Final
 
 from google.protobuf import json_format
 
 from podlaw.analysis.orders import RANDOM_ORDER
+from podlaw.engine import Verdict
 from podlaw.evaluation.doubts.injected_sidecars import INJECTED
 from podlaw.evaluation.doubts.lost_reads import LOST_FIELD
 from podlaw.evaluation.doubts.older_kubelet import OLDER_KUBELET
@@ -44,7 +45,11 @@ class Message:
     warnings: tuple[pb.Finding, ...]
     conclusions: Mapping[str, Any]
     objects: Mapping[str, Any]
-    patches: Mapping[str, list[dict[str, Any]]] = field(default_factory=dict)
+    patches: Mapping[str, list[dict[str, Any]]]
+
+
+Answered = Verdict | Message
+"""A verdict from this process or from a server."""
 
 
 def read_verdict(verdict: pb.Verdict) -> Message:

@@ -4,19 +4,12 @@ For example, ``scheduling`` is made of the conclusions ``fits`` and ``fitReasons
 """
 
 from collections.abc import Callable, Mapping, Sequence
+from functools import partial
 from typing import Any, Final, Protocol
 
+from podlaw.cases.answering.messages import Answered
 from podlaw.cases.answering.sync_cycles import looks, step_of, thresholds_of
 from podlaw.engine import FieldViolation, RequestError
-
-
-class HasConclusions(Protocol):
-    """The parts of a verdict that node facets need."""
-
-    @property
-    def allowed(self) -> bool: ...  # noqa: D102
-    @property
-    def conclusions(self) -> Mapping[str, Any]: ...  # noqa: D102
 
 
 class Case(Protocol):
@@ -26,8 +19,8 @@ class Case(Protocol):
 
     def verdict(  # noqa: D102
         self, inputs: Sequence[str], question: str = "", instead: Mapping[str, Any] | None = None
-    ) -> HasConclusions: ...
-    def answer_to(self, inputs: Mapping[str, Any], question: str) -> HasConclusions: ...  # noqa: D102
+    ) -> Answered: ...
+    def answer_to(self, inputs: Mapping[str, Any], question: str) -> Answered: ...  # noqa: D102
 
 
 SURROUNDINGS: Final = (
@@ -56,7 +49,7 @@ def is_stored(case: Case) -> bool:
     return case.given.get("stored") is True
 
 
-def totals(case: Case) -> HasConclusions:
+def totals(case: Case) -> Answered:
     """Return the verdict on the totals and QoS class of a stored pod."""
     return case.verdict(("pod", "kubeletConfig"), "totals")
 
@@ -105,18 +98,14 @@ def _storage_evicted(case: Case) -> list[str]:
     return list(messages)
 
 
-def _ranking_facet(name: str, default: Any) -> Callable[[Case], Any]:
-    """Return a function that answers with one conclusion of the question ``ranking``."""
-
-    def answer(case: Case) -> Any:
-        instead = {"summary": case.given.get("summary") or {}, **_disk_inputs(case)}
-        return case.verdict((*_EVICTION_INPUTS, "signal"), "ranking", instead).conclusions.get(name, default)
-
-    return answer
+def _ranking(name: str, default: Any, case: Case) -> Any:
+    """Return one conclusion of the question ``ranking``."""
+    instead = {"summary": case.given.get("summary") or {}, **_disk_inputs(case)}
+    return case.verdict((*_EVICTION_INPUTS, "signal"), "ranking", instead).conclusions.get(name, default)
 
 
 def _ties(case: Case) -> list[Any]:
-    return list(_ranking_facet("rankingTies", {})(case).values())
+    return list(_ranking("rankingTies", {}, case).values())
 
 
 def _pod_name(pod: Mapping[str, Any]) -> str:
@@ -124,13 +113,13 @@ def _pod_name(pod: Mapping[str, Any]) -> str:
     return str((pod.get("metadata") or {}).get("name") or "")
 
 
-def _config_facet(name: str, default: Any) -> Callable[[Case], Any]:
-    """Return a function that answers with one conclusion about the kubelet's configuration."""
-    return lambda case: case.verdict(("kubeletConfig", "fillIn"), "thresholds").conclusions.get(name, default)
+def _config(name: str, default: Any, case: Case) -> Any:
+    """Return one conclusion about the kubelet's configuration."""
+    return case.verdict(("kubeletConfig", "fillIn"), "thresholds").conclusions.get(name, default)
 
 
 def _thresholds(case: Case) -> Any:
-    return thresholds_of(_config_facet("thresholds", [])(case))
+    return thresholds_of(_config("thresholds", [], case))
 
 
 def _fit(case: Case) -> dict[str, Any]:
@@ -175,11 +164,11 @@ NODE_FACETS: Final[dict[str, Callable[[Case], Any]]] = {
     "localStorageEviction": _storage_eviction,
     "localStorageEvictions": _storage_evictions,
     "localStorageEvicted": _storage_evicted,
-    "ranking": _ranking_facet("ranking", []),
-    "evicted": _ranking_facet("evicted", ""),
-    "skipped": _ranking_facet("skipped", []),
+    "ranking": partial(_ranking, "ranking", []),
+    "evicted": partial(_ranking, "evicted", ""),
+    "skipped": partial(_ranking, "skipped", []),
     "rankingTies": _ties,
-    "configError": _config_facet("configError", ""),
+    "configError": partial(_config, "configError", ""),
     "thresholds": _thresholds,
     "steps": _steps,
     "nodeConditions": _conditions,

@@ -24,11 +24,7 @@ _OBJECT_FIELDS: Final = {
     "runtimeClass": "runtime_class",
     "defaultStorageClass": "default_storage_class",
 }
-_DOCUMENTS: Final = {
-    "summary": "summary",
-    "kubeletConfig": "kubelet_config",
-    "summaryAfterReclaim": "summary_after_reclaim",
-}
+_STATE_FIELDS: Final = pb.NodeState.DESCRIPTOR.fields_by_camelcase_name
 _OTHER_ADMISSION_INPUTS: Final = frozenset({"limitRanges", "resourceQuotas", "time", "user"})
 _OPERATIONS: Final = {"CREATE": pb.OPERATION_CREATE, "UPDATE": pb.OPERATION_UPDATE, "BIND": pb.OPERATION_BIND}
 
@@ -132,12 +128,12 @@ def _write_state(state: pb.NodeState, inputs: Mapping[str, Any]) -> None:
                 state.disk_info.SetInParent()
                 json_format.ParseDict(value, state.disk_info)
             case "signal" | "at" | "unboundPods" | "fillIn":
-                setattr(state, state.DESCRIPTOR.fields_by_camelcase_name[name].name, value)
+                setattr(state, _STATE_FIELDS[name].name, value)
             case "assumedUsage":
                 state.assumed_usage.update(value)
             case "metrics":
                 state.metrics.append(encode({"kind": "List", "items": value}).decode())
             case "summary" | "kubeletConfig" | "summaryAfterReclaim":
-                setattr(state, _DOCUMENTS[name], encode(value).decode())
+                setattr(state, _STATE_FIELDS[name].name, encode(value).decode())
             case _:
                 state.memories[name] = encode(value).decode()

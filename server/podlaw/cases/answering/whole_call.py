@@ -4,9 +4,7 @@ Such a request covers both admission and the Pod's fate on a node. Its facets ar
 other node facets each evaluate a single question of the policy.
 """
 
-import re
 from collections.abc import Callable, Mapping
-from dataclasses import asdict, dataclass
 from functools import partial
 from typing import Any, Final
 
@@ -94,86 +92,51 @@ def node_input(inputs: Mapping[str, Any], state: pb.NodeState) -> dict[str, Any]
     return case_input
 
 
-@dataclass(slots=True)
-class _ContainerFacet:
-    """A container in :class:`_PodFacet`."""
-
-    requests: dict[str, str]
-    limits: dict[str, str]
-    oom_score_adj: int | None
-    cgroup: dict[str, str] | None
-
-
-@dataclass(slots=True)
-class _PodFacet:
-    """The facet for the Pod on its node; None is unknown. A case has the names in camel case."""
-
-    admitted: bool
-    qos_class: str | None = None
-    cgroup_tier: str | None = None
-    requests: dict[str, str] | None = None
-    limits: dict[str, str] | None = None
-    storage_budget: str | None = None
-    containers: dict[str, _ContainerFacet] | None = None
-    cgroup: dict[str, str] | None = None
-    fits: bool | None = None
-    fit_reasons: list[str] | None = None
-    memory_volumes: dict[str, str] | None = None
-    ranks: dict[str, int] | None = None
-    evicted: bool | None = None
-    eviction_cause: str | None = None
-    eviction_message: str | None = None
-
-
 def on_node(response: pb.EvaluateResponse) -> dict[str, Any] | None:
     """Return the facet for the Pod on its node, without the parts that are unknown."""
     if not response.verdict.HasField("on_node"):
         return None
     pod = response.verdict.on_node
-    facet = _PodFacet(
-        admitted=not is_rejected(response.verdict),
-        containers={container.name: _container_facet(container) for container in pod.containers} or None,
-        cgroup=_cgroup_files(pod.cgroup),
-        ranks={rank.signal: rank.rank for rank in pod.ranks} or None,
-    )
-
+    facet: dict[str, Any] = {"admitted": not is_rejected(response.verdict)}
     if pod.qos.qos_class:
-        facet.qos_class = pod.qos.qos_class
-        facet.cgroup_tier = pod.qos.cgroup_tier
-        facet.requests = dict(pod.requests)
-        facet.limits = dict(pod.limits)
-        facet.storage_budget = pod.storage.budget
+        facet["qosClass"] = pod.qos.qos_class
+        facet["cgroupTier"] = pod.qos.cgroup_tier
+        facet["requests"] = dict(pod.requests)
+        facet["limits"] = dict(pod.limits)
+        facet["storageBudget"] = pod.storage.budget
+    if pod.containers:
+        facet["containers"] = {container.name: _container_facet(container) for container in pod.containers}
+    if cgroup := _cgroup_files(pod.cgroup):
+        facet["cgroup"] = cgroup
 
     is_fit_known = has_room(pod) or pod.fit.fits == pb.DECISION_NO
     if is_fit_known:
-        facet.fits = has_room(pod)
-        facet.fit_reasons = sorted(pod.fit.reasons)
+        facet["fits"] = has_room(pod)
+        facet["fitReasons"] = sorted(pod.fit.reasons)
 
     unknown_parts = {unknown.part for unknown in pod.unknown}
     if "memoryVolumes" not in unknown_parts:
-        facet.memory_volumes = dict(pod.memory_volumes)
+        facet["memoryVolumes"] = dict(pod.memory_volumes)
+    if pod.ranks:
+        facet["ranks"] = {rank.signal: rank.rank for rank in pod.ranks}
 
     decision = pod.eviction.first_cycle or pod.eviction.evicted  # the profiles do not require `first_cycle`
     if decision == pb.DECISION_YES:
-        facet.evicted = True
-        facet.eviction_cause = pod.eviction.check
-        facet.eviction_message = pod.eviction.message
+        facet["evicted"] = True
+        facet["evictionCause"] = pod.eviction.check
+        facet["evictionMessage"] = pod.eviction.message
     elif decision == pb.DECISION_NO:
-        facet.evicted = False
-    return asdict(facet, dict_factory=_known_fields)
+        facet["evicted"] = False
+    return facet
 
 
-def _known_fields(fields: list[tuple[str, Any]]) -> dict[str, Any]:
-    return {_camel_case(name): value for name, value in fields if value is not None}
-
-
-def _camel_case(name: str) -> str:
-    return re.sub("_(.)", lambda match: match[1].upper(), name)
-
-
-def _container_facet(container: pb.ContainerOnNode) -> _ContainerFacet:
-    score = container.oom_score_adj if container.HasField("oom_score_adj") else None
-    return _ContainerFacet(dict(container.requests), dict(container.limits), score, _cgroup_files(container.cgroup))
+def _container_facet(container: pb.ContainerOnNode) -> dict[str, Any]:
+    facet: dict[str, Any] = {"requests": dict(container.requests), "limits": dict(container.limits)}
+    if container.HasField("oom_score_adj"):
+        facet["oomScoreAdj"] = container.oom_score_adj
+    if cgroup := _cgroup_files(container.cgroup):
+        facet["cgroup"] = cgroup
+    return facet
 
 
 def _cgroup_files(cgroup: pb.Cgroup) -> dict[str, str] | None:

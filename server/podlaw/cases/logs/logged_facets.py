@@ -20,16 +20,8 @@ from dataclasses import replace
 from typing import Any, Final
 
 from podlaw.analysis.binding import BIND
-from podlaw.cases.answering.facets import (
-    FACETS_BY_INPUT,
-    FACETS_BY_QUESTION,
-    Answered,
-    Ask,
-    CaseError,
-    CaseEvaluator,
-    subject_of,
-)
-from podlaw.cases.answering.messages import read_verdict
+from podlaw.cases.answering.facets import FACETS_BY_INPUT, FACETS_BY_QUESTION, Ask, CaseError, CaseEvaluator, subject_of
+from podlaw.cases.answering.messages import Answered, read_verdict
 from podlaw.cases.answering.node_facets import POD_TOTAL_FACETS
 from podlaw.cases.answering.own_facets import DEFAULTS, OUTCOME, defaults, outcome
 from podlaw.cases.answering.whole_call import CALL_FACETS
