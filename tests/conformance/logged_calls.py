@@ -4,7 +4,8 @@ import json
 import random
 from datetime import datetime
 
-from podlaw.cases.logs.logged import CaseMaker
+from podlaw.cases.logs.logged import make_cases
+from podlaw.cases.logs.policy_cache import PolicyCache
 from podlaw.messages.requests import typed
 from podlaw.server.answering import Job, answer
 from podlaw.server.decision_log import Entry
@@ -43,12 +44,12 @@ def exchange(policy, request):
 
 
 def write_log(file, policy, exchanges, times=(LOGGED_AT,)):
-    maker = CaseMaker(lambda: policy)
+    policies = PolicyCache([policy])
     cases = []
     for time in times:
         for number, (method, request, response) in enumerate(exchanges):
-            cases += maker.cases(
-                Entry(datetime.fromisoformat(time).timestamp(), method, str(number), request, response)
+            cases += make_cases(
+                Entry(datetime.fromisoformat(time).timestamp(), method, str(number), request, response), policies
             )
     file.write_text("".join(f"{json.dumps(case)}\n" for case in cases))
     return cases

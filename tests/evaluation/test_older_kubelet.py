@@ -4,7 +4,8 @@ import json
 
 import pytest
 
-from podlaw.cases.logs.logged import CaseMaker
+from podlaw.cases.logs.logged import make_cases
+from podlaw.cases.logs.policy_cache import PolicyCache
 from podlaw.evaluation.call import evaluate
 from podlaw.server.decision_log import Entry
 from podlaw.v1 import policy_pb2 as pb
@@ -90,7 +91,7 @@ def test_commands_say_how_to_name_the_version(podlaw, tmp_path, monkeypatch, com
 def test_a_logged_call_replays(policy, podlaw, tmp_path, fields):
     message = request(**fields)
     entry = Entry(0.0, "Evaluate", "id", message.SerializeToString(), evaluate(message, policy).SerializeToString())
-    (case,) = CaseMaker(lambda: policy).cases(entry)
+    (case,) = make_cases(entry, PolicyCache([policy]))
     assert "onNode" in case["expect"]
     (tmp_path / "log.jsonl").write_text(json.dumps(case))
     ran = podlaw("cases", "replay", tmp_path / "log.jsonl")

@@ -4,7 +4,8 @@ import json
 
 import pytest
 
-from podlaw.cases.logs.logged import CaseMaker
+from podlaw.cases.logs.logged import make_cases
+from podlaw.cases.logs.policy_cache import PolicyCache
 from podlaw.engine import Policy, RequestError
 from podlaw.evaluation.call import evaluate
 from podlaw.messages.requests.request_builder import request_with
@@ -195,7 +196,7 @@ def test_a_quota_alone_needs_no_status(policy):
 def test_a_logged_call_with_such_a_warning_replays(policy, podlaw, tmp_path):
     request = request_with({"pod": LARGE, "resourceQuotas": [WRITTEN_QUOTA]}, pb.EvaluateRequest())
     entry = Entry(0.0, "Evaluate", "id", request.SerializeToString(), evaluate(request, policy).SerializeToString())
-    (case,) = CaseMaker(lambda: policy).cases(entry)
+    (case,) = make_cases(entry, PolicyCache([policy]))
     (tmp_path / "log.jsonl").write_text(json.dumps(case))
     ran = podlaw("cases", "replay", tmp_path / "log.jsonl")
     assert ran.status == 0, ran

@@ -5,7 +5,8 @@ import json
 import pytest
 
 from podlaw.api import evaluate_manifests
-from podlaw.cases.logs.logged import CaseMaker
+from podlaw.cases.logs.logged import make_cases
+from podlaw.cases.logs.policy_cache import PolicyCache
 from podlaw.conformance.case_files.format import build_case
 from podlaw.conformance.replaying import replay_on_service
 from podlaw.evaluation.caching.response_cache import ResponseCache
@@ -144,7 +145,7 @@ def test_a_rejection_stands(policy):
 def test_a_logged_call_replays_as_it_was_answered(policy, inputs):
     request = request_with(inputs, pb.EvaluateRequest())
     entry = Entry(0.5, "Evaluate", "1", request.SerializeToString(), evaluate(request, policy).SerializeToString())
-    (fields,) = CaseMaker(lambda: policy).cases(entry)
+    (fields,) = make_cases(entry, PolicyCache([policy]))
     case = build_case(json.loads(json.dumps(fields)), "log", 1)
     assert replay_on_service(case, list(case.expect), policy).differing == {}
 

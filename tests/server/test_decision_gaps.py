@@ -9,6 +9,7 @@ import pytest
 
 from podlaw.cases.logs import decision_writer
 from podlaw.conformance.case_files.format import read_corpus
+from podlaw.engine.syntax.rule_files import rule_files
 from podlaw.server import decision_log
 from podlaw.server.calls import Call
 from podlaw.server.decision_log import DecisionLog
@@ -35,8 +36,9 @@ def test_a_gap_is_recorded_when_writing_resumes(tmp_path, policy):
     call = Call(method, "id-1", "", "OK", 0.0, 0.0, {}, request, response)
 
     async def run():
-        command = (sys.executable, "-m", "podlaw.cases.logs.decision_writer", str(file), str(RULES), "1")
+        command = (sys.executable, "-m", "podlaw.cases.logs.decision_writer", str(file), "1")
         async with DecisionLog(command, file=file) as log:
+            log.use_rules(pickle.dumps([rule_files(RULES)]))
             for _ in range(3):
                 log(call)
             await until(lambda: log.lost == 3)
@@ -81,5 +83,5 @@ def test_the_writer_lowers_its_priority_once_it_has_rules(monkeypatch, tmp_path)
     monkeypatch.setattr(decision_writer, "_switch_rules", lambda *_: steps.append("load"))
     monkeypatch.setattr("os.nice", lambda _: steps.append("lower"))
     monkeypatch.setattr("signal.signal", lambda *_: None)
-    decision_writer.main(tmp_path / "log", RULES, 100)
+    decision_writer.main(tmp_path / "log", 100)
     assert steps == ["load", "lower", "load"]

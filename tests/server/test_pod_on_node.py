@@ -4,7 +4,8 @@ import pytest
 
 from podlaw import api
 from podlaw.cases.answering.facets import expectation
-from podlaw.cases.logs.logged import CaseMaker
+from podlaw.cases.logs.logged import make_cases
+from podlaw.cases.logs.policy_cache import PolicyCache
 from podlaw.server.decision_log import Entry
 from podlaw.v1 import policy_pb2 as pb
 from tests import builders
@@ -190,7 +191,7 @@ def test_a_logged_decision_replays(stub, policy, question, facet):
     request = pb.EvaluateRequest(pod=sent(pod("c")), limit_ranges=[sent(DEFAULTS)], node=state, question=question)
     response = stub.Evaluate(request, timeout=DEADLINE).SerializeToString()
     entry = Entry(seconds=0, request_id="id", method="Evaluate", request=request.SerializeToString(), response=response)
-    (case,) = CaseMaker(lambda: policy).cases(entry)
+    (case,) = make_cases(entry, PolicyCache([policy]))
     assert expectation(case, [facet], policy.evaluate) == {facet: case["expect"][facet]}
 
 

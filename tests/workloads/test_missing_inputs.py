@@ -5,7 +5,8 @@ import json
 import pytest
 
 from podlaw import api
-from podlaw.cases.logs.logged import CaseMaker
+from podlaw.cases.logs.logged import make_cases
+from podlaw.cases.logs.policy_cache import PolicyCache
 from podlaw.engine import Policy, Request, RequestError
 from podlaw.evaluation.caching.response_cache import ResponseCache
 from podlaw.evaluation.call import evaluate
@@ -200,7 +201,7 @@ def test_the_server_fills_in_the_time_returns_it_and_logs_it(house, policy):
     request = pb.EvaluateRequest(pod={"text": json.dumps(pod(container("old")))})
     sent, data = served(house, request)
     response = pb.EvaluateResponse.FromString(data)
-    (case,) = CaseMaker(lambda: house).cases(Entry(0.0, "Evaluate", "id", sent, data))
+    (case,) = make_cases(Entry(0.0, "Evaluate", "id", sent, data), PolicyCache([house]))
     assert response.outcome == ADMITTED
     assert response.time == case["input"]["time"] > "2026"
     assert house.evaluate(Request(case["input"])).allowed

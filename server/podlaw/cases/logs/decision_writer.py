@@ -14,7 +14,8 @@ from functools import partial
 from pathlib import Path
 from typing import Final
 
-from podlaw.cases.logs.logged import CaseMaker, NodeTooLargeError
+from podlaw.cases.logs.logged import NodeTooLargeError, make_cases
+from podlaw.cases.logs.policy_cache import PolicyCache
 from podlaw.cases.logs.secret_fields import secret_fields
 from podlaw.engine import Policy
 from podlaw.manifests.decoding.plain_json import encode_like_python
@@ -26,15 +27,15 @@ _NICE: Final = 10
 _NO_GAP: Final = Gap(count=0)
 
 
-def main(file: Path, folder: Path, max_bytes: int, *others: Path) -> None:
+def main(file: Path, max_bytes: int) -> None:
     """Append the calls that arrive to ``file``, which is renamed to ``FILE.1`` when it reaches ``max_bytes``.
 
-    The file ``-`` is standard output, which has no limit. ``folder`` and ``others`` hold the server's rules.
+    The file ``-`` is standard output, which has no limit. The server sends its rules before the first call.
     """
     for number in (signal.SIGTERM, signal.SIGHUP):
         signal.signal(number, signal.SIG_IGN)
 
-    maker = CaseMaker(*(partial(Policy.load, rules) for rules in (folder, *others)))
+    cache = PolicyCache()
     write = _print if file == STANDARD_OUTPUT else partial(append, file, max_bytes=max_bytes)
     unrecorded = _NO_GAP
     has_low_priority = False
@@ -44,10 +45,10 @@ def main(file: Path, folder: Path, max_bytes: int, *others: Path) -> None:
             continue
 
         if isinstance(message, bytes):
-            _switch_rules(maker, message)
+            _switch_rules(cache, message)
         else:
             unrecorded = _record_gap(unrecorded, write)
-            _write_entry(message, maker, write, file)
+            _write_entry(message, cache, write, file)
 
         # The rules are loaded now. At a low priority, that can take minutes on a busy machine.
         if not has_low_priority:
@@ -55,10 +56,10 @@ def main(file: Path, folder: Path, max_bytes: int, *others: Path) -> None:
             has_low_priority = True
 
 
-def _write_entry(entry: Entry, maker: CaseMaker, write: Callable[[bytes], None], file: Path) -> None:
+def _write_entry(entry: Entry, cache: PolicyCache, write: Callable[[bytes], None], file: Path) -> None:
     """Write the cases of a call, and tell the server whether that worked."""
     try:
-        for case in maker.cases(entry):
+        for case in make_cases(entry, cache):
             write(encode_like_python(case) + b"\n")
     except OSError as error:
         _report_failure(f"{file}: {error.strerror}")
@@ -81,10 +82,10 @@ def _record_gap(gap: Gap, write: Callable[[bytes], None]) -> Gap:
     return _NO_GAP
 
 
-def _switch_rules(maker: CaseMaker, pickled_files: bytes) -> None:
+def _switch_rules(cache: PolicyCache, pickled_files: bytes) -> None:
     """Use the rules that the server has sent, and tell it which secrets they keep from being masked."""
     policies = [Policy.from_files(files) for files in pickle.loads(pickled_files)]  # noqa: S301 - from the server
-    maker.use(policies)
+    cache.use(policies)
 
     fields = dict.fromkeys(field for policy in policies for field in secret_fields(policy))
     if fields:
@@ -117,4 +118,4 @@ def _print(line: bytes) -> None:
 
 
 if __name__ == "__main__":
-    main(Path(sys.argv[1]), Path(sys.argv[2]), int(sys.argv[3]) * _MEBIBYTE, *map(Path, sys.argv[4:]))
+    main(Path(sys.argv[1]), int(sys.argv[2]) * _MEBIBYTE)

@@ -11,14 +11,13 @@ If the node of a request cannot be logged, the answer about admission still make
 """
 
 import time
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from podlaw.cases.answering.whole_call import NODE_OBJECTS
 from podlaw.cases.logs.logged_facets import read_defaults_facet, read_facets_without_node, read_node_facets
 from podlaw.cases.logs.logged_request import LoggedRequest, build_case_input, read_request
 from podlaw.cases.logs.policy_cache import PolicyCache
-from podlaw.engine import Policy
 from podlaw.evaluation.doubts.lost_reads import typed_inputs
 from podlaw.manifests.decoding.decoder import encode
 from podlaw.messages.encoding import decode, decode_response
@@ -45,47 +44,38 @@ class _NodeNeededError(Exception):
     """The node of a request cannot be logged, and without it there is nothing to compare."""
 
 
-class CaseMaker:
-    """Makes cases, and masks what the rules that answered cannot read."""
+def make_cases(entry: Entry, policies: PolicyCache) -> Iterator[dict[str, Any]]:
+    """Yield a case for each request in a call that has an answer which replay can compare.
 
-    def __init__(self, load: Callable[[], Policy], *others: Callable[[], Policy]) -> None:
-        """Each function loads one served policy. They are called again when a response has an unknown digest."""
-        self._policies = PolicyCache([load, *others])
+    What the rules that answered cannot read is masked.
 
-    def use(self, policies: Sequence[Policy]) -> None:
-        """Use these policies from now on; the functions that load them are not called again."""
-        self._policies.use(policies)
+    :raises NodeTooLargeError: after the other cases, if a request has none for that reason.
+    """
+    timestamp = _format_time(entry.seconds)
+    has_lost_case = False
+    for number, (request, response) in enumerate(exchanges(entry)):
+        assume_control_plane(request, entry.control_plane)
+        case: dict[str, Any] | None
+        try:
+            if entry.lost_nodes and request.HasField("node"):
+                case = _make_case_under_load(request, response, policies)
+            else:
+                case = _make_case(request, response, policies)
+        except _NodeNeededError:
+            has_lost_case = True
+            continue
+        if case is None:
+            continue
 
-    def cases(self, entry: Entry) -> Iterator[dict[str, Any]]:
-        """Yield a case for each request in a call that has an answer which replay can compare.
+        case_id = f"{timestamp}/{entry.request_id}"
+        if entry.method == "BatchEvaluate":
+            case_id += f"/{number}"
+        yield {"id": case_id, "time": timestamp, "requestId": entry.request_id, **case}
 
-        :raises NodeTooLargeError: after the other cases, if a request has none for that reason.
-        """
-        timestamp = _format_time(entry.seconds)
-        has_lost_case = False
-        for number, (request, response) in enumerate(exchanges(entry)):
-            assume_control_plane(request, entry.control_plane)
-            case: dict[str, Any] | None
-            try:
-                if entry.lost_nodes and request.HasField("node"):
-                    case = _make_case_under_load(request, response, self._policies)
-                else:
-                    case = _make_case(request, response, self._policies)
-            except _NodeNeededError:
-                has_lost_case = True
-                continue
-            if case is None:
-                continue
-
-            case_id = f"{timestamp}/{entry.request_id}"
-            if entry.method == "BatchEvaluate":
-                case_id += f"/{number}"
-            yield {"id": case_id, "time": timestamp, "requestId": entry.request_id, **case}
-
-        if has_lost_case and entry.lost_nodes:
-            raise NodeTooLargeError("the writer is too slow for calls that are only about a node")
-        if has_lost_case:
-            raise NodeTooLargeError(f"the node is larger than {MAX_NODE_BYTES // 1024} KiB")
+    if has_lost_case and entry.lost_nodes:
+        raise NodeTooLargeError("the writer is too slow for calls that are only about a node")
+    if has_lost_case:
+        raise NodeTooLargeError(f"the node is larger than {MAX_NODE_BYTES // 1024} KiB")
 
 
 def exchanges(entry: Entry) -> Iterator[tuple[pb.EvaluateRequest, pb.EvaluateResponse]]:

@@ -26,7 +26,7 @@ def run(options: argparse.Namespace) -> int:
     rules = rules_folder(options.rules)
     try:
         webhook = _create_webhook(options)
-        log = decision_log(options, rules)
+        log = decision_log(options)
     except (ClusterError, OSError, ValueError) as error:
         sys.stderr.write(f"podlaw: {error}\n")
         return 2
