@@ -41,10 +41,10 @@ def test_an_error_shows_when_the_rule_is_needed_and_in_every_full_check(shipped)
 
 
 def test_a_server_does_not_wait_until_an_edited_rule_is_needed(shipped):
-    assert load_versions([shipped], list)
+    assert load_versions([shipped], [])
     add_rule(shipped, "pod.colour is empty")
     with pytest.raises(PolicyError, match="no field `colour`"):
-        load_versions([shipped], list)
+        load_versions([shipped], [])
 
 
 def test_a_syntax_error_shows_at_once(shipped):

@@ -5,6 +5,7 @@ from unittest.mock import AsyncMock
 
 from podlaw.server.calls import Call, CallLog
 from podlaw.server.dispatcher import Dispatcher
+from podlaw.server.jobs import JobResult
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import pod
 from tests.conformance.logged_calls import text
@@ -32,5 +33,5 @@ def test_a_batch_that_takes_two_turns_keeps_the_traceback(monkeypatch):
 def test_neither_sampling_nor_the_log_level_hides_it(caplog):
     log = CallLog(every=100)
     for logged in ({}, {"fault": "KeyError"}):
-        log(Call("BatchEvaluate", "id-1", "", "OK", 0.0, 0.0, logged, b"", b""))
+        log(Call("BatchEvaluate", "id-1", "", "OK", 0.0, b"", JobResult(b"", logged=logged)))
     assert [(record.levelname, record.fields["fault"]) for record in caplog.records] == [("ERROR", "KeyError")]

@@ -13,6 +13,7 @@ from podlaw.engine.syntax.rule_files import rule_files
 from podlaw.server import decision_log
 from podlaw.server.calls import Call
 from podlaw.server.decision_log import DecisionLog
+from podlaw.server.jobs import JobResult
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import pod
 from tests.conformance.logged_calls import exchange, text
@@ -20,7 +21,7 @@ from tests.places import RULES
 from tests.serving import DEADLINE
 
 STUCK_WRITER = sys.executable, "-c", "import time; time.sleep(1000)"
-EMPTY_CALL = Call("Evaluate", "id-1", "", "OK", 0.0, 0.0, {}, b"", b"")
+EMPTY_CALL = Call("Evaluate", "id-1", "", "OK", 0.0, b"", JobResult(b""))
 
 
 async def until(condition):
@@ -33,7 +34,7 @@ async def until(condition):
 def test_a_gap_is_recorded_when_writing_resumes(tmp_path, policy):
     file = tmp_path / "not yet there" / "log"
     method, request, response = exchange(policy, pb.EvaluateRequest(pod=text(pod())))
-    call = Call(method, "id-1", "", "OK", 0.0, 0.0, {}, request, response)
+    call = Call(method, "id-1", "", "OK", 0.0, request, JobResult(response))
 
     async def run():
         command = (sys.executable, "-m", "podlaw.cases.logs.decision_writer", str(file), "1")

@@ -22,7 +22,7 @@ def folder(tmp_path):
 
 
 def served_digest(folder, locks=Locks.ENFORCE):
-    (version,), problems = load_versions([folder], list, locks)
+    (version,), problems = load_versions([folder], [], locks)
     assert not problems
     return version.policy.digest
 

@@ -67,9 +67,9 @@ class Metrics:
     def observe_answers(self, call: Call) -> None:
         """Count the outcomes and findings of a call. The webhook does not: one review makes several calls."""
         if call.code == "OK":  # the first items of a batch that failed have reached nobody
-            for outcome in call.outcomes:
+            for outcome in call.answer.outcomes:
                 self._outcomes.labels(_OUTCOMES[outcome]).inc()
-            self.count_findings(call.findings)
+            self.count_findings(call.answer.findings)
 
     def count_findings(self, names: Iterable[str]) -> None:
         """Count findings by their names."""
@@ -81,12 +81,12 @@ class Metrics:
 
     def observe(self, call: Call) -> None:
         """Count a call."""
-        self._calls.labels(call.method, call.code, call.logged.get("reason", "")).inc()
-        self._evaluations.labels("yes").inc(call.hits)
-        self._evaluations.labels("no").inc(call.misses)
+        self._calls.labels(call.method, call.code, call.answer.logged.get("reason", "")).inc()
+        self._evaluations.labels("yes").inc(call.answer.hits)
+        self._evaluations.labels("no").inc(call.answer.misses)
         self._total.labels(call.method).observe(call.seconds)
         self._waiting.labels(call.method).observe(call.waited)
-        self._evaluating.labels(call.method).observe(call.seconds - call.waited)
+        self._evaluating.labels(call.method).observe(call.answer.seconds)
 
     def routes(self, server: Server) -> tuple[BaseRoute, ...]:
         """Return the route ``/metrics``, which also reports on the server."""
@@ -136,5 +136,5 @@ class _ServerMetrics(Collector):
             self._server.load_error is None,
         )
         if (rules := dispatcher.rules) is not None:
-            labels = {"version": rules.version, "digest": rules.digest}
+            labels = {"version": rules.loaded.version, "digest": rules.loaded.digest}
             yield InfoMetricFamily("podlaw_policy", "The rules that answer.", labels)

@@ -58,8 +58,6 @@ class Web:
         self._routes = routes
         self._tls = tls
         self.metrics = Metrics(tls)
-        self.observe = self.metrics.observe
-        """The observer to put into the server's settings, so that the metrics count each call."""
 
     def start(self, server: Server) -> str:
         """Listen, and return the URL; raise :class:`~podlaw.server.process.ListenError`."""

@@ -13,6 +13,7 @@ from podlaw.http_api.metrics import Metrics
 from podlaw.manifests.objects.names import controller_references
 from podlaw.manifests.units.subjects import POD
 from podlaw.server.calls import Call
+from podlaw.server.jobs import JobResult
 from podlaw.server.log import log_soon
 from podlaw.webhook.messages import AdmissionResponse, Review
 
@@ -77,10 +78,8 @@ class ReviewRecorder:
                 caller="webhook",
                 code="OK",
                 seconds=seconds,
-                waited=0.0,
-                logged={},
                 request=request,
-                response=response,
+                answer=JobResult(response, seconds=seconds),
             )
             self._decisions(call)
 

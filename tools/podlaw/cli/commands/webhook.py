@@ -39,7 +39,7 @@ def run(options: argparse.Namespace) -> int:
         remembered=options.remember,
         delay_seconds=options.delay,
         grace_seconds=options.grace,
-        observers=(_log_failure, webhook.observe),
+        observers=(_log_failure, webhook.metrics.observe),
         prepares_changes=True,  # a review has no time to compile rules, and its object could pass unchecked
         locks=Locks.REQUIRE if options.locked else Locks.ENFORCE,
         simulates=False,
@@ -50,7 +50,7 @@ def run(options: argparse.Namespace) -> int:
 
 def _log_failure(call: Call) -> None:
     """Log a call of the workers only if it failed: each review has a line of its own."""
-    if call.code != "OK" or "fault" in call.logged:
+    if call.code != "OK" or "fault" in call.answer.logged:
         CallLog()(call)
 
 
