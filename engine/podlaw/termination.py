@@ -11,10 +11,10 @@ import signal
 import sys
 import threading
 from collections.abc import Callable, Iterable, Iterator
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import AbstractContextManager, ExitStack, contextmanager, suppress
 from functools import partial
 from pathlib import Path
-from typing import Final
+from typing import Any, Final
 
 _TERMINATIONS: Final = (signal.SIGTERM, signal.SIGHUP)
 _STOPS: Final = (*_TERMINATIONS, signal.SIGINT)
@@ -69,9 +69,17 @@ def cleanup_on_termination() -> Iterator[None]:
 
     A signal that is ignored, as under ``nohup``, or that already has a handler, is left alone.
     """
-    fatal = [number for number in _TERMINATIONS if signal.getsignal(number) == signal.SIG_DFL]
-    with _handling(fatal, partial(_terminate, os.getpid())):
+    with _handling(_fatal_signals(), partial(_terminate, os.getpid())):
         yield
+
+
+def termination_as_interrupt() -> AbstractContextManager[None]:
+    """Let a cancelled CI job or a closed terminal clean up, as Ctrl-C does."""
+    return _handling(_fatal_signals(), signal.default_int_handler)
+
+
+def _fatal_signals() -> list[int]:
+    return [number for number in _TERMINATIONS if signal.getsignal(number) == signal.SIG_DFL]
 
 
 @contextmanager
@@ -92,7 +100,7 @@ def uninterrupted() -> Iterator[None]:
 
 
 @contextmanager
-def _handling(numbers: Iterable[int], handler: Callable[[int, object], None]) -> Iterator[None]:
+def _handling(numbers: Iterable[int], handler: Callable[[int, Any], None]) -> Iterator[None]:
     """Replace the handlers of some signals for a while. Only the main thread can do that."""
     with ExitStack() as stack:
         if threading.current_thread() is threading.main_thread():

@@ -26,7 +26,7 @@ class FuturePods(NamedTuple):
     pods: list[Subject]
     gaps: list[str]
     """Why there may be more."""
-    claims: FutureClaims | None = None
+    claims: FutureClaims
 
 
 async def read_future_pods(view: View, namespace: str) -> FuturePods:
