@@ -8,7 +8,6 @@ from typing import Final
 
 from google.rpc import error_details_pb2, status_pb2
 
-from podlaw.cluster.errors import ClusterError
 from podlaw.manifests.problems.reasons import TOO_LARGE
 from podlaw.manifests.units.subjects import LIMITING
 from podlaw.messages.requests.status import reason_of
@@ -54,15 +53,6 @@ class NoAnswerError(Exception):
             error.fields = tuple(violation.field for violation in invalid.field_violations)
             error.reason = invalid.field_violations[0].reason
         return error
-
-    @classmethod
-    def because_of(cls, error: "TimeoutError | ClusterError | NoAnswerError") -> "NoAnswerError":
-        """Convert the error that ended a review."""
-        if isinstance(error, NoAnswerError):
-            return error
-        if isinstance(error, ClusterError):
-            return cls(str(error), "CLUSTER_NOT_READ")
-        return cls("it took too long", "TOO_SLOW")
 
 
 def without_answer(review: Review, error: NoAnswerError, mode: str, *, has_house_rules: bool) -> AdmissionResponse:
