@@ -2,7 +2,7 @@
 
 import json
 
-from podlaw.analysis.node_report import report
+from podlaw.analysis.node_report import survey
 from tests.server.on_node import DEFAULTS, pod, summary
 from tests.slips.gaps import Gap, state
 
@@ -16,12 +16,12 @@ def test_duplicates_and_missing_figures_are_reported(podlaw, tmp_path):
     assert [printed.count(text) for text in texts] == [1, 1, 1, 1, 0], printed
 
 
-def test_a_report_keeps_what_the_handover_noticed(policy):
+def test_a_survey_keeps_what_the_handover_noticed(policy):
     pods = [pod("a"), pod("a"), pod("b", limits={"cpu": "lots"})]
     inputs = {"pod": pod("c", requests={"cpu": "4"}), "limitRanges": [DEFAULTS], "nodePods": pods}
-    *_, answer = report(policy, inputs, only=["totals"])
-    assert {finding.stage for finding in answer.verdict.warnings} == {"validation", "placement"}
-    assert [violation.field[:11] for violation in answer.ignored] == ["nodePods[2]"]
+    placed = survey(policy, inputs).after_admission
+    assert {finding.stage for finding in (*placed.rejections, *placed.findings)} == {"validation", "placement"}
+    assert [violation.field[:11] for violation in placed.violations] == ["nodePods[2]"]
 
 
 def test_a_doubt_about_a_node_is_printed_without_failing(podlaw, tmp_path):
