@@ -7,8 +7,7 @@ from podlaw.engine import Policy, RequestError
 from podlaw.engine.inspection import reads_time
 from podlaw.evaluation.caching.response_cache import ResponseCache
 from podlaw.evaluation.steps import IsCancelled, take_steps
-from podlaw.evaluation.updates.as_new import checks_as_new, find_objections
-from podlaw.evaluation.updates.objections import add_objections
+from podlaw.evaluation.updates.as_new import add_objections, checks_as_new, find_objections
 from podlaw.messages.requests.request_builder import now
 from podlaw.v1 import policy_pb2 as pb
 

@@ -237,7 +237,8 @@ class _Call:
             self._complete_admission(request, response)
             settle_outcome(response)
         self._complete_node_answer(request, response)
-        self._add_version_notice(response)
+        for notice in self.versions.notices:  # the rules of another Kubernetes version have answered
+            add_notice(response, notice)
         if ON_NODE in self.message.facets[:]:
             shorten(response.verdict, keeps_details=bool(self.message.trace))
         return response
@@ -257,11 +258,6 @@ class _Call:
             check_node_state(request.inputs, self.policy, response)
         if verdict.HasField("on_node") and (has_node or ON_NODE in self.message.facets[:]):
             verdict.findings.extend(verdict.on_node.findings)
-
-    def _add_version_notice(self, response: pb.EvaluateResponse) -> None:
-        """Warn if the rules of another Kubernetes version have answered."""
-        for notice in self.versions.notices:
-            add_notice(response, notice)
 
     def _answer_question(self, request: Request) -> pb.EvaluateResponse:
         if self.message.node.stored:

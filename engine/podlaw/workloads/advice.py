@@ -3,7 +3,6 @@
 If one Pod needs a maximum of 2Gi and another 4Gi, both are advised to raise it to 4Gi.
 """
 
-from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from fractions import Fraction
 from typing import NamedTuple
@@ -48,10 +47,8 @@ def _edits_limit_range_file(step: pb.AlternativeStep) -> bool:
 
 def _find_largest(steps: Iterable[pb.AlternativeStep]) -> dict[FieldKey, pb.AlternativeStep]:
     """Return the step with the largest amount for each field; among equals, the last."""
-    by_field = defaultdict(list)
-    for step in steps:
-        by_field[field_key(step)].append(step)
-    return {key: max(reversed(group), key=lambda step: size_of(step.after)) for key, group in by_field.items()}
+    smallest_first = sorted(steps, key=lambda step: size_of(step.after))
+    return {field_key(step): step for step in smallest_first}
 
 
 def settle_advice(answers: Sequence[Answer]) -> None:

@@ -10,7 +10,7 @@ from dataclasses import replace
 from podlaw.manifests.json_path import at
 from podlaw.manifests.units.contents import Documents, DoubtfulConstraints
 from podlaw.manifests.units.state import ClusterState
-from podlaw.manifests.units.subjects import LIMITING, QUOTA, Subject, without_usage
+from podlaw.manifests.units.subjects import LIMITING, Subject, reset_usage
 from podlaw.messages.responses.findings import labelled
 from podlaw.workloads.answer import Answer, Ask
 from podlaw.workloads.namespace_answers import with_namespaces
@@ -127,7 +127,7 @@ class _Trials:
         return self._shortages[key]
 
     def _add_up(self, namespace: str, users: Sequence[Subject], constraints: Sequence[Subject], kubernetes: str) -> str:
-        unused = [_without_quota_usage(constraint) for constraint in constraints]  # it may include the users
+        unused = [reset_usage(constraint) for constraint in constraints]  # it may include the users
         description = _describe_constraints(unused)
         key = tuple(map(_describe_demand, users)), description
         if key in self._passed:
@@ -161,10 +161,6 @@ def _describe_demand(user: Subject) -> Hashable:
     """Return what the need of a Pod or claim for quota depends on."""
     workload = (user.owner.kind, user.owner.wanted, user.owner.missing) if user.owner else None
     return str(user.value.get("spec")), workload, user.may_exist
-
-
-def _without_quota_usage(constraint: Subject) -> Subject:
-    return replace(constraint, value=without_usage(constraint.value)) if constraint.kind == QUOTA else constraint
 
 
 def _describe_lack_of_room(alone: Sequence[Answer], together: Iterable[Answer]) -> str:

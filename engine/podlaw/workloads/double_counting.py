@@ -9,7 +9,7 @@ If not even one Pod fits beside the reported usage, the Deployment is not checke
 """
 
 import json
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from contextlib import suppress
 from dataclasses import replace
 from fractions import Fraction
@@ -94,15 +94,6 @@ def may_be_deployed(subject: Subject) -> bool:
     return subject.kind not in LIMITING and has_name and not is_known_to_exist
 
 
-def prefix_assumption(findings: Iterable[pb.Finding], quotas: Sequence[Subject]) -> bool:
-    """Put the assumption before each finding that asks for more of a key in use; return whether there is one."""
-    in_use = keys_in_use(quotas)
-    affected = [finding for finding in findings if not in_use.isdisjoint(_keys_to_raise(finding))]
-    for finding in affected:
-        _prefix(finding)
-    return bool(affected)
-
-
 def keys_in_use(quotas: Iterable[Subject]) -> set[str]:
     """Return the keys, as in ``budget/requests.cpu``, under which quotas report more than nothing."""
     return {key for key, amount in _read_status(quotas, "used").items() if amount > 0}
@@ -125,10 +116,11 @@ def _prefix_findings_and_fixes(answer: Answer) -> bool:
     if not in_use or answer.verdict is None:
         return False
 
-    has_prefix = prefix_assumption(answer.findings, answer.quotas)
+    has_prefix = False
     lacks_room_alone = may_be_deployed(answer.subject) and not in_use.isdisjoint(_exceeded_amounts(answer.verdict))
     for finding in answer.findings:
-        if lacks_room_alone and _is_lack_of_room(finding):
+        asks_for_key_in_use = not in_use.isdisjoint(_keys_to_raise(finding))
+        if asks_for_key_in_use or (lacks_room_alone and _is_lack_of_room(finding)):
             _prefix(finding)
             has_prefix = True
         notes = finding.explanation.more

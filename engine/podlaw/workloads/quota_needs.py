@@ -8,7 +8,7 @@ from typing import Any, Final
 from podlaw.manifests.json_path import at
 from podlaw.manifests.problems.notices import Notice
 from podlaw.manifests.units.contents import Documents
-from podlaw.manifests.units.subjects import QUOTA, Subject, without_usage
+from podlaw.manifests.units.subjects import QUOTA, Subject, reset_usage
 from podlaw.messages.requests.cluster_versions import ClusterVersions
 from podlaw.messages.responses.notes import is_note
 from podlaw.v1 import policy_pb2 as pb
@@ -73,7 +73,7 @@ def quota_needs(
             raised = _provide_quotas(existing, namespace, needs)
             places = {name: quota.place for name, quota in existing.items()}
             results.append(NamespaceNeeds(namespace, unit.name, needs, [quota.value for quota in raised], places))
-            raised_quotas[namespace] = [replace(quota, value=without_usage(quota.value)) for quota in raised]
+            raised_quotas[namespace] = [reset_usage(quota) for quota in raised]
 
     # Evaluate everything again, to show what more quota does not solve.
     tools = ToolComparison(replace(unit, state=replace(unit.state, quotas=raised_quotas)))

@@ -8,7 +8,7 @@ from typing import Any, Final
 from podlaw.manifests.json_path import changed, steps_of
 from podlaw.manifests.units.subjects import Subject, container_names
 from podlaw.messages.responses.findings import SHORT_SUMMARY
-from podlaw.messages.responses.outcome import rejections_among
+from podlaw.messages.responses.outcome import rejections_among, warning_message
 from podlaw.messages.responses.topics import TOPIC
 from podlaw.v1 import policy_pb2 as pb
 
@@ -98,10 +98,7 @@ class Resize:
         return f"at the {bound} size that VerticalPodAutoscaler {self.scaler} can set, {text}"
 
     def _warning(self, name: str, text: str, resource: str) -> pb.Finding:
-        summary = self._at_bound(text)
-        warning = pb.Finding(name=name, severity=pb.SEVERITY_WARNING, summary=summary, message=summary)
-        warning.explanation.resource = resource
-        return warning
+        return warning_message(name, self._at_bound(text), explanation={"resource": resource})
 
 
 def resizes_in(verdict: pb.Verdict) -> list[Resize]:

@@ -9,10 +9,9 @@ outcomes differ, as here. For a chart, it shows the answer for Helm instead: see
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-from collections.abc import Set as AbstractSet
 from enum import Enum, auto
 from itertools import chain
-from typing import Final, NamedTuple
+from typing import Final
 
 from podlaw.engine.verdict import Outcome
 from podlaw.manifests.problems.empty_amounts import documents_as_applied, find_empty_amounts, is_sent_by_helm
@@ -34,13 +33,6 @@ from podlaw.workloads.empty_amounts import (
 _REMOVE_KEY: Final = "{amount} has no value: `kubectl apply` drops it, but other tools store 0. Remove that key"
 
 
-class ToolResult(NamedTuple):
-    """What an object gets with one tool: the outcomes of its Pods and claims, and the names of their warnings."""
-
-    outcomes: AbstractSet[Outcome] = frozenset()
-    warnings: AbstractSet[str] = frozenset()
-
-
 class Difference(Enum):
     """What depends on the tool."""
 
@@ -49,15 +41,21 @@ class Difference(Enum):
     OUTCOME = auto()
 
 
-def compare_tools(dropped: ToolResult, as_zero: ToolResult) -> Difference:
+def _compare_tools(dropped: Sequence[Answer], as_zero: Sequence[Answer]) -> Difference:
     """Return what differs: only one tool gets an object rejected, or only 0 leads to a doubt or a warning."""
-    if Outcome.REJECTED in dropped.outcomes | as_zero.outcomes:
-        has_other_outcome = Outcome.REJECTED not in dropped.outcomes & as_zero.outcomes
+    if_dropped = {answer.outcome for answer in dropped}
+    if_zero = {answer.outcome for answer in as_zero}
+    if Outcome.REJECTED in if_dropped | if_zero:
+        has_other_outcome = Outcome.REJECTED not in if_dropped & if_zero
     else:
-        has_other_outcome = Outcome.NOT_CHECKED in as_zero.outcomes - dropped.outcomes
+        has_other_outcome = Outcome.NOT_CHECKED in if_zero - if_dropped
     if has_other_outcome:
         return Difference.OUTCOME
-    return Difference.WARNINGS if as_zero.warnings - dropped.warnings else Difference.NOTHING
+    return Difference.WARNINGS if _name_warnings(as_zero) - _name_warnings(dropped) else Difference.NOTHING
+
+
+def _name_warnings(answers: Sequence[Answer]) -> set[str]:
+    return {warning.name for answer in answers for warning in answer.warnings}
 
 
 class ToolComparison:
@@ -102,7 +100,7 @@ def _compare_plain_files(
     """Return the answers for `kubectl apply`, corrected where a tool that stores 0 gets others, and the warnings."""
     dropped = group_by_object(kubectl_answers)
     objects = as_zero | dropped
-    differences = {key: compare_tools(_summarize(dropped[key]), _summarize(as_zero[key])) for key in objects}
+    differences = {key: _compare_tools(dropped[key], as_zero[key]) for key in objects}
 
     answers = list(kubectl_answers)
     causes: set[ObjectKey] = set()
@@ -121,8 +119,3 @@ def _compare_plain_files(
             result = without_fix(answer)
         results.append(leave_unchecked(result) if differences[key] is Difference.OUTCOME else result)
     return results, amounts.make_warnings(causes, _REMOVE_KEY)
-
-
-def _summarize(answers: Sequence[Answer]) -> ToolResult:
-    warnings = {warning.name for answer in answers for warning in answer.warnings}
-    return ToolResult({answer.outcome for answer in answers}, warnings)

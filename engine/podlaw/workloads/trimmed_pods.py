@@ -12,7 +12,7 @@ from podlaw.manifests.json_path import changed
 from podlaw.manifests.objects.stored_pods import is_bound_replica, is_stored
 from podlaw.manifests.problems.empty_amounts import documents_as_applied
 from podlaw.manifests.units.contents import Documents
-from podlaw.manifests.units.subjects import POD, QUOTA, Subject, without_usage
+from podlaw.manifests.units.subjects import POD, Subject, reset_usage
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask
 from podlaw.workloads.double_counting import keys_in_use
@@ -40,7 +40,7 @@ def find_running_trimmed_pods(unit: Documents, options: pb.EvaluateRequest, ask:
         return without_quotas
 
     # The rules leave out a key whose usage is unknown, so they are asked about an empty namespace.
-    empty = documents_as_applied(unit, _reset_usage)
+    empty = documents_as_applied(unit, reset_usage)
     answers = single_answers(replace(empty, subjects=with_quotas), options, ask)
     return without_quotas + [answer.subject for answer in answers if _is_counted(answer, unit)]
 
@@ -50,10 +50,6 @@ def with_stand_in_uid(subject: Subject) -> Any:
     if subject.may_exist and _is_trimmed(subject):
         return changed(subject.value, ("metadata", "uid"), subject.name)
     return subject.value
-
-
-def _reset_usage(subject: Subject) -> Subject:
-    return replace(subject, value=without_usage(subject.value)) if subject.kind == QUOTA else subject
 
 
 def _is_counted(answer: Answer, unit: Documents) -> bool:

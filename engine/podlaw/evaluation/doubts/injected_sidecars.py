@@ -21,8 +21,6 @@ from podlaw.messages.responses.topics import TOPIC, FindingTopic
 from podlaw.v1 import policy_pb2 as pb
 
 INJECTED: Final = "sidecars/injected"
-CONTAINER_LISTS: Final = ("containers", "initContainers")
-
 _SIGNS_QUESTION: Final = "injectorSigns"
 _MAX_REMEMBERED: Final = 1024
 
@@ -99,7 +97,7 @@ def _has_written_sidecar(pod: Any, policy: Policy, kubernetes: str) -> bool:
 def _list_sidecars(pod: Any, names: frozenset[str]) -> list[dict[str, Any]]:
     return [
         {"name": container["name"], "image": text_at(container, "image")}
-        for key in CONTAINER_LISTS
+        for key in ("containers", "initContainers")
         for container in items_at(pod, "spec", key)
         if text_at(container, "name") in names
     ]

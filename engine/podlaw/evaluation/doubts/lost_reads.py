@@ -21,7 +21,7 @@ from podlaw.manifests.json_path import at, steps_of
 from podlaw.manifests.units.state import NOT_CHECKED
 from podlaw.messages.requests.objects import is_typed
 from podlaw.messages.requests.typed import field_at, message_in
-from podlaw.messages.responses.outcome import is_rejected
+from podlaw.messages.responses.outcome import is_rejected, warning_message
 from podlaw.v1 import policy_pb2 as pb
 
 MESSAGES: Final[dict[str, Any]] = {
@@ -93,7 +93,7 @@ def find_lost_reads(message: pb.EvaluateRequest, request: Request, policy: Polic
     can_lose_fields = _can_lose_fields.get(policy)
     if can_lose_fields is None:
         schemas = [rules.outline.fact_schema for rules in (policy, policy.parts.get("node")) if rules]
-        can_lose_fields = any(lost_fields(schema, name) for schema in schemas for name in MESSAGES)
+        can_lose_fields = any(list_lost_facts(schema, name) for schema in schemas for name in MESSAGES)
         _can_lose_fields[policy] = can_lose_fields
     # The search for the rules takes long, and callers who send text never need it.
     if not can_lose_fields or not typed_inputs(message):
@@ -113,7 +113,10 @@ def find_logged_lost_reads(policy: Policy, inputs: Mapping[str, Any], typed: Seq
 
 def _list_candidates(policy: Policy) -> list[LostRead]:
     if policy not in _lost_reads_by_policy:
-        _lost_reads_by_policy[policy] = list(_find_lost_reads(policy))
+        candidates = list(_find_lost_reads_in(policy, is_admission=True))
+        if node_policy := policy.parts.get("node"):
+            candidates += _find_lost_reads_in(node_policy, is_admission=False)
+        _lost_reads_by_policy[policy] = candidates
     return _lost_reads_by_policy[policy]
 
 
@@ -136,7 +139,7 @@ def report_lost_reads(lost_reads: Sequence[LostRead], response: pb.EvaluateRespo
         name = NOT_CHECKED if is_unchecked and index == 0 else LOST_FIELD
         reworded = next((finding for finding in verdict.findings if finding.summary == text), None)
         if reworded is None:
-            verdict.findings.add(name=name, severity=pb.SEVERITY_WARNING, summary=text, message=text)
+            verdict.findings.append(warning_message(name, text))
         else:
             reworded.name = name
 
@@ -197,15 +200,9 @@ def _lacks(sent: pb.KubernetesObject, path: str) -> bool:
     return is_typed(sent)
 
 
-def _find_lost_reads(policy: Policy) -> Iterator[LostRead]:
-    yield from _find_lost_reads_in(policy, is_admission=True)
-    if node_policy := policy.parts.get("node"):
-        yield from _find_lost_reads_in(node_policy, is_admission=False)
-
-
 def _find_lost_reads_in(policy: Policy, *, is_admission: bool) -> Iterator[LostRead]:
     for input_name in MESSAGES:
-        lost_facts = _list_lost_facts(policy.outline.fact_schema, input_name)
+        lost_facts = list_lost_facts(policy.outline.fact_schema, input_name)
         if not lost_facts:
             continue
         for user in rules_using(policy, frozenset(name for (_, name), *_ in lost_facts)):
@@ -229,12 +226,8 @@ def _select_used_facts(facts: Sequence[_LostFact], used: Set[FieldName], words: 
             yield next((fact for fact in at_any_path if set(fact.parents) <= used), at_any_path[0])
 
 
-def lost_fields(schema: FactSchema, name: str) -> dict[str, str]:
-    """Return the paths of the facts within an input that its typed message may lack, by the names of the facts."""
-    return {field_name: path for (_, field_name), path, _ in _list_lost_facts(schema, name)}
-
-
-def _list_lost_facts(schema: FactSchema, input_name: str) -> list[_LostFact]:
+def list_lost_facts(schema: FactSchema, input_name: str) -> list[_LostFact]:
+    """Return the facts within an input that its typed message may lack."""
     if input_name not in schema.inputs:
         return []
     type_ = schema.inputs[input_name].type

@@ -7,6 +7,7 @@ from typing import Final
 from podlaw.engine import Policy, Request
 from podlaw.engine.verdict import Outcome, Verdict
 from podlaw.messages.requests.cluster_versions import Version
+from podlaw.messages.responses.outcome import warning_message
 from podlaw.v1 import policy_pb2 as pb
 
 OLDER_KUBELET: Final = "kubernetes/older-kubelet"
@@ -32,7 +33,7 @@ def version_warnings(
             f"and an API server of {kubelet} {_VERBS.get(older_outcome, 'may reject')} the object: "
             "set `kubernetes` or --kubernetes to the version of your API server"
         )
-        yield _warning(text)
+        yield warning_message(OLDER_KUBELET, text, field="kubernetes")
 
 
 def add_kubelet_warnings(
@@ -55,12 +56,9 @@ def _differing_topic(pods: Sequence[pb.PodOnNode], by_own: Sequence[pb.PodOnNode
 
 
 def _kubelet_warning(own: Version, topic: str) -> pb.Finding:
-    return _warning(
+    text = (
         f"the kubelet of {own.node_title} is {own.minor}, and answers differently about {topic} than the version "
         f"that you named: --kubernetes {own.minor} shows its answer; in a request, replace `kubernetes` with "
         "`control_plane`"
     )
-
-
-def _warning(text: str) -> pb.Finding:
-    return pb.Finding(name=OLDER_KUBELET, severity=pb.SEVERITY_WARNING, field="kubernetes", summary=text, message=text)
+    return warning_message(OLDER_KUBELET, text, field="kubernetes")

@@ -5,14 +5,15 @@ depend on the cluster, so ``rules/namespace/injectors.yaml`` gives two guesses: 
 the Pod is admitted with either, its rejection is in doubt.
 """
 
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any, Final
 
 from podlaw.engine import Policy, Request, RequestError
 from podlaw.engine.verdict import Finding, Verdict
-from podlaw.evaluation.doubts.injected_sidecars import CONTAINER_LISTS, InjectorSigns, build_objects
-from podlaw.manifests.json_path import at, changed, items_at, text_at
+from podlaw.evaluation.doubts.injected_sidecars import InjectorSigns, build_objects
+from podlaw.manifests.json_path import at, changed, steps_of, text_at
+from podlaw.manifests.units.subjects import container_names, containers
 
 PLACEHOLDER: Final = "injectors/placeholder"
 
@@ -29,7 +30,7 @@ def doubt_rejection(signs: InjectorSigns, request: Request, admission: Verdict, 
 
     # LimitRanges give their defaults before a webhook sees the Pod.
     defaulted = admission.objects["pod"]
-    resources = {name: at(defaulted, path) for name, path in _locate_resources(defaulted)}
+    resources = {text_at(item, "name"): at(item, ("resources",)) for item in containers(defaulted).values()}
     sidecars = [{**sidecar, "resources": resources.get(sidecar["name"])} for sidecar in signs.sidecars]
     objects = build_objects(replace(signs, sidecars=sidecars), request, admission)
     try:
@@ -48,16 +49,9 @@ def doubt_rejection(signs: InjectorSigns, request: Request, admission: Verdict, 
 
 def _complete(pod: Any, defaulted: Any, amounts: Sequence[Mapping[str, str]], guess: str) -> Any:
     """Return a Pod whose placeholder has one of the guesses wherever it has neither its own amount nor a default."""
-    paths = dict(_locate_resources(pod))
+    paths = {name: steps_of(path) for path, name in container_names(pod).items()}
     for amount in amounts:
-        path = (*paths[amount["container"]], amount["side"], amount["resource"])
+        path = (*paths[amount["container"]], "resources", amount["side"], amount["resource"])
         known = at(defaulted, path)
         pod = changed(pod, path, amount[guess] if known is None else known)
     return pod
-
-
-def _locate_resources(pod: Any) -> Iterator[tuple[str, tuple[str | int, ...]]]:
-    """Yield the name of each container, and the path of its resources."""
-    for key in CONTAINER_LISTS:
-        for index, container in enumerate(items_at(pod, "spec", key)):
-            yield text_at(container, "name"), ("spec", key, index, "resources")

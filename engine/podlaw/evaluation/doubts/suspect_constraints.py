@@ -7,6 +7,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final
 
 from podlaw.manifests.json_path import at, text_at
+from podlaw.messages.responses.outcome import warning_message
 from podlaw.v1 import policy_pb2 as pb
 
 OTHER_NAMESPACE: Final = "inputs/limit-range-of-another-namespace"
@@ -43,4 +44,4 @@ def lacks_status(quota: Any) -> bool:
 
 def _warning(name: str, root: str, kind: str, value: Any, problem: str) -> pb.Finding:
     text = f"{kind} {text_at(value, 'metadata', 'name') or root} {problem}"
-    return pb.Finding(name=name, severity=pb.SEVERITY_WARNING, root=root, summary=text, message=text)
+    return warning_message(name, text, root=root)

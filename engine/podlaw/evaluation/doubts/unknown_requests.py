@@ -3,6 +3,7 @@
 from typing import Final
 
 from podlaw.engine.verdict import Verdict
+from podlaw.messages.responses.outcome import warning_message
 from podlaw.v1 import policy_pb2 as pb
 
 UNKNOWN_OVERHEAD: Final = "inputs/unknown-overhead"
@@ -14,10 +15,7 @@ def warn_of_unknown_requests(verdict: pb.Verdict, admission: Verdict | None, ask
     """Add a warning if the request names the sum. Other callers get none, because a warning can fail their run."""
     cause = why_requests_unknown(admission)
     if cause and ("podRequests" in asked.facets or asked.question == "totals"):
-        text = f"{cause}: send that class"
-        verdict.findings.add(
-            name=UNKNOWN_OVERHEAD, severity=pb.SEVERITY_WARNING, root="pod", summary=text, message=text
-        )
+        verdict.findings.append(warning_message(UNKNOWN_OVERHEAD, f"{cause}: send that class", root="pod"))
 
 
 def why_requests_unknown(admission: Verdict | None) -> str:

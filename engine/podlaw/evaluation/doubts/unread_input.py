@@ -17,7 +17,7 @@ from podlaw.manifests.problems.node_spelling import find_misspelt_field
 from podlaw.manifests.units.state import NOT_CHECKED
 from podlaw.messages.requests.request import admission_inputs, proto_path
 from podlaw.messages.requests.snake_case import UnreadField, snake_case_field, snake_case_on_node
-from podlaw.messages.responses.outcome import is_rejected
+from podlaw.messages.responses.outcome import is_rejected, warning_message
 from podlaw.messages.responses.topics import FIELD_PROBLEM, mark_as_node_note
 from podlaw.v1 import policy_pb2 as pb
 
@@ -35,7 +35,7 @@ def check_objects(inputs: Mapping[str, Any], policy: Policy, response: pb.Evalua
         text = misspelt_constraints(inputs)
 
     if text and not is_rejected(response.verdict):
-        response.verdict.findings.add(name=NOT_CHECKED, severity=pb.SEVERITY_WARNING, summary=text, message=text)
+        response.verdict.findings.append(warning_message(NOT_CHECKED, text))
 
 
 def check_node_state(inputs: Mapping[str, Any], policy: Policy, response: pb.EvaluateResponse) -> None:
@@ -59,10 +59,7 @@ def _withdraw_assurances(response: pb.EvaluateResponse, unread: UnreadField) -> 
 
 def _warn(response: pb.EvaluateResponse, unread: UnreadField, *, is_note: bool = False) -> None:
     field = proto_path(unread.path)
-    text = f"{field} {unread.reason}"
-    finding = pb.Finding(
-        name=NOT_READ, severity=pb.SEVERITY_WARNING, root="node", field=field, summary=text, message=text
-    )
+    finding = warning_message(NOT_READ, f"{field} {unread.reason}", root="node", field=field)
     if is_note:
         mark_as_node_note(finding)
         finding.explanation.more[FIELD_PROBLEM] = unread.reason

@@ -14,8 +14,11 @@ from podlaw.evaluation.steps import IsCancelled
 from podlaw.evaluation.updates.house_check import HouseCheck
 from podlaw.evaluation.updates.missed_violations import find_doubts, mark_not_checked
 from podlaw.manifests.json_path import at
+from podlaw.manifests.units.state import NOT_CHECKED
+from podlaw.messages.requests.facets import ON_NODE, shorten
 from podlaw.messages.requests.objects import encode_like, read
 from podlaw.messages.requests.request import OBJECTS
+from podlaw.messages.responses.outcome import rejections_among, settle_outcome
 from podlaw.v1 import policy_pb2 as pb
 
 _Ask = Callable[[pb.EvaluateRequest], pb.EvaluateResponse]
@@ -55,6 +58,28 @@ def find_objections(
     if result.undecided:
         return [mark_not_checked(finding) for finding in result.undecided]
     return find_doubts(after, check.kind, policy, is_cancelled)
+
+
+def add_objections(
+    response: pb.EvaluateResponse, objections: Sequence[pb.Finding], message: pb.EvaluateRequest, policy: Policy
+) -> None:
+    """Put findings before the warnings of a verdict that rejects nothing, and decide its outcome again."""
+    verdict = response.verdict
+    rejections = rejections_among(objections)
+    if rejections:
+        verdict.stage = rejections[0].stage
+        verdict.code = next(stage.code for stage in policy.outline.policy.stages if stage.name == verdict.stage)
+    for rejection in rejections:  # the rejections that only a new object gets may have come first
+        rejection.reported = rejection.stage == verdict.stage
+
+    known = {finding.summary for finding in verdict.findings if finding.name == NOT_CHECKED}
+    for finding in reversed(objections):
+        if finding.summary not in known:
+            verdict.findings.insert(0, finding)
+    verdict.digest = ""
+    settle_outcome(response)
+    if ON_NODE in message.facets:
+        shorten(verdict, keeps_details=bool(message.trace))
 
 
 @dataclass(frozen=True, slots=True)

@@ -14,7 +14,7 @@ from podlaw.evaluation.updates.violations import Revision
 from podlaw.manifests.units.state import NOT_CHECKED
 from podlaw.messages.requests.request import engine_request
 from podlaw.messages.responses.findings import finding_message
-from podlaw.messages.responses.outcome import CAUSE, rejections_among
+from podlaw.messages.responses.outcome import CAUSE, rejections_among, warning_message
 from podlaw.messages.responses.undecided import is_about_unreadable_field
 from podlaw.v1 import policy_pb2 as pb
 
@@ -27,7 +27,7 @@ def find_doubts(after: Revision, kind: str, policy: Policy, is_cancelled: IsCanc
     if doubts := [mark_not_checked(finding) for finding in findings if _casts_doubt_on_update(finding)]:
         return doubts
     if doubt := find_doubt(pb.Verdict(findings=findings, findings_left_out=after.verdict.findings_left_out)):
-        return [_build_not_checked(f"the {kind} cannot be checked against the house rules: {doubt.text}")]
+        return [warning_message(NOT_CHECKED, f"the {kind} cannot be checked against the house rules: {doubt.text}")]
     if missing_input := _find_missing_input(after, policy, is_cancelled):
         return [missing_input]
     return []
@@ -63,7 +63,7 @@ def _find_missing_input(after: Revision, policy: Policy, is_cancelled: IsCancell
         names = finding.explanation.get(_MISSING_INPUTS)
         if names and old_violations:  # the finding could blame one of them
             text = f"the request has no {names}, which a rule for new objects needs: add that to the request"
-            return _build_not_checked(text)
+            return warning_message(NOT_CHECKED, text)
         if names:
             return finding_message(finding)
         if finding.name == NOT_CHECKED and finding.summary not in known:  # a stand-in led to an unreadable field
@@ -73,7 +73,3 @@ def _find_missing_input(after: Revision, policy: Policy, is_cancelled: IsCancell
 
 def _is_about_missing_input(finding: pb.Finding) -> bool:
     return finding.name == NOT_CHECKED and _MISSING_INPUTS in finding.explanation.more
-
-
-def _build_not_checked(text: str) -> pb.Finding:
-    return pb.Finding(name=NOT_CHECKED, severity=pb.SEVERITY_WARNING, summary=text, message=text)

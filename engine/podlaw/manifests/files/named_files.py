@@ -4,13 +4,13 @@ from collections.abc import Collection, Sequence
 from typing import Any, Final
 
 from podlaw.manifests.json_path import text_at
+from podlaw.manifests.objects.names import listed
 
 ANY: Final = ("",)
 """Stands for all kinds of Kubernetes objects."""
 
 _NO_OBJECTS: Final = {"Status": "a response of the API server", "Config": "a kubeconfig"}
 """Kinds of the core group that no cluster stores."""
-_MAX_NAMES: Final = 3
 _MAX_TEXT: Final = 200
 
 
@@ -52,5 +52,4 @@ def _describe_content(document: Any) -> str:
 
 
 def _list_names(names: Sequence[Any]) -> str:
-    shown = ", ".join(str(name)[:_MAX_TEXT] for name in names[:_MAX_NAMES])
-    return shown + (f" and {len(names) - _MAX_NAMES} more" if names[_MAX_NAMES:] else "")
+    return listed([str(name)[:_MAX_TEXT] for name in names])

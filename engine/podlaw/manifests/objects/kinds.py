@@ -14,6 +14,7 @@ from podlaw.engine import Policy
 from podlaw.engine.cache import Cache
 from podlaw.engine.caching.keys import kinds_key
 from podlaw.engine.syntax.rule_files import shipped_folder
+from podlaw.engine.values.versions import version_number
 from podlaw.manifests.json_path import at, steps_of, text_at
 from podlaw.manifests.units.subjects import LIMITING
 
@@ -85,7 +86,7 @@ class Kinds:
         """Return what a Kubernetes version serves by default, as ``batch/v1`` and ``batch/v1/CronJob``."""
         names = []
         for since, apis in self._join_maps("apis"):
-            if _parse_version(since) <= _parse_version(minor):
+            if version_number(since) <= version_number(minor):
                 for api, kinds in apis.items():
                     names += [f"{api}/{kind}".rstrip("/") for kind in ("", *kinds)]
         return list(dict.fromkeys(names))
@@ -144,10 +145,6 @@ def _build_tree(leaves: Iterable[tuple[str, str]]) -> dict[str, Any]:
             node = node.setdefault(step, {})
         node[last] = leaf
     return tree
-
-
-def _parse_version(version: str) -> list[int]:
-    return list(map(int, version.split(".")))
 
 
 def _walk_mappings(value: Any) -> Iterator[dict[str, Any]]:

@@ -22,7 +22,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from typing import Any, Final
 
-from podlaw.manifests.json_path import ShapeError, changed, checked_at, object_at, objects_at, text_at
+from podlaw.manifests.json_path import ShapeError, at, changed, checked_at, object_at, objects_at, text_at
 from podlaw.manifests.objects.kinds import Kinds, ObjectKind, shipped_kinds
 from podlaw.manifests.objects.names import UNSCHEDULED
 from podlaw.manifests.objects.pod_groups import PodGroup, has_end_condition, is_stopped, pod_groups, replica_failure
@@ -166,10 +166,7 @@ def ephemeral_claims(pod: Subject) -> Iterator[Subject]:
 
     owner = pod.owner or Owner(pod.kind, pod.name, _read_labels(pod.value), has_name=pod.has_name)
     for number, volume in enumerate(volumes):
-        try:
-            template = checked_at(volume, "ephemeral", "volumeClaimTemplate")
-        except ShapeError:
-            continue
+        template = at(volume, ("ephemeral", "volumeClaimTemplate"))
         if isinstance(template, dict):
             name = f"{pod.stored_name}-{text_at(volume, 'name')}"
             path = (*pod.path, "spec", "volumes", number, "ephemeral", "volumeClaimTemplate")
@@ -178,10 +175,7 @@ def ephemeral_claims(pod: Subject) -> Iterator[Subject]:
 
 
 def _read_labels(value: Any) -> dict[str, Any]:
-    try:
-        labels = checked_at(value, "metadata", "labels")
-    except ShapeError:
-        return {}
+    labels = at(value, ("metadata", "labels"))
     return labels if isinstance(labels, dict) else {}
 
 

@@ -44,6 +44,7 @@ from podlaw.manifests.units.subjects import (
     ObjectKey,
     Subject,
     awaits_status,
+    reset_usage,
     without_usage,
 )
 
@@ -389,7 +390,7 @@ def _with_status(subject: Subject) -> Subject:
     """Give a ResourceQuota in a file the status that its controller will write, if it has none or an outdated one."""
     if subject.kind != QUOTA or subject.source is None or not awaits_status(subject.value):
         return subject
-    return _with_usage(replace(subject, value=without_usage(subject.value)), at(subject.value, ("status", "used")))
+    return _with_usage(reset_usage(subject), at(subject.value, ("status", "used")))
 
 
 def _with_usage(quota: Subject, used: Any) -> Subject:

@@ -9,7 +9,7 @@ A subject is written in a manifest, or is what a controller would create. A file
 
 import re
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
@@ -305,6 +305,11 @@ def without_usage(quota: Any) -> Any:
     if not isinstance(hard, dict):
         return quota
     return {**quota, "status": {"hard": hard, "used": dict.fromkeys(hard, "0")}}
+
+
+def reset_usage(subject: Subject) -> Subject:
+    """Return a subject as it would be in an empty namespace. Only a ResourceQuota changes."""
+    return replace(subject, value=without_usage(subject.value)) if subject.kind == QUOTA else subject
 
 
 def awaits_status(quota: Any) -> bool:

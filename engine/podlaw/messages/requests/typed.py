@@ -6,6 +6,7 @@ object.
 
 import datetime
 from collections.abc import Callable
+from functools import cache
 from typing import Any, Final
 
 from google.protobuf.descriptor import FieldDescriptor
@@ -93,18 +94,9 @@ def _serialize_unknown(message: Message) -> str:
     return rest.SerializeToString().hex()
 
 
+@cache
 def _get_reader(field: FieldDescriptor) -> Reader:
     """Return the function that converts the value of a field to JSON. It is built on first use."""
-    reader = _READERS.get(field.full_name)
-    if reader is None:
-        reader = _READERS[field.full_name] = _build_reader(field)
-    return reader
-
-
-_READERS: Final[dict[str, Reader]] = {}
-
-
-def _build_reader(field: FieldDescriptor) -> Reader:
     if _is_map(field):
         read_entry = _build_item_reader(_map_value_field(field))
         return lambda value: {key: read_entry(value[key]) for key in sorted(value)}
@@ -136,12 +128,7 @@ def _format_time(seconds: int) -> str:
 
 def _map_value_field(field: Any) -> Any:
     """Return the value field of a map."""
-    return _nested_fields(field)[1]
-
-
-def _nested_fields(field: Any) -> list[Any]:
-    """Return the fields of the message type of a field."""
-    return list(field.message_type.fields) if field.message_type is not None else []
+    return field.message_type.fields[1]
 
 
 def _is_map(field: FieldDescriptor) -> bool:
@@ -181,7 +168,7 @@ def write(message: Message, value: dict[str, Any]) -> None:
 
 def _write_embedded(message: Message, field: Any, value: dict[str, Any]) -> None:
     embedded = {
-        nested.json_name: value[nested.json_name] for nested in _nested_fields(field) if nested.json_name in value
+        nested.json_name: value[nested.json_name] for nested in field.message_type.fields if nested.json_name in value
     }
     if _unknown_key(field) in value:
         embedded[UNKNOWN] = value[_unknown_key(field)]

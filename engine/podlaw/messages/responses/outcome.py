@@ -1,7 +1,7 @@
 """Decides whether an object is admitted, rejected or not checked, and what is left open about a Pod on a node."""
 
 from collections.abc import Callable, Iterable
-from typing import Final
+from typing import Any, Final
 
 from podlaw.engine.verdict import SKIPPED_RANGES, Outcome, Verdict
 from podlaw.manifests.units.state import NOT_CHECKED
@@ -135,11 +135,9 @@ def not_checked_finding(
     """Return the warning about an open question on a node."""
     question = "whether the Pod fits" if unknown.part == "fit" else "eviction"
     text = f"{question} is not checked: {cause(unknown)}"
-    return pb.Finding(
-        name=NOT_CHECKED_ON_NODE,
-        severity=pb.SEVERITY_WARNING,
-        root="pod",
-        object=pod.object,
-        message=text,
-        summary=text,
-    )
+    return warning_message(NOT_CHECKED_ON_NODE, text, root="pod", object=pod.object)
+
+
+def warning_message(name: str, text: str, **fields: Any) -> pb.Finding:
+    """Return a warning that comes from no rule, with one text as its summary and its message."""
+    return pb.Finding(name=name, severity=pb.SEVERITY_WARNING, summary=text, message=text, **fields)

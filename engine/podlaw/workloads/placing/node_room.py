@@ -9,7 +9,7 @@ from typing import Final
 from podlaw.engine.values.quantity import parse
 from podlaw.manifests.objects.stored_pods import is_stored
 from podlaw.manifests.units.subjects import Subject
-from podlaw.messages.responses.outcome import has_room
+from podlaw.messages.responses.outcome import has_room, warning_message
 from podlaw.v1 import policy_pb2 as pb
 
 TOGETHER: Final = "node-room/together"
@@ -45,9 +45,7 @@ def requested_in(result: pb.PodOnNode) -> dict[str, Fraction]:
 
 def make_room_warning(pod: pb.PodOnNode, text: str) -> pb.Finding:
     """Return a warning that a Pod lacks room because of other new Pods."""
-    return pb.Finding(
-        name=TOGETHER, severity=pb.SEVERITY_WARNING, root="pod", object=pod.object, message=text, summary=text
-    )
+    return warning_message(TOGETHER, text, root="pod", object=pod.object)
 
 
 class SharedRoom:
