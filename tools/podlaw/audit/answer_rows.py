@@ -10,10 +10,10 @@ from podlaw.analysis.policy_differences import noticeable
 from podlaw.audit.rows import FindingRow, Row, RowKind, Tally, in_cluster
 from podlaw.engine import Policy
 from podlaw.engine.values.quantity import parse
-from podlaw.messages.responses.findings import labelled
+from podlaw.messages.responses.findings import labelled, read_rule
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
-from podlaw.workloads.versions import compare_messages, read_rule, read_verdict
+from podlaw.workloads.versions import compare_messages, read_verdict
 
 
 class Label(NamedTuple):
