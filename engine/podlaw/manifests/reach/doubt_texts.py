@@ -15,9 +15,9 @@ from podlaw.manifests.problems.notices import (
 )
 from podlaw.manifests.problems.variables import HAS_VARIABLES, VARIABLE
 from podlaw.manifests.reach.clusters import are_apart
-from podlaw.manifests.reach.positions import Constraint, Workloads
+from podlaw.manifests.reach.positions import Constraint, Workloads, lacks_namespace
 from podlaw.manifests.units.contents import DoubtfulConstraints
-from podlaw.manifests.units.subjects import Subject, is_from_chart
+from podlaw.manifests.units.subjects import Subject
 
 _LIST_UNITS: Final = "List both under `units` in podlaw.yaml: as one unit if they are deployed together, else as two"
 _SHOW_CLUSTERS: Final = (
@@ -127,10 +127,10 @@ def _advise_on_namespaces(workloads: Workloads, subject: Subject, steps: NextSte
             return HAS_VARIABLES, f"Replace the variable in the namespace {namespace:.100}, and {steps.hand_over}"
 
     for workload in workloads.subjects[:1]:
-        if _lacks_namespace(workload):
+        if lacks_namespace(workload):
             step = steps.set_namespace.format(namespace=subject.namespace)
             return UNKNOWN_NAMESPACE, f"The workload names no namespace: {step}, or the right one"
-    if _lacks_namespace(subject):
+    if lacks_namespace(subject):
         step = steps.set_namespace.format(namespace=workloads.namespace)
         return UNKNOWN_NAMESPACE, f"The {subject.kind} names no namespace: {step}, or the right one"
     is_moved = workloads.position.namespace != workloads.namespace
@@ -139,10 +139,6 @@ def _advise_on_namespaces(workloads: Workloads, subject: Subject, steps: NextSte
         f"A step that podlaw has not run may move the {moved} to namespace {namespace}: "
         "pipe what is deployed to `-f -`, or list its unit in podlaw.yaml"
     )
-
-
-def _lacks_namespace(subject: Subject) -> bool:
-    return subject.has_guessed_namespace or (is_from_chart(subject) and subject.namespace == "default")
 
 
 def _advise_on_undeployed(constraint: Subject) -> tuple[str, str]:

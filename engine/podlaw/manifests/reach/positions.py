@@ -29,6 +29,12 @@ def origin_of(subject: Subject) -> Origin:
     return subject.source, subject.place
 
 
+def lacks_namespace(subject: Subject, *, unit_has_one: bool = False) -> bool:
+    """Whether nothing names the namespace of an object. A chart may have written the assumed one itself."""
+    is_assumed = is_from_chart(subject) and subject.namespace == "default" and not unit_has_one
+    return subject.has_guessed_namespace or is_assumed
+
+
 @dataclass(slots=True)
 class Deployments:
     """What Argo CD and Flux add to the positions. The default is for an input without deployers."""
@@ -143,7 +149,8 @@ class Positions:
             if not missing.is_evident and not missing.file:  # it is only about the owner's own objects
                 continue
             in_file = (item for item in owner.state.objects if item.file == missing.file and item.kind in LIMITING)
-            is_open = any(self._lacks_namespace(item, owner) for item in in_file)
+            unit_has_one = owner.name in self._layout.with_namespace
+            is_open = any(lacks_namespace(item, unit_has_one=unit_has_one) for item in in_file)
             namespace = EVERYWHERE if is_open else missing.namespace or EVERYWHERE
             environments = self._environments(owner.name, owner.split_from, missing.file)
             yield Position(owner, namespace, environments, owner.clusters, owner.name), missing
@@ -158,7 +165,7 @@ class Positions:
             bundle = subject.file if origin in self.deployments.with_deployer else _APPLIED_BY_HAND
 
         namespaces = {subject.namespace}
-        if self._lacks_namespace(subject, owner):
+        if lacks_namespace(subject, unit_has_one=owner.name in self._layout.with_namespace):
             namespaces = {*self.deployments.target_namespaces.get(origin, [EVERYWHERE])}
         namespaces.update(self.deployments.further_namespaces.get(origin, ()))
         namespaces.update(self._layout.unseen_moves.get(owner.name, ()))
@@ -166,11 +173,6 @@ class Positions:
             namespaces = {EVERYWHERE}
         for namespace in sorted(namespaces):
             yield Position(owner, namespace, environments, clusters, bundle)
-
-    def _lacks_namespace(self, subject: Subject, owner: Documents) -> bool:
-        """Whether nothing names the namespace of an object. A chart may have written the assumed one itself."""
-        is_assumed = is_from_chart(subject) and subject.namespace == "default"
-        return subject.has_guessed_namespace or (is_assumed and owner.name not in self._layout.with_namespace)
 
     def _find_environments(self, unit_name: str, split_from: str, file: str) -> frozenset[str]:
         if self._is_one_unit:  # its files go together, whatever they are called
