@@ -13,7 +13,7 @@ from podlaw.messages.requests.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.v1.policy_pb2_grpc import PolicyServiceStub
 from podlaw.webhook.view import View
-from tests.cli.situations import SITUATIONS, pod, workload
+from tests.cli.situations import SITUATIONS, USUAL, in_shop, pod, workload
 from tests.cluster.fake_cluster import fake_cluster
 from tests.repetition import long_except
 from tests.serving import wait_until
@@ -89,6 +89,20 @@ def test_a_role_without_classes(podlaw, policy, tmp_path, name):
     needs_no_class = name in ("quota", "other-priority", "empty-storage", "other-storage")
     outcomes = in_cluster(podlaw, policy, tmp_path, SITUATIONS[name], forbidden)
     assert outcomes == dict.fromkeys(outcomes, SITUATIONS[name].outcome if needs_no_class else "not checked")
+
+
+@pytest.mark.parametrize(("other_default", "status"), [("100m", 1), ("2", 0)])
+def test_hidden_classes_excuse_no_other_doubt(podlaw, tmp_path, other_default, status):
+    defaults = {"a": "2", "b": other_default}
+    limit_ranges = [
+        in_shop("LimitRange", name, {"limits": [{"type": "Container", "default": {"cpu": cpu}}]})
+        for name, cpu in defaults.items()
+    ]
+    with fake_cluster(tmp_path, *USUAL, *limit_ranges, workload(pod("500m"))) as cluster:
+        cluster.forbidden = ("priorityclasses",)
+        ran = podlaw("audit", "--kubeconfig", cluster.kubeconfig, "--context", "fake")
+    assert "not checked" in ran.out
+    assert ran.status == status, ran.out
 
 
 def test_unreadable_quotas_give_no_tick(podlaw, tmp_path):

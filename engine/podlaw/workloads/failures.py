@@ -67,10 +67,10 @@ def _mark_answer(answer: Answer, unit: Documents, has_house_rules: Callable[[], 
         answer = replace(answer, fails_for_quota=True)
     if not (answer.why_not_checked or answer.subject.unknown_usage) or answer.has_error:
         return answer
-    if any((kind, EVERYWHERE) in unit.state.missing_objects for kind in unit.state.deciding_classes(answer.subject)):
-        return answer  # a cluster does not show its classes to this user
 
     doubts = list(_list_own_doubts(answer, unit, has_house_rules))
+    if any((kind, EVERYWHERE) in unit.state.missing_objects for kind in unit.state.deciding_classes(answer.subject)):
+        doubts = [doubt for doubt in doubts if doubt.name != NOT_CHECKED]  # a cluster hides its classes from this user
     for doubt in doubts:
         if doubt.name not in unit.ignored:
             return replace(answer, why_not_checked=doubt.reason, doubt=doubt.name, fails_for_doubt=True)
