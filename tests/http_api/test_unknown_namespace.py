@@ -107,6 +107,18 @@ def test_another_version_does_not_admit_it_either(server):
     assert workload["comparison"]["errors"] == [workload["reason"]]
 
 
+def test_the_doubt_hides_no_rejection_by_another_version(server):
+    doubted = deployment()
+    # Kubernetes 1.36 no longer allows this in an init container that is not a sidecar.
+    resize_policy = [{"resourceName": "memory", "restartPolicy": "RestartContainer"}]
+    doubted["spec"]["template"]["spec"]["initContainers"] = [{"name": "a", "image": "a", "resizePolicy": resize_policy}]
+    objects = [doubted, limit_range("shop", cpu="1")]
+    workload = evaluated(server, objects, kubernetes="1.35", compareWith="1.36")["objects"][0]
+    assert workload["outcome"] == "ADMISSION_NOT_CHECKED"
+    assert not workload["comparison"].get("allowed")
+    assert "outcome" in [difference["kind"] for difference in workload["comparison"]["differences"]]
+
+
 def test_the_names_of_files_keep_no_limit_range_away(server):
     files = [
         {"name": "dev/web.json", "text": json.dumps(deployment())},

@@ -23,6 +23,7 @@ from podlaw.messages.requests.request import OBJECTS
 from podlaw.messages.requests.request_builder import user_input
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
+from podlaw.workloads.empty_amounts import EMPTY_AMOUNT
 from podlaw.workloads.local_client import LocalClient
 from podlaw.workloads.outcomes import as_reported, input_warnings, overall_outcome
 from podlaw.workloads.pipeline import answers
@@ -106,11 +107,17 @@ def answer_files(
     )
 
     for answer, comparison in zip(results, other_version.comparisons, strict=False):
-        if answer.doubt:  # the trials come after the comparison
+        if answer.doubt and not _is_rejected_anyway(answer, comparison):  # the trials come after the comparison
             comparison.CopyFrom(pb.VersionComparison(kubernetes=comparison.kubernetes, errors=[answer.reason]))
 
     has_report = bool(request.node.summary or request.node.metrics or report.pods)
     return FileAnswers(results, other_version.comparisons, report if has_report else None)
+
+
+def _is_rejected_anyway(doubted: Answer, comparison: pb.VersionComparison) -> bool:
+    """Whether the other version alone rejects an object. It has got 0 for an empty amount, so that proves nothing."""
+    has_other_outcome = any(difference.kind == "outcome" for difference in comparison.differences)
+    return has_other_outcome and not comparison.allowed and doubted.doubt != EMPTY_AMOUNT
 
 
 def _check_other_version(version: str, policy: Policy) -> None:
