@@ -153,11 +153,23 @@ class Answer:
 
     @property
     def error_texts(self) -> list[str]:
-        """Why there is no verdict: the first error of each field, unless a field around it has one."""
-        texts: dict[str, str] = {}
+        """Why there is no verdict."""
+        return [self.with_place(path, text) for path, text in self.main_errors]
+
+    @property
+    def main_errors(self) -> list[tuple[str, str]]:
+        """The path and the sentence of the first error of each field, unless a field around it has one."""
+        errors: dict[str, tuple[str, str]] = {}
         for path, text in self.errors:
-            texts.setdefault(path or text, error_text(path, text))
-        return [text for path, text in texts.items() if not is_below(path, texts)]
+            errors.setdefault(path or text, (path, _error_text(path, text)))
+        return [error for key, error in errors.items() if not is_below(key, errors)]
+
+    def with_place(self, path: str, text: str) -> str:
+        """Return the text of an error. For one in a LimitRange or ResourceQuota, it also names the file."""
+        places = {f"limitRanges[{index}]": limit_range.place for index, limit_range in enumerate(self.limit_ranges)}
+        places |= {f"resourceQuotas[{index}]": quota.place for index, quota in enumerate(self.quotas)}
+        place = places.get(path.partition(".")[0])
+        return f"{text} [{place}]" if place else text
 
     @property
     def refused(self) -> bool:
@@ -185,7 +197,7 @@ class Answer:
         return shortages_among(self.findings)
 
 
-def error_text(path: str, text: str) -> str:
+def _error_text(path: str, text: str) -> str:
     """Return an error of a request, with the path that its field has in the manifest."""
     if field := _IN_MANIFEST.fullmatch(path):
         return f"{field[1]} {text}"

@@ -104,8 +104,7 @@ def _answer_unit(
         try:
             response = _ask_admission(subject, subject_options, documents, ask)
         except RefusedQuestion as refused:
-            errors = list(_locate_errors(refused, limit_ranges, quotas))
-            yield Answer(subject, limit_ranges, None, errors, unit=documents.name)
+            yield Answer(subject, limit_ranges, None, refused.errors, quotas=quotas, unit=documents.name)
             continue
 
         drop_doubts(response, {INJECTED, *documents.ignored})
@@ -212,14 +211,3 @@ def _ask_follow_up(verdict: pb.Verdict, question: pb.EvaluateRequest, ask: Ask) 
     answer.ClearField("pod")
     answer.ClearField("json_patch")
     return pb.Answer(question=question.question, verdict=answer)
-
-
-def _locate_errors(
-    refused: RefusedQuestion, limit_ranges: list[Subject], quotas: list[Subject]
-) -> Iterator[tuple[str, str]]:
-    """Yield the field and the text of each error; errors in a LimitRange or ResourceQuota also name its file."""
-    places = {f"limitRanges[{index}]": limit_range.place for index, limit_range in enumerate(limit_ranges)}
-    places |= {f"resourceQuotas[{index}]": quota.place for index, quota in enumerate(quotas)}
-    for field, text in refused.errors:
-        place = places.get(field.partition(".")[0])
-        yield field, f"{text} [{place}]" if place else text

@@ -7,7 +7,7 @@ from podlaw.cli.output.causes import causes_of
 from podlaw.cli.output.style import Style
 from podlaw.manifests.units.subjects import LIMITING
 from podlaw.messages.responses.topics import FindingTopic, topic_of
-from podlaw.workloads.answer import Answer, error_text
+from podlaw.workloads.answer import Answer
 
 
 def error_lines(answers: Sequence[Answer], style: Style) -> Iterator[str]:
@@ -47,7 +47,7 @@ def _errors_in_constraints(answer: Answer) -> Iterator[str]:
 
 
 def _paths_by_error(answer: Answer) -> dict[str, str]:
-    return {error_text(path, text): path for path, text in answer.errors}
+    return {answer.with_place(path, text): path for path, text in answer.main_errors}
 
 
 def misnamed_resources(answer: Answer) -> set[str]:

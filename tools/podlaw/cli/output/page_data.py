@@ -16,7 +16,7 @@ from podlaw.manifests.objects.names import counted
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import LIMITING, POD
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Answer, error_text
+from podlaw.workloads.answer import Answer
 from podlaw.workloads.namespace_findings import is_shortage
 from podlaw.workloads.outcomes import as_reported
 from podlaw.workloads.places import Field, field_at, fill_places
@@ -85,14 +85,13 @@ def _locate_errors(answers: Sequence[Answer]) -> list[list[dict[str, Any]]]:
     fields: list[Field] = []
     errors_by_answer = []
     for answer in answers:
-        paths = {error_text(path, text): path for path, text in answer.errors}
         errors = []
-        for text in answer.error_texts:
-            subject, steps = field_at(answer, paths[text])
+        for path, text in answer.main_errors:
+            subject, steps = field_at(answer, path)
             place = pb.Place()
             if subject.kind in LIMITING:
                 fields.append((subject, steps, place))
-            errors.append((text.removesuffix(f" [{subject.place}]"), place))
+            errors.append((text, place))
         errors_by_answer.append(errors)
     fill_places(fields)
     return [
