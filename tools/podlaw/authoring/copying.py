@@ -13,13 +13,10 @@ from podlaw.engine.syntax.reader import nearest
 from podlaw.engine.syntax.rule_files import MANIFEST, rule_files, shipped_folder
 from podlaw.engine.syntax.rule_tree import RuleSet
 from podlaw.engine.values.finding_names import short_name
+from podlaw.manifests.problems.input_error import InputError
 
 _SCHEMA_LINE: Final = re.compile(rb"\A# yaml-language-server:.*\n")
 """It has a path within podlaw's source."""
-
-
-class CopyError(Exception):
-    """Why nothing is copied; the text is for the user."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -37,10 +34,10 @@ class Original:
 
 
 def find_original(name: str) -> Original:
-    """Return the rule set that has this name, or has a rule or finding of this name; raise :class:`CopyError`."""
+    """Return the rule set that has this name, or has a rule or finding of this name; raise :class:`InputError`."""
     shipped = shipped_folder()
     if not shipped.is_dir():
-        raise CopyError("this installation has no built-in rules: install podlaw again")
+        raise InputError(["this installation has no built-in rules: install podlaw again"])
     policy = shipped_policy()
     tree = policy.rules.tree
     subpolicies = {set_name: part for part in (tree, *tree.parts.values()) for set_name in part.rule_sets}
@@ -81,37 +78,38 @@ def _resolve_name(name: str, rule_sets: dict[str, RuleSet]) -> str:
     if len(matches) == 1:
         return matches[0]
     if matches:
-        raise CopyError(f"several rules are called `{name}`: name one of {', '.join(matches)}")
+        raise InputError([f"several rules are called `{name}`: name one of {', '.join(matches)}"])
     if any(definition.name == name for rule_set in rule_sets.values() for definition in rule_set.definitions):
-        raise CopyError(f"`{name}` is a definition, not a rule: see `Replace a definition` in docs/extending.md")
+        raise InputError([f"`{name}` is a definition, not a rule: see `Replace a definition` in docs/extending.md"])
     hint = nearest(wanted, [*rule_sets, *findings]) or "`podlaw rules list` shows the rule sets"
-    raise CopyError(f"there is no built-in rule or rule set `{name}`: {hint}")
+    raise InputError([f"there is no built-in rule or rule set `{name}`: {hint}"])
 
 
 def copy_into(folder: Path, original: Original) -> list[Path]:
     """Write the files of a rule set, and a ``policy.yaml`` if there is none; return the paths.
 
-    :raises CopyError: if the folder cannot take them. Nothing is written then.
+    :raises InputError: if the folder cannot take them. Nothing is written then.
     """
     if folder.resolve() == shipped_folder() or folder.resolve().name == original.policy:
-        raise CopyError(f"{folder} stands for the built-in rules: name a folder of your own")
+        raise InputError([f"{folder} stands for the built-in rules: name a folder of your own"])
     if folder.exists() and not folder.is_dir():
-        raise CopyError(f"{folder} is a file: name a rules folder")
+        raise InputError([f"{folder} is a file: name a rules folder"])
 
     files = {folder / path: data for path, data in original.files.items()}
     for file in files:
         if file.exists() or file.is_symlink():
-            raise CopyError(f"{file} already exists: edit that file, or move it away to get a new copy")
+            raise InputError([f"{file} already exists: edit that file, or move it away to get a new copy"])
 
     existing = rule_files(folder) if folder.is_dir() and list_folder(folder).files else None
     if existing and original.rule_set in scan_versions(existing).rule_sets:
-        raise CopyError(f"{folder} already has the rule set {original.rule_set}: edit it there")
+        raise InputError([f"{folder} already has the rule set {original.rule_set}: edit it there"])
     if existing is None or all(file.path != MANIFEST for file in existing.files):
         name = short_name(folder.resolve().name) or "my-rules"
         manifest = f'policy: "{name}"\nversion: 1.0.0\nextends: {original.policy}\n'
         files = {folder / MANIFEST: manifest.encode()} | files
     elif not existing.extends:
-        raise CopyError(f"{folder} does not build on other rules: add `extends: {original.policy}` to its {MANIFEST}")
+        step = f"add `extends: {original.policy}` to its {MANIFEST}"
+        raise InputError([f"{folder} does not build on other rules: {step}"])
 
     for file, data in files.items():
         file.parent.mkdir(parents=True, exist_ok=True)

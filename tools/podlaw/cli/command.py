@@ -10,16 +10,6 @@ from dataclasses import dataclass
 from importlib import import_module
 
 
-def runner(command: str) -> Callable[[argparse.Namespace], int]:
-    """Return a function that runs a command; it imports the module of the command when it is called."""
-
-    def run(options: argparse.Namespace) -> int:
-        status: int = import_module(f"podlaw.cli.commands.{command}").run(options)
-        return status
-
-    return run
-
-
 @dataclass(frozen=True, slots=True)
 class Command:
     """A command: what it does, its arguments, and examples of its use."""

@@ -9,15 +9,18 @@ import io
 import os
 import sys
 from collections.abc import Sequence
+from importlib import import_module
 from pathlib import Path
 
 from podlaw.cli.arguments import parse
 from podlaw.cli.folder_warnings import warn_of_folders
 from podlaw.cli.output.text import printable_lines, write_errors
 from podlaw.cli.rules_folder import NoRulesError, named_folders, rules_folder
+from podlaw.cluster.errors import ClusterError
 from podlaw.engine import PolicyError, RequestError
 from podlaw.engine.load_once import loading_once
 from podlaw.manifests.objects.names import counted
+from podlaw.manifests.problems.input_error import InputError
 from podlaw.manifests.problems.settings_error import SettingsError
 
 
@@ -39,6 +42,10 @@ def main(arguments: Sequence[str] | None = None) -> int:
         _stop_writing()
     except PolicyError as error:
         _report_rule_problems(error, options)
+    except InputError as error:
+        write_errors(error.errors)
+    except ClusterError as error:
+        write_errors([str(error)])
     except (NoRulesError, RequestError, SettingsError) as error:
         sys.stderr.write(printable_lines(f"podlaw: {error}\n"))
     return 2
@@ -46,7 +53,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
 
 def _run_command(options: argparse.Namespace) -> int:
     may_lack_rules = warn_of_folders(options)
-    status: int = options.run(options)
+    status: int = import_module(f"podlaw.cli.commands.{options.module}").run(options)
     sys.stdout.flush()  # a write that fails must do so here, where it is reported
 
     if not status and may_lack_rules and getattr(options, "strict", False):

@@ -17,6 +17,7 @@ import yaml
 
 from podlaw.engine.syntax.rule_files import MANIFEST
 from podlaw.manifests.objects.names import counted
+from podlaw.manifests.problems.input_error import InputError
 from podlaw.saving import replace_files
 
 _SUFFIX: Final = ".yaml"
@@ -30,10 +31,6 @@ _DEFAULTS_STAGE: Final = "houseDefaults"
 _ONLY_BY_NAME: Final = ("no-cpu-limits", "request-share")
 """These change amounts that a Pod has, so ``--with-defaults`` does not add them."""
 _DEFAULTS_NOTE: Final = "Defaults take effect only if a mutating webhook applies them: see docs/webhook.md."
-
-
-class _InitError(Exception):
-    """Why the folder cannot be written; the text is for the user."""
 
 
 class _StarterPack:
@@ -67,13 +64,8 @@ def run(options: argparse.Namespace) -> int:
         return 0
 
     pack = _StarterPack()
-    try:
-        chosen = _choose_rule_sets(pack, options)
-        _create_folder(pack, options.folder)
-    except _InitError as error:
-        sys.stderr.write(f"podlaw: {error}\n")
-        return 2
-
+    chosen = _choose_rule_sets(pack, options)
+    _create_folder(pack, options.folder)
     _write_rules(pack, chosen, options)
     _write_schemas(options.folder)
     sys.stdout.writelines(f"{line}\n" for line in _report_lines(pack, chosen, options))
@@ -88,18 +80,18 @@ def _choose_rule_sets(pack: _StarterPack, options: argparse.Namespace) -> list[s
         chosen = sorted([*chosen, *defaults])
 
     if unknown := sorted(set(chosen) - set(pack.names)):
-        raise _InitError(f"there is no rule {', '.join(unknown)}; known: {', '.join(pack.names)}")
+        raise InputError([f"there is no rule {', '.join(unknown)}; known: {', '.join(pack.names)}"])
     return list(dict.fromkeys(chosen))
 
 
 def _create_folder(pack: _StarterPack, folder: Path) -> None:
     shipped_name = yaml.safe_load(pack.manifest)["extends"].split()[0]
     if folder.resolve().name == shipped_name:
-        raise _InitError(f"{shipped_name} is the name of the shipped rules: name the folder differently")
+        raise InputError([f"{shipped_name} is the name of the shipped rules: name the folder differently"])
 
     folder.mkdir(parents=True, exist_ok=True)
     if any(folder.iterdir()):
-        raise _InitError(f"{folder} is not empty: name a new folder")
+        raise InputError([f"{folder} is not empty: name a new folder"])
 
 
 def _write_rules(pack: _StarterPack, chosen: list[str], options: argparse.Namespace) -> None:

@@ -5,20 +5,15 @@ import sys
 from collections.abc import Iterator
 from pathlib import Path
 
-from podlaw.authoring.copying import CopyError, Original, copy_into, find_original
+from podlaw.authoring.copying import Original, copy_into, find_original
 from podlaw.cli.output.style import Style
-from podlaw.cli.output.text import printable, quoted, write_errors
+from podlaw.cli.output.text import printable, quoted
 
 
 def run(options: argparse.Namespace) -> int:
     """Copy the files and say what to edit; return 0, or 2 if nothing was copied."""
-    try:
-        original = find_original(options.name)
-        written = copy_into(options.destination, original)
-    except CopyError as error:
-        write_errors([str(error)])
-        return 2
-
+    original = find_original(options.name)
+    written = copy_into(options.destination, original)
     sys.stdout.writelines(f"{line}\n" for line in _report_lines(original, written, options.destination))
     return 0
 

@@ -14,6 +14,7 @@ from podlaw.manifests.files.kubelet_files import CONFIGURATION, SUMMARY, configu
 from podlaw.manifests.files.metrics import metrics_inputs
 from podlaw.manifests.files.named_files import ANY, mismatch
 from podlaw.manifests.json_path import at, changed, text_at
+from podlaw.manifests.problems.input_error import InputError
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE, INCOMPLETE, is_incomplete
 from podlaw.manifests.problems.notices import Notice
 from podlaw.manifests.units.contents import Documents
@@ -30,14 +31,6 @@ Name = str | Sequence[str] | Sequence[Source]
 
 NodeSources = dict[str, Name]
 """Where the parts of a node's state come from, by the names of their options."""
-
-
-class NodeFilesError(Exception):
-    """Files that cannot be used: the name of each, and its error."""
-
-    def __init__(self, errors: list[str]) -> None:
-        super().__init__("; ".join(errors))
-        self.errors = errors
 
 
 class NodeFiles:
@@ -140,9 +133,9 @@ class NodeFiles:
         return steps
 
     def done(self) -> None:
-        """Raise :class:`NodeFilesError` if there were errors."""
+        """Raise :class:`InputError` if there were errors."""
         if self.errors:
-            raise NodeFilesError(self.errors)
+            raise InputError(self.errors)
 
     def _read(self, name: Name) -> Iterator[tuple[Any, Place]]:
         """Yield each YAML or JSON document with its place."""

@@ -8,11 +8,12 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any, Final
 
-from podlaw.cli.nodes.files import NodeFiles, NodeFilesError, NodeSources
+from podlaw.cli.nodes.files import NodeFiles, NodeSources
 from podlaw.cli.options import LAYOUTS
 from podlaw.engine import Policy
 from podlaw.engine.inspection import questions
 from podlaw.manifests.files.kubelet_files import needs_thresholds
+from podlaw.manifests.problems.input_error import InputError
 from podlaw.manifests.units.contents import Documents
 from podlaw.workloads.input_names import InputNames
 
@@ -39,9 +40,9 @@ class NodeInputs:
 
 
 def read_inputs(options: argparse.Namespace) -> NodeInputs:
-    """Read what the options name; raise :class:`NodeFilesError` with the errors in the files and options."""
+    """Read what the options name; raise :class:`InputError` with the errors in the files and options."""
     if options.what and options.what.endswith((".yaml", ".yml", ".json")):
-        raise NodeFilesError([f"each file needs an option of its own, such as --pods {options.what}"])
+        raise InputError([f"each file needs an option of its own, such as --pods {options.what}"])
 
     files = NodeFiles()
     if options.what in (None, "simulate"):

@@ -8,7 +8,7 @@ from podlaw.cli.cluster_version import server_version
 from podlaw.cli.connecting import connection_for
 from podlaw.cli.live_constraints import add_cluster_scoped, add_constraints, kinds_read
 from podlaw.cli.live_reader import Live
-from podlaw.cli.nodes.files import NodeFiles, NodeFilesError, NodeSources
+from podlaw.cli.nodes.files import NodeFiles, NodeSources
 from podlaw.cli.output.text import write_errors
 from podlaw.cluster.errors import ClusterError
 from podlaw.cluster.resources import NODE_METRICS, NODES, POD_METRICS, PODS
@@ -63,22 +63,20 @@ def _read_metrics(live: Live, node: str) -> list[Source]:
 def live_inputs(options: argparse.Namespace) -> tuple[NodeSources, Documents]:
     """Return the state of a node, and the objects of ``--pod`` with what the cluster applies to them.
 
-    :raises NodeFilesError: if the files or the cluster cannot be read.
+    :raises InputError: if the files cannot be read.
+    :raises ClusterError: if the cluster cannot be read.
     """
-    try:
-        files = NodeFiles()
-        live = Live(connection_for(options))
-        workloads = files.workloads(options, live.cluster.namespace) if options.pod else Documents()
-        files.done()
+    files = NodeFiles()
+    live = Live(connection_for(options))
+    workloads = files.workloads(options, live.cluster.namespace) if options.pod else Documents()
+    files.done()
 
-        for unit in workloads.units:
-            kinds_of_rules = kinds_read([options.rules], "")
-            add_constraints(unit, live, is_everywhere=False)
-            add_cluster_scoped(unit, live, kinds_of_rules, is_everywhere=False)
-        write_errors(live.errors)
-        return node_sources(options), workloads
-    except ClusterError as error:
-        raise NodeFilesError([str(error)]) from None
+    for unit in workloads.units:
+        kinds_of_rules = kinds_read([options.rules], "")
+        add_constraints(unit, live, is_everywhere=False)
+        add_cluster_scoped(unit, live, kinds_of_rules, is_everywhere=False)
+    write_errors(live.errors)
+    return node_sources(options), workloads
 
 
 def live_version(options: argparse.Namespace, minors: Sequence[str]) -> str:

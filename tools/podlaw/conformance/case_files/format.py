@@ -23,6 +23,7 @@ from podlaw.engine.syntax.yaml_reader import Limits
 from podlaw.manifests.decoding import scalars
 from podlaw.manifests.decoding.decoder import ManifestError, decode
 from podlaw.manifests.files.compressed_files import COMPRESSIONS, read_lines
+from podlaw.manifests.problems.input_error import InputError
 from podlaw.server.decision_gaps import Gap, count_missing
 
 LINE: Final = Limits(size=16 * 1024 * 1024, nodes=1_000_000)
@@ -124,12 +125,8 @@ _HEAD: Final = msgspec.json.Decoder(_Head)
 _SHIPPED_LINE: Final = msgspec.json.Decoder(_ShippedLine, float_hook=scalars.number)
 
 
-class CasesError(Exception):
+class CasesError(InputError):
     """Case files or options that cannot be used, with a text for every error found."""
-
-    def __init__(self, errors: list[str]) -> None:
-        super().__init__("\n".join(errors))
-        self.errors = errors
 
 
 class InvalidCaseError(Exception):
