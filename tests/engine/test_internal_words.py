@@ -118,7 +118,8 @@ def test_the_vocabulary_leaves_it_out(house):
     policy = Policy.load(house("pod.name"))
     assert "secret" not in vocabulary(policy)
     assert "openMember" in vocabulary(policy)
-    assert [match.word.name for match in search(policy.rules.tree, "Member").matches] == ["Pod.openMember"]
+    matches = search(policy.rules.tree, "Member").matches
+    assert [word.name for words in matches.values() for word in words] == ["Pod.openMember"]
 
 
 def test_completion_offers_it_in_its_own_folder_only(house):

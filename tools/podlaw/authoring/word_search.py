@@ -12,18 +12,11 @@ from podlaw.engine.values.own_names import unqualified
 
 
 @dataclass(frozen=True, slots=True)
-class Match:
-    """A word; ``only_in`` names its subpolicy, "" for a word of the main policy."""
-
-    word: Word
-    only_in: str
-
-
-@dataclass(frozen=True, slots=True)
 class WordMatches:
     """The matches, the best first within each policy; without any, ``hint`` may name a similar word."""
 
-    matches: tuple[Match, ...]
+    matches: dict[str, list[Word]]
+    """The words by their subpolicy, with "" for the main policy."""
     hint: str = ""
 
 
@@ -32,16 +25,15 @@ def search(tree: PolicyTree, text: str) -> WordMatches:
     terms = text.casefold().split()
     words_by_policy = _collect_public_words(tree)
 
-    matches = []
+    matches = {}
     for subpolicy, words in words_by_policy.items():
-        matching = [word for word in words if _mentions_all(word, terms)]
-        matching.sort(key=lambda word: _rank(word, "".join(terms)))
-        matches += [Match(word, subpolicy) for word in matching]
+        if matching := [word for word in words if _mentions_all(word, terms)]:
+            matches[subpolicy] = sorted(matching, key=lambda word: _rank(word, "".join(terms)))
     if matches:
-        return WordMatches(tuple(matches))
+        return WordMatches(matches)
 
     names = {word.name.rpartition(".")[2] for words in words_by_policy.values() for word in words}
-    return WordMatches((), hint=nearest(text, sorted(names)))
+    return WordMatches({}, hint=nearest(text, sorted(names)))
 
 
 def _mentions_all(word: Word, terms: list[str]) -> bool:

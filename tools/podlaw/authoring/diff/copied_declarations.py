@@ -10,7 +10,6 @@ release of podlaw changes ``b``. Compared with the shipped rules:
 
 from collections.abc import Iterable
 from dataclasses import replace
-from enum import Enum, auto
 
 from podlaw.authoring.diff.declarations import Declaration, list_declarations
 from podlaw.engine.copies.comparison import CopiedDeclaration, list_copies
@@ -20,24 +19,6 @@ from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.rule_tree import Rule
 from podlaw.engine.syntax.tables import Table
 from podlaw.engine.values.own_names import as_written
-
-
-class _Status(Enum):
-    """How a copy compares with its original."""
-
-    EDITED = auto()
-    OUTDATED = auto()
-    IDENTICAL = auto()
-    EDITED_AND_REPLACED = auto()
-    """The folder also has the definition under ``replace``, so the edited copy is a second, separate change."""
-
-
-def _classify(copy: CopiedDeclaration, tree: PolicyTree) -> _Status:
-    if copy.is_outdated:
-        return _Status.OUTDATED
-    if not copy.edited_minors:
-        return _Status.IDENTICAL
-    return _Status.EDITED_AND_REPLACED if copy.name in tree.replacements else _Status.EDITED
 
 
 def index_declarations(tree: PolicyTree) -> dict[str, Declaration]:
@@ -52,23 +33,21 @@ def index_declarations(tree: PolicyTree) -> dict[str, Declaration]:
         if copy is None:
             # A copy from an earlier release can come before its original, which must not overwrite it.
             by_name.setdefault(declaration.name, declaration)
-            continue
-
-        match _classify(copy, tree):
-            case _Status.EDITED:
-                by_name[original_name] = replace(declaration, is_copy=True)
-            case _Status.OUTDATED:
-                by_name[original_name] = replace(declaration, is_copy=True, outdated_file=copy.rule_set)
-            case _Status.IDENTICAL:
-                pass  # the original is listed instead
-            case _Status.EDITED_AND_REPLACED:
-                by_name.setdefault(declaration.name, declaration)
+        elif copy.is_outdated:
+            by_name[original_name] = replace(declaration, is_copy=True, outdated_file=copy.rule_set)
+        elif not copy.edited_minors:
+            continue  # the original is listed instead
+        elif copy.name in tree.replacements:
+            # The folder also has the definition under `replace`, so the edited copy is a second, separate change.
+            by_name.setdefault(declaration.name, declaration)
+        else:
+            by_name[original_name] = replace(declaration, is_copy=True)
     return by_name
 
 
 def _restore_identical_rules(tree: PolicyTree, copies: Iterable[CopiedDeclaration]) -> PolicyTree:
     """Swap identical copies of rules for their originals, because the loader may have added empty fields to them."""
-    identical = [copy for copy in copies if _classify(copy, tree) is _Status.IDENTICAL]
+    identical = [copy for copy in copies if not copy.is_outdated and not copy.edited_minors]
     originals: dict[Place, Rule] = {}
     for copy in identical:
         # A rule has one variant for each range of Kubernetes versions.

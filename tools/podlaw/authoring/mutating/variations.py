@@ -55,14 +55,9 @@ class Variation:
 
 def of_rule(rule: Rule, neighbours: Neighbours) -> Iterator[Variation]:
     """Yield the variations of a rule, except for its version range."""
-    yield from _vary_with_lets(rule, neighbours)
+    yield from of_contents(rule, neighbours)
     if len(rule.cases) > 1:
         yield from _vary_cases(rule)
-
-
-def of_definition(definition: Definition, neighbours: Neighbours) -> Iterator[Variation]:
-    """Yield the variations of a definition."""
-    return _vary_with_lets(definition, neighbours)
 
 
 def of_value(value: Any) -> Iterator[Any]:
@@ -101,7 +96,8 @@ def trees(node: object) -> list[Tree]:
     return expressions(node, Tree, LEFT_ALONE)
 
 
-def _vary_with_lets(owner: Rule | Definition, neighbours: Neighbours) -> Iterator[Variation]:
+def of_contents(owner: Rule | Definition, neighbours: Neighbours) -> Iterator[Variation]:
+    """Yield the variations of what a rule or definition contains, one part at a time."""
     # The named values are varied separately, to skip those that affect no result.
     for variation in _vary(replace(owner, lets=()), neighbours):
         yield replace(variation, becomes=replace(variation.becomes, lets=owner.lets))

@@ -4,14 +4,13 @@ An *exception* exempts the objects that meet a condition from a rule, until a ce
 """
 
 import argparse
-import sys
 from collections import defaultdict
 from collections.abc import Iterator, Mapping
 from datetime import UTC, date, datetime
 
 from podlaw.cli.evaluation import require_known_version
 from podlaw.cli.manifest_input import read_manifests
-from podlaw.cli.output.text import printable, write_errors
+from podlaw.cli.output.text import printable, write_errors, write_lines
 from podlaw.cli.output.unchecked import unchecked_texts
 from podlaw.cli.rules_folder import rules_folder
 from podlaw.engine import Policy
@@ -46,17 +45,13 @@ def run(options: argparse.Namespace) -> int:
     today = datetime.now(UTC).date()
     exceptions = _find_exceptions(policy.rules.tree, today, options.within)
     lines = [*_exception_lines(exceptions, users, today), _total_line(exceptions, users, options.within)]
-    sys.stdout.writelines(f"{printable(line)}\n" for line in lines)
+    write_lines(map(printable, lines))
 
     if documents is not None:
         write_errors(unchecked_texts(documents))
-    return _exit_status(exceptions, documents, options.within)
-
-
-def _exit_status(exceptions: _Exceptions, documents: Documents | None, within: int | None) -> int:
-    if documents is not None and documents.errors:
-        return 2
-    return 1 if exceptions and within is not None else 0
+        if documents.errors:
+            return 2
+    return 1 if exceptions and options.within is not None else 0
 
 
 def _find_exceptions(tree: PolicyTree, today: date, within: int | None) -> _Exceptions:

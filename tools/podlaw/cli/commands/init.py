@@ -15,6 +15,7 @@ from typing import Final
 
 import yaml
 
+from podlaw.cli.output.text import write_lines
 from podlaw.engine.syntax.rule_files import MANIFEST
 from podlaw.manifests.objects.names import counted
 from podlaw.manifests.problems.input_error import InputError
@@ -68,7 +69,7 @@ def run(options: argparse.Namespace) -> int:
     _create_folder(pack, options.folder)
     _write_rules(pack, chosen, options)
     _write_schemas(options.folder)
-    sys.stdout.writelines(f"{line}\n" for line in _report_lines(pack, chosen, options))
+    write_lines(_report_lines(pack, chosen, options))
     return 0
 
 

@@ -7,14 +7,14 @@ from pathlib import Path
 
 from podlaw.authoring.copying import Original, copy_into, find_original
 from podlaw.cli.output.style import Style
-from podlaw.cli.output.text import printable, quoted
+from podlaw.cli.output.text import printable, quoted, write_lines
 
 
 def run(options: argparse.Namespace) -> int:
     """Copy the files and say what to edit; return 0, or 2 if nothing was copied."""
     original = find_original(options.name)
     written = copy_into(options.destination, original)
-    sys.stdout.writelines(f"{line}\n" for line in _report_lines(original, written, options.destination))
+    write_lines(_report_lines(original, written, options.destination))
     return 0
 
 

@@ -6,7 +6,7 @@ import sys
 from dataclasses import asdict
 from typing import Final
 
-from podlaw.cli.output.text import align_columns
+from podlaw.cli.output.text import align_columns, write_lines
 from podlaw.cli.rules_folder import rules_folder
 from podlaw.engine import Policy
 from podlaw.engine.inspection import compiled_digest
@@ -39,9 +39,7 @@ def _print_table(policy: Policy) -> None:
         minors = " ".join(in_order(rule_set.minors))
         rows.append([rule_set.name, rule_set.version, str(rule_set.rules), digest, minors])
 
-    for line in align_columns(rows):
-        sys.stdout.write(line.rstrip() + "\n")
-
+    write_lines(line.rstrip() for line in align_columns(rows))
     sys.stdout.write(f"policy {policy.version} {policy.digest}\n")
     for minor in in_order(policy.minors):
         sys.stdout.write(f"compiled for Kubernetes {minor} {compiled_digest(policy, minor)}\n")

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from podlaw.authoring.vocabulary import vocabulary
 from podlaw.authoring.word_search import WordMatches, search
 from podlaw.cli.output.style import Style
-from podlaw.cli.output.text import write_errors
+from podlaw.cli.output.text import write_errors, write_lines
 from podlaw.cli.rules_folder import rules_folder
 from podlaw.engine import Policy
 
@@ -23,16 +23,14 @@ def run(options: argparse.Namespace) -> int:
         hint = result.hint or "read any other field of a Pod or PVC by its path, as in pod.spec.hostNetwork"
         write_errors([f"no word matches {options.word!r}: {hint}"])
         return 1
-    sys.stdout.writelines(f"{line}\n" for line in _match_lines(result, Style.of(sys.stdout)))
+    write_lines(_match_lines(result, Style.of(sys.stdout)))
     return 0
 
 
 def _match_lines(result: WordMatches, style: Style) -> Iterator[str]:
-    subpolicy = ""
-    for match in result.matches:
-        if match.only_in != subpolicy:
-            subpolicy = match.only_in
+    for subpolicy, words in result.matches.items():
+        if subpolicy:
             yield from ("", style.painted(f"Only in the rules of {subpolicy}/", "bold"))
-        yield from style.paragraph(match.word.signature, 0, 6)
-        if match.word.about:
-            yield from style.paragraph(match.word.about, 4)
+        for word in words:
+            yield from style.paragraph(word.signature, 0, 6)
+            yield from style.paragraph(word.about, 4)

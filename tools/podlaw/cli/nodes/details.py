@@ -70,12 +70,11 @@ class Details:
         cls,
         overview_json: Mapping[str, Any],
         inputs: Mapping[str, Any],
-        names: InputNames | None = None,
-        findings: Sequence[pb.Finding] = (),
+        names: InputNames,
+        findings: Sequence[pb.Finding],
     ) -> Self:
         """Read the result of ``build_overview``, the inputs of its request, and the findings about the node."""
         overview = msgspec.convert(overview_json, Overview)
-        names = names or InputNames()
         pods = inputs.get("nodePods", ())
 
         return cls(

@@ -20,11 +20,6 @@ def value_sections(values: Sequence[pb.Value], style: Style) -> Iterator[str]:
     yield from section("Added", _short_origin_lines(values), style)
 
 
-def quota_section(answer: Answer, style: Style) -> Iterator[str]:
-    """Yield how much room the quotas have."""
-    return section("Left in ResourceQuotas", quota_room_lines(answer), style)
-
-
 def message_sections(rejections: Sequence[pb.Finding], style: Style) -> Iterator[str]:
     """Yield rejections in the words of Kubernetes and of house rules."""
     by_kubernetes = [finding for finding in rejections if finding.reported and not finding.rule.house]

@@ -24,15 +24,19 @@ def framed(problems: Iterable[Problem], places: Sequence[Path], texts: Mapping[s
 
     ``places`` are the folders or files that were read, ``texts`` the sources that are not files, by name.
     """
-    files = _Files(places)
-    files.lines_by_file = {name: text.split("\n") for name, text in (texts or {}).items()}
-    return "".join(_format_problem(problem, files) for problem in problems)
+    lines_by_file = {name: text.split("\n") for name, text in (texts or {}).items()}
+    frames = []
+    for problem in problems:
+        if problem.file not in lines_by_file:
+            lines_by_file[problem.file] = _read_lines(places, problem.file)
+        frames.append(_format_problem(problem, lines_by_file[problem.file]))
+    return "".join(frames)
 
 
-def _format_problem(problem: Problem, files: "_Files") -> str:
+def _format_problem(problem: Problem, source_lines: Sequence[str]) -> str:
     message = _shorten(problem.message, _MAX_MESSAGE)
     lines = [f"{problem.file}:{problem.line}:{problem.column}: {message}"]
-    source = files.line(problem.file, problem.line)
+    source = source_lines[problem.line - 1] if 0 < problem.line <= len(source_lines) else ""
     if source.strip():
         lines += _quote_source(source, problem.column - 1, problem.written)
     if problem.hint:
@@ -74,30 +78,13 @@ def _shorten(text: str, most: int) -> str:
     return text if len(text) <= most else f"{text[:most]}..."
 
 
-class _Files:
-    """The lines of the files that problems name, read on first use."""
-
-    def __init__(self, roots: Sequence[Path]) -> None:
-        self.roots = roots
-        self.lines_by_file: dict[str, list[str]] = {}
-
-    def line(self, file: str, number: int) -> str:
-        """Return a line of a file, "" if there is none or it cannot be read."""
-        if file not in self.lines_by_file:
-            self.lines_by_file[file] = self._read_lines(file)
-        lines = self.lines_by_file[file]
-        return lines[number - 1] if 0 < number <= len(lines) else ""
-
-    def _read_lines(self, file: str) -> list[str]:
-        candidates = (path for root in self.roots for path in _candidate_paths(root, file))
-        for path in candidates:
-            try:
-                with path.open("rb") as opened:
-                    text = file_text(opened.read(_MAX_BYTES), "replace")
-            except (OSError, ValueError):
-                continue
-            return text.split("\n")
-        return []
+def _read_lines(roots: Sequence[Path], file: str) -> list[str]:
+    """Return the lines of a file that a problem names; none if it cannot be read."""
+    candidates = (path for root in roots for path in _candidate_paths(root, file))
+    for path in candidates:
+        with suppress(OSError, ValueError), path.open("rb") as opened:
+            return file_text(opened.read(_MAX_BYTES), "replace").split("\n")
+    return []
 
 
 def _candidate_paths(root: Path, file: str) -> Iterable[Path]:

@@ -22,14 +22,13 @@ _HOW_TO_ADD: Final = {
 }
 
 
-def input_names_by_node(documents: Documents | None) -> dict[str, InputNames]:
+def input_names_by_node(documents: Documents) -> dict[str, InputNames]:
     """Return the files that the inputs about each node came from, by its name. Without a Node, the name is "".
 
     Any other name can be looked up too, and has no files. It advises adding them only if no node has any.
     """
     files_by_node: dict[str, dict[str, str]] = defaultdict(dict)
-    units = documents.units if documents else ()
-    for manifests in map(node_files, units):
+    for manifests in map(node_files, documents.units):
         nodes = {text_at(node.value, "metadata", "name"): node for node in manifests.nodes}
         for name, node in nodes.items():
             files_by_node[name]["node"] = node.place if len(manifests.nodes) > 1 else node.file

@@ -1,17 +1,14 @@
 """Formats the answers for other orders of the LimitRanges in a namespace."""
 
 from collections.abc import Iterator
-from typing import TYPE_CHECKING
 
 from podlaw.cli.output.style import Style
 from podlaw.messages.responses.findings import labelled
 from podlaw.v1 import policy_pb2 as pb
-
-if TYPE_CHECKING:
-    from podlaw.workloads.answer import Answer
+from podlaw.workloads.answer import Answer
 
 
-def order_lines(answer: "Answer", style: Style) -> Iterator[str]:
+def order_lines(answer: Answer, style: Style) -> Iterator[str]:
     """Yield the answers for all orders of the LimitRanges, if requested."""
     orders = answer.orders
     if orders is None or orders.possible == 1:

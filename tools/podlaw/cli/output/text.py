@@ -39,6 +39,11 @@ def _escape_unprintable(character: str, to_literal: Callable[[str], str]) -> str
     return to_literal(character)[1:-1]  # without the quotes
 
 
+def write_lines(lines: Iterable[str]) -> None:
+    """Write lines to standard output as they are."""
+    sys.stdout.writelines(f"{line}\n" for line in lines)
+
+
 def write_errors(errors: Iterable[str]) -> None:
     """Write errors to standard error, one in a line."""
     sys.stderr.write("".join(f"podlaw: {printable(error)}\n" for error in errors))
