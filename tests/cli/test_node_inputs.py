@@ -243,7 +243,7 @@ def test_only_the_main_call_surveys_a_node():
         for file in (RULES.parent / root).rglob("*.py")
         if re.search(r"analysis\.node_report import .*\bsurvey\b", file.read_text())
     ]
-    assert callers == ["evaluation.py"]
+    assert callers == ["steps.py"]
 
 
 def test_the_summary_of_a_large_node_may_exceed_the_size_of_an_object(podlaw, saved):
