@@ -9,6 +9,7 @@ import yaml
 
 from podlaw.cli.audits import units
 from podlaw.manifests.json_path import changed
+from podlaw.workloads import local_client
 from tests.builders import container, deployment, limit_range, pod, quota, within
 from tests.places import ROOT
 
@@ -16,8 +17,10 @@ SITUATIONS = ROOT / "tests/situations"
 SEED = 171
 _LISTS = ("pods", "persistentVolumeClaims", "limitRanges", "resourceQuotas", "others")
 
-DIFFERENCES = {}
-"""The objects of each situation whose outcome differs, with the reason."""
+DIFFERENCES = {
+    "namespaces/injection.yaml": {"default/orders": "an audit reports a missing sidecar as a warning about namespaces"},
+}
+"""The objects of each situation whose outcome differs, with the reason. See also `test_an_intended_difference`."""
 
 
 def list_situations():
@@ -72,10 +75,17 @@ def test_a_situation(podlaw, name):
 
 
 @pytest.mark.long
+def test_the_situations_have_something_to_compare(podlaw):
+    found = [evaluated(podlaw, file)[0] for file in (SITUATIONS / "namespaces").glob("*.yaml")]
+    assert {outcome for outcomes in found for outcome in outcomes.values()} == {"rejected", "not checked"}
+
+
+@pytest.mark.long
 @pytest.mark.parametrize("number", range(10))
 def test_the_shuffled_objects_of_two_situations(podlaw, tmp_path, number):
     dice = random.Random(SEED + number)  # noqa: S311 - it only picks inputs
-    files = dice.sample(sorted((SITUATIONS / "namespaces").glob("*.yaml")), 2)
+    alike = [name for name in list_situations() if name.startswith("namespaces/") and name not in DIFFERENCES]
+    files = [SITUATIONS / name for name in dice.sample(alike, 2)]
     objects = [value for file in files for value in yaml.safe_load_all(file.read_text()) if value]
     dice.shuffle(objects)
     file = save(tmp_path / "all.yaml", *objects)
@@ -117,6 +127,31 @@ def test_the_exit_status(podlaw, tmp_path, objects, status):
     assert ("✗" in ran.out) == bool(status), ran.out
 
 
+LARGE_WORKLOAD = deployment(LARGE)
+OWNER = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "uid": "2", "controller": True}
+INTENDED = {
+    "the replacement of a Pod gets new defaults": [BOUNDS, stored(ANNOTATED_POD)],
+    "nothing replaces a finished Pod": [BOUNDS, stored(pod(LARGE)) | {"status": {"phase": "Succeeded"}}],
+    "a workload without replicas creates no Pod": [BOUNDS, changed(LARGE_WORKLOAD, ("spec", "replicas"), 0)],
+    "the template of its Deployment replaces that of a ReplicaSet": [
+        BOUNDS,
+        deployment(),
+        changed(LARGE_WORKLOAD, ("metadata", "ownerReferences"), [OWNER]) | {"kind": "ReplicaSet"},
+    ],
+    "an export is read by namespace, so a constraint without one is not checked, instead of being tried in each": [
+        within("", BOUNDS),
+        stored(pod(LARGE)),
+    ],
+}
+"""The inputs for which only `evaluate` fails, by the reason."""
+
+
+@pytest.mark.parametrize("reason", INTENDED)
+def test_an_intended_difference(podlaw, tmp_path, reason):
+    file = save(tmp_path / "all.yaml", *INTENDED[reason])
+    assert (podlaw("evaluate", "-f", file).status, podlaw("audit", "-f", file).status) == (1, 0)
+
+
 def test_a_field_in_snake_case_is_not_checked(podlaw, tmp_path):
     file = save(tmp_path / "all.yaml", BOUNDS, changed(pod(), ("spec", "init_containers"), [LARGE]))
     assert audited(podlaw, file)[0] == {"shop/web": "not checked"}
@@ -138,3 +173,78 @@ def test_a_large_folder_says_that_it_counts_as_one_cluster(podlaw, tmp_path, mon
     ran = podlaw("audit", "-f", tmp_path)
     assert ran.status == 0
     assert "all folders count as one cluster" in " ".join(ran.out.split())
+
+
+@pytest.mark.parametrize("workload", [deployment(), stored(pod())], ids=["manifest", "export"])
+def test_a_proposed_limit_range_without_a_namespace_is_in_each(podlaw, tmp_path, workload):
+    new = save(tmp_path / "new.yaml", within("", BOUNDS))
+    ran = podlaw("audit", "-f", save(tmp_path / "all.yaml", workload), "--limit-ranges", new)
+    assert "namespace *" not in " ".join(ran.out.split())
+
+
+def test_the_advice_to_name_the_namespace_works(podlaw, tmp_path):
+    file = save(tmp_path / "all.yaml", BOUNDS, within("", deployment(LARGE)))
+    assert "`-n shop`" in " ".join(podlaw("audit", "-f", file).out.split())
+    assert audited(podlaw, file, "-n", "shop") == ({"shop/web": "rejected"}, True)
+    assert audited(podlaw, file, "-n", "other") == ({}, False)
+
+
+@pytest.mark.parametrize(
+    ("objects", "unchecked"),
+    [
+        pytest.param([within("", BOUNDS), stored(pod(LARGE))], 1, id="a LimitRange"),
+        pytest.param([stored(BOUNDS), within("", deployment(LARGE))], 1, id="a workload"),
+        pytest.param([within("", BOUNDS), within("default", stored(pod()))], 0, id="all Pods are in default"),
+        pytest.param([stored(pod()), within("", deployment())], 0, id="there are no constraints"),
+    ],
+)
+def test_an_object_without_a_namespace_beside_an_export(podlaw, tmp_path, objects, unchecked):
+    ran = podlaw("audit", "-f", save(tmp_path / "all.yaml", *objects), "-o", "jsonl")
+    assert ran.out.count("names no namespace") == unchecked
+
+
+@pytest.mark.parametrize(("running", "status"), [(pod(LARGE), 1), (pod(), 0)])
+def test_a_pod_that_exists_is_tried_under_the_other_constraints_of_a_repository(podlaw, tmp_path, running, status):
+    save(tmp_path / "policy/limits.yaml", within("", BOUNDS))
+    save(tmp_path / "export/pods.yaml", stored(running))
+    assert audited(podlaw, tmp_path) == evaluated(podlaw, tmp_path)
+    assert podlaw("audit", "-f", tmp_path).status == status
+
+
+@pytest.mark.parametrize(("field", "status"), [("maximum", 1), ("max", 0)])
+def test_a_misspelt_limit_range_beside_an_export(podlaw, tmp_path, field, status):
+    file = save(tmp_path / "all.yaml", limit_range(**{field: {"memory": "16Gi"}}), stored(pod(LARGE)))
+    assert podlaw("audit", "-f", file).status == podlaw("evaluate", "-f", file).status == status
+
+
+def replica(number, *containers, **spec):
+    """Return a running Pod with an annotation of its own, as network plugins write them."""
+    owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web", "uid": "2", "controller": True}
+    metadata = {"name": f"web-{number}", "generateName": "web-", "namespace": "shop", "uid": "1"}
+    metadata |= {"ownerReferences": [owner], "annotations": {"example.com/ip": f"10.0.0.{number}"}}
+    value = pod(*containers)
+    return value | {"metadata": metadata, "spec": value["spec"] | spec}
+
+
+def test_replicas_that_no_rule_can_tell_apart_share_their_calls(podlaw, tmp_path, monkeypatch):
+    calls = []
+    evaluate = local_client.evaluate
+    monkeypatch.setattr(local_client, "evaluate", lambda *call: calls.append(call) or evaluate(*call))
+    podlaw("audit", "-f", save(tmp_path / "all.yaml", *map(replica, range(20))))
+    assert 0 < sum(request.HasField("pod") for request, *_ in calls) <= 3
+
+
+@pytest.mark.parametrize(
+    ("other", "outcome"), [(replica(2, LARGE), "rejected"), (replica(2, init_containers=[LARGE]), "not checked")]
+)
+def test_a_replica_that_differs_gets_its_own_answer(podlaw, tmp_path, other, outcome):
+    assert audited(podlaw, save(tmp_path / "all.yaml", BOUNDS, *map(replica, range(3)), other))[0] == {
+        "shop/web": outcome
+    }
+
+
+def test_only_the_replicas_that_list_their_defaults_lose_them(podlaw, tmp_path):
+    own = [replica(number, LARGE) for number in range(3)]
+    defaulted = [changed(value, ("metadata", "annotations"), DEFAULTED) for value in own]
+    ran = podlaw("audit", "-f", save(tmp_path / "all.yaml", BOUNDS, *defaulted, *own, *defaulted))
+    assert ran.out.startswith("✗ 3 Pods")

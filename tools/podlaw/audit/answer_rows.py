@@ -54,16 +54,11 @@ def needs_trace(answers: Sequence[Answer]) -> bool:
 def count_rows(label: Label, answers: Sequence[Answer], policy: Policy) -> Tally:
     """Return the rows about one object that has no error. ``policy`` has the rules of the last side."""
     old, new = answers[0], answers[-1]
-    tally: Tally = Counter([(RowKind.ANSWERED, new.subject.kind)])
-    if new.reason:
-        tally[RowKind.NOT_CHECKED, label.title, new.reason] = 1
-    if new.fails_for_doubt and (old is new or not old.fails):
-        tally[RowKind.FAILURE, label.title, new.reason] = 1
-
+    tally: Tally = Counter([(RowKind.ANSWERED, new.subject.kind), *doubt_rows(label, answers)])
+    namespace = in_cluster(label.namespace, label.cluster)
     for side, answer in enumerate(answers):
         for resource, amount in _list_requests(answer):
-            row = RowKind.REQUESTS, label.source, in_cluster(label.namespace, label.cluster), resource, str(side)
-            tally[row] = parse(amount).milli
+            tally[RowKind.REQUESTS, label.source, namespace, resource, str(side)] = parse(amount).milli
 
     if old is new:
         tally.update(_warning_rows(label, new))
@@ -71,6 +66,15 @@ def count_rows(label: Label, answers: Sequence[Answer], policy: Policy) -> Tally
     else:
         tally.update(_change_rows(label, old, new, policy))
     return tally
+
+
+def doubt_rows(label: Label, answers: Sequence[Answer]) -> Iterator[Row]:
+    """Yield why the last side leaves an object unchecked, and repeat that as a failure if it is a new one."""
+    old, new = answers[0], answers[-1]
+    if new.why_not_checked and new.reason:
+        yield RowKind.NOT_CHECKED, label.title, new.reason
+    if new.fails_for_doubt and (old is new or not old.fails):
+        yield RowKind.FAILURE, label.title, new.reason
 
 
 def _list_requests(answer: Answer) -> list[tuple[str, str]]:

@@ -2,25 +2,32 @@
 
 import hashlib
 from collections import Counter
-from dataclasses import replace
+from collections.abc import Callable, Iterator
+from dataclasses import dataclass
+from functools import cache
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from podlaw.audit.answer_rows import Label, count_rows, find_error, needs_trace
 from podlaw.audit.decoding import TOO_DEEP
 from podlaw.audit.objects import Found
-from podlaw.audit.question import NamespaceKey, Side
 from podlaw.audit.rows import RUNNING, RowKind, Tally
 from podlaw.audit.sides import OBJECT_ERRORS, Sides, with_proposed_ranges
-from podlaw.engine import Policy, Request
+from podlaw.engine import Policy, Request, RequestError
 from podlaw.engine.cache_key.relevance import encode_key
+from podlaw.evaluation.doubts.injected_sidecars import find_injector_signs
+from podlaw.evaluation.doubts.unknown_requests import UNKNOWN_OVERHEAD
 from podlaw.manifests.json_path import at, changed, steps_of
 from podlaw.manifests.objects.stored_pods import without_class_values
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import POD, Subject
-from podlaw.workloads.answer import Answer
+from podlaw.messages.requests.cluster_versions import ClusterVersions
+from podlaw.messages.requests.snake_case import snake_case_field
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer, Ask
 from podlaw.workloads.failures import mark_failures
-from podlaw.workloads.single_objects import single_answers
+from podlaw.workloads.single_objects import answers_for_versions
 from podlaw.workloads.tool_comparison import ToolComparison
+from podlaw.workloads.unit_versions import versions_of_units
 
 if TYPE_CHECKING:
     from podlaw.audit.logged_calls import LoggedCalls
@@ -28,13 +35,28 @@ if TYPE_CHECKING:
 _MAX_CACHED: Final = 100_000
 _POD: Final = "pod"
 _DEFAULTS: Final = "defaultsInForce"
+_COUNTED: Final = ("qosClass", "podRequests")
+"""The conclusions that the rows about one side need."""
 
 
-class Result(NamedTuple):
-    """The rows about one object, or why it has no answer."""
+@dataclass(frozen=True, slots=True, eq=False)
+class Result:
+    """The rows about one object, or why it has no answer. Replicas share one result."""
 
     rows: Tally
     error: str = ""
+
+
+class _Setup(NamedTuple):
+    """What one side evaluates all objects of a namespace with."""
+
+    policy: Policy
+    ask: Ask
+    options: pb.EvaluateRequest
+    namespace: Documents
+    versions: list[ClusterVersions]
+    has_empty_amounts: bool
+    """Whether a constraint has an amount without a value. A stored Pod has none."""
 
 
 class Answers:
@@ -43,28 +65,45 @@ class Answers:
     def __init__(self, sides: Sides) -> None:
         self.sides = sides
         self._cache: dict[bytes, Result] = {}
-        self._namespaces: dict[NamespaceKey, Documents] = {}
+        self._workloads: set[str] = set()
+        self._find_namespace = cache(self._build_namespace)
+        self._find_setups = cache(self._build_setups)
         self._logged_calls: LoggedCalls | None = None
         self.hits = 0
         """How many answers came from the cache."""
 
     def about(self, found: Found, cluster: str) -> Result:
         """Return what the sides say about an object."""
-        key = hashlib.sha256(encode_key((cluster, *found))).digest()
+        try:
+            return self._recall((cluster, *found), self._count_unless_alike, found, cluster)
+        except RecursionError:
+            return Result(Counter(), TOO_DEEP)
+        except OBJECT_ERRORS as error:
+            return Result(Counter(), str(error))
+
+    def _recall(self, identity: Any, count: Callable[[Found, str], Result], found: Found, cluster: str) -> Result:
+        key = hashlib.sha256(encode_key(identity)).digest()
         if key in self._cache:
             self.hits += 1
             return self._cache[key]
-
-        try:
-            result = self._count(found, cluster)
-        except RecursionError:
-            result = Result(Counter(), TOO_DEEP)
-        except OBJECT_ERRORS as error:
-            result = Result(Counter(), str(error))
         if len(self._cache) >= _MAX_CACHED:
             self._cache.clear()
-        self._cache[key] = result
+            self._workloads.clear()
+        result = self._cache[key] = count(found, cluster)
         return result
+
+    def _count_unless_alike(self, found: Found, cluster: str) -> Result:
+        """Share a result among the Pods of a workload that differ only in what is not read, such as an IP address."""
+        is_first = found.workload not in self._workloads  # many workloads have only one distinct Pod
+        self._workloads.add(found.workload)
+        if is_first or found.is_logged or found.kind != POD:
+            return self._count(found, cluster)
+        subject = Subject(POD, found.value, "", found.namespace)
+        reads = [
+            find_read_parts(subject, setup.namespace, setup.policy, setup.options.kubernetes)
+            for setup in self._find_setups(cluster, found.namespace, with_trace=False)
+        ]
+        return self._recall((cluster, found.workload, found.may_be_resized, reads), self._count, found, cluster)
 
     def _count(self, found: Found, cluster: str) -> Result:
         answers = self._ask_sides(found, cluster)
@@ -87,37 +126,66 @@ class Answers:
         return Result(rows)
 
     def _ask_sides(self, found: Found, cluster: str, *, with_trace: bool = False) -> list[Answer]:
-        if (cluster, found.namespace) not in self._namespaces:
-            self._namespaces[cluster, found.namespace] = namespace = Documents()
-            self.sides.complete(namespace, cluster, [found.namespace])
-        namespace = self._namespaces[cluster, found.namespace]
         if not found.is_logged:
-            return [self._ask(side, found, namespace, cluster, with_trace) for side in self.sides.question.sides]
+            setups = self._find_setups(cluster, found.namespace, with_trace=with_trace)
+            return [_ask(setup, found) for setup in setups]
 
         if self._logged_calls is None:
             from podlaw.audit.logged_calls import LoggedCalls  # it imports the compiler, which other audits do without
 
             self._logged_calls = LoggedCalls(self.sides)
+        namespace = self._find_namespace(cluster, found.namespace)
         return self._logged_calls.ask_sides(found, namespace, cluster, with_trace=with_trace)
 
-    def _ask(self, side: Side, found: Found, namespace: Documents, cluster: str, with_trace: bool) -> Answer:
-        """Return the answer about what replaces an existing object: it lacks what admission once added."""
-        policy, ask = self.sides.policy(side), self.sides.ask(side)
-        options = self.sides.options(side, cluster, with_trace=with_trace)
-        state = with_proposed_ranges(namespace.state, side, [found.namespace])
+    def _build_namespace(self, cluster: str, name: str) -> Documents:
+        namespace = Documents()
+        self.sides.complete(namespace, cluster, [name])
+        namespace.ignored = {**namespace.ignored, UNKNOWN_OVERHEAD: ""}  # only naming the facet causes this warning
+        return namespace
 
-        subject = Subject(found.kind, found.value, "", found.namespace)
-        if found.kind == POD:
-            pod = without_class_values(found.value, state.inputs_for(subject))
-            subject = replace(subject, value=without_defaults(pod, policy, options.kubernetes))
-        documents = namespace.with_state(state, [subject])
+    def _build_setups(self, cluster: str, name: str, *, with_trace: bool) -> list[_Setup]:
+        stored, sides = self._find_namespace(cluster, name), self.sides.question.sides
+        setups = []
+        for side in sides:
+            policy, options = self.sides.policy(side), self.sides.options(side, cluster, with_trace=with_trace)
+            if len(sides) == 1:
+                options.facets.extend(facet for facet in _COUNTED if facet in policy.conclusions)
+            namespace = stored.with_state(with_proposed_ranges(stored.state, side, [name]), [])
+            versions = versions_of_units(namespace, options, None)
+            has_empty_amounts = ToolComparison(namespace).applied is not namespace
+            setups.append(_Setup(policy, self.sides.ask(side), options, namespace, versions, has_empty_amounts))
+        return setups
 
-        tools = ToolComparison(documents)
-        answers = tools.compare(
-            single_answers(tools.applied, options, ask), lambda sent: single_answers(sent, options, ask)
-        )
-        (answer,) = mark_failures(list(answers), documents, policy.has_rejecting_house_rules)
-        return answer
+
+def _ask(setup: _Setup, found: Found) -> Answer:
+    """Return the answer about what replaces an existing object: it lacks what admission once added."""
+    state = setup.namespace.state
+    subject = Subject(found.kind, found.value, "", found.namespace)
+    if found.kind == POD:
+        pod = without_class_values(found.value, state.inputs_for(subject)) if state.surroundings else found.value
+        subject = Subject(POD, without_defaults(pod, setup.policy, setup.options.kubernetes), "", found.namespace)
+    documents = setup.namespace.with_state(state, [subject])
+
+    def evaluate(sent: Documents) -> Iterator[Answer]:
+        return answers_for_versions(sent, setup.versions, setup.options, setup.ask)
+
+    tools = ToolComparison(documents) if setup.has_empty_amounts else None
+    answers = tools.compare(evaluate(tools.applied), evaluate) if tools else evaluate(documents)
+    (answer,) = mark_failures(list(answers), documents, setup.policy.has_rejecting_house_rules)
+    return answer
+
+
+def find_read_parts(pod: Subject, namespace: Documents, policy: Policy, kubernetes: str) -> Any:
+    """Return what the answer about a Pod depends on, apart from its namespace. It can be encoded as a key."""
+    # The other inputs follow from the Pod. None stands for each, so that the rules which need them count.
+    inputs = dict.fromkeys((*namespace.state.inputs_for(pod), "time")) | {_POD: pod.value}
+    request = Request({_POD: pod.value}, kubernetes)
+    try:
+        relevant = policy.relevant(Request(inputs, kubernetes))
+    except RequestError:  # the answer about the Pod reports it
+        return pod.value
+    unread = snake_case_field(request.inputs, policy, is_on_node=False)
+    return relevant.key, relevant.name, unread, find_injector_signs(request, policy)
 
 
 def without_defaults(pod: Any, policy: Policy, kubernetes: str) -> Any:

@@ -1,9 +1,9 @@
 """Counts the existing Pods and the logged calls in a part of a file, and what cannot be read in it."""
 
 from collections import Counter
-from typing import Any
+from typing import Any, Final
 
-from podlaw.audit.answers import Answers
+from podlaw.audit.answers import Answers, Result
 from podlaw.audit.decoding import decoded, items
 from podlaw.audit.files import Part, Record, records_and_gaps
 from podlaw.audit.objects import Found, found, is_existing_pod, namespace_of, workload_title
@@ -18,6 +18,8 @@ from podlaw.server.decision_gaps import Gap
 from podlaw.workloads.ignoring import is_ignored
 from podlaw.workloads.saved_failures import find_saved_failure
 
+_MAX_WAITING: Final = 1000
+
 
 def count(part: Part, answers: Answers) -> Tally:
     """Return the tally of a part of a file; raise :class:`OSError` if it cannot be read."""
@@ -27,6 +29,7 @@ def count(part: Part, answers: Answers) -> Tally:
             counting.tally[RowKind.GAP, str(item.count), str(item.total), item.server_id] += 1
         else:
             counting.add(item)
+    counting.add_up()
     return +counting.tally
 
 
@@ -38,6 +41,8 @@ class _Counting:
         self._part = part
         self._answers = answers
         self._question = answers.sides.question
+        self._waiting: Counter[Result] = Counter()
+        """How many replicas have each result. Multiplying its rows is quicker than adding them each time."""
 
     def add(self, record: Record) -> None:
         """Count the objects in a record."""
@@ -77,7 +82,16 @@ class _Counting:
             self.tally[RowKind.SAVED, in_cluster(workload_title(pod, POD), cluster), warning.summary] += 1
 
     def _add_object(self, created: Found, place: str) -> None:
-        rows, error = self._answers.about(created, self._part.cluster)
-        self.tally.update(rows)
-        if error:
-            self.tally[RowKind.ERROR, place, in_cluster(created.workload, self._part.cluster), error] += 1
+        result = self._answers.about(created, self._part.cluster)
+        if result.error:
+            self.tally[RowKind.ERROR, place, in_cluster(created.workload, self._part.cluster), result.error] += 1
+        self._waiting[result] += 1
+        if len(self._waiting) >= _MAX_WAITING:
+            self.add_up()
+
+    def add_up(self) -> None:
+        """Add the rows of the waiting results to the tally."""
+        for result, replicas in self._waiting.items():
+            for row, amount in result.rows.items():
+                self.tally[row] += amount * replicas
+        self._waiting.clear()

@@ -8,7 +8,7 @@ be read from the middle, so all its blocks are one part.
 import json
 import re
 from codecs import BOM_UTF8
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from typing import IO, Any, Final, NamedTuple
@@ -117,21 +117,22 @@ def parts(file: str, cluster: str = "") -> Iterator[tuple[Part, bytes]]:
             line += block.count(b"\n") + 1
 
 
-def records(part: Part) -> Iterator[Record]:
-    """Yield the records in a part.
+def records(part: Part, is_wanted: Callable[[bytes], bool] = bool) -> Iterator[Record]:
+    """Yield the records in a part whose text is wanted.
 
     :raises OSError: if the file cannot be read, or is damaged.
     :raises RecordError: if a record is too large.
     """
-    return (item for item in records_and_gaps(part) if isinstance(item, Record))
+    return (item for item in records_and_gaps(part, is_wanted) if isinstance(item, Record))
 
 
-def records_and_gaps(part: Part) -> Iterator[Record | Gap]:
+def records_and_gaps(part: Part, is_wanted: Callable[[bytes], bool] = bool) -> Iterator[Record | Gap]:
     """Yield the :func:`records` in a part and, if it is from a decision log, its gaps."""
+    wanted = (record for record in _split(part) if is_wanted(record.data))
     if part.separator != _JSON_LINES_SEPARATOR:
-        yield from _split(part)
+        yield from wanted
         return
-    for item in entries_and_gaps(Line(record.data, record.line) for record in _split(part)):
+    for item in entries_and_gaps(Line(record.data, record.line) for record in wanted):
         yield item if isinstance(item, Gap) else Record(item.text, item.number)
 
 

@@ -11,7 +11,7 @@ from copy import deepcopy
 from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
-from podlaw.audit.answer_rows import Label, count_rows, find_error, needs_trace
+from podlaw.audit.answer_rows import Label, count_rows, doubt_rows, find_error, needs_trace
 from podlaw.audit.objects import is_existing_pod, workload_title
 from podlaw.audit.question import Side
 from podlaw.audit.replacements import add_quota_usage, preview_replacements
@@ -77,10 +77,15 @@ def count_manifests(sides: Sides, documents: Documents, cluster: str, running_po
     is_comparison = len(sides.question.sides) > 1
     tally = input_rows(evaluated, cluster, may_fail=not is_comparison)
     owners = {text_at(subject.owner.value, "metadata", "uid") for subject in documents.subjects if subject.owner} - {""}
+    trials = {doubt.name for unit in documents.units for doubt in unit.doubtful_constraints}
     for by_side in objects:
         answers = [parts.alone for parts in by_side]
-        label = _label(answers[-1].subject, answers[-1].unit or cluster)
-        tally.update(_count_alone(label, answers, owners, sides))
+        subject = answers[-1].subject
+        label = _label(subject, answers[-1].unit or cluster)
+        if not is_existing_pod(subject.owner.value if subject.owner else subject.value, subject.object_key[0]):
+            tally.update(_count_alone(label, answers, owners, sides))
+        elif answers[-1].doubt in trials:  # `counting` has the other rows about that Pod
+            tally.update(doubt_rows(label, answers))
         tally.update(_new_shared_rows(by_side, label.cluster, is_comparison=is_comparison))
     return tally
 
@@ -159,7 +164,7 @@ def _count_alone(label: Label, answers: Sequence[Answer], owners: Container[str]
     subject = answers[-1].subject
     manifest = subject.owner.value if subject.owner else subject.value
     kind, _, _ = subject.object_key
-    if subject.kind not in (POD, CLAIM) or is_existing_pod(manifest, kind):  # `counting` has that Pod
+    if subject.kind not in (POD, CLAIM):
         return Counter()
     if _is_made_from_template(manifest, kind, owners):
         return Counter([(RowKind.SKIPPED, kind + OF_WORKLOAD)] if subject.kind in (POD, kind) else [])
@@ -207,10 +212,8 @@ def _shared_rows(parts: _Parts, cluster: str) -> Iterator[Row]:
     subject = answer.subject
     kind, namespace, name = subject.object_key
     label = Label(PLANNED, f"{kind} {namespace}/{name}", namespace, cluster)
-    if subject.kind not in (POD, CLAIM) and answer.reason and not answer.has_error:
-        yield RowKind.NOT_CHECKED, label.title, answer.reason
-        if answer.fails_for_doubt:
-            yield RowKind.FAILURE, label.title, answer.reason
+    if subject.kind not in (POD, CLAIM) and not answer.has_error:
+        yield from doubt_rows(label, [answer])
 
     for number, finding in enumerate(_select_rejections(parts)):
         row = label.row(RowKind.ALSO_REJECTED if number else RowKind.REJECTED, finding.name, labelled(finding))

@@ -66,10 +66,8 @@ def sort_objects(
 
 def _read_entries(part: Part, *, with_running: bool) -> Iterator[Entry]:
     """Yield the objects in a part of a file; running Pods only on request, since the usage of a quota includes them."""
-    for record in records(part):
-        if not with_running and looks_like_owned_pod(record.data):
-            continue  # most records are such Pods, and decoding takes far longer
-
+    # Most records are such Pods, and decoding takes far longer than this test.
+    for record in records(part, lambda text: with_running or not looks_like_owned_pod(text)):
         for value, kind in objects_in(record, part):
             if isinstance(value, dict) and not is_logged_call(value):
                 entry = Entry(without_data(value, kind), kind, part.file, record.line)

@@ -4,7 +4,7 @@
 """
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -14,9 +14,10 @@ from podlaw.audit.namespace_files import Objects, load_objects, read_objects
 from podlaw.audit.namespace_sorting import SortedObjects, is_running_pod
 from podlaw.audit.objects import is_existing_pod
 from podlaw.audit.question import NamespaceKey, Question
-from podlaw.audit.rows import Tally
+from podlaw.audit.rows import Row, RowKind, Tally
 from podlaw.audit.sides import Sides
 from podlaw.manifests.json_path import text_at
+from podlaw.manifests.problems.notices import UNAPPLIED_CONSTRAINTS
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import POD, Subject
 from podlaw.processes import ProcessPool
@@ -50,7 +51,20 @@ def _count_namespaces(question: Question, files: Sequence[tuple[NamespaceKey, Pa
         tally.update(input_rows(Documents(errors=documents.errors), cluster))
         documents.errors = []
         tally.update(count_manifests(sides, documents, cluster, running_pods))
+        if not cluster:
+            tally.update(_rows_about_reach(documents, may_fail=len(question.sides) == 1))
     return tally
+
+
+def _rows_about_reach(documents: Documents, *, may_fail: bool) -> Iterator[Row]:
+    """Yield what may keep a constraint from reaching a workload. In a repository, trials settle that instead."""
+    for subject in documents.subjects:
+        if subject.has_guessed_namespace:
+            yield RowKind.WITHOUT_NAMESPACE, subject.kind, subject.title
+    for missing in documents.missing_constraints:
+        if may_fail and missing.is_evident and UNAPPLIED_CONSTRAINTS not in documents.ignored:
+            yield RowKind.NOT_CHECKED, missing.file, missing.reason
+            yield RowKind.FAILURE, missing.file, missing.reason
 
 
 def _read_namespace(sides: Sides, objects: Objects, key: NamespaceKey) -> Documents:

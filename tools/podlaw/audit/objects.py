@@ -14,11 +14,12 @@ from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.objects.kinds import Kinds
 from podlaw.manifests.objects.names import workload_name
 from podlaw.manifests.objects.openshift import TEMPLATE
+from podlaw.manifests.objects.pod_groups import has_ended
 from podlaw.manifests.objects.stored_pods import (
     as_created,
-    has_finished,
     is_bound_replica,
     is_exported_pod,
+    is_stored,
     may_have_been_resized,
 )
 from podlaw.manifests.objects.workloads import ephemeral_claims
@@ -109,7 +110,7 @@ def _replacement_for(pod: dict[str, Any]) -> Found | Left:
     """Return the Pod that replaces a stored one: it gets another name, and a node later."""
     metadata = pod["metadata"]
     namespace = metadata.get("namespace") or "default"
-    if has_finished(Subject(POD, pod, "", "")):
+    if has_ended(pod) and is_stored(pod):
         return Left(_FINISHED)
     if not isinstance(namespace, str):
         return Left("has a namespace that is not a text", is_error=True)

@@ -6,6 +6,7 @@ from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
+from podlaw.manifests.json_path import changed
 from podlaw.manifests.units.classes import PRIORITY_CLASS
 from podlaw.manifests.units.state import EVERYWHERE, NAMESPACE, ClusterState
 from podlaw.manifests.units.subjects import LIMIT_RANGE, QUOTA
@@ -27,7 +28,8 @@ class Side:
 
     def ranges_in(self, namespace: str) -> dict[str, Any]:
         """Return the LimitRanges that this side adds to a namespace, by name."""
-        return {**self.limit_ranges.get(EVERYWHERE, {}), **self.limit_ranges.get(namespace, {})}
+        ranges = {**self.limit_ranges.get(EVERYWHERE, {}), **self.limit_ranges.get(namespace, {})}
+        return {name: changed(value, ("metadata", "namespace"), None) for name, value in ranges.items()}
 
 
 @dataclass(frozen=True, slots=True)

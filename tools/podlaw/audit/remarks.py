@@ -7,7 +7,7 @@ What to say is decided in ``workloads``, for `evaluate` as well.
 """
 
 from collections import Counter
-from collections.abc import Container, Iterator
+from collections.abc import Container, Iterable, Iterator
 from typing import Final
 
 from podlaw.audit.question import Question
@@ -22,11 +22,12 @@ from podlaw.audit.rows import (
 )
 from podlaw.conformance.case_files.log_lines import describe_missing
 from podlaw.manifests.objects.names import counted
-from podlaw.manifests.units.subjects import LIMIT_RANGE, QUOTA
+from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, QUOTA
 from podlaw.server.decision_gaps import Gap, count_missing
 from podlaw.workloads.run_remarks import Coverage, advise_on_limit_ranges, describe_uncovered
 
 _WITHOUT_DEFAULTS: Final = "Stored Pods count without the defaults that they once got."
+_NO_NAMESPACE: Final = "it names no namespace, so it counts as part of the namespace default: set metadata.namespace"
 
 
 def take_rows(tally: Tally, kind: str) -> Counter[Row]:
@@ -46,12 +47,25 @@ def add_remarks(tally: Tally, question: Question, live_clusters: Container[str])
     in_files = [namespace for namespace in checked if namespace.cluster not in live_clusters]
     tally.update((RowKind.NOTE, text) for text in _describe_coverage(in_files, question) if text)
 
+    tally.update(_doubt_guessed_namespaces(take_rows(tally, RowKind.WITHOUT_NAMESPACE), in_files, question))
+
     gaps = [
         Gap(int(count), int(total), server_id) for count, total, server_id in take_rows(tally, RowKind.GAP).elements()
     ]
     if missing_calls := count_missing(gaps):
         tally[(RowKind.MISSING_CALL,)] = missing_calls
         tally[RowKind.NOTE, describe_missing(missing_calls)] = 1
+
+
+def _doubt_guessed_namespaces(
+    manifests: Iterable[Row], checked: list[CheckedNamespace], question: Question
+) -> Iterator[Row]:
+    """Yield a row for each manifest without a namespace that would meet Pods or constraints in another one."""
+    with_pods = {namespace.name for namespace in checked if not namespace.cluster}
+    limited = {name for (cluster, name), inputs in question.around.items() if not cluster and "limitRanges" in inputs}
+    for kind, title in manifests:
+        if (with_pods if kind in LIMITING else limited) - {"default"}:
+            yield RowKind.NOT_CHECKED, title, _NO_NAMESPACE
 
 
 def _describe_coverage(namespaces: list[CheckedNamespace], question: Question) -> Iterator[str]:

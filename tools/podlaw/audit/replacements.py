@@ -11,9 +11,9 @@ from dataclasses import replace
 from functools import reduce
 from typing import Any, Final, NamedTuple
 
-from podlaw.audit.answers import without_defaults
+from podlaw.audit.answers import find_read_parts, without_defaults
 from podlaw.audit.objects import Found, found
-from podlaw.engine import Policy, Request, RequestError
+from podlaw.engine import Policy
 from podlaw.engine.cache_key.relevance import encode_key
 from podlaw.engine.policy import shipped_policy
 from podlaw.engine.values.quantity import Quantity, parse
@@ -39,11 +39,6 @@ class Replacement(NamedTuple):
     copies: int
 
 
-class _ReplicaKey(NamedTuple):
-    workload: str
-    content: bytes
-
-
 def preview_replacements(  # noqa: PLR0913
     unit: Documents,
     pods: Iterable[Any],
@@ -59,8 +54,8 @@ def preview_replacements(  # noqa: PLR0913
     behind ``ask``, replicas are evaluated once even if they differ in fields that no rule reads.
     """
     version = versions_of_request(template).control_plane.minor
-    subjects: dict[_ReplicaKey, Subject] = {}
-    copies: Counter[_ReplicaKey] = Counter()
+    subjects: dict[tuple[str, bytes], Subject] = {}
+    copies: Counter[tuple[str, bytes]] = Counter()
     for pod in pods:
         for new in found(pod, POD):
             if not isinstance(new, Found) or new.kind != POD:
@@ -68,13 +63,14 @@ def preview_replacements(  # noqa: PLR0913
             subject = _build_subject(new, unit, cluster, version)
             if new.may_be_resized and unit.around(subject):  # only a LimitRange adds defaults
                 subject = _keep_resized_amounts(subject, new, unit, template, ask)
-            key = _ReplicaKey(new.workload, _content_key(subject, unit, policy, version))
+            content = find_read_parts(subject, unit, policy, version) if policy else subject.value
+            key = new.workload, encode_key(content)
             copies[key] += 1
             if key not in subjects:
                 subjects[key] = replace(subject, value=changed(subject.value, _NAME, text_at(pod, *_NAME)))
 
     answers = single_answers(replace(unit, subjects=list(subjects.values())), template, ask)
-    return [Replacement(key.workload, answer, copies[key]) for key, answer in zip(subjects, answers, strict=True)]
+    return [Replacement(key[0], answer, copies[key]) for key, answer in zip(subjects, answers, strict=True)]
 
 
 def _keep_resized_amounts(
@@ -101,24 +97,8 @@ def add_quota_usage(replacements: Iterable[Replacement], state: ClusterState) ->
 
 def _build_subject(new: Found, unit: Documents, cluster: str, kubernetes: str) -> Subject:
     """Return a replacement without what admission added. It takes the place of the old Pod in the quotas."""
-    value = new.value
-    policy = shipped_policy()
-    if policy is not None:
-        value = without_defaults(value, policy, kubernetes)
+    value = without_defaults(new.value, shipped_policy(), kubernetes)
     if text_at(value, "spec", "runtimeClassName"):
         value = changed(value, ("spec", "overhead"), None)
     subject = Subject(POD, {"apiVersion": "v1", "kind": POD, **value}, cluster, new.namespace, may_exist=True)
     return replace(subject, value=without_class_values(subject.value, unit.state.inputs_for(subject)))
-
-
-def _content_key(subject: Subject, unit: Documents, policy: Policy | None, kubernetes: str) -> bytes:
-    """Return a key that replicas share only if they get the same answer."""
-    if policy is None:
-        return encode_key(subject.value)
-
-    # The other inputs follow from the Pod. None stands for each, so that the rules which need them count.
-    inputs = dict.fromkeys((*unit.state.inputs_for(subject), "time")) | {"pod": subject.value}
-    try:
-        return encode_key(policy.relevant(Request(inputs, kubernetes)).key)
-    except RequestError:  # the answer about the Pod reports it
-        return encode_key(subject.value)

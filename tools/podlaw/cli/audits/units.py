@@ -72,8 +72,8 @@ def read_repository(options: argparse.Namespace) -> Repository:
     documents = _read_units(names, settings, options)
     has_gitops_objects = any(map(is_deployer, documents.state.objects))  # such as an Application of Argo CD
     # The constraints of an export must reach the plain files, which matters more than their doubts.
-    has_doubts = bool(documents.doubtful_constraints) and not has_export
-    if len(documents.units) > 1 or has_gitops_objects or settings.exclude or has_doubts:
+    depends_on_reading = bool(documents.doubtful_constraints or options.namespace) and not has_export
+    if len(documents.units) > 1 or has_gitops_objects or settings.exclude or depends_on_reading:
         turn_into_errors(documents)
         return Repository(names, documents)
     return Repository()
@@ -91,14 +91,14 @@ def _is_export(file: Path) -> bool:
 
 def _read_units(names: Sequence[str], settings: Settings, options: argparse.Namespace) -> Documents:
     """Render the units for the old Kubernetes version. Both sides of a comparison get these same objects."""
-    named = options.before or options.kubernetes
-    new = read(names, "", replace(settings, kubernetes=options.after or named or settings.kubernetes))
+    named, namespace = options.before or options.kubernetes, options.namespace or ""
+    new = read(names, namespace, replace(settings, kubernetes=options.after or named or settings.kubernetes))
     if not (new.depends_on_version and options.after):
         return new
 
     minors = common_minors(named_folders(options))
     from_versions = starts_of_units(new, minors, options.after, named, settings.kubernetes, is_audit=True)
-    old = read(names, "", replace(settings, kubernetes=version_to_render(from_versions)))
+    old = read(names, namespace, replace(settings, kubernetes=version_to_render(from_versions)))
     old.unchecked.extend(_compare_renderings(old, new))
     return old
 

@@ -28,7 +28,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         metavar="NAME",
         action=options.StoreGiven,
         default="",
-        help="read only this namespace of the clusters",
+        help="read only this namespace of the clusters, and put manifests without a namespace into it",
     )
     parser.add_argument(
         "--rules",
