@@ -22,6 +22,7 @@ define:
     about: >-
       The limit of a whole Pod for a resource, with overhead. Absent if it is missing or 0, and for cpu and memory also if
       the Pod has an unlimited container and no pod-level limit. For a device or huge pages it is 0 instead.
+      Up to 1.36, an init container counts as limited if a sidecar before it has a limit.
     given: {pod: Pod, resource: text}
     let:
       total: pod.totalLimits[resource]

@@ -20,7 +20,7 @@ from tests.webhook.conftest import DEFAULT, limit_range, namespace
 from tests.webhook.real_cluster import deployment
 
 RANKING = "node/eviction/ranking.yaml"
-_READERS = "engine.syntax.rule_files", "cli.rules_folder", "cli.options", "cli.folder_warnings", "cli.commands.check"
+_READERS = "engine.syntax.rule_files", "cli.rules_folder", "cli.folder_warnings", "cli.commands.check"
 
 
 @pytest.fixture

@@ -95,5 +95,5 @@ def test_without_simulations_the_shipped_rules_answer(house, folder, cpu, rule):
     bounds = limit_range(min={"cpu": "1"}, max={"cpu": "2"})
     request = Request({"pod": pod(limits, container("other", limits={"cpu": "1"})), "limitRanges": [bounds]})
     verdict = Policy.from_files(replace(rule_files(folder), simulates=False)).evaluate(request)
-    assert house.evaluate(request).allowed
+    assert not house.evaluate(request).is_rejected
     assert {(finding.name, finding.rule.house) for finding in verdict.findings} == {(rule, False)}

@@ -38,10 +38,7 @@ def limit_range(**labels):
 def outcome(policy, memory, spec, **inputs):
     pod = builders.within("", builders.pod(builders.container(limits={"memory": memory} if memory else {})))
     pod["spec"] |= spec
-    verdict = policy.evaluate(Request({"pod": pod, **inputs}))
-    if not verdict.allowed:
-        return "rejected"
-    return "not checked" if any(finding.name == "inputs/not-checked" for finding in verdict.findings) else "admitted"
+    return policy.evaluate(Request({"pod": pod, **inputs})).outcome
 
 
 def test_needing_another_object_fails_the_check_and_is_a_warning_elsewhere(podlaw, tmp_path, monkeypatch):

@@ -119,7 +119,8 @@ rules: [{name: shown, for each: {volume: pod.volumes}, warn: "{pod.name} ({pod.u
 
 @pytest.mark.long
 @pytest.mark.slowest
-def test_nor_with_house_rules(tmp_path):
+def test_nor_with_house_rules(tmp_path, monkeypatch):
+    monkeypatch.setattr("podlaw.evaluation.call.now", lambda: "2027-01-01T00:00:00Z")
     for name, text in HOUSE.items():
         (tmp_path / name).write_text(text, "utf-8")
     compare(Policy.load(tmp_path), 1500)

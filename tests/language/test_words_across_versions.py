@@ -26,7 +26,8 @@ pytestmark = [pytest.mark.long, pytest.mark.slowest]
 GENERATED = 100
 CASES = ROOT / "tests/cases"
 SURROUNDINGS = {"namespace": builders.namespace(), "owner": builders.deployment(), "user": {"username": "ada"}}
-NO_SUMS = {"oomScoreAdj", "quotaRoom"}
+NO_SUMS = {"oomScoreAdj", "quotaRoom", "enforcedPodLimit"}
+"""An enforced limit that is absent means no limit, and not a smaller one."""
 MAY_SHRINK = r"[^/]+/limits\.(cpu|memory)|(/requests\.)?(swap|pids)"
 """The keys for what a ResourceQuota counts, which is Kubernetes' own concept, and for requests of no valid Pod."""
 
