@@ -14,7 +14,7 @@ from typing import Any, Final, NamedTuple
 from podlaw.analysis.orders import RANDOM_ORDER, find_failing_order, judged_input
 from podlaw.engine import Policy, Request
 from podlaw.engine.input_adapter import NOT_CHECKED
-from podlaw.engine.verdict import WARNING, Finding, Verdict
+from podlaw.engine.verdict import Finding, Verdict, new_warning
 from podlaw.evaluation.doubts.injected_sidecars import InjectorSigns, may_reject_sidecar, sidecar_warnings
 from podlaw.evaluation.doubts.suspect_constraints import WITHOUT_STATUS, lacks_status
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
@@ -60,7 +60,9 @@ def with_possible_rejections(
     if not doubts and not sidecars:
         return verdict
     subject = judged_input(policy, request)
-    unchecked = [_build_finding(doubt, subject) for doubt in dict.fromkeys(doubts)]
+    unchecked = [
+        new_warning(doubt.text, NOT_CHECKED, {CAUSE: doubt.cause}, root=subject) for doubt in dict.fromkeys(doubts)
+    ]
     return replace(verdict, allowed=verdict.allowed and not doubts, findings=(*unchecked, *verdict.findings, *sidecars))
 
 
@@ -127,22 +129,6 @@ def _describe_order(failing: Verdict) -> _Doubt:
     cause = f"Kubernetes applies the LimitRanges in random order, and {effect} this in the order {order}"
     advice = "Make their defaults equal, or set the value in the container"
     return _Doubt(RANDOM_ORDER.finding, f"{cause}: {failing.findings[0].summary}. {advice}")
-
-
-def _build_finding(doubt: _Doubt, subject: str) -> Finding:
-    return Finding(
-        WARNING,
-        doubt.text,
-        stage="",
-        message=doubt.text,
-        field="",
-        type="",
-        rule=NOT_CHECKED,
-        explanation={CAUSE: doubt.cause},
-        comparisons=(),
-        reported=False,
-        root=subject,
-    )
 
 
 def drop_doubts(response: pb.EvaluateResponse, causes: Container[str]) -> None:

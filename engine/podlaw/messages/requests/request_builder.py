@@ -12,7 +12,8 @@ from podlaw.v1 import policy_pb2 as pb
 
 _FIELDS: Final = {field.json_name: field.name for field in pb.EvaluateRequest.DESCRIPTOR.fields}
 _STATE_FIELDS: Final = {field.json_name: field.name for field in pb.NodeState.DESCRIPTOR.fields}
-_PLAIN_INPUTS: Final = ("at", "signal", "fillIn")
+_PLAIN_INPUTS: Final = ("at", "signal", "fillIn", "unboundPods")
+_JSON_INPUTS: Final = ("summary", "kubeletConfig", "summaryAfterReclaim")
 _KIND_BY_INPUT: Final = {name: kind for kind, name in OBJECT_INPUTS.items()}
 
 
@@ -75,9 +76,11 @@ def state_with(inputs: Mapping[str, Any]) -> pb.NodeState:
         elif name == "diskInfo":
             state.disk_info.has_dedicated_image_fs = value.get("hasDedicatedImageFs", False)
             state.disk_info.has_dedicated_container_fs = value.get("hasDedicatedContainerFs", False)
+        elif name == "assumedUsage":
+            state.assumed_usage.update(value)
         elif name in _PLAIN_INPUTS:
             setattr(state, _STATE_FIELDS[name], value)
-        elif name in _STATE_FIELDS:
+        elif name in _JSON_INPUTS:
             setattr(state, _STATE_FIELDS[name], encode(value).decode())
         else:
             state.memories[name] = encode(value).decode()

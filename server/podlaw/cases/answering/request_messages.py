@@ -11,6 +11,7 @@ from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.messages.requests.lost_pod import POD_FIELDS
 from podlaw.messages.requests.node_state import needs_default_settings
+from podlaw.messages.requests.request_builder import state_with
 from podlaw.v1 import policy_pb2 as pb
 
 _OBJECT_FIELDS: Final = {
@@ -24,7 +25,6 @@ _OBJECT_FIELDS: Final = {
     "runtimeClass": "runtime_class",
     "defaultStorageClass": "default_storage_class",
 }
-_STATE_FIELDS: Final = pb.NodeState.DESCRIPTOR.fields_by_camelcase_name
 _OTHER_ADMISSION_INPUTS: Final = frozenset({"limitRanges", "resourceQuotas", "time", "user"})
 _OPERATIONS: Final = {"CREATE": pb.OPERATION_CREATE, "UPDATE": pb.OPERATION_UPDATE, "BIND": pb.OPERATION_BIND}
 
@@ -76,7 +76,7 @@ def _build_message(request: Request) -> pb.EvaluateRequest:
     if needs_default_settings(state, request.question) and not state.get("fillIn"):
         state["kubeletConfig"] = {}  # in a case, only `fillIn` asks for the kubelet's defaults
     if state:
-        _write_state(message.node, state)
+        message.node.CopyFrom(_build_state(state))
     if request.question:
         message.node.stored = True  # a case has the Pods as the rules about nodes get them
     elif request.inputs.keys().isdisjoint(("pod", "persistentVolumeClaim")):
@@ -114,26 +114,12 @@ def _is_same_pod(reference: Any, metadata: Any) -> bool:
     return text_at(reference, key) == text_at(metadata, key)
 
 
-def _write_state(state: pb.NodeState, inputs: Mapping[str, Any]) -> None:
-    """Write the state of a node into a message; inputs without a field of their own go into ``memories``."""
-    state.SetInParent()
-    for name, value in inputs.items():
-        match name:
-            case "node":
-                state.node.manifest = encode(value)
-            case "nodePods":
-                pods = (pod for pod in value if _is_on_node(pod, inputs))
-                state.pods.extend(pb.KubernetesObject(manifest=encode(pod)) for pod in pods)
-            case "diskInfo":
-                state.disk_info.SetInParent()
-                json_format.ParseDict(value, state.disk_info)
-            case "signal" | "at" | "unboundPods" | "fillIn":
-                setattr(state, _STATE_FIELDS[name].name, value)
-            case "assumedUsage":
-                state.assumed_usage.update(value)
-            case "metrics":
-                state.metrics.append(encode({"kind": "List", "items": value}).decode())
-            case "summary" | "kubeletConfig" | "summaryAfterReclaim":
-                setattr(state, _STATE_FIELDS[name].name, encode(value).decode())
-            case _:
-                state.memories[name] = encode(value).decode()
+def _build_state(inputs: Mapping[str, Any]) -> pb.NodeState:
+    """Return the state of a node; inputs without a field of their own go into ``memories``."""
+    others = {name: value for name, value in inputs.items() if name != "diskInfo"}
+    others["nodePods"] = [pod for pod in inputs.get("nodePods", ()) if _is_on_node(pod, inputs)]
+    state = state_with(others)
+    if "diskInfo" in inputs:
+        state.disk_info.SetInParent()
+        json_format.ParseDict(inputs["diskInfo"], state.disk_info)  # this rejects unknown keys
+    return state
