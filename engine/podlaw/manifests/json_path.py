@@ -1,7 +1,7 @@
 """Reads and changes JSON values by path."""
 
 import re
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from typing import Any, Final
 
 Steps = tuple[str | int, ...]
@@ -103,6 +103,23 @@ def changed(value: Any, steps: Steps, new: Any) -> Any:
     else:
         copy[step] = new
     return copy
+
+
+def set_nested(tree: dict[Any, Any], steps: Iterable[str | int], new: Any) -> None:
+    """Set a value in nested dictionaries, and create those that are missing on the way. An index is a key too."""
+    *parents, last = steps
+    for step in parents:
+        tree = tree.setdefault(step, {})
+    tree[last] = new
+
+
+def leaves(value: Any, steps: Steps = ()) -> Iterator[tuple[Steps, Any]]:
+    """Yield each scalar in a value with its path, which begins with ``steps``."""
+    if isinstance(value, dict | list):
+        for step, inner in value.items() if isinstance(value, dict) else enumerate(value):
+            yield from leaves(inner, (*steps, step))
+    else:
+        yield steps, value
 
 
 def path_text(steps: Steps) -> str:

@@ -8,6 +8,7 @@ from podlaw.engine.verdict import PARTIAL_LIMITS
 from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.objects.delivery import OWN_NOTES
+from podlaw.manifests.objects.stored_pods import LAST_APPLIED
 from podlaw.manifests.problems.variables import with_marked_placeholders
 from podlaw.manifests.units.state import NAMESPACE, ClusterState
 from podlaw.manifests.units.subjects import LIMIT_RANGE, POD, QUOTA, Subject
@@ -19,7 +20,6 @@ AMOUNTS: Final = "quotaAmounts"
 
 _MAX_INT32: Final = 2**31 - 1
 _SENT_FIELDS: Final = ("apiVersion", "metadata", "spec", "status", OWN_NOTES)
-_LAST_APPLIED: Final = "kubectl.kubernetes.io/last-applied-configuration"
 
 
 def evaluated_template(subject: Subject, verdict: pb.Verdict, alone: pb.Verdict | None = None) -> pb.EvaluatedTemplate:
@@ -65,7 +65,7 @@ def _trim_metadata(value: Any) -> Any:
     if not isinstance(value, dict):
         return value
     return {
-        key: inner for key, inner in value.items() if inner is not None and key not in (_LAST_APPLIED, "managedFields")
+        key: inner for key, inner in value.items() if inner is not None and key not in (LAST_APPLIED, "managedFields")
     }
 
 

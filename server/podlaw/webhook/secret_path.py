@@ -22,11 +22,11 @@ from podlaw.cluster.errors import ClusterError, NoReadAccessError, NotFoundError
 from podlaw.cluster.resources import PODS, Resource
 from podlaw.cluster.watch import Watch
 from podlaw.manifests.json_path import items_at, text_at
+from podlaw.manifests.objects.stored_pods import LAST_APPLIED
 from podlaw.server.log import log_event
 from podlaw.webhook.view import VALIDATING_WEBHOOKS, log_read_error
 
 _FIELD_MANAGER: Final = "podlaw"
-_LAST_APPLIED: Final = "kubectl.kubernetes.io/last-applied-configuration"
 
 _RENEWAL_SECONDS: Final = 600
 """How often the secret is replaced. If a call fails under ``failurePolicy: Fail``, the error shows its URL."""
@@ -163,11 +163,11 @@ class SecretPath:
 
         # `kubectl apply` deletes a field that is in this annotation, and no longer in the manifest.
         annotations = configuration["metadata"].get("annotations", {})
-        applied = json.loads(annotations.get(_LAST_APPLIED) or "{}")
+        applied = json.loads(annotations.get(LAST_APPLIED) or "{}")
         for service in _services_in(applied):
             if "path" in service:
                 del service["path"]
-                annotations[_LAST_APPLIED] = json.dumps(applied)
+                annotations[LAST_APPLIED] = json.dumps(applied)
 
         stored = self._store(configuration)
         self._answer_on({path})

@@ -13,7 +13,7 @@ from podlaw.diagnosis.inventory import Inventory, name_of, uid_of
 from podlaw.diagnosis.owners import has_custom_group, owners_of, read_referenced
 from podlaw.diagnosis.questions import meaning_of, rejecting_bounds, reports_success
 from podlaw.diagnosis.symptoms import Symptom, Topic, has_failed
-from podlaw.manifests.json_path import at, items_at, text_at
+from podlaw.manifests.json_path import at, items_at, leaves, text_at
 from podlaw.manifests.objects.events import happened_before, has_created_since, last_seen
 
 _NEXT_STEP: Final = "Its controller could not create that Pod. Change the Pod's settings in this {kind}, or {cause}."
@@ -94,11 +94,7 @@ def _name_cause(message: str, resource: Any, inventory: Inventory) -> str:
 
 
 def _texts_in(value: Any) -> Iterator[str]:
-    if isinstance(value, str):
-        yield value
-    elif isinstance(value, dict | list):
-        for child in value.values() if isinstance(value, dict) else value:
-            yield from _texts_in(child)
+    return (leaf for _, leaf in leaves(value) if isinstance(leaf, str))
 
 
 def _belongs_to(value: Any, resource: Any, inventory: Inventory) -> bool:

@@ -1,27 +1,18 @@
 """The object that ``kubectl apply`` makes of a manifest and a stored object, as far as resources go."""
 
-import json
 from typing import Any, Final
 
-from podlaw.engine.values.quantity import QuantityError, parse
+from podlaw.engine.values.quantity import try_parse
 from podlaw.manifests.json_path import at, changed, text_at
+from podlaw.manifests.objects.stored_pods import last_applied
 
 _ANNOTATIONS: Final = ("metadata", "annotations")
-_APPLIED: Final = "kubectl.kubernetes.io/last-applied-configuration"
 _FIELDS_WITH_AMOUNTS: Final = {"resources", "hard", "limits"}
 _MERGE_KEYS: Final = {
     **dict.fromkeys(("containers", "initContainers", "volumes", "env", "imagePullSecrets", "resourceClaims"), "name"),
     "volumeMounts": "mountPath",
 }
 """The lists that are merged item by item, each with the field that identifies an item."""
-
-
-def last_applied(stored: Any) -> Any:
-    """Return the manifest that kubectl applied last, None if it is not known."""
-    try:
-        return json.loads(text_at(stored, *_ANNOTATIONS, _APPLIED))
-    except (ValueError, RecursionError):
-        return None
 
 
 def applied(manifest: Any, stored: Any) -> Any:
@@ -75,7 +66,5 @@ def _merge_list(new: list[Any], stored: list[Any], last: list[Any], path: tuple[
 
 
 def _is_same_amount(new: Any, stored: Any) -> bool:
-    try:
-        return isinstance(stored, str) and parse(str(new)).canonical == stored
-    except QuantityError:
-        return False
+    quantity = try_parse(new)
+    return quantity is not None and quantity.canonical == stored

@@ -9,12 +9,12 @@ from typing import Any
 
 from podlaw.cluster.errors import UnreadableError
 from podlaw.diagnosis.inventory import Inventory, name_of
-from podlaw.diagnosis.merging import applied, last_applied
+from podlaw.diagnosis.merging import applied
 from podlaw.diagnosis.questions import recreation_for
 from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.json_path import at, steps_of, text_at
 from podlaw.manifests.objects.kinds import Kinds, shipped_kinds
-from podlaw.manifests.objects.stored_pods import is_exported_pod
+from podlaw.manifests.objects.stored_pods import is_exported_pod, last_applied
 from podlaw.manifests.objects.workloads import subjects_of
 from podlaw.manifests.problems.notices import Notice
 from podlaw.manifests.problems.variables import known_part

@@ -21,8 +21,7 @@ from podlaw.engine.syntax.reader import Reader, nearest
 from podlaw.engine.syntax.types import BOOL, INT64, NOTHING, QUANTITIES, QUANTITY, TEXT, Type, list_of
 from podlaw.engine.syntax.yaml_nodes import Mapping as YamlMapping
 from podlaw.engine.syntax.yaml_nodes import Node, Sequence, Text, plain_value
-from podlaw.engine.values.quantity import QuantityError
-from podlaw.engine.values.quantity import parse as parse_quantity
+from podlaw.engine.values.quantity import try_parse
 
 WRITTEN = {
     TEXT: "a text",
@@ -248,10 +247,7 @@ def _convert_scalar(node: Text, gives: Type) -> Any:
     if gives == TEXT:
         return node.value
     if gives == QUANTITY:
-        try:
-            return parse_quantity(node.value)
-        except QuantityError:
-            return None
+        return try_parse(node.value)
     value = plain_value(node)
     if gives == BOOL:
         return value if isinstance(value, bool) else None

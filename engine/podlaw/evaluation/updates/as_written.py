@@ -5,17 +5,14 @@ tell how it was written, but they can be forged or out of date. So a written amo
 it gives the amounts that the Pod really has.
 """
 
-import json
 from collections.abc import Awaitable, Callable, Iterator, Mapping
-from contextlib import suppress
-from fractions import Fraction
 from typing import Any, Final
 
-from podlaw.engine.values.quantity import QuantityError, parse
+from podlaw.engine.values.quantity import try_parse
 from podlaw.manifests.json_path import Steps, at, changed, items_at, steps_of, text_at
+from podlaw.manifests.objects.stored_pods import last_applied
 from podlaw.v1 import policy_pb2 as pb
 
-_APPLIED: Final = "kubectl.kubernetes.io/last-applied-configuration"
 _CONTAINER_LISTS: Final = ("containers", "initContainers")
 _ROUNDS: Final = 2
 """How many attempts a reconstruction gets. After that, the Pod is taken as it is."""
@@ -68,7 +65,7 @@ def stated_changes(pod: Any, controller: Any) -> Changes | None:
 
     Return None if there is neither. Containers that a webhook has added stay as they are.
     """
-    source = at(controller, ("spec", "template")) if controller else _last_applied(pod)
+    source = at(controller, ("spec", "template")) if controller else last_applied(pod)
     if not source:
         return None
 
@@ -79,7 +76,7 @@ def stated_changes(pod: Any, controller: Any) -> Changes | None:
         if not original:
             continue
         written = dict(_amounts(steps, original))
-        if all(_parse_amount(text) is not None for text in written.values()):
+        if all(try_parse(text) is not None for text in written.values()):
             changes |= differences(dict(_amounts(steps, container)), written)
     return changes
 
@@ -127,19 +124,7 @@ def _is_same(left: str | None, right: str | None) -> bool:
         return True
     if left is None or right is None:
         return False
-    return _parse_amount(left) == _parse_amount(right)
-
-
-def _parse_amount(text: str) -> Fraction | None:
-    with suppress(QuantityError):
-        return parse(text).exact
-    return None
-
-
-def _last_applied(pod: Any) -> Any:
-    with suppress(ValueError, RecursionError):
-        return json.loads(text_at(pod, "metadata", "annotations", _APPLIED))
-    return None
+    return try_parse(left) == try_parse(right)
 
 
 def _containers(pod: Any) -> Iterator[tuple[Steps, Any]]:

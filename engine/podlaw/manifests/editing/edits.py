@@ -9,7 +9,7 @@ from typing import Any, Final, NamedTuple
 from podlaw.engine.syntax.yaml_reader import Limits
 from podlaw.manifests.decoding.decoder import REQUEST, ManifestError, decode_all, text_of
 from podlaw.manifests.editing.positions import FieldPath, Found, Position, locate
-from podlaw.manifests.json_path import at, changed
+from podlaw.manifests.json_path import at, changed, set_nested
 
 Changes = Mapping[FieldPath, str]
 """New texts by the path of their fields; "" removes a field."""
@@ -117,7 +117,7 @@ class _Editor:
             elif exists:
                 result.append(self._remove_entry(place))
             elif new:
-                _set_nested(additions[place.path], path[len(place.path) :], new)
+                set_nested(additions[place.path], map(str, path[len(place.path) :]), new)
 
         for path, entries in additions.items():
             result.append(self._add_entries(path, entries))
@@ -221,14 +221,6 @@ class _Editor:
 
     def _format_pairs(self, entries: Mapping[str, Any]) -> list[str]:
         return [f"{self._format_key(key)}: {self._format_flow(value)}" for key, value in entries.items()]
-
-
-def _set_nested(entries: dict[str, Any], path: FieldPath, new: str) -> None:
-    """Add a text to nested entries."""
-    *parents, last = map(str, path)
-    for step in parents:
-        entries = entries.setdefault(step, {})
-    entries[last] = new
 
 
 def _format_block(entries: Mapping[str, Any], indent: str) -> str:

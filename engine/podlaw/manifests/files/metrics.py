@@ -5,7 +5,7 @@ from math import ceil
 from typing import Any, Final
 
 from podlaw.engine.errors import FieldViolation
-from podlaw.engine.values.quantity import QuantityError, parse
+from podlaw.engine.values.quantity import try_parse
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.problems.missing_constraints import is_incomplete
 from podlaw.manifests.problems.reasons import INVALID
@@ -111,11 +111,8 @@ def _summarize_pod(item: Any, path: str, errors: list[FieldViolation]) -> list[d
 
 
 def _parse_bytes(value: Any, path: str, errors: list[FieldViolation]) -> int:
-    try:
-        amount = parse(str(value)).exact
-    except QuantityError:
-        amount = None
-    if amount is None or not 0 <= amount <= _MAX_BYTES:
+    amount = try_parse(value)
+    if amount is None or not 0 <= amount.exact <= _MAX_BYTES:
         errors.append(FieldViolation(path, "must be an amount of memory, such as 450Mi", INVALID))
         return 0
-    return ceil(amount)
+    return ceil(amount.exact)

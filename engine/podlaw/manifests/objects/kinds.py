@@ -15,7 +15,7 @@ from podlaw.engine.cache import Cache
 from podlaw.engine.caching.keys import kinds_key
 from podlaw.engine.syntax.rule_files import shipped_folder
 from podlaw.engine.values.versions import version_number
-from podlaw.manifests.json_path import at, steps_of, text_at
+from podlaw.manifests.json_path import at, set_nested, steps_of, text_at
 from podlaw.manifests.units.subjects import LIMITING
 
 
@@ -139,11 +139,7 @@ def _build_tree(leaves: Iterable[tuple[str, str]]) -> dict[str, Any]:
     """Nest values by their paths: ``("ports[].name", "string")`` gives ``{"ports": {"": {"name": "string"}}}``."""
     tree: dict[str, Any] = {}
     for path, leaf in leaves:
-        *parents, last = path.replace("[]", ".").split(".")
-        node = tree
-        for step in parents:
-            node = node.setdefault(step, {})
-        node[last] = leaf
+        set_nested(tree, path.replace("[]", ".").split("."), leaf)
     return tree
 
 

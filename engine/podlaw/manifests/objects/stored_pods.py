@@ -3,6 +3,7 @@
 Most of what updates and controllers add, such as tolerations, a deadline or a node, is valid in a new Pod too.
 """
 
+import json
 from collections.abc import Container
 from typing import Any, Final
 
@@ -11,12 +12,21 @@ from podlaw.manifests.objects.names import controller_references
 from podlaw.manifests.objects.pod_groups import has_ended, true_condition
 from podlaw.manifests.units.subjects import POD, Subject
 
+LAST_APPLIED: Final = "kubectl.kubernetes.io/last-applied-configuration"
 _SET_BY_CLASSES: Final = {"runtimeClass": "overhead", "priorityClass": "priority"}
 
 
 def is_stored(value: Any) -> bool:
     """Whether an object comes from a cluster."""
     return bool(text_at(value, "metadata", "uid"))
+
+
+def last_applied(stored: Any) -> Any:
+    """Return the manifest that kubectl applied last, None if it is not known."""
+    try:
+        return json.loads(text_at(stored, "metadata", "annotations", LAST_APPLIED))
+    except (ValueError, RecursionError):
+        return None
 
 
 def is_exported_pod(pod: Any) -> bool:

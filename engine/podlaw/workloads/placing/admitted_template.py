@@ -6,10 +6,9 @@ template requests 2 CPUs, its Pods *likely* get 500m again. But the webhook may 
 """
 
 from dataclasses import replace
-from fractions import Fraction
 from typing import Any, NamedTuple
 
-from podlaw.engine.values.quantity import QuantityError, parse
+from podlaw.engine.values.quantity import Quantity, try_parse
 from podlaw.manifests.json_path import at, changed, items_at, steps_of, text_at
 from podlaw.manifests.units.subjects import Subject, container_names, containers
 
@@ -41,9 +40,9 @@ class AdmittedTemplate(NamedTuple):
 class _Request(NamedTuple):
     """One request of a container: as ``written`` now, in the ``original`` template, and in the ``actual`` Pod."""
 
-    written: Fraction | None
-    original: Fraction | None
-    actual: Fraction | None
+    written: Quantity | None
+    original: Quantity | None
+    actual: Quantity | None
 
     def is_set_by_admission(self, *, knows_original: bool, has_limit_ranges: bool) -> bool:
         """Whether new Pods are likely to get the actual amount too."""
@@ -111,15 +110,12 @@ def _list_requests(container: Any) -> list[str]:
     return list(requests) if isinstance(requests, dict) else []
 
 
-def _find_request(container: Any, resource: str) -> Fraction | None:
+def _find_request(container: Any, resource: str) -> Quantity | None:
     """Return what a container requests, which is its limit if it names only that."""
     for requirement in ("requests", "limits"):
         amount = at(container, ("resources", requirement, resource))
         if amount is not None:
-            try:
-                return parse(str(amount)).exact
-            except QuantityError:
-                return None
+            return try_parse(amount)
     return None
 
 

@@ -9,7 +9,7 @@ An unchanged manifest is mistaken for an edit if a tool has added to the stored 
 
 from typing import Any, Final
 
-from podlaw.engine.values.quantity import QuantityError, parse
+from podlaw.engine.values.quantity import try_parse
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
 from podlaw.manifests.units.subjects import containers
 
@@ -92,10 +92,8 @@ def _contains_items(stored: list[Any], written: list[Any]) -> bool:
 
 def _as_stored_quantity(written: Any) -> str | None:
     """Return a value in the form that it gets if it is a quantity, such as 1500m for 1.5."""
-    try:
-        return str(parse(str(written)))
-    except QuantityError:
-        return None
+    quantity = try_parse(written)
+    return None if quantity is None else quantity.text
 
 
 def _normalize_template(template: Any) -> list[Any]:
@@ -135,7 +133,5 @@ def _default_pull_policy(image: str) -> str:
 
 
 def _to_number(amount: Any) -> Any:
-    try:
-        return parse(str(amount)).exact
-    except QuantityError:
-        return amount
+    quantity = try_parse(amount)
+    return amount if quantity is None else quantity.exact

@@ -1,10 +1,10 @@
 """The facets that record what a caller of podlaw acts on, beyond what Kubernetes' own code answers."""
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Mapping
 from typing import Any, Final
 
 from podlaw.engine.verdict import Outcome
-from podlaw.manifests.json_path import Steps, at, path_text
+from podlaw.manifests.json_path import Steps, at, leaves, path_text
 from podlaw.messages.requests.facets import NODE_REPORT
 from podlaw.messages.responses.outcome import ADMISSIONS, outcome_of
 from podlaw.v1 import policy_pb2 as pb
@@ -49,7 +49,7 @@ def defaults(original: Any, patch: Iterable[Mapping[str, Any]]) -> dict[str, Any
     """Return the values that a JSON Patch changes in an object, by path; None for one that it removes."""
     changes = {}
     for operation in patch:
-        for path, value in _leaves(_steps_of_pointer(operation["path"], original), operation.get("value")):
+        for path, value in leaves(operation.get("value"), _steps_of_pointer(operation["path"], original)):
             if path != _ANNOTATION and value != at(original, path):
                 changes[path_text(path)] = value
     return changes
@@ -61,14 +61,6 @@ def _steps_of_pointer(pointer: str, original: Any) -> Steps:
         is_index = token.isdecimal() and isinstance(at(original, steps), list)
         steps = (*steps, int(token) if is_index else token.replace("~1", "/").replace("~0", "~"))
     return steps
-
-
-def _leaves(path: Steps, value: Any) -> Iterator[tuple[Steps, Any]]:
-    if isinstance(value, dict | list):
-        for step, inner in value.items() if isinstance(value, dict) else enumerate(value):
-            yield from _leaves((*path, step), inner)
-    else:
-        yield path, value
 
 
 def pod_eviction(response: pb.EvaluateResponse) -> dict[str, Any] | None:

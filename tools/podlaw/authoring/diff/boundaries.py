@@ -35,7 +35,7 @@ def list_slots(space: SearchSpace, request: Request) -> list[Slot]:
     read_slots += [slot for slot in list_field_slots(space) if _can_have_input(space, request, slot.steps[0])]
     read_values = {slot.steps: slot.values for slot in read_slots}
 
-    leaves = dict(leaves_of(request.inputs, ()))
+    leaves = dict(leaves_of(request.inputs))
     request_amounts = parse_amounts(leaves.values())
     leaf_values: dict[Steps, Sequence[Any]] = {}
     for steps, value in leaves.items():

@@ -30,7 +30,7 @@ def realistic(request: Request, unit_of: Mapping[str, str], holds: Callable[[Req
 
 
 def _find_amounts(request: Request, resources: set[str]) -> dict[Steps, Quantity]:
-    amounts = {steps: quantity(value) for steps, value in leaves_of(request.inputs, ()) if steps[-1] in resources}
+    amounts = {steps: quantity(value) for steps, value in leaves_of(request.inputs) if steps[-1] in resources}
     return {steps: amount for steps, amount in amounts.items() if amount is not None}
 
 

@@ -7,8 +7,9 @@ from decimal import Decimal
 from typing import Any
 
 from podlaw.authoring.testing.example_inputs import put
-from podlaw.engine.values.quantity import Quantity, QuantityError, parse
+from podlaw.engine.values.quantity import Quantity, try_parse
 from podlaw.engine.verdict import Request
+from podlaw.manifests.json_path import leaves
 
 Steps = tuple[str, ...]
 """A path in the inputs of a request, such as ``("pod", "spec", "containers", "0")``."""
@@ -32,24 +33,17 @@ def _delete(parent: Any, steps: Steps) -> None:
         _delete(parent[key], steps[1:])
 
 
-def leaves_of(value: Any, steps: Steps) -> Iterator[tuple[Steps, Any]]:
+def leaves_of(value: Any) -> Iterator[tuple[Steps, Any]]:
     """Yield every scalar in a JSON value, with its path."""
-    if isinstance(value, dict | list):
-        children = value.items() if isinstance(value, dict) else enumerate(value)
-        for key, child in children:
-            yield from leaves_of(child, (*steps, str(key)))
-    else:
-        yield steps, value
+    for path, leaf in leaves(value):
+        yield tuple(map(str, path)), leaf
 
 
 def quantity(value: Any) -> Quantity | None:
     """Return the amount that a value stands for, None for any other value."""
     if isinstance(value, bool) or not isinstance(value, str | int | Decimal):
         return None
-    try:
-        return parse(str(value))
-    except QuantityError:
-        return None
+    return try_parse(value)
 
 
 def parse_amounts(values: Iterable[Any]) -> set[Quantity]:

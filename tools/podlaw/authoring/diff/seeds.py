@@ -98,7 +98,7 @@ def copy_between_resources(space: SearchSpace, seeds: Sequence[Request]) -> Iter
     resources = [text for text in space.texts if text in space.fact_schema.unit_of]
     for seed, (source, target) in product(seeds, permutations(resources, 2)):
         request = seed
-        for path, value in leaves_of(seed.inputs, ()):
+        for path, value in leaves_of(seed.inputs):
             if path[-1:] == (source,):
                 request = changed(request, (*path[:-1], target), value, space.bases)
         yield request
@@ -117,7 +117,7 @@ def lengthen_lists(space: SearchSpace, seeds: Sequence[Request]) -> Iterator[Req
 
 def _repeat_first_elements(space: SearchSpace, seed: Request, length: int) -> Iterator[Request]:
     """For each list of named objects, yield the request with copies of the first: ``app-0``, ``app-1`` and so on."""
-    for path, name in leaves_of(seed.inputs, ()):
+    for path, name in leaves_of(seed.inputs):
         if path[-2:] != (_FIRST, "name"):
             continue
         list_path = path[:-2]

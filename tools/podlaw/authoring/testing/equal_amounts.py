@@ -11,7 +11,7 @@ from podlaw.authoring.testing.example_paths import found_at, resolve_path
 from podlaw.engine.syntax.facts import FactSchema, Input
 from podlaw.engine.syntax.types import QUANTITIES, QUANTITY, Type
 from podlaw.engine.values.own_names import resolved
-from podlaw.engine.values.quantity import QuantityError, QuantityTooLarge, parse
+from podlaw.engine.values.quantity import try_parse
 from podlaw.engine.verdict import Verdict
 
 
@@ -67,7 +67,5 @@ class ActualValues:
 
 
 def _are_equal_quantities(first: Any, second: Any) -> bool:
-    try:
-        return parse(str(first)).compare(parse(str(second))) == 0
-    except (QuantityError, QuantityTooLarge):
-        return False
+    quantity = try_parse(first)
+    return quantity is not None and quantity == try_parse(second)

@@ -5,7 +5,7 @@ from collections.abc import Iterator, Mapping
 from itertools import chain
 from typing import Any, Final
 
-from podlaw.engine.values.quantity import QuantityError, parse
+from podlaw.engine.values.quantity import try_parse
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.objects.names import amounts
 from podlaw.manifests.units.subjects import POD, Subject, containers
@@ -78,7 +78,5 @@ def _describe_resources(resources: Mapping[str, Any]) -> str:
 
 def _canonical_amount(value: Any) -> str:
     """Return an amount in the notation of Kubernetes."""
-    try:
-        return parse(str(value)).canonical
-    except QuantityError:
-        return str(value)
+    quantity = try_parse(value)
+    return str(value) if quantity is None else quantity.canonical

@@ -6,7 +6,7 @@ from itertools import dropwhile
 from typing import Any, Final
 
 from podlaw.cli.output.text import quoted
-from podlaw.manifests.json_path import Steps, at, path_text, steps_of, text_at
+from podlaw.manifests.json_path import Steps, at, path_text, set_nested, steps_of, text_at
 from podlaw.manifests.objects.kinds import group_of, shipped_kinds
 from podlaw.manifests.objects.names import controller_references
 from podlaw.manifests.units.subjects import POD
@@ -99,11 +99,7 @@ def _change_tree(answer: Answer) -> dict[Any, Any]:
     tree: dict[Any, Any] = {}
     changes = [change for finding in answer.findings for change in finding.changes]
     for change in changes:
-        *parents, last = steps_of(change.path)
-        branch = tree
-        for step in parents:
-            branch = branch.setdefault(step, {})
-        branch[last] = change.after or None
+        set_nested(tree, steps_of(change.path), change.after or None)
     return tree
 
 

@@ -8,7 +8,7 @@ from decimal import Decimal
 from fractions import Fraction
 from typing import Any, Final
 
-from podlaw.engine.values.quantity import QuantityError, parse
+from podlaw.engine.values.quantity import try_parse
 
 Keys = tuple[str, ...]
 
@@ -59,10 +59,8 @@ def _with_recorded_zeros(recorded: dict[str, Any], answered: dict[str, Any]) -> 
 def _value_of(amount: Any) -> Fraction | Decimal | None:
     """Return the exact value of a quantity or a JSON number, None for anything else."""
     if isinstance(amount, str):
-        try:
-            return parse(amount).exact
-        except QuantityError:
-            return None
+        quantity = try_parse(amount)
+        return None if quantity is None else quantity.exact
     if isinstance(amount, bool) or not isinstance(amount, int | float | Decimal):
         return None
     return Decimal(str(amount))

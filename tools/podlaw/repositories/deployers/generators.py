@@ -1,11 +1,11 @@
 """Runs the list and directory generators of an ApplicationSet, and applies their selectors."""
 
 import re
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Mapping
 from pathlib import PurePosixPath
 from typing import Any, NamedTuple
 
-from podlaw.manifests.json_path import at, items_at, text_at
+from podlaw.manifests.json_path import at, items_at, leaves, text_at
 from podlaw.manifests.problems.variables import VARIABLE
 
 Folders = Callable[[str, str, str], list[str]]
@@ -24,7 +24,7 @@ def run_generator(generator: Any, folders: Folders, *, is_go_template: bool) -> 
     selector = at(generator, ("selector",))
     if keys_with_values(at(generator, ("list",))) == {"elements"}:
         entries = items_at(generator, "list", "elements")
-        return [Element(entry, _selects(selector, dict(_flatten(entry)))) for entry in entries]
+        return [Element(entry, _selects(selector, _flatten(entry))) for entry in entries]
 
     elements = []
     for path in _list_directories(at(generator, ("git",)), folders):
@@ -65,13 +65,9 @@ def _describe_directory(path: PurePosixPath, *, is_go_template: bool) -> dict[st
     return labels
 
 
-def _flatten(value: Any, *steps: str) -> Iterator[tuple[str, str]]:
-    """Yield nested parameters as a selector sees them: ``{"a": {"b": True}}`` gives ``a.b`` and ``true``."""
-    if isinstance(value, dict | list):
-        for key, item in value.items() if isinstance(value, dict) else enumerate(value):
-            yield from _flatten(item, *steps, str(key))
-    else:
-        yield ".".join(steps), _as_label(value)
+def _flatten(value: Any) -> dict[str, str]:
+    """Return nested parameters as a selector sees them: ``{"a": {"b": True}}`` gives ``a.b`` and ``true``."""
+    return {".".join(map(str, steps)): _as_label(leaf) for steps, leaf in leaves(value)}
 
 
 def _as_label(value: Any) -> str:
