@@ -109,11 +109,11 @@ def test_the_data_of_a_secret_is_not_sent():
     assert json.loads(sent.object.manifest) == {"kind": "Secret", "metadata": {"name": "a", "annotations": {}}}
 
 
-def test_an_audit_says_that_files_do_not_get_its_namespace(run):
-    ran = run("audit --strict -n dev", WEB)
+def test_an_audit_says_that_exports_do_not_get_its_namespace(run):
+    ran = run("audit --strict -n dev", WEB | {"metadata": WEB["metadata"] | {"uid": "1"}})
     assert "--namespace" in ran.out
     assert ran.status == 1, ran.out
-    assert run("audit --strict", WEB).status == 0
+    assert run("audit --strict -n dev", WEB).status == 0
 
 
 def test_a_warning_about_copies_of_an_object_is_shown_once(run):

@@ -63,8 +63,7 @@ def _rows_about_reach(documents: Documents, *, may_fail: bool) -> Iterator[Row]:
             yield RowKind.WITHOUT_NAMESPACE, subject.kind, subject.title
     for missing in documents.missing_constraints:
         if may_fail and missing.is_evident and UNAPPLIED_CONSTRAINTS not in documents.ignored:
-            yield RowKind.NOT_CHECKED, missing.file, missing.reason
-            yield RowKind.FAILURE, missing.file, missing.reason
+            yield RowKind.UNAPPLIED, missing.file, missing.reason
 
 
 def _read_namespace(sides: Sides, objects: Objects, key: NamespaceKey) -> Documents:

@@ -49,6 +49,11 @@ def add_remarks(tally: Tally, question: Question, live_clusters: Container[str])
 
     tally.update(_doubt_guessed_namespaces(take_rows(tally, RowKind.WITHOUT_NAMESPACE), in_files, question))
 
+    has_answer = any(row[0] == RowKind.ANSWERED for row in tally)
+    for file, reason in take_rows(tally, RowKind.UNAPPLIED):
+        if has_answer:  # otherwise, there is nothing that the constraint could reject
+            tally.update((kind, file, reason) for kind in (RowKind.NOT_CHECKED, RowKind.FAILURE))
+
     gaps = [
         Gap(int(count), int(total), server_id) for count, total, server_id in take_rows(tally, RowKind.GAP).elements()
     ]

@@ -68,6 +68,8 @@ class RowKind(StrEnum):
     """The fields are a :class:`TroubledWorkload`."""
     IN_NAMESPACE = "in namespace"
     """The fields are a :class:`CheckedNamespace`."""
+    UNAPPLIED = "unapplied"
+    """A constraint cannot be applied as it is written. The fields are its file and the reason."""
     WITHOUT_NAMESPACE = "without namespace"
     """A manifest among plain files names no namespace. The fields are its kind and its title."""
 

@@ -120,9 +120,7 @@ def _is_worth_decoding(text: bytes, part: Part) -> bool:
 def _read_surroundings(part: Part, reader: Reader) -> None:
     """Read the surrounding objects in a part; the audit reports the records that cannot be decoded."""
     source = Source(part.file, b"", is_live=bool(part.cluster))
-    for record in records(part):
-        if not _is_worth_decoding(record.data, part):
-            continue
+    for record in records(part, lambda text: _is_worth_decoding(text, part)):
         try:
             for value in decoded(record, part):
                 if at(value, ("expect",)) is None:  # an entry of a decision log has its own surroundings
