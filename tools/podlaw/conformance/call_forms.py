@@ -174,6 +174,11 @@ def _beside_invalid_request(request: pb.EvaluateRequest, service: Service) -> pb
     raise WrongBatchError("one invalid request makes the whole batch fail")
 
 
+def _can_share_ranges(request: pb.EvaluateRequest) -> bool:
+    """A batch gives its LimitRanges only to a request with an object."""
+    return bool(request.limit_ranges) and (request.HasField("pod") or request.HasField("persistent_volume_claim"))
+
+
 def _with_shared_ranges(request: pb.EvaluateRequest, service: Service) -> pb.EvaluateResponse:
     batch = pb.BatchEvaluateRequest(requests=[request, request], limit_ranges=request.limit_ranges)
     for one in batch.requests:
@@ -204,12 +209,7 @@ FORMS: Final = (
     Form("as typed messages", _as_typed, may_change_answer=True, optional_feature="typed messages"),
     Form("using control_plane", partial(_with_full_version, field="control_plane"), _has_one_version),
     Form("as YAML", _as_yaml, may_change_answer=True),
-    Form(
-        "in a batch that has its LimitRanges",
-        _with_shared_ranges,
-        lambda request: bool(request.limit_ranges),
-        optional_feature=_BATCHES,
-    ),
+    Form("in a batch that has its LimitRanges", _with_shared_ranges, _can_share_ranges, optional_feature=_BATCHES),
     Form("in Lists", _in_lists, _has_lists, may_change_answer=True),
     Form("using numbers as quantities", _with_numbers, _has_plain_quantity, may_change_answer=True),
     Form("using /configz", _as_configz, lambda request: bool(request.node.kubelet_config), may_change_answer=True),
