@@ -99,7 +99,8 @@ class MaskedReads:
         if not _drops_unread_fields(case, field.input):
             return False
         path = tuple(field.path)
-        if self._shipped_masking.can_read(field.input, path) and path != _HOST_NETWORK:
+        may_be_too_old = path == _HOST_NETWORK and case.policy != shipped_policy().digest
+        if self._shipped_masking.can_read(field.input, path) and not may_be_too_old:
             return False
         return not self._log_has_field(case.policy, field.input, path)
 
