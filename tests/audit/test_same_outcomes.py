@@ -10,7 +10,8 @@ import yaml
 from podlaw.cli.audits import units
 from podlaw.manifests.json_path import changed
 from podlaw.workloads import local_client
-from tests.builders import container, deployment, limit_range, pod, quota, within
+from tests.audit.objects import ANNOTATED_POD, BOUNDS, DEFAULTED, LARGE, NEEDS_300M, ORDERS, replica, save, stored
+from tests.builders import container, deployment, limit_range, node, pod, quota, within
 from tests.places import ROOT
 
 SITUATIONS = ROOT / "tests/situations"
@@ -58,12 +59,6 @@ def audited(podlaw, *paths):
     return outcomes, ran.status == 1
 
 
-def save(file, *objects):
-    file.parent.mkdir(exist_ok=True)
-    file.write_text("\n---\n".join(map(json.dumps, objects)))
-    return file
-
-
 @pytest.mark.long
 @pytest.mark.parametrize("name", list_situations())
 def test_a_situation(podlaw, name):
@@ -92,17 +87,7 @@ def test_the_shuffled_objects_of_two_situations(podlaw, tmp_path, number):
     assert audited(podlaw, file) == evaluated(podlaw, file), files
 
 
-BOUNDS = limit_range(max={"memory": "1Gi"}, default={"memory": "256Mi"})
-LARGE = container(requests={"memory": "64Mi"}, limits={"memory": "8Gi"})
-DEFAULTED = {"kubernetes.io/limit-ranger": f"LimitRanger plugin set: memory limit for container {LARGE['name']}"}
-ORDERS = limit_range("a", default={"cpu": "500m"}), limit_range("b", default={"cpu": "100m"})
-NEEDS_300M = pod(container(requests={"cpu": "300m"}))
-ANNOTATED_POD = changed(pod(LARGE), ("metadata", "annotations"), DEFAULTED)
 ANNOTATED_TEMPLATE = changed(deployment(LARGE), ("spec", "template", "metadata", "annotations"), DEFAULTED)
-
-
-def stored(value):
-    return changed(value, ("metadata", "uid"), "1")
 
 
 @pytest.mark.parametrize(
@@ -115,6 +100,8 @@ def stored(value):
         pytest.param([*ORDERS, stored(NEEDS_300M)], 1, id="another order rejects its replacement"),
         pytest.param([*ORDERS, pod(container(limits={"cpu": "300m"}))], 0, id="no order rejects it"),
         pytest.param([BOUNDS, within("", deployment(LARGE))], 1, id="no namespace"),
+        pytest.param([stored(BOUNDS), within("", deployment(LARGE))], 1, id="no namespace, beside an export"),
+        pytest.param([stored(BOUNDS), within("", deployment())], 0, id="no namespace has a reason to reject it"),
         pytest.param([BOUNDS, within("other", deployment(LARGE))], 0, id="another namespace"),
         pytest.param([quota({"pods": "2"}), changed(deployment(), ("spec", "replicas"), 3)], 1, id="too many replicas"),
         pytest.param([quota({"pods": "9"}), changed(deployment(), ("spec", "replicas"), 3)], 0, id="enough room"),
@@ -200,7 +187,7 @@ def test_the_advice_to_name_the_namespace_works(podlaw, tmp_path):
 )
 def test_an_object_without_a_namespace_beside_an_export(podlaw, tmp_path, objects, unchecked):
     ran = podlaw("audit", "-f", save(tmp_path / "all.yaml", *objects), "-o", "jsonl")
-    assert ran.out.count("names no namespace") == unchecked
+    assert sum('"unchecked"' in line and "names no namespace" in line for line in ran.out.splitlines()) == unchecked
 
 
 @pytest.mark.parametrize(("running", "status"), [(pod(LARGE), 1), (pod(), 0)])
@@ -215,15 +202,6 @@ def test_a_pod_that_exists_is_tried_under_the_other_constraints_of_a_repository(
 def test_a_misspelt_limit_range_beside_an_export(podlaw, tmp_path, field, status):
     file = save(tmp_path / "all.yaml", limit_range(**{field: {"memory": "16Gi"}}), stored(pod(LARGE)))
     assert podlaw("audit", "-f", file).status == podlaw("evaluate", "-f", file).status == status
-
-
-def replica(number, *containers, **spec):
-    """Return a running Pod with an annotation of its own, as network plugins write them."""
-    owner = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web", "uid": "2", "controller": True}
-    metadata = {"name": f"web-{number}", "generateName": "web-", "namespace": "shop", "uid": "1"}
-    metadata |= {"ownerReferences": [owner], "annotations": {"example.com/ip": f"10.0.0.{number}"}}
-    value = pod(*containers)
-    return value | {"metadata": metadata, "spec": value["spec"] | spec}
 
 
 def test_replicas_that_no_rule_can_tell_apart_share_their_calls(podlaw, tmp_path, monkeypatch):
@@ -248,3 +226,69 @@ def test_only_the_replicas_that_list_their_defaults_lose_them(podlaw, tmp_path):
     defaulted = [changed(value, ("metadata", "annotations"), DEFAULTED) for value in own]
     ran = podlaw("audit", "-f", save(tmp_path / "all.yaml", BOUNDS, *defaulted, *own, *defaulted))
     assert ran.out.startswith("✗ 3 Pods")
+
+
+@pytest.mark.parametrize(("workload", "status"), [(deployment(LARGE), 1), (deployment(), 0)])
+@pytest.mark.parametrize("is_named", [True, False])
+def test_the_limit_range_of_an_export_reaches_the_units_beside_it(podlaw, tmp_path, workload, status, is_named):
+    save(tmp_path / "dev/web.yaml", deployment())
+    save(tmp_path / "prod/web.yaml", workload)
+    export = save(tmp_path / "export.jsonl", stored(BOUNDS))
+    paths = [tmp_path / "dev", tmp_path / "prod", export] if is_named else [tmp_path]
+    assert podlaw("audit", "--strict", "-f", *paths).status == status
+
+
+@pytest.mark.parametrize(
+    ("limit_ranges", "expected"),
+    [(ORDERS, ({"shop/web": "not checked"}, True)), (ORDERS[:1], ({}, False))],
+)
+def test_the_order_of_the_limit_ranges_of_a_logged_call(podlaw, tmp_path, limit_ranges, expected):
+    entry = {"input": {"pod": NEEDS_300M, "limitRanges": limit_ranges}, "expect": {"allowed": True}}
+    assert audited(podlaw, save(tmp_path / "log.jsonl", entry)) == expected
+
+
+@pytest.mark.parametrize(("beside", "outcomes"), [({}, {"shop/web": "not checked"}), ({"limitRanges": []}, {})])
+def test_a_logged_call_may_depend_on_an_unreadable_limit_range(podlaw, tmp_path, beside, outcomes):
+    save(tmp_path / "log.jsonl", {"input": {"pod": pod(), **beside}, "expect": {"allowed": True}})
+    (tmp_path / "limits.yaml").write_text("apiVersion: v1\nkind: LimitRange\nmetadata: {namespace: shop\n")
+    assert audited(podlaw, tmp_path)[0] == outcomes
+
+
+@pytest.mark.parametrize("namespace", ["shop", "other"])
+def test_an_error_in_a_limit_range_names_it(podlaw, tmp_path, namespace):
+    file = save(tmp_path / "all.yaml", limit_range(max={"memory": "1x"}), within(namespace, stored(pod())))
+    ran = podlaw("audit", "-f", file, "-o", "jsonl")
+    errors = [line for line in ran.out.splitlines() if '"failed"' in line]
+    assert ran.status == podlaw("evaluate", "-f", file).status == 2
+    assert all("LimitRange shop/bounds" in line for line in errors), ran.out
+    assert any(f'"{file}:1"' in line for line in errors), ran.out
+
+
+def test_an_evicted_pod_without_a_uid_is_reported(podlaw, tmp_path):
+    evicted = pod(nodeName="n1") | {"status": {"phase": "Failed", "reason": "Evicted"}}
+    assert "Evicted" in podlaw("audit", "-f", save(tmp_path / "all.yaml", evicted)).out
+
+
+def test_a_limit_range_and_a_quota_can_be_in_two_folders_of_a_large_input(podlaw, tmp_path, monkeypatch):
+    monkeypatch.setattr(units, "_MAX_PLAIN_BYTES", 0)
+    save(tmp_path / "limits/all.yaml", BOUNDS)
+    save(tmp_path / "quotas/all.yaml", quota({"pods": "9"}), deployment(LARGE))
+    assert audited(podlaw, tmp_path) == ({"shop/web": "rejected"}, True)
+
+
+@pytest.mark.parametrize("folders", [["dev"], ["dev", "prod"]])
+def test_an_audit_places_no_pods_on_nodes(podlaw, tmp_path, folders):
+    huge = container(requests={"cpu": "64"})
+    for folder in folders:
+        old_node = node(nodeInfo={"kubeletVersion": "v1.32.1"})
+        save(tmp_path / folder / "all.yaml", old_node, deployment(huge), stored(pod(name="other", nodeName="node-1")))
+    ran = podlaw("audit", "--strict", "-f", tmp_path)
+    assert ran.status == 0, ran.out
+    assert (ran.out + ran.err).count("do not cover") == 1
+
+
+def test_what_a_workload_has_made_is_skipped_as_such(podlaw, tmp_path):
+    revision = {"apiVersion": "apps/v1", "kind": "ControllerRevision", "metadata": {"name": "a", "namespace": "shop"}}
+    owned = changed(revision, ("metadata", "ownerReferences"), [OWNER | {"kind": "StatefulSet"}])
+    file = save(tmp_path / "all.yaml", pod(), owned, changed(revision, ("metadata", "name"), "b"))
+    assert "Skipped: 1 ControllerRevision, 1 ControllerRevision of a workload" in podlaw("audit", "-f", file).out

@@ -13,8 +13,7 @@ These differences are intended; no other is allowed:
 5. ``node`` has no values, prints a notice about the version instead of a finding, and has what is not checked in its
    outcome.
 6. ``audit`` and the webhook ask without a node, and have no values.
-7. ``audit`` is about what runs: its Pod needs no room in a quota again. Of rejections, it lists only those
-   that Kubernetes reports.
+7. Of rejections, ``audit`` lists only those that Kubernetes reports.
 8. The webhook always knows the Namespace, so it is asked only with one. It gets the Pod as a Deployment, because the
    API server itself rejects a Pod, and has its findings in one text. A denial leaves out a full quota.
 """
@@ -257,18 +256,19 @@ def differences(ways):
         yield from compared(way, with_node)
 
     # The usage of a quota may be that of the manifest itself, so it alone proves no rejection of a file.
-    may_count_twice = with_node["is rejected"] and not ways.reference(replace(asked, quotas=unused))["is rejected"]
-    for way in (ways.library_for_manifests, ways.page, ways.evaluate, ways.node):
-        if may_count_twice:
+    without_node = replace(asked, node=None)
+    with_files = (ways.library_for_manifests, ways.page, ways.evaluate, ways.node)
+    for same_question, way in (*((asked, way) for way in with_files), (without_node, ways.audit)):
+        reference = ways.reference(same_question)
+        if reference["is rejected"] and not ways.reference(replace(same_question, quotas=unused))["is rejected"]:
             answer = way()
             expected_parts = {"outcome": "not checked", "is rejected": False, "is a yes": False}
             for part in answer.keys() & expected_parts:
                 if answer[part] != expected_parts[part]:
                     yield way.__name__, part, answer[part], expected_parts[part]
         else:
-            yield from compared(way, with_node)
-    yield from compared(ways.webhook, ways.reference(replace(asked, node=None)))
-    yield from compared(ways.audit, ways.reference(replace(asked, node=None, quotas=unused)))
+            yield from compared(way, reference)
+    yield from compared(ways.webhook, ways.reference(without_node))
 
 
 def compared(way, reference):

@@ -37,6 +37,7 @@ def answers(  # noqa: PLR0913 - the options are named
     report: pb.NodeReport | None = None,
     observe: Callable[[Iterable[Answer]], Iterable[Answer]] = iter,
     knows_cluster: bool = False,
+    places_pods: bool = True,
 ) -> Iterator[Answer]:
     """Yield the answers for all subjects, in order; in each unit, those for other objects with findings follow.
 
@@ -48,13 +49,14 @@ def answers(  # noqa: PLR0913 - the options are named
     :param report: is filled with the report on ``node``.
     :param observe: sees the answers for single objects, and passes them on to the later steps.
     :param knows_cluster: whether the manifests were compared with the stored objects, so that none counts twice.
+    :param places_pods: whether to check that Pods fit on the nodes. Otherwise, Nodes only give the version.
     """
     if node is not None and node.assumed_usage:
         _check_assumed_usage(node, wanted, ask)
 
     def evaluate_for_other_tool(sent: Documents) -> Iterator[Answer]:
         alone = single_answers(sent, wanted, ask, node=node)
-        return with_namespaces(with_nodes(alone, sent, ask, node, wanted=wanted), sent, ask)
+        return with_namespaces(with_nodes(alone, sent, ask, node, wanted=wanted) if places_pods else alone, sent, ask)
 
     def evaluate_alone(unit: Documents, kubernetes: str) -> Iterator[Answer]:
         return single_answers(unit, pb.EvaluateRequest(kubernetes=kubernetes), ask)
@@ -64,7 +66,7 @@ def answers(  # noqa: PLR0913 - the options are named
     tools = ToolComparison(documents)
 
     alone = observe(single_answers(tools.applied, wanted, ask, later, node))
-    placed = with_nodes(alone, tools.applied, ask, node, report=report, wanted=wanted)
+    placed = with_nodes(alone, tools.applied, ask, node, report=report, wanted=wanted) if places_pods else alone
     together = with_namespaces(placed, tools.applied, ask)
     results = tools.compare(together, evaluate_for_other_tool)
     if not knows_cluster:

@@ -10,6 +10,7 @@ from podlaw.analysis.policy_differences import noticeable
 from podlaw.audit.rows import FindingRow, Row, RowKind, Tally, in_cluster
 from podlaw.engine import Policy
 from podlaw.engine.values.quantity import parse
+from podlaw.engine.verdict import Outcome
 from podlaw.messages.responses.findings import labelled, read_rule
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
@@ -73,7 +74,8 @@ def doubt_rows(label: Label, answers: Sequence[Answer]) -> Iterator[Row]:
     old, new = answers[0], answers[-1]
     if new.why_not_checked and new.reason:
         yield RowKind.NOT_CHECKED, label.title, new.reason
-    if new.fails_for_doubt and (old is new or not old.fails):
+    failed_before = old.outcome is Outcome.REJECTED or (old.fails_for_doubt and old.doubt == new.doubt)
+    if new.fails_for_doubt and (old is new or not failed_before):
         yield RowKind.FAILURE, label.title, new.reason
 
 
@@ -95,8 +97,9 @@ def _warning_rows(label: Label, answer: Answer) -> Iterator[Row]:
 
 
 def _rejection_rows(label: Label, answer: Answer, cause: str = "") -> Iterator[Row]:
-    """Yield a row for each rejection. Only the first counts the object as rejected."""
-    rejections = dict.fromkeys((finding.name, labelled(finding)) for finding in answer.refusals)
+    """Yield a row for each rejection that Kubernetes reports. Only the first counts the object as rejected."""
+    reported = [finding for finding in answer.refusals if finding.reported] or answer.refusals
+    rejections = dict.fromkeys((finding.name, labelled(finding)) for finding in reported)
     for number, (rule, text) in enumerate(rejections):
         yield (
             label.row(RowKind.ALSO_REJECTED, rule, text) if number else label.row(RowKind.REJECTED, cause or rule, text)

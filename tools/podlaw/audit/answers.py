@@ -3,20 +3,20 @@
 import hashlib
 from collections import Counter
 from collections.abc import Callable, Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import cache
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
 from podlaw.audit.answer_rows import Label, count_rows, find_error, needs_trace
 from podlaw.audit.decoding import TOO_DEEP
 from podlaw.audit.objects import Found
+from podlaw.audit.old_defaults import keep_defaults, without_defaults
 from podlaw.audit.rows import RUNNING, RowKind, Tally
 from podlaw.audit.sides import OBJECT_ERRORS, Sides, with_proposed_ranges
 from podlaw.engine import Policy, Request, RequestError
 from podlaw.engine.cache_key.relevance import encode_key
 from podlaw.evaluation.doubts.injected_sidecars import find_injector_signs
 from podlaw.evaluation.doubts.unknown_requests import UNKNOWN_OVERHEAD
-from podlaw.manifests.json_path import at, changed, steps_of
 from podlaw.manifests.objects.stored_pods import without_class_values
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import POD, Subject
@@ -34,7 +34,6 @@ if TYPE_CHECKING:
 
 _MAX_CACHED: Final = 100_000
 _POD: Final = "pod"
-_DEFAULTS: Final = "defaultsInForce"
 _COUNTED: Final = ("qosClass", "podRequests")
 """The conclusions that the rows about one side need."""
 
@@ -140,6 +139,8 @@ class Answers:
     def _build_namespace(self, cluster: str, name: str) -> Documents:
         namespace = Documents()
         self.sides.complete(namespace, cluster, [name])
+        for constraints in (*namespace.state.limit_ranges.values(), *namespace.state.quotas.values()):
+            constraints[:] = [replace(item, place=item.title) for item in constraints]  # an error names the place
         namespace.ignored = {**namespace.ignored, UNKNOWN_OVERHEAD: ""}  # only naming the facet causes this warning
         return namespace
 
@@ -186,25 +187,3 @@ def find_read_parts(pod: Subject, namespace: Documents, policy: Policy, kubernet
         return pod.value
     unread = snake_case_field(request.inputs, policy, is_on_node=False)
     return relevant.key, relevant.name, unread, find_injector_signs(request, policy)
-
-
-def without_defaults(pod: Any, policy: Policy, kubernetes: str) -> Any:
-    """Return a stored Pod without the requests and limits that LimitRanges added: a new Pod gets new ones."""
-    if _DEFAULTS not in policy.outline.questions():
-        return pod
-    annotation = policy.outline.fact_schema.kinds[POD].fields.get("annotation")
-    if annotation is not None and not at(pod, annotation.path):
-        return pod  # LimitRanger lists what it has added in this annotation
-
-    request = Request({_POD: pod}, kubernetes, question=_DEFAULTS)
-    defaults: Any = policy.evaluate(request).conclusions.get(_DEFAULTS, {})
-    for path, resources in defaults.items():
-        for resource in resources:
-            pod = changed(pod, (*steps_of(path), resource), None)
-    return pod
-
-
-def keep_defaults(pod: Any, policy: Policy) -> Any:
-    """Return a stored Pod whose amounts all count as its own: it lacks the annotation that lists its defaults."""
-    annotation = policy.outline.fact_schema.kinds[POD].fields.get("annotation")
-    return changed(pod, annotation.path, None) if annotation is not None and at(pod, annotation.path) else pod

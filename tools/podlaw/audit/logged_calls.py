@@ -10,6 +10,7 @@ from functools import cache
 from typing import Any, NamedTuple
 
 from podlaw.audit.objects import Found
+from podlaw.audit.old_defaults import without_defaults
 from podlaw.audit.sides import Sides
 from podlaw.cases.answering.request_messages import request_message
 from podlaw.conformance.case_files.format import Case
@@ -21,6 +22,7 @@ from podlaw.engine.verdict import UNDECIDED_RULE, UNREADABLE_FIELD
 from podlaw.evaluation.call import evaluate
 from podlaw.evaluation.doubts.field_reads import field_reads_by_rule
 from podlaw.evaluation.doubts.lost_reads import find_logged_lost_reads
+from podlaw.evaluation.doubts.possible_rejections import drop_doubts
 from podlaw.evaluation.doubts.withdrawal import withdraw_rejection
 from podlaw.manifests.json_path import items_at, text_at
 from podlaw.manifests.units.contents import Documents
@@ -28,6 +30,7 @@ from podlaw.manifests.units.subjects import Subject
 from podlaw.messages.responses.outcome import rejections_among
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
+from podlaw.workloads.failures import mark_failures
 from podlaw.workloads.ignoring import drop_ignored
 from podlaw.workloads.versions import read_verdict
 
@@ -50,6 +53,7 @@ class LoggedCalls:
         """Return the answer of each side. ``namespace`` has the constraints for a call that was logged without any."""
         subject = Subject(found.kind, found.value, "", found.namespace)
         inputs = namespace.state.inputs_for(subject) | dict(found.beside)
+        missing = "" if "limitRanges" in found.beside else namespace.state.why_not_checked(subject)
 
         answers = []
         doubt = ""
@@ -57,15 +61,20 @@ class LoggedCalls:
             policy, options = self._sides.policy(side), self._sides.options(side, cluster, with_trace=with_trace)
             reads = self._compare_logs_with(policy, minor_of(policy.outline, options.kubernetes))
             blind = reads.find_blind_rules(found, inputs)
-            request = request_message(Request(_with_proposed_ranges(inputs, side.ranges_in(found.namespace))))
+            sent = _with_proposed_ranges(inputs, side.ranges_in(found.namespace))
+            if found.has_old_defaults:
+                sent["pod"] = without_defaults(sent["pod"], policy, options.kubernetes)
+            request = request_message(Request(sent))
             request.MergeFrom(options)
 
             response = evaluate(request, policy, silenced_rules=blind.names if blind else ())
+            drop_doubts(response, namespace.ignored)
             if blind:
                 reads.keep_certain(response, blind, inputs)
                 doubt = doubt or blind.reason
             verdict = drop_ignored(response.verdict, namespace.ignored)
-            answers.append(Answer(subject, [], verdict, why_not_checked=response.reason))
+            answer = Answer(subject, [], verdict, why_not_checked=response.reason or missing)
+            answers += mark_failures([answer], namespace, policy.has_rejecting_house_rules)
         return _keep_new_rejection(answers, doubt) if doubt and len(answers) > 1 else answers
 
 
@@ -81,7 +90,7 @@ def _keep_new_rejection(answers: Sequence[Answer], reason: str) -> list[Answer]:
         return [replace(new), new]  # no other difference is certain
     if new.refused:
         return [old, new]
-    return [replace(answer, verdict=pb.Verdict(allowed=True), why_not_checked=reason) for answer in answers]
+    return [Answer(answer.subject, [], pb.Verdict(allowed=True), why_not_checked=reason) for answer in answers]
 
 
 class _Reads:

@@ -12,6 +12,7 @@ from dataclasses import replace
 from typing import Any, Final, NamedTuple
 
 from podlaw.audit.answer_rows import Label, count_rows, doubt_rows, find_error, needs_trace
+from podlaw.audit.doubts import list_doubts
 from podlaw.audit.objects import is_existing_pod, workload_title
 from podlaw.audit.question import Side
 from podlaw.audit.replacements import add_quota_usage, preview_replacements
@@ -30,10 +31,12 @@ from podlaw.audit.sides import Sides, with_proposed_ranges
 from podlaw.manifests.decoding.read_error import ReadError
 from podlaw.manifests.json_path import items_at, text_at
 from podlaw.manifests.objects.kinds import shipped_kinds
+from podlaw.manifests.objects.stored_pods import is_exported_pod
 from podlaw.manifests.problems.empty_amounts import documents_as_applied
 from podlaw.manifests.problems.skipped import NEEDS_NO_PODS, OF_WORKLOAD
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import CLAIM, KINDS, LIMITING, POD, Subject
+from podlaw.messages.requests.nearest_version import NEAREST_VERSION
 from podlaw.messages.responses.findings import labelled
 from podlaw.messages.responses.notes import is_note
 from podlaw.messages.responses.outcome import rejections_among
@@ -45,6 +48,7 @@ from podlaw.workloads.failures import mark_failures
 from podlaw.workloads.namespace_findings import APPLY, is_shortage
 from podlaw.workloads.outcomes import input_warnings
 from podlaw.workloads.saved_failures import SAVED_FAILURE, SAVED_RESIZE, SAVED_SHORTAGE
+from podlaw.workloads.trimmed_pods import find_running_trimmed_pods
 
 _ORDINAL: Final = re.compile(r"-\d+$")
 
@@ -60,24 +64,27 @@ class _Parts(NamedTuple):
 def count_manifests(sides: Sides, documents: Documents, cluster: str, running_pods: Sequence[Any] = ()) -> Tally:
     """Return the rows about some manifests. Each unit of a repository counts as a cluster of that name.
 
-    The Pods that would replace ``running_pods`` under proposed LimitRanges count against the quotas.
+    Under proposed LimitRanges, the quotas count what would replace ``running_pods``, and those among the manifests.
     """
 
-    def evaluate_sides(*, with_trace: bool) -> tuple[Documents, list[list[_Parts]]]:
-        by_side = []
+    def evaluate_sides(*, with_trace: bool) -> tuple[list[Documents], list[list[_Parts]]]:
+        copies, by_side = [], []
         for side in sides.question.sides:
-            copy = _copy_for_side(sides, side, documents, cluster, running_pods)
-            by_side.append(_evaluate(sides, side, copy, sides.options(side, cluster, with_trace=with_trace)))
-        return copy, [[objects[key] for objects in by_side if key in objects] for key in by_side[-1]]
+            copies.append(_copy_for_side(sides, side, documents, cluster, running_pods))
+            by_side.append(_evaluate(sides, side, copies[-1], sides.options(side, cluster, with_trace=with_trace)))
+        return copies, [[objects[key] for objects in by_side if key in objects] for key in by_side[-1]]
 
     evaluated, objects = evaluate_sides(with_trace=False)
     if any(needs_trace([parts.alone for parts in by_side]) for by_side in objects):
         evaluated, objects = evaluate_sides(with_trace=True)
 
     is_comparison = len(sides.question.sides) > 1
-    tally = input_rows(evaluated, cluster, may_fail=not is_comparison)
+    tally = input_rows(evaluated[-1], cluster)
+    if is_comparison:
+        tally -= Counter({row: n for row, n in input_rows(evaluated[0], cluster).items() if row[0] == RowKind.FAILURE})
     owners = {text_at(subject.owner.value, "metadata", "uid") for subject in documents.subjects if subject.owner} - {""}
-    trials = {doubt.name for unit in documents.units for doubt in unit.doubtful_constraints}
+    _relabel_skipped(tally, documents, owners)
+    trials = {doubt.name for unit in evaluated[-1].units for doubt in unit.doubtful_constraints}
     for by_side in objects:
         answers = [parts.alone for parts in by_side]
         subject = answers[-1].subject
@@ -99,7 +106,7 @@ def _evaluate(sides: Sides, side: Side, documents: Documents, options: pb.Evalua
             names_alone[_identify(answer)] = {finding.name for finding in answer.findings}
             yield answer
 
-    answers = list(pipeline.answers(documents, options, sides.ask(side), observe=note_names))
+    answers = list(pipeline.answers(documents, options, sides.ask(side), observe=note_names, places_pods=False))
     marked = mark_failures(answers, documents, sides.policy(side).has_rejecting_house_rules)
     return {_identify(answer): _divide(answer, names_alone.get(_identify(answer), ())) for answer in marked}
 
@@ -118,13 +125,38 @@ def _copy_for_side(sides: Sides, side: Side, documents: Documents, cluster: str,
     """Return the documents with the LimitRanges of a side, in a copy that the pipeline may add to."""
     copy = documents_as_applied(documents, lambda subject: subject)
     copy.skipped, copy.warnings, copy.remarks = copy.skipped.copy(), copy.warnings.copy(), copy.remarks.copy()
-    for unit in copy.units if side.limit_ranges else ():
-        unit.state = with_proposed_ranges(unit.state, side, {item.namespace for item in unit.subjects})
-        if running and unit.state.quotas:
-            options, policy = sides.options(side, cluster), sides.policy(side)
-            replacements = preview_replacements(unit, running, cluster, options, sides.ask(side), policy=policy)
-            add_quota_usage(replacements, unit.state)
+    for unit in copy.units:
+        unit.ignored = {**unit.ignored, NEAREST_VERSION: ""}  # the command says it once
+        unit.doubtful_constraints = list(list_doubts(unit, side, sides.states[cluster]))
+        if side.limit_ranges:
+            _propose_ranges(sides, side, unit, unit.name or cluster, running)
     return copy
+
+
+def _propose_ranges(sides: Sides, side: Side, unit: Documents, cluster: str, running: Sequence[Any]) -> None:
+    """Give a unit the LimitRanges of a side, and note what its running Pods would take of the quotas under them."""
+    options, ask = sides.options(side, cluster), sides.ask(side)
+    if unit.state.quotas:
+        trimmed = [pod.value for pod in find_running_trimmed_pods(unit, options, ask)]
+        pods = [item.value for item in unit.state.objects if item.kind == POD]
+        running = [*running, *(pod for pod in pods if is_exported_pod(pod) or pod in trimmed)]
+
+    left_out = {notice.identity[1] for notice in unit.unchecked if notice.identity}
+    unit.state = with_proposed_ranges(unit.state, side, {item.namespace for item in unit.subjects} | left_out)
+    if running and unit.state.quotas:
+        replacements = preview_replacements(unit, running, cluster, options, ask, policy=sides.policy(side))
+        add_quota_usage(replacements, unit.state)
+
+
+def _relabel_skipped(tally: Tally, documents: Documents, owners: Container[str]) -> None:
+    """Say which of the objects that reading has skipped belong to workloads."""
+    for unit in documents.units:
+        evaluated = {subject.object_key for subject in unit.subjects}
+        for item in unit.state.objects:
+            is_skipped = item.object_key not in evaluated and tally[RowKind.SKIPPED, item.kind]
+            if is_skipped and _is_made_from_template(item.value, item.kind, owners):
+                tally -= Counter([(RowKind.SKIPPED, item.kind)])
+                tally[RowKind.SKIPPED, item.kind + OF_WORKLOAD] += 1
 
 
 def _identify(answer: Answer) -> Hashable:
@@ -132,13 +164,13 @@ def _identify(answer: Answer) -> Hashable:
     return answer.unit, subject.place, subject.path, subject.kind, subject.title
 
 
-def input_rows(documents: Documents, cluster: str, *, may_fail: bool = True) -> Tally:
+def input_rows(documents: Documents, cluster: str) -> Tally:
     """Return the rows about what was not read, not checked or skipped, and about mistakes in manifests."""
     tally: Tally = Counter({(RowKind.SKIPPED, reason): count for reason, count in documents.skipped.items()})
     tally.update((RowKind.ERROR, error.place, "", error.reason) for error in map(ReadError.of, documents.errors))
     for notice in documents.unchecked:
         tally[RowKind.NOT_CHECKED, in_cluster(notice.label, cluster), notice.text] += 1
-        if notice.fails and may_fail:
+        if notice.fails:
             tally[RowKind.FAILURE, in_cluster(notice.label, cluster), notice.text] += 1
     for notice in input_warnings(documents):
         tally[RowKind.WARNING, notice.place, f"{notice.title}: {notice.text}"] += 1
@@ -212,7 +244,9 @@ def _shared_rows(parts: _Parts, cluster: str) -> Iterator[Row]:
     subject = answer.subject
     kind, namespace, name = subject.object_key
     label = Label(PLANNED, f"{kind} {namespace}/{name}", namespace, cluster)
-    if subject.kind not in (POD, CLAIM) and not answer.has_error:
+    if subject.kind in LIMITING and (error := find_error([answer])):
+        yield RowKind.ERROR, subject.place, label.title, error
+    elif subject.kind not in (POD, CLAIM) and not answer.has_error:
         yield from doubt_rows(label, [answer])
 
     for number, finding in enumerate(_select_rejections(parts)):

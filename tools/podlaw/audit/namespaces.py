@@ -19,7 +19,7 @@ from podlaw.audit.sides import Sides
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.problems.notices import UNAPPLIED_CONSTRAINTS
 from podlaw.manifests.units.contents import Documents
-from podlaw.manifests.units.subjects import POD, Subject
+from podlaw.manifests.units.subjects import LIMITING, POD, Subject
 from podlaw.processes import ProcessPool
 from podlaw.workloads.trimmed_pods import find_running_trimmed_pods
 
@@ -59,18 +59,17 @@ def _count_namespaces(question: Question, files: Sequence[tuple[NamespaceKey, Pa
 def _rows_about_reach(documents: Documents, *, may_fail: bool) -> Iterator[Row]:
     """Yield what may keep a constraint from reaching a workload. In a repository, trials settle that instead."""
     for subject in documents.subjects:
-        if subject.has_guessed_namespace:
-            yield RowKind.WITHOUT_NAMESPACE, subject.kind, subject.title
+        if subject.has_guessed_namespace and subject.kind in LIMITING:
+            yield RowKind.WITHOUT_NAMESPACE, subject.title
     for missing in documents.missing_constraints:
         if may_fail and missing.is_evident and UNAPPLIED_CONSTRAINTS not in documents.ignored:
             yield RowKind.UNAPPLIED, missing.file, missing.reason
 
 
 def _read_namespace(sides: Sides, objects: Objects, key: NamespaceKey) -> Documents:
-    """Return the documents of a namespace, without Nodes: an audit does not place Pods."""
+    """Return the documents of a namespace, with what its cluster has for it."""
     cluster, namespace = key
     documents = read_objects(objects, namespace, sides.kinds)
-    documents.state.objects = [item for item in documents.state.objects if item.kind != "Node"]
     sides.complete(documents, cluster, {namespace, *documents.used_namespaces})
     return documents
 

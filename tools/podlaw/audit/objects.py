@@ -54,6 +54,8 @@ class Found(NamedTuple):
     """The digest of the rules that answered the logged call."""
     typed: tuple[str, ...] = ()
     """The inputs of the logged call that were typed messages."""
+    has_old_defaults: bool = True
+    """Whether the defaults that its annotation lists are from LimitRanges. A manifest may have copied them."""
 
 
 class Left(NamedTuple):
@@ -79,9 +81,12 @@ def found(value: Any, kind: str) -> Iterator[Found | Left]:
 
 
 def is_existing_pod(value: Any, kind: str) -> bool:
-    """Whether an object is a Pod from a cluster. An export may lack its UID and its status."""
+    """Whether an object is a Pod from a cluster. An export may lack its UID, and its owner or its status."""
     is_pod = kind == POD and isinstance(value, dict) and value.get("apiVersion", "v1") == "v1"
-    return is_pod and (is_exported_pod(value) or is_bound_replica(value))
+    if not is_pod:
+        return False
+    has_run = bool(text_at(value, "spec", "nodeName") and text_at(value, "status", "phase"))
+    return has_run or is_exported_pod(value) or is_bound_replica(value)
 
 
 def is_logged_call(value: dict[str, Any]) -> bool:
@@ -142,6 +147,7 @@ def _from_log_entry(entry: dict[str, Any]) -> Found | Left:
     usable = {*admission_inputs(inputs), "node", "nodePods"} - settings - {subject_input}
     beside = {name: inputs[name] for name in inputs if name in usable}
     typed = entry.get("typed")
+    is_template = "owner" in inputs and not at(value, ("metadata", "ownerReferences"))
     return Found(
         kind,
         value,
@@ -151,6 +157,7 @@ def _from_log_entry(entry: dict[str, Any]) -> Found | Left:
         is_logged=True,
         logged_by=text_at(entry, "policy"),
         typed=tuple(map(str, typed)) if isinstance(typed, list) else (),
+        has_old_defaults=kind == POD and not is_template and at(entry, ("expect", "allowed")) is not False,
     )
 
 

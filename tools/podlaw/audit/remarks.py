@@ -7,7 +7,7 @@ What to say is decided in ``workloads``, for `evaluate` as well.
 """
 
 from collections import Counter
-from collections.abc import Container, Iterable, Iterator
+from collections.abc import Container, Iterator
 from typing import Final
 
 from podlaw.audit.question import Question
@@ -22,7 +22,7 @@ from podlaw.audit.rows import (
 )
 from podlaw.conformance.case_files.log_lines import describe_missing
 from podlaw.manifests.objects.names import counted
-from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, QUOTA
+from podlaw.manifests.units.subjects import LIMIT_RANGE, QUOTA
 from podlaw.server.decision_gaps import Gap, count_missing
 from podlaw.workloads.run_remarks import Coverage, advise_on_limit_ranges, describe_uncovered
 
@@ -47,7 +47,10 @@ def add_remarks(tally: Tally, question: Question, live_clusters: Container[str])
     in_files = [namespace for namespace in checked if namespace.cluster not in live_clusters]
     tally.update((RowKind.NOTE, text) for text in _describe_coverage(in_files, question) if text)
 
-    tally.update(_doubt_guessed_namespaces(take_rows(tally, RowKind.WITHOUT_NAMESPACE), in_files, question))
+    has_other_namespaces = any(not namespace.cluster and namespace.name != "default" for namespace in in_files)
+    for (title,) in take_rows(tally, RowKind.WITHOUT_NAMESPACE):
+        if has_other_namespaces:
+            tally[RowKind.NOT_CHECKED, title, _NO_NAMESPACE] += 1
 
     has_answer = any(row[0] == RowKind.ANSWERED for row in tally)
     for file, reason in take_rows(tally, RowKind.UNAPPLIED):
@@ -60,17 +63,6 @@ def add_remarks(tally: Tally, question: Question, live_clusters: Container[str])
     if missing_calls := count_missing(gaps):
         tally[(RowKind.MISSING_CALL,)] = missing_calls
         tally[RowKind.NOTE, describe_missing(missing_calls)] = 1
-
-
-def _doubt_guessed_namespaces(
-    manifests: Iterable[Row], checked: list[CheckedNamespace], question: Question
-) -> Iterator[Row]:
-    """Yield a row for each manifest without a namespace that would meet Pods or constraints in another one."""
-    with_pods = {namespace.name for namespace in checked if not namespace.cluster}
-    limited = {name for (cluster, name), inputs in question.around.items() if not cluster and "limitRanges" in inputs}
-    for kind, title in manifests:
-        if (with_pods if kind in LIMITING else limited) - {"default"}:
-            yield RowKind.NOT_CHECKED, title, _NO_NAMESPACE
 
 
 def _describe_coverage(namespaces: list[CheckedNamespace], question: Question) -> Iterator[str]:

@@ -11,8 +11,9 @@ from dataclasses import replace
 from functools import reduce
 from typing import Any, Final, NamedTuple
 
-from podlaw.audit.answers import find_read_parts, without_defaults
+from podlaw.audit.answers import find_read_parts
 from podlaw.audit.objects import Found, found
+from podlaw.audit.old_defaults import without_defaults
 from podlaw.engine import Policy
 from podlaw.engine.cache_key.relevance import encode_key
 from podlaw.engine.policy import shipped_policy

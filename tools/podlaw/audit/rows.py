@@ -71,7 +71,7 @@ class RowKind(StrEnum):
     UNAPPLIED = "unapplied"
     """A constraint cannot be applied as it is written. The fields are its file and the reason."""
     WITHOUT_NAMESPACE = "without namespace"
-    """A manifest among plain files names no namespace. The fields are its kind and its title."""
+    """A constraint among plain files names no namespace. The field is its title."""
 
 
 FIELDS: Final[dict[str, tuple[str, ...]]] = {

@@ -31,7 +31,7 @@ class Sides:
         """
         self.question = question
         self._policies = {side.rules: Policy.load(side.rules) for side in question.sides}
-        self._states = question.states()
+        self.states = question.states()
         self.last_policy = self.policy(question.sides[-1])
         self.kinds = kinds_of(self.last_policy)
 
@@ -54,16 +54,14 @@ class Sides:
 
     def complete(self, documents: Documents, cluster: str, namespaces: Iterable[str]) -> None:
         """Add to the documents what their cluster has for some namespaces: constraints, classes and the user."""
-        known, state = self._states[cluster], documents.state
+        known, state = self.states[cluster], documents.state
         documents.ignored = dict.fromkeys(self.question.ignored, "")
         state.surroundings, state.user = known.surroundings, known.user
         state.missing_objects |= known.missing_objects
 
         for namespace in namespaces:
-            present = {(constraint.kind, constraint.name) for constraint in state.all_constraints_in(namespace)}
-            for constraint in known.all_constraints_in(namespace):
-                if (constraint.kind, constraint.name) not in present:
-                    state.add_values(constraint.kind, [constraint.value], namespace)
+            for constraint in list_lacking(state.all_constraints_in(namespace), known.all_constraints_in(namespace)):
+                state.add_values(constraint.kind, [constraint.value], namespace)
             if reason := known.missing_constraints_in(namespace):
                 state.mark_missing(LIMIT_RANGE, reason, namespace)
 
@@ -72,7 +70,17 @@ def with_proposed_ranges(state: ClusterState, side: Side, namespaces: Iterable[s
     """Return a state with the LimitRanges that a side proposes for some namespaces."""
     limit_ranges = dict(state.limit_ranges)
     for namespace in namespaces:
-        proposed = side.ranges_in(namespace)
-        kept = [stored for stored in limit_ranges.get(namespace, ()) if stored.name not in proposed]
-        limit_ranges[namespace] = kept + [Subject(LIMIT_RANGE, value, "", namespace) for value in proposed.values()]
+        limit_ranges[namespace] = apply_proposal(limit_ranges.get(namespace, ()), side, namespace)
     return replace(state, limit_ranges=limit_ranges)
+
+
+def apply_proposal(constraints: Iterable[Subject], side: Side, namespace: str) -> list[Subject]:
+    """Return some constraints after the LimitRanges that a side proposes for a namespace were applied over them."""
+    proposed = [Subject(LIMIT_RANGE, value, "", namespace) for value in side.ranges_in(namespace).values()]
+    return list_lacking(proposed, constraints) + proposed
+
+
+def list_lacking(present: Iterable[Subject], others: Iterable[Subject]) -> list[Subject]:
+    """Return the other constraints that have no namesake among the present ones."""
+    names = {(constraint.kind, constraint.name) for constraint in present}
+    return [other for other in others if (other.kind, other.name) not in names]

@@ -84,14 +84,14 @@ def survey(files: Iterable[tuple[str, str]], constraints: Iterable[Subject] = ()
 
 
 def _find_rivals(objects: Iterable[Subject]) -> tuple[str, ...]:
-    """Return two constraints of one namespace in different folders, unless a cluster can have stored both."""
-    by_namespace: dict[str, list[Subject]] = defaultdict(list)
+    """Return two constraints of one kind and namespace in different folders, unless a cluster can have stored both."""
+    earlier: dict[tuple[str, str], list[Subject]] = defaultdict(list)
     for constraint in (item for item in objects if item.kind in LIMITING):
-        for other in by_namespace[constraint.namespace]:
+        for other in earlier[constraint.kind, constraint.namespace]:
             are_stored = is_stored(constraint.value) and is_stored(other.value) and constraint.title != other.title
             if Path(constraint.file).parent != Path(other.file).parent and not are_stored:
                 return other.place, constraint.place
-        by_namespace[constraint.namespace].append(constraint)
+        earlier[constraint.kind, constraint.namespace].append(constraint)
     return ()
 
 
