@@ -9,8 +9,10 @@ import yaml
 
 from podlaw.authoring.checks import check
 from podlaw.engine import Policy, Request
+from podlaw.engine.loader import load
 from podlaw.engine.syntax import rule_files
 from tests.places import ROOT
+from tests.random_house_rules import POLICY
 from tests.repetition import long_except
 
 POD = {"metadata": {"name": "web", "ours": "ours", "theirs": "theirs"}, "spec": {"containers": [{"name": "app"}]}}
@@ -165,3 +167,24 @@ def test_every_shipped_kind_takes_a_field(tmp_path, path):
     (tmp_path / "policy.yaml").write_text("policy: house\nversion: 1.0.0\nextends: kubernetes-resources\n", "utf-8")
     pod = {**POD, "spec": {"containers": [{"name": "app", "image": "app:1"}]}}
     assert Policy.load(tmp_path).evaluate(Request({"pod": pod})).allowed
+
+
+@pytest.mark.slowest
+def test_a_folder_can_define_any_word_within_a_shared_definition(tmp_path):
+    """A variable or field in a shipped definition does not take the folder's namesake into a subpolicy."""
+    shipped = load(ROOT / "rules")
+    shared = [one for part in shipped.parts.values() for rule_set in part.shared for one in rule_set.definitions]
+    nodes = [node for definition in shared for tree in definition.trees for node in tree.walk()]
+    words = {node.word for node in nodes if node.form in ("name", "field")} - {"namespace"}
+    assert "label" in words
+    define = {word: {"given": {"someKey": "text"}, "is": 'namespace.labels[someKey] otherwise ""'} for word in words}
+    rules = [{"name": "edge", "when": 'label("zone") = "edge"', "deny": "no"}]
+    rule_set = {"ruleset": "ours", "version": "1.0.0", "stage": "houseRules", "define": define, "rules": rules}
+    (tmp_path / "ours.yaml").write_text(json.dumps(rule_set, sort_keys=True), "utf-8")
+    (tmp_path / "policy.yaml").write_text(POLICY, "utf-8")
+
+    policy = Policy.load(tmp_path)
+    pod = {**POD, "spec": {"containers": [{"name": "app", "image": "app:1"}]}}
+    for zone in ("edge", "core"):
+        request = Request({"pod": pod, "namespace": {"metadata": {"labels": {"zone": zone}}}})
+        assert policy.evaluate(request).allowed == (zone == "core")

@@ -214,7 +214,7 @@ def _build_subpolicy(main: PolicyTree, name: str, merged: Merged, files: RuleFil
     tree = _build_tree(merged.files, main.digest, main.policy.minors, is_shipped=is_shipped)
 
     reader = Reader()
-    shared = shared_rule_sets(reader, tree.policy, tree.rule_sets.values(), main.rule_sets.values())
+    shared = shared_rule_sets(reader, tree.policy, tree.rule_sets.values(), main)
     if tree.policy.handover is not None and not main.problems and not tree.problems:
         cross_checks.check_handover(reader, tree.policy.handover, main, tree)
 
