@@ -29,7 +29,7 @@ from podlaw.evaluation.doubts.placeholder_containers import doubt_rejection
 from podlaw.evaluation.doubts.possible_rejections import with_possible_rejections
 from podlaw.evaluation.doubts.suspect_constraints import suspect_constraints
 from podlaw.evaluation.doubts.unknown_requests import warn_of_unknown_requests
-from podlaw.evaluation.doubts.unread_input import check_node_state, check_objects
+from podlaw.evaluation.doubts.unread_input import UnreadInput, check_node_state, find_unread_input
 from podlaw.manifests.json_path import text_at
 from podlaw.messages.requests.cluster_versions import (
     DEFAULT_VERSIONS,
@@ -71,7 +71,7 @@ def take_steps(
     node_objects = NodeObjects(cache) if message.HasField("node") else None
     try:
         request = call.read_request(node_objects, silenced_rules)
-        if cache is None or node_objects is not None or "objects" in request.inputs or request.has_variables:
+        if cache is None or node_objects is not None or not call.can_be_cached(request):
             response = call.run_rules(request)
         else:
             extra_key = (call.injector_signs, request.silenced_rules) if request.silenced_rules else call.injector_signs
@@ -93,6 +93,7 @@ class _Call:
     injector_signs: InjectorSigns | None = None
     """Taken from the whole request, because the cache removes the labels and annotations that no rule reads."""
     lost_reads: Sequence[LostRead] = ()
+    unread: UnreadInput | None = None
 
     def read_request(self, node_objects: NodeObjects | None, silenced_rules: tuple[str, ...]) -> Request:
         """Return the inputs of the rules, or raise one error with everything that is wrong in the message."""
@@ -100,11 +101,16 @@ class _Call:
         self.lost_reads = () if request.question else find_lost_reads(self.message, request, self.policy)
         if self.lost_reads or silenced_rules:
             request = replace(request, silenced_rules=(*silenced_rules, *(read.rule for read in self.lost_reads)))
+        self.unread = None if request.question else find_unread_input(request.inputs, self.policy)
         self.injector_signs = find_injector_signs(request, self.policy)
         self.versions = versions_of_request(self.message, self.policy.minors, request.inputs.get("node"))
         if self.versions.kubelet.minor == request.kubernetes:
             return request
         return replace(request, kubernetes=self.versions.leading(request, self.policy).minor)
+
+    def can_be_cached(self, request: Request) -> bool:
+        """Whether the key of the cache has all that decides the answer. It lacks the fields that no rule reads."""
+        return not (self.unread or "objects" in request.inputs or request.has_variables)
 
     def run_rules(self, request: Request) -> pb.EvaluateResponse:
         """Take steps 2 to 4, or answer the one question that the request names. The result can be cached."""
@@ -170,7 +176,8 @@ class _Call:
         verdict = self.policy.evaluate(request, self.is_cancelled)
         if not verdict.is_rejected:
             verdict = with_possible_rejections(self.policy, request, verdict, self.injector_signs, self.is_cancelled)
-        response = self._build_verdict_response(request, verdict)
+        reported = self.unread.leave_unchecked(verdict) if self.unread else verdict
+        response = self._build_verdict_response(request, reported)
         if self.versions.control_plane.origin is Origin.ASSUMED and self.versions.kubelet.minor != request.kubernetes:
             response.verdict.findings.extend(
                 version_warnings(self.policy, request, verdict, self.versions.kubelet.minor, self.is_cancelled)
@@ -249,7 +256,8 @@ class _Call:
         name_objects(response, request.inputs)
         if self.lost_reads:
             report_lost_reads(self.lost_reads, response)
-        check_objects(request.inputs, self.policy, response)
+        if self.unread:
+            self.unread.leave_node_open(response)
 
     def _complete_node_answer(self, request: Request, response: pb.EvaluateResponse) -> None:
         """Report the input that the rules about nodes could not see, and add their findings to the verdict's."""
