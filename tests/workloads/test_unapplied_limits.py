@@ -59,17 +59,18 @@ CHECKED = {
     "complete list": [page("", BOUNDS, WEB)],
     "other limits": [in_shop("NodePool", "spot", {"limits": {"cpu": 9}}, "karpenter.sh/v1"), WEB],
 }
+SETTLED_BY_TRIALS = {f"variable namespace{of}" for of in ("", " of a quota", " of the Pod", " of both")}
 STRICT = ("evaluate", "explain", "audit", "quota -o yaml", "upgrade --from 1.34 --to 1.35")
 DIFF = "rules diff shipped shipped"
 
 
-def assert_checked(podlaw, path, is_checked, commands=STRICT):
-    """Each command succeeds; if something is not checked, it says so, and fails with --strict."""
+def assert_checked(podlaw, path, is_checked, commands=STRICT, failing=()):
+    """All but the ``failing`` commands succeed; if something is not checked, each says so, and fails with --strict."""
     for command in commands:
         plain = podlaw(*command.split(), "-f", path)
         is_named = bool(re.search("not checked|not counted", plain.out + plain.err, re.IGNORECASE))
         assert is_named == (not is_checked), (command, plain)
-        assert plain.status == 0, command
+        assert plain.status == (1 if command in failing else 0), command
 
         strict = podlaw(*command.split(), "-f", path, "--strict")
         assert strict.status == (0 if is_checked else 1), command
@@ -105,10 +106,20 @@ def test_limits_that_are_not_applied(podlaw, server, tmp_path, name):
 @pytest.mark.parametrize("name", ["group", "field", "variable namespace", "truncated list", "complete list"])
 @pytest.mark.slowest
 def test_strict_commands(podlaw, tmp_path, name):
-    assert_checked(podlaw, saved(tmp_path, *(UNCHECKED | CHECKED)[name]), name in CHECKED, (*STRICT, DIFF))
+    failing = () if name in CHECKED or name in SETTLED_BY_TRIALS else ("evaluate", "explain", "audit")
+    assert_checked(podlaw, saved(tmp_path, *(UNCHECKED | CHECKED)[name]), name in CHECKED, (*STRICT, DIFF), failing)
 
 
-SETTLED_BY_TRIALS = {f"variable namespace{of}" for of in ("", " of a quota", " of the Pod", " of both")}
+@pytest.mark.parametrize(
+    ("name", "text"),
+    [
+        ("group", "not checked: LimitRange bounds was not applied. Correct"),
+        ("short kind", "not checked: Quota budget was not applied. Correct"),
+        ("truncated list", "may contain LimitRanges or quotas. Export the whole list"),
+    ],
+)
+def test_the_failure_names_what_was_not_applied(podlaw, tmp_path, name, text):
+    assert text in words(podlaw("evaluate", "-f", saved(tmp_path, *UNCHECKED[name])))
 
 
 @pytest.mark.parametrize("name", sorted(UNCHECKED.keys() - {"version"}))

@@ -73,7 +73,10 @@ def _guess_purpose(subject: Subject, place: Place, kinds: Kinds, written_namespa
         is_custom_resource = "." in group_of(api_version)
         may_be_cluster_scoped = is_custom_resource and not written_namespace
         namespace = EVERYWHERE if may_be_cluster_scoped or creates_constraints else subject.namespace
-        text = f"the LimitRanges or quotas of {subject.kind or 'object'} {subject.name} were not applied"
+        title = f"{subject.kind or 'object'} {subject.name}"
+        text = f"{title} was not applied"
+        if creates_constraints and not misspelling:
+            text = f"the LimitRanges or quotas of {title} were not applied"
         missing.append(MissingConstraints(namespace, text, place.source.label))
 
     return ReadResult(

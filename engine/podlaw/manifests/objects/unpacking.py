@@ -126,7 +126,8 @@ def _describe_incomplete_list(content: ListContent, place: Place) -> ReadResult:
     if content.kind not in ("", *LIMITING, *SURROUNDINGS):
         return ReadResult(unchecked=[notice])
     reason = "a list is incomplete, and its other pages may contain LimitRanges or quotas"
-    return ReadResult(unchecked=[notice], missing_constraints=[MissingConstraints(EVERYWHERE, reason, file)])
+    missing = MissingConstraints(EVERYWHERE, reason, file, advice="Export the whole list")
+    return ReadResult(unchecked=[notice], missing_constraints=[missing])
 
 
 def list_content(value: Any, kind: str) -> ListContent | None:
