@@ -6,6 +6,8 @@ from pathlib import Path
 import grpc
 from google.rpc import error_details_pb2
 
+from podlaw.evaluation.doubts.injected_sidecars import find_injector_signs
+from podlaw.evaluation.doubts.possible_rejections import with_possible_rejections
 from podlaw.messages.requests import typed
 from podlaw.v1 import policy_pb2 as pb
 from tests.server.conftest import detail
@@ -45,3 +47,11 @@ def asked(case, make):
     ranges = [make("limit_range", value) for value in given.get("limitRanges", ())]
     quotas = [manifest_object("", value) for value in given.get("resourceQuotas", ())]
     return pb.EvaluateRequest(kubernetes=case["kubernetes"], limit_ranges=ranges, resource_quotas=quotas, **objects)
+
+
+def in_process(policy, request):
+    """Return the verdict of the rules, as "not checked" if a cluster could still reject the object."""
+    verdict = policy.evaluate(request)
+    if verdict.is_rejected:
+        return verdict
+    return with_possible_rejections(policy, request, verdict, find_injector_signs(request, policy), None)

@@ -19,6 +19,8 @@ LISTS = ("limit_ranges", "resource_quotas")
 NO_FILES = ("user", "time", "assumed_usage")
 UNKNOWN_FIELD = "fields/unknown-field-of-a-container"
 """The one intended effect of an unknown field: kubectl rejects it, and a warning says so."""
+STUCK_RESIZE = "status/resize-stuck"
+"""The one intended effect of a status: a warning repeats that the resize is stuck."""
 REPEATED = ("pod", "digest", "column", "warnings")
 """The keys of a verdict that repeat its input, its places in the file, or its findings."""
 AT = "2026-01-01T00:00:00Z"
@@ -127,9 +129,8 @@ def _reply(outcome: str, verdict: dict[str, Any]) -> Reply:
 
 def _comparable(value: Any) -> Any:
     if isinstance(value, list):
-        return [
-            _comparable(item) for item in value if not (isinstance(item, dict) and item.get("name") == UNKNOWN_FIELD)
-        ]
+        intended = UNKNOWN_FIELD, STUCK_RESIZE
+        return [_comparable(item) for item in value if not (isinstance(item, dict) and item.get("name") in intended)]
     if not isinstance(value, dict):
         return value
     kept = {key: _comparable(inner) for key, inner in value.items() if key not in REPEATED}

@@ -4,7 +4,7 @@ import pytest
 
 from podlaw.analysis.policy_differences import answer
 from podlaw.engine import Policy, Request
-from podlaw.evaluation import steps as evaluation
+from podlaw.evaluation.call import evaluate
 from podlaw.messages.requests.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import container, pod
@@ -66,7 +66,7 @@ def high(value):
 )
 def test_house_rules_see_what_a_class_sets(rules, spec, metadata, classes, outcome):
     inputs = {"pod": with_metadata(pod(container(), **spec), **metadata), **classes}
-    assert evaluation.evaluate(request_with(inputs, pb.EvaluateRequest()), rules).outcome == outcome
+    assert evaluate(request_with(inputs, pb.EvaluateRequest()), rules).outcome == outcome
 
 
 def test_a_comparison_of_rules_leaves_an_overhead_without_its_class_unchecked(rules):

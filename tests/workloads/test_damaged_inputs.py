@@ -129,13 +129,14 @@ def house_rules(random, folder):
     """Return a folder of random rules that the checker accepts."""
     folder.mkdir()
     (folder / "fixed.yaml").write_text(FIXED_RULES)
-    while True:
+    for _ in range(30):
         (folder / "sets.yaml").unlink(missing_ok=True)
         write_rules(random, random.choice(("open", "three inputs")), folder)
         try:
             return Policy.load(folder)
         except PolicyError:
             continue
+    return Policy.load(folder)  # raises the last error
 
 
 QUICK = (0, 3)
