@@ -162,7 +162,8 @@ def test_any_user_gets_the_compiled_rules(user):
 
 def test_the_service_and_the_command_give_the_answers_of_the_checkout(objects, podlaw, tmp_path, monkeypatch):
     monkeypatch.chdir(ROOT)
-    evaluate = ("evaluate", "-f", "examples/limit-range.yaml", "examples/ratio-nine.yaml")
+    # Without a version, the service would answer for the cluster that Helm assumes.
+    evaluate = ("evaluate", "--kubernetes=1.35", "-f", "examples/limit-range.yaml", "examples/ratio-nine.yaml")
     with ready_container(objects, "podlaw", tmp_path, *EXAMPLES) as (running, addresses, _):
         assert podman("exec", running, "podlaw", *evaluate, status=1) == podlaw(*evaluate).out
         served = podlaw(*evaluate, "--server", addresses["grpc"])

@@ -5,7 +5,7 @@ import json
 import pytest
 
 from podlaw import api
-from podlaw.evaluation import steps as evaluation
+from podlaw.evaluation import call
 from podlaw.messages.requests.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import container, node, pod
@@ -31,4 +31,4 @@ def test_a_rejection_does_not_hide_the_pressure_of_a_node(policy, request_):
     value = pod(container(requests={"cpu": request_}, limits={"cpu": "1"}))
     message = request_with({"pod": value}, pb.EvaluateRequest(facets=["onNode"]))
     message.node.node.text = json.dumps(node(conditions=[{"type": "DiskPressure", "status": "True"}]))
-    assert evaluation.evaluate(message, policy).verdict.on_node.fit.fits == pb.DECISION_NO
+    assert call.evaluate(message, policy).verdict.on_node.fit.fits == pb.DECISION_NO
