@@ -4,7 +4,7 @@ import json
 
 import pytest
 
-from podlaw.audit.answers import without_defaults
+from podlaw.audit.old_defaults import without_defaults
 from podlaw.engine import Policy
 from tests.cli.situations import pod
 from tests.places import CASES

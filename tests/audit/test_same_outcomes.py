@@ -209,7 +209,7 @@ def test_replicas_that_no_rule_can_tell_apart_share_their_calls(podlaw, tmp_path
     evaluate = local_client.evaluate
     monkeypatch.setattr(local_client, "evaluate", lambda *call: calls.append(call) or evaluate(*call))
     podlaw("audit", "-f", save(tmp_path / "all.yaml", *map(replica, range(20))))
-    assert 0 < sum(request.HasField("pod") for request, *_ in calls) <= 3
+    assert 0 < sum(request.HasField("pod") for request, *_ in calls) <= 2
 
 
 @pytest.mark.parametrize(

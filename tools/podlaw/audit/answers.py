@@ -17,6 +17,7 @@ from podlaw.engine import Policy, Request, RequestError
 from podlaw.engine.cache_key.relevance import encode_key
 from podlaw.evaluation.doubts.injected_sidecars import find_injector_signs
 from podlaw.evaluation.doubts.unknown_requests import UNKNOWN_OVERHEAD
+from podlaw.manifests.json_path import at
 from podlaw.manifests.objects.stored_pods import without_class_values
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import POD, Subject
@@ -93,9 +94,10 @@ class Answers:
 
     def _count_unless_alike(self, found: Found, cluster: str) -> Result:
         """Share a result among the Pods of a workload that differ only in what is not read, such as an IP address."""
-        is_first = found.workload not in self._workloads  # many workloads have only one distinct Pod
+        # Many workloads have only one distinct Pod, unless a network plugin annotates each.
+        may_share = found.workload in self._workloads or at(found.value, ("metadata", "annotations"))
         self._workloads.add(found.workload)
-        if is_first or found.is_logged or found.kind != POD:
+        if not may_share or found.is_logged or found.kind != POD:
             return self._count(found, cluster)
         subject = Subject(POD, found.value, "", found.namespace)
         reads = [
