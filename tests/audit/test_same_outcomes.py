@@ -102,6 +102,8 @@ ANNOTATED_TEMPLATE = changed(deployment(LARGE), ("spec", "template", "metadata",
         pytest.param([BOUNDS, within("", deployment(LARGE))], 1, id="no namespace"),
         pytest.param([stored(BOUNDS), within("", deployment(LARGE))], 1, id="no namespace, beside an export"),
         pytest.param([stored(BOUNDS), within("", deployment())], 0, id="no namespace has a reason to reject it"),
+        pytest.param([within("", BOUNDS), stored(pod(LARGE))], 1, id="a LimitRange without one, beside an export"),
+        pytest.param([within("", BOUNDS), within("default", stored(pod()))], 0, id="the export has only default"),
         pytest.param([BOUNDS, within("other", deployment(LARGE))], 0, id="another namespace"),
         pytest.param([quota({"pods": "2"}), changed(deployment(), ("spec", "replicas"), 3)], 1, id="too many replicas"),
         pytest.param([quota({"pods": "9"}), changed(deployment(), ("spec", "replicas"), 3)], 0, id="enough room"),
@@ -125,10 +127,6 @@ INTENDED = {
         deployment(),
         changed(LARGE_WORKLOAD, ("metadata", "ownerReferences"), [OWNER]) | {"kind": "ReplicaSet"},
     ],
-    "an export is read by namespace, so a constraint without one is not checked, instead of being tried in each": [
-        within("", BOUNDS),
-        stored(pod(LARGE)),
-    ],
 }
 """The inputs for which only `evaluate` fails, by the reason."""
 
@@ -137,6 +135,16 @@ INTENDED = {
 def test_an_intended_difference(podlaw, tmp_path, reason):
     file = save(tmp_path / "all.yaml", *INTENDED[reason])
     assert (podlaw("evaluate", "-f", file).status, podlaw("audit", "-f", file).status) == (1, 0)
+
+
+def test_an_audit_alone_fails_for_a_harmless_constraint_without_a_namespace(podlaw, tmp_path):
+    """An export is read by namespace, so the constraint is not tried in each. The settings can accept that."""
+    file = save(tmp_path / "all.yaml", within("", BOUNDS), stored(pod()))
+    assert (podlaw("evaluate", "-f", file).status, podlaw("audit", "-f", file).status) == (0, 1)
+    settings = save(
+        tmp_path / "podlaw.yaml", {"ignore": [{"finding": "unit/unknown-namespace", "reason": "it is for default"}]}
+    )
+    assert podlaw("audit", "-f", file, "--config", settings).status == 0
 
 
 def test_a_field_in_snake_case_is_not_checked(podlaw, tmp_path):

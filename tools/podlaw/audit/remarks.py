@@ -22,6 +22,7 @@ from podlaw.audit.rows import (
 )
 from podlaw.conformance.case_files.log_lines import describe_missing
 from podlaw.manifests.objects.names import counted
+from podlaw.manifests.problems.notices import UNKNOWN_NAMESPACE
 from podlaw.manifests.units.subjects import LIMIT_RANGE, QUOTA
 from podlaw.server.decision_gaps import Gap, count_missing
 from podlaw.workloads.run_remarks import Coverage, advise_on_limit_ranges, describe_uncovered
@@ -51,6 +52,8 @@ def add_remarks(tally: Tally, question: Question, live_clusters: Container[str])
     for (title,) in take_rows(tally, RowKind.WITHOUT_NAMESPACE):
         if has_other_namespaces:
             tally[RowKind.NOT_CHECKED, title, _NO_NAMESPACE] += 1
+            if len(question.sides) == 1 and UNKNOWN_NAMESPACE not in question.ignored:
+                tally[RowKind.FAILURE, title, _NO_NAMESPACE] += 1
 
     has_answer = any(row[0] == RowKind.ANSWERED for row in tally)
     for file, reason in take_rows(tally, RowKind.UNAPPLIED):
