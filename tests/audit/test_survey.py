@@ -30,6 +30,27 @@ def test_limit_ranges_between_two_parts(tmp_path, monkeypatch, form, size):
     assert {namespace for _, namespace in found.around} == {f"team-{number}" for number in range(9)}
 
 
+DECISION = (
+    '{"id": "2026-01-01T00:00:00.000000Z/1", "input": {"resourceQuotas": [{"spec": {"hard": {}}}]}, "expect": {}}'
+)
+RESTART = '{"time": "2026-01-01T00:00:01Z", "level": "info", "event": "serving"}'
+
+
+@pytest.mark.parametrize(
+    ("later_lines", "is_error"),
+    [
+        pytest.param([RESTART, DECISION], False, id="cut off by a restart"),
+        pytest.param([], False, id="cut off at the end"),
+        pytest.param([DECISION], True, id="damaged before a decision"),
+        pytest.param([json.dumps(PODS[0])], True, id="damaged before a Pod"),
+    ],
+)
+def test_only_a_damaged_decision_may_hide_constraints(tmp_path, later_lines, is_error):
+    file = tmp_path / "decisions.jsonl"
+    file.write_text("\n".join([DECISION, DECISION[:-20], *later_lines]) + "\n")
+    assert bool(survey([(str(file), "")]).missing_objects) == is_error
+
+
 @pytest.mark.long
 def test_each_run_finds_the_same(tmp_path):
     """An interrupted audit is recognised by what it asked."""

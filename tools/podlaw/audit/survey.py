@@ -120,7 +120,9 @@ def _is_worth_decoding(text: bytes, part: Part) -> bool:
 def _read_surroundings(part: Part, reader: Reader) -> None:
     """Read the surrounding objects in a part; the audit reports the records that cannot be decoded."""
     source = Source(part.file, b"", is_live=bool(part.cluster))
-    for record in records(part, lambda text: _is_worth_decoding(text, part)):
+    for record in records(part):  # only the next line tells a cut-off decision from a damaged one
+        if not _is_worth_decoding(record.data, part):
+            continue
         try:
             for value in decoded(record, part):
                 if at(value, ("expect",)) is None:  # an entry of a decision log has its own surroundings
