@@ -51,6 +51,7 @@ rules:
   when: firstOf(short) = quota.name + "/" + name
   warn: "{cause}. {raiseQuota(short, restNeed)}"
   explain:
+    topic: '"room"'
     # For screens that show several keys as a table: see "Effects" in docs/rule-language.md.
     table: quotaTable(short, restNeed)
     besideTable: besideTable(short, cause + ". Raise ", "")

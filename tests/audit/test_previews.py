@@ -39,8 +39,21 @@ def test_the_replacements_of_running_pods_count_once(preview, tmp_path, folders,
         save(tmp_path / "now" / folder / "all.yaml", BOUNDS, budget, *pods)
     ran = preview([], limit_range(default={"memory": default}), "-o", "jsonl")
     outgrows = default == "512Mi"
-    assert ran.out.count("the namespace needs 1536Mi") == outgrows * len(folders), ran.out
+    assert ran.out.count("the namespace needs 1536Mi") == 2 * outgrows * len(folders), ran.out
+    assert ran.out.count('"failure"') == outgrows * len(folders), ran.out
     assert ran.out.count('"warned"') == outgrows * len(folders), ran.out
+    assert ran.status == outgrows, ran.out
+
+
+@pytest.mark.parametrize("command", ["audit", "evaluate"])
+@pytest.mark.parametrize(("default", "status"), [("512Mi", 1), ("300Mi", 0)])
+def test_an_export_fails_once_its_replicas_have_outgrown_the_quota(podlaw, tmp_path, command, default, status):
+    workload = changed(deployment(container()), ("spec", "replicas"), 3) | {"status": {"replicas": 3}}
+    hard = {"limits.memory": "1Gi"}
+    budget = quota(hard) | {"status": {"hard": hard, "used": {"limits.memory": "768Mi"}}}
+    items = list(map(stored, [limit_range(default={"memory": default}), budget, workload]))
+    ran = podlaw(command, "-f", save(tmp_path / "all.json", {"apiVersion": "v1", "kind": "List", "items": items}))
+    assert (ran.status, "✗" in ran.out) == (status, bool(status)), ran.out
 
 
 @pytest.mark.parametrize("beside", [[], [stored(pod(name="other"))]], ids=["manifests", "export"])

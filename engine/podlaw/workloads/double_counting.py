@@ -51,7 +51,8 @@ def with_double_counting_notes(answers: Iterable[Answer], documents: Documents) 
         if has_prefix and DOUBLE_COUNTING_ADVICE not in documents.remarks:
             documents.remarks.append(DOUBLE_COUNTING_ADVICE)
         # The status of a DaemonSet may show its Pods, and a StatefulSet may have kept its claims.
-        may_exist = (answer.unit, subject.place) in existing and any(map(is_shortage, answer.warnings))
+        is_existing_user = subject.kind not in LIMITING and (answer.unit, subject.place) in existing
+        may_exist = is_existing_user and any(map(is_shortage, answer.warnings))
         yield _withdraw_rejection(replace(answer, may_count_twice=True)) if has_prefix or may_exist else answer
 
 
