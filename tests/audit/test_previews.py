@@ -1,12 +1,14 @@
 """A preview fails for what the change causes, and for nothing else."""
 
 import json
+import shutil
 
 import pytest
 
 from podlaw.manifests.json_path import changed
 from tests.audit.objects import ANNOTATED_POD, BOUNDS, LARGE, NEEDS_300M, ORDERS, replica, save, stored
 from tests.builders import container, deployment, limit_range, pod, quota, within
+from tests.places import ROOT
 
 SMALL = container(requests={"memory": "64Mi"}, limits={"memory": "512Mi"})
 WIDE = limit_range(max={"memory": "16Gi"}, default={"memory": "256Mi"})
@@ -45,15 +47,29 @@ def test_the_replacements_of_running_pods_count_once(preview, tmp_path, folders,
     assert ran.status == outgrows, ran.out
 
 
-@pytest.mark.parametrize("command", ["audit", "evaluate"])
-@pytest.mark.parametrize(("default", "status"), [("512Mi", 1), ("300Mi", 0)])
-def test_an_export_fails_once_its_replicas_have_outgrown_the_quota(podlaw, tmp_path, command, default, status):
+def save_export(folder, default):
+    """Save three replicas that got a limit of 256Mi, their quota, and a LimitRange that now has another default."""
     workload = changed(deployment(container()), ("spec", "replicas"), 3) | {"status": {"replicas": 3}}
     hard = {"limits.memory": "1Gi"}
     budget = quota(hard) | {"status": {"hard": hard, "used": {"limits.memory": "768Mi"}}}
     items = list(map(stored, [limit_range(default={"memory": default}), budget, workload]))
-    ran = podlaw(command, "-f", save(tmp_path / "all.json", {"apiVersion": "v1", "kind": "List", "items": items}))
+    return save(folder / "all.json", {"apiVersion": "v1", "kind": "List", "items": items})
+
+
+@pytest.mark.parametrize("command", ["audit", "evaluate"])
+@pytest.mark.parametrize(("default", "status"), [("512Mi", 1), ("300Mi", 0)])
+def test_an_export_fails_once_its_replicas_have_outgrown_the_quota(podlaw, tmp_path, command, default, status):
+    ran = podlaw(command, "-f", save_export(tmp_path, default))
     assert (ran.status, "✗" in ran.out) == (status, bool(status)), ran.out
+
+
+@pytest.mark.parametrize(("old_topic", "status"), [("", 1), ("""    topic: '"room"'\n""", 0)])
+def test_an_old_warning_is_shown_if_it_begins_to_fail(podlaw, tmp_path, old_topic, status):
+    old = shutil.copytree(ROOT / "rules", tmp_path / "old")
+    file = old / "namespace/quota-keys.yaml"
+    file.write_text(file.read_text().replace("""    topic: '"room"'\n""", old_topic))
+    ran = podlaw("audit", "-f", save_export(tmp_path, "512Mi"), "--rules", old, "--rules", ROOT / "rules")
+    assert (ran.status, "✗" in ran.out, "✓" in ran.out) == (status, bool(status), not status), ran.out
 
 
 @pytest.mark.parametrize("beside", [[], [stored(pod(name="other"))]], ids=["manifests", "export"])

@@ -227,7 +227,9 @@ def _new_shared_rows(by_side: Sequence[_Parts], cluster: str, *, is_comparison: 
     """Return the rows about a whole object; of two sides, those that only the second has."""
     *earlier, last = by_side
     known = {_identify_problem(row) for parts in earlier for row in _shared_rows(parts, cluster)}
-    rows = [row for row in _shared_rows(last, cluster) if _identify_problem(row) not in known]
+    rows = list(_shared_rows(last, cluster))
+    new_failures = {row[-1] for row in rows if row[0] == RowKind.FAILURE and _identify_problem(row) not in known}
+    rows = [row for row in rows if _identify_problem(row) not in known or not new_failures.isdisjoint(row)]
     return [row for row in rows if not (is_comparison and row[0] == RowKind.SAVED)]
 
 
