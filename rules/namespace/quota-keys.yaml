@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quota-keys
-version: 0.2.1
+version: 0.2.2
 about: Limits of a ResourceQuota that do not do what their author expects.
 for each: {quota: resourceQuotas, name: keys of quota.hard}
 explain:
