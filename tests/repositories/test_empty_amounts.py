@@ -17,7 +17,6 @@ NEEDS_HELM = WEB | {
 }
 RELEASE = "units: [{paths: [chart], release: shop}]"
 IGNORE = "ignore: [{finding: manifest/empty-amount, reason: We use Helm.}]"
-STATUS_OF_DOUBT = {"evaluate": 1, "audit": 0}
 BOTH = pytest.mark.parametrize("command", ["evaluate", "audit"])
 
 
@@ -35,7 +34,7 @@ def test_the_rejection_comes_with_the_line_of_the_empty_amount(repository):
 @BOTH
 def test_the_rejection_assumes_helm_and_advises_no_limit(repository, command):
     text = words(repository(WEB, command=command))
-    assert "assumes that Helm installs the chart" in text
+    assert {"evaluate": "assumes that Helm installs the chart", "audit": "so Helm sends 0"}[command] in text
     assert "itself rejects" not in text
     assert "Fix:" not in text
     without_key = UNSET.replace("memory: {{ .Values.limit }}", "")
@@ -53,7 +52,7 @@ def test_a_rejection_with_another_cause_keeps_its_fix(repository):
 def test_a_pod_that_only_helm_gets_admitted_is_not_checked(repository, command):
     ran = repository(NEEDS_HELM, command=command)
     assert "depends on the tool that applies it" in words(ran)
-    assert ran.status == STATUS_OF_DOUBT[command]
+    assert ran.status == 1
     assert repository({}, "--strict", command=command).status == 1
     assert "Write 0" in words(repository({}))
     assert repository({"chart/values.yaml": "limit: 0"}, "--strict", command=command).status == 0
@@ -157,7 +156,7 @@ def test_a_harmless_zero_gets_no_warning(repository, command):
 def test_a_chart_that_argo_deploys_has_two_readings(repository, command, more):
     ran = repository(WEB | more, command=command)
     assert "1 rejected" not in ran.out
-    assert ran.status == STATUS_OF_DOUBT[command]
+    assert ran.status == 1
 
 
 @BOTH
@@ -168,4 +167,4 @@ def test_a_kustomization_has_two_readings(repository, command):
     }
     ran = repository(files, command=command)
     assert "depends on the tool that applies it" in words(ran)
-    assert ran.status == STATUS_OF_DOUBT[command]
+    assert ran.status == 1

@@ -241,7 +241,7 @@ def test_a_doubt_fails_the_run_if_a_constraint_could_reject(repository, cause, s
     assert (ran.status, ran.err) == (status, "")
     assert repository({}, "--strict").status == 1
     audit = repository({}, command="audit")
-    assert (audit.status, "shop/web" in audit.out) == (0, True), audit
+    assert (audit.status, "shop/web" in audit.out) == (status, True), audit
 
 
 @pytest.mark.renderers
