@@ -47,6 +47,13 @@ def test_the_replacements_of_running_pods_count_once(preview, tmp_path, folders,
     assert ran.status == outgrows, ran.out
 
 
+@pytest.mark.parametrize(("default", "status"), [("512Mi", 1), ("256Mi", 0)])
+def test_a_shortage_that_changes_is_a_new_failure(preview, default, status):
+    five = changed(deployment(container()), ("spec", "replicas"), 5)
+    ran = preview([BOUNDS, quota({"limits.memory": "1Gi"}), five], limit_range(default={"memory": default}))
+    assert (ran.status, "allows 2 of 5 replicas" in " ".join(ran.out.split())) == (status, bool(status)), ran.out
+
+
 def save_export(folder, default):
     """Save three replicas that got a limit of 256Mi, their quota, and a LimitRange that now has another default."""
     workload = changed(deployment(container()), ("spec", "replicas"), 3) | {"status": {"replicas": 3}}

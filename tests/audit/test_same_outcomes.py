@@ -147,6 +147,25 @@ def test_an_audit_alone_fails_for_a_harmless_constraint_without_a_namespace(podl
     assert podlaw("audit", "-f", file, "--config", settings).status == 0
 
 
+WIDE = limit_range(max={"memory": "16Gi"})
+
+
+@pytest.mark.parametrize(
+    ("written", "exported", "fails"),
+    [
+        (within("", changed(deployment(), ("spec", "replicas"), 2)), quota({"pods": "2"}), True),
+        (within("", deployment()), quota({"pods": "2"}), False),
+        (BOUNDS, WIDE, True),
+        (WIDE, WIDE, False),
+    ],
+    ids=["no room beside a Pod", "enough room", "a stricter namesake", "an equal namesake"],
+)
+def test_a_manifest_beside_an_export(podlaw, tmp_path, written, exported, fails):
+    save(tmp_path / "a.yaml", written)
+    save(tmp_path / "export.yaml", stored(exported), stored(pod(LARGE, name="running")))
+    assert (evaluated(podlaw, tmp_path)[1], audited(podlaw, tmp_path)[1]) == (fails, fails)
+
+
 def test_a_field_in_snake_case_is_not_checked(podlaw, tmp_path):
     file = save(tmp_path / "all.yaml", BOUNDS, changed(pod(), ("spec", "init_containers"), [LARGE]))
     assert audited(podlaw, file)[0] == {"shop/web": "not checked"}

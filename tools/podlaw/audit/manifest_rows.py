@@ -234,10 +234,10 @@ def _new_shared_rows(by_side: Sequence[_Parts], cluster: str, *, is_comparison: 
 
 
 def _identify_problem(row: Row) -> Row:
-    """Return a row without its text, in which amounts differ from side to side."""
+    """Return a row without its text, in which amounts differ. A failure with other amounts is a new one."""
     if isinstance(row, FindingRow):
         return row.kind.removeprefix("also "), row.rule
-    return row[:2]
+    return row if row[0] == RowKind.FAILURE else row[:2]
 
 
 def _shared_rows(parts: _Parts, cluster: str) -> Iterator[Row]:

@@ -65,7 +65,7 @@ def read_repository(options: argparse.Namespace) -> Repository:
         return Repository(is_pooled=has_folders)
     has_export = paths != named or any(inside(path, _EXPORTS) for path in paths if path.is_dir())
     may_have_units = needs_rendering or has_folders or settings.exclude
-    if not may_have_units and (has_export or any(map(_is_export, files))):
+    if not may_have_units and (has_export or all(map(_is_export, files))):
         return Repository()
 
     names = [str(path) for path in paths if listings[path]]
