@@ -110,7 +110,7 @@ DAEMON_SET = DEPLOYMENT.replace("Deployment", "DaemonSet").replace("  replicas: 
 @pytest.mark.parametrize(
     "running",
     [
-        pytest.param(DEPLOYMENT + "status: {replicas: 6}\n", id="Deployment"),
+        pytest.param(DEPLOYMENT.replace("replicas: 6", "replicas: 4") + "status: {replicas: 4}\n", id="Deployment"),
         pytest.param(DAEMON_SET + "status: {desiredNumberScheduled: 2, currentNumberScheduled: 2}\n", id="DaemonSet"),
         pytest.param(
             DAEMON_SET.replace("DaemonSet", "Job")
