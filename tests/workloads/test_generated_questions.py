@@ -151,7 +151,7 @@ class Ways:
         verdict = api.evaluate(asked.pod, asked.limit_ranges, state, rules=known(self.folder))
         return parts(OUTCOMES[api.outcome_of(verdict).outcome], verdict)
 
-    def library_for_manifests(self):
+    def api_for_manifests(self):
         return of_manifests(api.evaluate_manifests(self.text, rules=known(self.folder)))
 
     def page(self):
@@ -257,7 +257,7 @@ def differences(ways):
 
     # The usage of a quota may be that of the manifest itself, so it alone proves no rejection of a file.
     without_node = replace(asked, node=None)
-    with_files = (ways.library_for_manifests, ways.page, ways.evaluate, ways.node)
+    with_files = (ways.api_for_manifests, ways.page, ways.evaluate, ways.node)
     for same_question, way in (*((asked, way) for way in with_files), (without_node, ways.audit)):
         reference = ways.reference(same_question)
         if reference["is rejected"] and not ways.reference(replace(same_question, quotas=unused))["is rejected"]:
