@@ -45,7 +45,6 @@ _TYPES_BY_TAG: Final[dict[str, tuple[type, ...]]] = {
 }
 _INTEGER = re.compile(r"[-+]?(?:0[xX][0-9a-fA-F]+|0[bB][01]+|0[oO]?[0-7]+|0|[1-9][0-9]*)")
 _FLOAT = re.compile(r"[-+]?(?:\.[0-9]+|[0-9]+(?:\.[0-9]*)?)(?:[eE][-+]?[0-9]+)?")
-_BASES: Final = {"x": 16, "b": 2, "o": 8}
 _INT64: Final = range(-(2**63), 2**63)
 _UINT64: Final = range(2**64)
 
@@ -136,12 +135,8 @@ def _resolve_number(text: str) -> int | float | str:
 
 def _parse_integer(digits: str) -> int:
     bare = digits.lstrip("+-")
-    sign = -1 if digits[0] == "-" else 1
-    base = _BASES.get(bare[1:2].lower())
-    if base is not None:
-        return sign * int(bare[2:], base)
-    is_octal = len(bare) > 1 and bare[0] == "0"
-    return sign * int(bare, 8 if is_octal else 10)
+    is_octal = bare.startswith("0") and bare.isdigit()
+    return int(digits, 8 if is_octal else 0)  # with the base 0, a prefix such as 0x decides
 
 
 def _resolve_float(digits: str, text: str) -> float | str:
@@ -155,18 +150,9 @@ def _format_like_go(value: float) -> str:
     if not math.isfinite(value):
         raise ValueError("infinity and what is not a number cannot be values of JSON")
 
-    shortest = Decimal(repr(value))
-    if value == 0 or _FIXED_FROM <= abs(value) < _FIXED_BELOW:
-        text = f"{shortest:f}"
-        return text.rstrip("0").rstrip(".") if "." in text else text
-
-    sign, digits, exponent = shortest.normalize().as_tuple()
-    assert isinstance(exponent, int)  # noqa: S101 - it is finite
-    power = exponent + len(digits) - 1
-    mantissa = f"-{digits[0]}" if sign else str(digits[0])
-    if len(digits) > 1:
-        mantissa += "." + "".join(map(str, digits[1:]))
-    return f"{mantissa}e{power:+d}"
+    shortest = Decimal(repr(value)).normalize()
+    is_fixed = value == 0 or _FIXED_FROM <= abs(value) < _FIXED_BELOW
+    return f"{shortest:f}" if is_fixed else f"{shortest:e}"
 
 
 def _decode_binary(text: str) -> str:
