@@ -46,7 +46,7 @@ def test_a_lost_node(ray_cluster, tmp_path, monkeypatch):
     monkeypatch.setattr(files, "_TAIL", 10_000)
     monkeypatch.chdir(tmp_path)  # the nodes stay in another folder
     found = survey([(file.name, "")])
-    question = Question((Side(Path(relpath(RULES))),), "2026-01-01T00:00:00Z", found.around)
+    question = Question((Side(Path(relpath(RULES))),), "2026-01-01T00:00:00Z", found.states)
     expected = {one.part: one.tally for one in counted(question, found.parts, 1)}
     done = []
     for one in counted_on_ray(question, found.parts, ray_cluster.address):

@@ -27,7 +27,7 @@ def test_limit_ranges_between_two_parts(tmp_path, monkeypatch, form, size):
     file.write_text(json.dumps(value, indent=4) if form == "list" else text)
     found = survey([(str(file), "")])
     assert found.errors == []
-    assert {namespace for _, namespace in found.around} == {f"team-{number}" for number in range(9)}
+    assert set(found.states[""].limit_ranges) == {f"team-{number}" for number in range(9)}
 
 
 DECISION = (
@@ -48,7 +48,7 @@ RESTART = '{"time": "2026-01-01T00:00:01Z", "level": "info", "event": "serving"}
 def test_only_a_damaged_decision_may_hide_constraints(tmp_path, later_lines, is_error):
     file = tmp_path / "decisions.jsonl"
     file.write_text("\n".join([DECISION, DECISION[:-20], *later_lines]) + "\n")
-    assert bool(survey([(str(file), "")]).missing_objects) == is_error
+    assert bool(survey([(str(file), "")]).states[""].missing_objects) == is_error
 
 
 @pytest.mark.long

@@ -117,15 +117,7 @@ def _fingerprint(question: Question, parts: Sequence[Part], files: Iterable[Path
             for name in ("analysis", "audit", "engine", "evaluation", "manifests", "messages", "workloads")
         ],
         [(Policy.load(side.rules).digest, side.kubernetes, side.limit_ranges) for side in question.sides],
-        [
-            question.around,
-            question.classes,
-            question.versions,
-            question.other_classes,
-            question.missing_objects,
-            question.ignored,
-        ],
-        [question.user, question.namespaces, day],
+        [question.states, question.versions, question.ignored, day],
         [tuple(part) for part in parts],
         [(str(file), stat.st_ino, stat.st_size, stat.st_mtime_ns, stat.st_ctime_ns) for file, stat in stats.items()],
     )

@@ -127,7 +127,7 @@ def _copy_for_side(sides: Sides, side: Side, documents: Documents, cluster: str,
     copy.skipped, copy.warnings, copy.remarks = copy.skipped.copy(), copy.warnings.copy(), copy.remarks.copy()
     for unit in copy.units:
         unit.ignored = {**unit.ignored, NEAREST_VERSION: ""}  # the command says it once
-        unit.doubtful_constraints = list(list_doubts(unit, side, sides.states[cluster]))
+        unit.doubtful_constraints = list(list_doubts(unit, side, sides.question.states[cluster]))
         if side.limit_ranges:
             _propose_ranges(sides, side, unit, unit.name or cluster, running)
     return copy

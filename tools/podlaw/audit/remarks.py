@@ -70,13 +70,13 @@ def add_remarks(tally: Tally, question: Question, live_clusters: Container[str])
 
 def _describe_coverage(namespaces: list[CheckedNamespace], question: Question) -> Iterator[str]:
     """Yield what the files lack for some namespaces."""
-    states = question.states()
+    states = question.states
     coverages = {}
     for cluster, name, _ in namespaces:
         limit_ranges = states[cluster].constraints_in(name, LIMIT_RANGE) or question.sides[-1].ranges_in(name)
         coverages[cluster, name] = Coverage(bool(limit_ranges), bool(states[cluster].constraints_in(name, QUOTA)))
 
-    has_others = any(inputs.get("limitRanges") for inputs in question.around.values())
+    has_others = any(any(state.limit_ranges.values()) for state in states.values())
     advice = advise_on_limit_ranges(coverages.values(), has_others=has_others)
     yield advice
 

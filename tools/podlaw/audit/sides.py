@@ -31,7 +31,6 @@ class Sides:
         """
         self.question = question
         self._policies = {side.rules: Policy.load(side.rules) for side in question.sides}
-        self.states = question.states()
         self.last_policy = self.policy(question.sides[-1])
         self.kinds = kinds_of(self.last_policy)
 
@@ -54,7 +53,7 @@ class Sides:
 
     def complete(self, documents: Documents, cluster: str, namespaces: Iterable[str]) -> None:
         """Add to the documents what their cluster has for some namespaces: constraints, classes and the user."""
-        known, state = self.states[cluster], documents.state
+        known, state = self.question.states[cluster], documents.state
         documents.ignored = dict.fromkeys(self.question.ignored, "")
         state.surroundings, state.user = known.surroundings, known.user
         state.missing_objects |= known.missing_objects

@@ -13,15 +13,14 @@ import re2
 
 from podlaw.audit.decoding import decoded
 from podlaw.audit.files import Part, parts, records
-from podlaw.audit.question import NamespaceKey
 from podlaw.manifests.decoding.decoder import ManifestError
 from podlaw.manifests.documents import MAX_OBJECTS, PAGE, Reader
 from podlaw.manifests.documents import Place as Origin
 from podlaw.manifests.json_path import at
 from podlaw.manifests.objects.stored_pods import is_stored
 from podlaw.manifests.problems.notices import Notice
-from podlaw.manifests.units.state import SURROUNDINGS
-from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, Source, Subject, without_usage
+from podlaw.manifests.units.state import SURROUNDINGS, ClusterState
+from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, QUOTA, Source, Subject, without_usage
 from podlaw.workloads.answer import AFTER_ERROR
 from podlaw.workloads.placing.node_files import node_files
 
@@ -38,14 +37,11 @@ _SIGNS_OF_MISSING_OBJECTS: Final = (
 
 @dataclass(slots=True)
 class Survey:
-    """The parts of all files, and the surrounding objects in the form of :class:`~podlaw.audit.question.Question`."""
+    """The parts of all files, and the surrounding objects of each cluster."""
 
     parts: list[Part] = field(default_factory=list)
-    around: dict[NamespaceKey, dict[str, Any]] = field(default_factory=dict)
-    classes: dict[tuple[str, str], Any] = field(default_factory=dict)
+    states: dict[str, ClusterState] = field(default_factory=lambda: defaultdict(ClusterState))
     errors: list[str] = field(default_factory=list)
-    other_classes: dict[tuple[str, str], list[Any]] = field(default_factory=dict)
-    missing_objects: dict[tuple[str, str, str], str] = field(default_factory=dict)
     incomplete: list[Notice] = field(default_factory=list)
     nodes: dict[str, list[Any]] = field(default_factory=dict)
     """The Nodes that report a version, by cluster."""
@@ -135,19 +131,14 @@ def _add_cluster(result: Survey, cluster: str, reader: Reader) -> None:
     """Add the surrounding objects that were found for one cluster, and note the missing ones."""
     documents = reader.documents
     result.nodes[cluster] = [node.value for node in node_files(documents).nodes]
-    for namespace in documents.state.limit_ranges | documents.state.quotas:
-        result.around[cluster, namespace] = {
-            "limitRanges": [subject.value for subject in documents.state.limit_ranges.get(namespace, ())],
-            "resourceQuotas": [without_usage(quota.value) for quota in documents.state.quotas.get(namespace, ())],
-        }
-
-    for (kind, name), value in documents.state.surroundings.items():
-        if kind == "Namespace":
-            result.around.setdefault((cluster, name), {})["namespace"] = value
-        elif kind == "PriorityClass":
-            result.classes[cluster, name] = value
-        else:
-            result.other_classes.setdefault((cluster, kind), []).append(value)
-
-    result.missing_objects |= {(cluster, *key): reason for key, reason in documents.state.missing_objects.items()}
     result.incomplete += (notice for notice in documents.unchecked if notice.name == PAGE)
+
+    # Every process gets this state, so it has only the values, without their files and the other objects.
+    state = result.states[cluster]
+    state.surroundings = documents.state.surroundings
+    for namespace, limit_ranges in documents.state.limit_ranges.items():
+        state.add_values(LIMIT_RANGE, (limit_range.value for limit_range in limit_ranges), namespace)
+    for namespace, quotas in documents.state.quotas.items():
+        state.add_values(QUOTA, (without_usage(quota.value) for quota in quotas), namespace)
+    for (kind, namespace), reason in documents.state.missing_objects.items():
+        state.mark_missing(kind, reason, namespace)
