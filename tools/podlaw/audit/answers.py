@@ -69,8 +69,6 @@ class Answers:
         self._find_namespace = cache(self._build_namespace)
         self._find_setups = cache(self._build_setups)
         self._logged_calls: LoggedCalls | None = None
-        self.hits = 0
-        """How many answers came from the cache."""
 
     def about(self, found: Found, cluster: str) -> Result:
         """Return what the sides say about an object."""
@@ -84,7 +82,6 @@ class Answers:
     def _recall(self, identity: Any, count: Callable[[Found, str], Result], found: Found, cluster: str) -> Result:
         key = hashlib.sha256(encode_key(identity)).digest()
         if key in self._cache:
-            self.hits += 1
             return self._cache[key]
         if len(self._cache) >= _MAX_CACHED:
             self._cache.clear()

@@ -8,6 +8,7 @@ from podlaw.audit.decoding import decoded, items
 from podlaw.audit.files import Part, Record, records_and_gaps
 from podlaw.audit.objects import Found, found, is_existing_pod, namespace_of, workload_title
 from podlaw.audit.rows import RowKind, Tally, TroubledWorkload, in_cluster
+from podlaw.engine.cache import no_garbage
 from podlaw.manifests.decoding.decoder import DuplicateKey, ManifestError
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.objects.names import workload_name
@@ -24,11 +25,12 @@ _MAX_WAITING: Final = 1000
 def count(part: Part, answers: Answers) -> Tally:
     """Return the tally of a part of a file; raise :class:`OSError` if it cannot be read."""
     counting = _Counting(part, answers)
-    for item in records_and_gaps(part):
-        if isinstance(item, Gap):
-            counting.tally[RowKind.GAP, str(item.count), str(item.total), item.server_id] += 1
-        else:
-            counting.add(item)
+    with no_garbage():  # decoded records contain no cycles, and looking for them takes half of the time
+        for item in records_and_gaps(part):
+            if isinstance(item, Gap):
+                counting.tally[RowKind.GAP, str(item.count), str(item.total), item.server_id] += 1
+            else:
+                counting.add(item)
     counting.add_up()
     return +counting.tally
 

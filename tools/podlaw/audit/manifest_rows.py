@@ -19,7 +19,6 @@ from podlaw.audit.replacements import add_quota_usage, preview_replacements
 from podlaw.audit.rows import (
     PLANNED,
     RUNNING,
-    ConstraintTitle,
     FindingRow,
     ObjectTitle,
     Row,
@@ -253,9 +252,7 @@ def _shared_rows(parts: _Parts, cluster: str) -> Iterator[Row]:
 
     for number, finding in enumerate(_select_rejections(parts)):
         row = label.row(RowKind.ALSO_REJECTED if number else RowKind.REJECTED, finding.name, labelled(finding))
-        if subject.kind in LIMITING:
-            row = row._replace(workload=ConstraintTitle(label.title))
-        elif finding.stage == APPLY:
+        if subject.kind in LIMITING or finding.stage == APPLY:
             row = row._replace(workload=ObjectTitle(label.title))
         yield row
     if subject.kind in LIMITING and not answer.refused:

@@ -1,20 +1,18 @@
 """Finds the Pods of many nodes that are over or near a limit on local storage, and those that are evicted first.
 
-:data:`podlaw.audit.counting.Tally` lists the forms of the results.
+:data:`podlaw.audit.rows.FIELDS` lists the forms of the results.
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Container, Iterable, Iterator, Mapping
-from contextlib import ExitStack
+from collections.abc import Iterable, Iterator, Mapping
 from pathlib import Path
-from typing import IO, Any, Final
-from zlib import crc32
+from typing import Any, Final
 
 from podlaw.analysis.handover import receiver
 from podlaw.audit.decoding import JSON, objects_in
 from podlaw.audit.files import Part, records
 from podlaw.audit.question import Question
-from podlaw.audit.rows import Row, RowKind, Tally
+from podlaw.audit.rows import Row, RowKind, Tally, in_cluster
 from podlaw.engine import Policy, RequestError
 from podlaw.engine.values.quantity import parse
 from podlaw.evaluation.call import evaluate
@@ -34,9 +32,6 @@ from podlaw.workloads.old_node_rules import report_from
 
 SUMMARY: Final = FILE
 """How large the summary of a node can be."""
-
-_FILE_COUNT: Final = 64
-"""Into how many files Pods are sorted, so that only the Pods of some nodes are in memory at once."""
 
 _QUESTIONS: Final = ("localStorageReport", "ranking")
 """What an audit needs the rules to answer about each node."""
@@ -60,10 +55,14 @@ def node_tally(
     temporary files. ``configs`` are the settings of kubelets.
     """
     policy = Policy.load(question.sides[-1].rules)
-    manifests = _sort_pods(parts, summaries, folder)
+    pod_files = {node: folder / f"{number}.pods" for number, node in enumerate(summaries)}
+    manifests = _sort_pods(parts, pod_files)
 
     tally: Tally = Counter()
-    for node, pods in _read_sorted_pods(folder):
+    for node, pod_file in pod_files.items():
+        if not pod_file.exists():
+            continue
+        pods = [JSON.decode(line.decode()) for line in pod_file.read_bytes().splitlines()]
         summary_file = summaries[node]
         inputs = {"nodePods": pods, "summary": decode_file(summary_file.read_bytes(), SUMMARY)}
         if configs and node in configs:
@@ -86,46 +85,18 @@ def node_tally(
     return tally
 
 
-def _sort_pods(parts: Iterable[Part], selected: Container[Node], folder: Path) -> dict[Node, Any]:
-    """Write the Pods of some nodes to files, all Pods of a node to the same one; return the Nodes."""
+def _sort_pods(parts: Iterable[Part], files: Mapping[Node, Path]) -> dict[Node, Any]:
+    """Write the Pods of some nodes to their files, so that only one node's are in memory at once; return the Nodes."""
     manifests = {}
-    files: dict[int, IO[bytes]] = {}
-    with ExitStack() as stack:
-        for node, value, kind in _read_nodes_and_pods(parts):
-            if node not in selected:
-                continue
-            if kind != POD:
-                manifests[node] = value
-                continue
-
-            cluster, name = node
-            group = crc32(name.encode()) % _FILE_COUNT
-            if group not in files:
-                files[group] = stack.enter_context((folder / f"{group}.pods").open("wb"))
-            files[group].write(encode({"cluster": cluster, "pod": value}) + b"\n")
-    return manifests
-
-
-def _read_nodes_and_pods(parts: Iterable[Part]) -> Iterator[tuple[Node, Any, str]]:
-    """Yield each Node and Pod as the node that it belongs to, its manifest and its kind."""
     for part in parts:
         for record in records(part):
             for value, kind in objects_in(record, part):
-                if kind == "Node":
-                    yield (part.cluster, text_at(value, "metadata", "name")), value, kind
-                elif kind == POD:
-                    yield (part.cluster, text_at(value, "spec", "nodeName")), value, kind
-
-
-def _read_sorted_pods(folder: Path) -> Iterator[tuple[Node, list[Any]]]:
-    """Yield each node with its Pods, from the files of :func:`_sort_pods`."""
-    for file in sorted(folder.glob("*.pods")):
-        pods: dict[Node, list[Any]] = defaultdict(list)
-        for line in file.read_bytes().splitlines():
-            entry = JSON.decode(line.decode())
-            pod = entry["pod"]
-            pods[entry["cluster"], pod["spec"]["nodeName"]].append(pod)
-        yield from pods.items()
+                if kind == "Node" and (node := (part.cluster, text_at(value, "metadata", "name"))) in files:
+                    manifests[node] = value
+                elif kind == POD and (file := files.get((part.cluster, text_at(value, "spec", "nodeName")))):
+                    with file.open("ab") as stream:
+                        stream.write(encode(value) + b"\n")
+    return manifests
 
 
 def _check_node(
@@ -133,7 +104,7 @@ def _check_node(
 ) -> Iterator[Row]:
     """Yield the rows about one node: what is wrong with its input, and which Pods are at risk."""
     cluster, name = node
-    title = f"{name} in {cluster}" if cluster else name
+    title = in_cluster(name, cluster)
     try:
         response = evaluate(pb.EvaluateRequest(kubernetes=version, node=state_with(inputs)), policy)
     except RequestError as error:

@@ -14,10 +14,13 @@ from typing import Any
 import ray
 from ray.data import DataContext
 
+from podlaw.audit.answers import Answers
+from podlaw.audit.counting import count
 from podlaw.audit.files import Part
 from podlaw.audit.question import Question
 from podlaw.audit.ray_address import RayAddressError
-from podlaw.audit.running import Counted, Worker
+from podlaw.audit.running import Counted
+from podlaw.audit.sides import Sides
 
 
 class _Counter:
@@ -25,7 +28,7 @@ class _Counter:
 
     def __init__(self, question: Question, parts: Sequence[Part], folder: Path) -> None:
         """Load the rules; the names of files are relative to ``folder``."""
-        self._worker = Worker(question)
+        self._answers = Answers(Sides(question))
         self._parts = parts
         self._folder = folder
 
@@ -34,8 +37,8 @@ class _Counter:
         part = self._parts[row["item"]]
         # A relative name stays relative, because the report shows it.
         with nullcontext() if Path(part.file).is_absolute() else chdir(self._folder):
-            _, tally, hits = self._worker.count(part)
-        return {**row, "tally": json.dumps(list(tally.items())), "hits": hits}
+            tally = count(part, self._answers)
+        return {**row, "tally": json.dumps(list(tally.items()))}
 
 
 def counted_on_ray(question: Question, parts: Sequence[Part], address: str) -> Iterator[Counted]:
@@ -56,7 +59,7 @@ def counted_on_ray(question: Question, parts: Sequence[Part], address: str) -> I
 
     try:
         for row in rows.iter_rows():
-            tally = Counter({tuple(fields): count for fields, count in json.loads(row["tally"])})
-            yield Counted(parts[row["item"]], tally, row["hits"])
+            tally = Counter({tuple(fields): amount for fields, amount in json.loads(row["tally"])})
+            yield Counted(parts[row["item"]], tally)
     finally:
         ray.shutdown()

@@ -144,12 +144,8 @@ class CheckedNamespace(NamedTuple):
 # These classes tell the summary how to word a row. A further field would change the JSON and the digest of an audit.
 
 
-class ConstraintTitle(str):
-    """The ``workload`` of a row about a LimitRange or ResourceQuota."""
-
-
 class ObjectTitle(str):
-    """The ``workload`` of a row about a workload itself, not about its Pods."""
+    """The ``workload`` of a row about a LimitRange, a quota or a workload itself, not about Pods."""
 
 
 class ReportedText(str):

@@ -8,7 +8,7 @@ from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Final, NamedTuple
 
-from podlaw.audit.rows import ConstraintTitle, FindingRow, ObjectTitle, ReportedText, Row, RowKind, Tally
+from podlaw.audit.rows import FindingRow, ObjectTitle, ReportedText, Row, RowKind, Tally
 from podlaw.audit.summary import Finding, fields_of, findings, is_complete, number, pod_count, reserved
 from podlaw.cli.nodes.text import size
 from podlaw.cli.output.style import Style
@@ -157,7 +157,7 @@ def groups(tally: Tally, sides: int) -> Iterator[tuple[RowKind, str, list[Findin
 def _group_title(group: list[Finding], predicate: str) -> str:
     """Return a title such as "3 Pods and PVCs would be different"."""
     count = pod_count(group)
-    if any(isinstance(finding.workload, ObjectTitle | ConstraintTitle) for finding in group):
+    if any(isinstance(finding.workload, ObjectTitle) for finding in group):
         subject = counted(count, "object")
     elif count == 0:
         subject = "No Pods or PVCs"
