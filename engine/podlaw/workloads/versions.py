@@ -10,7 +10,7 @@ from typing import Final
 
 from podlaw.analysis.comparison import VerdictComparison, compare
 from podlaw.analysis.orders import RANDOM_ORDER
-from podlaw.engine.verdict import DECLARED, REFUSED, WARNING, Finding, Firing, Value, Verdict
+from podlaw.engine.verdict import DECLARED, REFUSED, WARNING, Finding, Firing, Origin, Value, Verdict
 from podlaw.manifests.units.contents import Documents
 from podlaw.messages.responses.findings import read_rule, rule_message
 from podlaw.messages.responses.outcome import is_rejected
@@ -97,7 +97,7 @@ def read_verdict(message: pb.Verdict) -> Verdict:
         allowed=not is_rejected(message),
         stage=message.stage,
         code=message.code,
-        findings=tuple(_read_finding(finding) for finding in message.findings if finding.name != RANDOM_ORDER.finding),
+        findings=tuple(read_finding(finding) for finding in message.findings if finding.name != RANDOM_ORDER.finding),
         values=tuple(
             Value(value.path, value.subject, value.list, value.resource, value.value, DECLARED)
             for value in message.values
@@ -123,7 +123,15 @@ def read_verdict(message: pb.Verdict) -> Verdict:
     )
 
 
-def _read_finding(message: pb.Finding) -> Finding:
+def read_value(message: pb.Value) -> Value:
+    """Return a value with the rule that has set it. :func:`read_verdict` leaves that out."""
+    kind = pb.OriginKind.Name(message.origin.kind).removeprefix("ORIGIN_KIND_").lower()
+    rule = read_rule(message.origin.rule) if message.origin.HasField("rule") else None
+    return Value(message.path, message.subject, message.list, message.resource, message.value, Origin(kind, rule=rule))
+
+
+def read_finding(message: pb.Finding) -> Finding:
+    """Return the parts of a finding that are compared."""
     severity = REFUSED if message.severity == pb.SEVERITY_REFUSED else WARNING
     texts = message.summary, message.stage, message.message, message.field, message.type
     about = {"resource": message.explanation.resource, "at": message.explanation.at}

@@ -11,10 +11,10 @@ from podlaw.audit.rows import FindingRow, Row, RowKind, Tally, in_cluster
 from podlaw.engine import Policy
 from podlaw.engine.values.quantity import parse
 from podlaw.engine.verdict import Outcome
-from podlaw.messages.responses.findings import labelled, read_rule
+from podlaw.messages.responses.findings import labelled
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
-from podlaw.workloads.versions import compare_messages, read_verdict
+from podlaw.workloads.versions import compare_messages, read_value, read_verdict
 
 
 class Label(NamedTuple):
@@ -149,9 +149,5 @@ def _other_change(label: Label, before: pb.Verdict, after: pb.Verdict, cause: st
 
 def _list_noticeable(verdict: pb.Verdict) -> frozenset[tuple[str, str]]:
     """Return all that users can notice, as pairs of a rule ("" if unknown) and a text."""
-    compared = read_verdict(verdict)
-    values = []
-    for value, message in zip(compared.values, verdict.values, strict=True):
-        rule = read_rule(message.origin.rule) if message.origin.HasField("rule") else None
-        values.append(value._replace(origin=value.origin._replace(rule=rule)))
-    return frozenset(noticeable(replace(compared, values=tuple(values))))
+    values = tuple(map(read_value, verdict.values))
+    return frozenset(noticeable(replace(read_verdict(verdict), values=values)))

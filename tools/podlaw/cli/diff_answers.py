@@ -8,11 +8,9 @@ from podlaw.analysis.policy_differences import Difference, are_alike, difference
 from podlaw.conformance.case_files.format import Case
 from podlaw.conformance.service_calls import ServiceCalls
 from podlaw.engine import Policy, Request
-from podlaw.engine.verdict import REFUSED, WARNING, Finding, Origin, Value, Verdict
-from podlaw.messages.responses.findings import read_rule
-from podlaw.messages.responses.outcome import is_rejected
-from podlaw.messages.responses.verdict import conclusions_json
+from podlaw.engine.verdict import Finding, Verdict
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.versions import read_finding, read_value, read_verdict
 
 
 class AnswerComparison:
@@ -45,41 +43,18 @@ class AnswerComparison:
 
 
 def _read_verdict(message: pb.Verdict) -> Verdict:
-    """Return the parts of a verdict that are compared."""
+    """Return the parts of a verdict that are compared, each with the name of its rule."""
     subject = "pod" if message.HasField("pod") else "persistentVolumeClaim"
-    return Verdict(
-        allowed=not is_rejected(message),
-        stage=message.stage,
-        code=message.code,
-        findings=tuple(map(_read_finding, message.findings)),
-        values=tuple(map(_read_value, message.values)),
-        removed=tuple(map(_read_value, message.removed)),
-        conclusions=conclusions_json(message.conclusions),
-        kubernetes=message.kubernetes,
-        policy_version=message.policy_version,
-        policy_digest=message.policy_digest,
-        objects={},
+    return replace(
+        read_verdict(message),
+        findings=tuple(map(_read_named_finding, message.findings)),
+        values=tuple(map(read_value, message.values)),
+        removed=tuple(map(read_value, message.removed)),
         patches={subject: json.loads(message.json_patch or "[]")},
     )
 
 
-def _read_finding(message: pb.Finding) -> Finding:
+def _read_named_finding(message: pb.Finding) -> Finding:
+    finding = read_finding(message)
     rule_set, _, rule = message.name.partition("/")  # the service's own findings have a name, but no rule
-    return Finding(
-        severity=REFUSED if message.severity == pb.SEVERITY_REFUSED else WARNING,
-        summary=message.summary,
-        stage=message.stage,
-        message=message.message,
-        field=message.field,
-        type=message.type,
-        rule=replace(read_rule(message.rule), ruleset=rule_set, rule=rule, named_in_full=True),
-        explanation=dict(message.explanation.more),
-        comparisons=(),
-        reported=message.reported,
-    )
-
-
-def _read_value(message: pb.Value) -> Value:
-    kind = pb.OriginKind.Name(message.origin.kind).removeprefix("ORIGIN_KIND_").lower()
-    rule = read_rule(message.origin.rule) if message.origin.HasField("rule") else None
-    return Value(message.path, message.subject, message.list, message.resource, message.value, Origin(kind, rule=rule))
+    return replace(finding, rule=replace(finding.rule, ruleset=rule_set, rule=rule, named_in_full=True))
