@@ -2,24 +2,8 @@
 
 from dataclasses import dataclass, field
 
-from podlaw.diagnosis.conclusions import Probe
+from podlaw.diagnosis.conclusions import Probe, Proposal
 from podlaw.manifests.units.subjects import Subject
-
-
-@dataclass(frozen=True, slots=True)
-class Proposal:
-    """An amount to change, such as ``field="limits.memory"`` of ``holder="container app"``.
-
-    ``path`` leads to it in the Pod template. ``purpose`` is "need" for what the evidence asks for, "trial" for a
-    higher limit to try, or "cap" for one that protects other Pods.
-    """
-
-    holder: str
-    field: str
-    path: str
-    before: str
-    after: str
-    purpose: str = ""
 
 
 @dataclass(frozen=True, slots=True)

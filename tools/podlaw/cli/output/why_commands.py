@@ -13,7 +13,7 @@ from podlaw.workloads.answer import Answer
 def patch_commands(advice: Advice, options: str) -> Iterator[str]:
     """Yield the patch of the template, if there is one to apply."""
     if advice.template is not None:
-        changes = [pb.Change(path=proposal.path, after=proposal.after) for proposal in advice.proposals]
+        changes = [pb.Change(path=proposal.path, after=proposal.new) for proposal in advice.proposals]
         verdict = pb.Verdict(findings=[pb.Finding(changes=changes)])
         yield from fix_commands(Answer(advice.template, [], verdict), options)
 

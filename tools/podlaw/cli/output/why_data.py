@@ -1,12 +1,12 @@
 """Diagnoses as data, for ``--output json`` and ``yaml``."""
 
 from collections.abc import Sequence
-from dataclasses import asdict
 from typing import Any, Final
 
 from podlaw.cli.output.data import answers_data
 from podlaw.cli.output.why_commands import measuring_commands, patch_commands, rejection_commands, retry_commands
 from podlaw.diagnosis.advice import Advice
+from podlaw.diagnosis.conclusions import Proposal
 from podlaw.diagnosis.diagnoses import Diagnosis
 from podlaw.diagnosis.symptoms import Symptom
 from podlaw.engine.verdict import Outcome
@@ -60,8 +60,13 @@ def _advice_data(advice: Advice, namespace: str, cluster_options: str) -> dict[s
         "role": advice.role,
         "isFix": advice.is_fix,
         "steps": list(advice.steps),
-        "changes": list(map(asdict, advice.proposals)),
+        "changes": list(map(_proposal_data, advice.proposals)),
         "notes": list(advice.notes),
         "commands": list(patch_commands(advice, cluster_options)),
         "measure": list(measuring_commands(advice, namespace, cluster_options)),
     }
+
+
+def _proposal_data(proposal: Proposal) -> dict[str, str]:
+    names = {"holder": proposal.holder, "field": proposal.field, "path": proposal.path}
+    return names | {"before": proposal.old, "after": proposal.new, "purpose": proposal.purpose}

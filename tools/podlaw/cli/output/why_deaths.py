@@ -42,7 +42,7 @@ def _step_lines(advice: Advice, style: Style) -> Iterator[str]:
     if advice.steps:
         yield from style.paragraph(advice.steps_text, 2)
     for proposal in advice.proposals:
-        yield from style.paragraph(f"{proposal.holder}: {proposal.field}: {proposal.after}", 4, 2)
+        yield from style.paragraph(f"{proposal.holder}: {proposal.field}: {proposal.new}", 4, 2)
     yield from style.paragraph(" ".join(advice.notes), 2)
 
 
