@@ -69,6 +69,7 @@ class Overview(Concluded, frozen=True):
     kubernetes: str
     pods: tuple[PodState, ...]
     rankings: Mapping[str, object]
+    """Its keys are the signals with an eviction order, as the policy lists them."""
     refused: tuple[UnansweredQuestion, ...]
     observations: Mapping[str, object] = {}
     node_conditions: tuple[str, ...] | None = None
@@ -76,7 +77,9 @@ class Overview(Concluded, frozen=True):
     conditions_of_node: tuple[str, ...] | None = None
     """The conditions in the status of the Node."""
     not_ready: str = ""
+    """A sentence to print if the node is not ready."""
     config_error: str = ""
+    """Why the kubelet would not start with its settings."""
     filled_in: Mapping[str, str] = {}
     """The defaults that the kubelet adds to its settings."""
     evictions: tuple[PossibleEviction, ...] = ()

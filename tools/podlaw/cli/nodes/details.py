@@ -8,7 +8,6 @@ import msgspec
 
 from podlaw.cli.nodes.conclusions import Overview
 from podlaw.cli.nodes.past_pressure import PressureEviction, find_pressure_evictions
-from podlaw.cli.nodes.text import eviction_text
 from podlaw.diagnosis.symptoms import oom_kills
 from podlaw.diagnosis.usage import workload_of
 from podlaw.manifests.json_path import at, text_at
@@ -29,19 +28,9 @@ class OomKill(NamedTuple):
 class Details:
     """The facts about a node that ``NodeReport`` has no field for. Pods are named as NAMESPACE/NAME."""
 
-    kubernetes: str
+    overview: Overview
     has_conditions: bool
     """Whether the conditions of the report are known."""
-    reported_conditions: Sequence[str]
-    """The conditions in the status of the Node."""
-    not_ready: str
-    """A sentence to print if the node is not ready, else ""."""
-    config_error: str
-    """Why the kubelet would not start with its settings, else ""."""
-    default_settings: Mapping[str, str]
-    signals: Sequence[str]
-    """The signals with an eviction order, as the policy lists them."""
-    possible_evictions: Sequence[str]
     unanswered: Sequence[str]
     """The errors in the input, each once."""
     has_unusable_input: bool
@@ -78,14 +67,8 @@ class Details:
         pods = inputs.get("nodePods", ())
 
         return cls(
-            kubernetes=overview.kubernetes,
+            overview=overview,
             has_conditions=_are_conditions_known(overview, inputs),
-            reported_conditions=overview.conditions_of_node or (),
-            not_ready=overview.not_ready,
-            config_error=overview.config_error,
-            default_settings=overview.filled_in,
-            signals=list(overview.rankings),
-            possible_evictions=list(map(eviction_text, overview.evictions)),
             unanswered=[f"warning: {error}" for error in _input_errors(overview, findings, names)],
             has_unusable_input=any(not question.about for question in overview.refused),
             finished=frozenset(pod.name for pod in overview.pods if pod.is_finished),
