@@ -9,6 +9,7 @@ from typing import Final
 from podlaw.cli.evaluation import client_for, show
 from podlaw.cli.manifest_input import read_manifests
 from podlaw.cli.output.admission_steps import Lines, declared_lines, plain_lines, quota_room_lines, section
+from podlaw.cli.output.admitted_list import choose_sign
 from podlaw.cli.output.amount_table import amount_tables
 from podlaw.cli.output.closing import namespace_advice
 from podlaw.cli.output.conclusions import kubernetes_message, main_conclusions, speaker
@@ -32,7 +33,6 @@ from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
 from podlaw.workloads.outcomes import input_warnings
 from podlaw.workloads.unit_versions import describe_versions
 
-_SIGNS: Final = {Outcome.ADMITTED: "admitted", Outcome.REJECTED: "refused", Outcome.NOT_CHECKED: "error"}
 _OPPOSITES: Final = {"<": ">=", ">=": "<", ">": "<=", "<=": ">", "=": "!=", "!=": "="}
 
 
@@ -46,23 +46,22 @@ def _text_lines(
     options: argparse.Namespace, answers: Sequence[Answer], documents: Documents, style: Style
 ) -> Iterator[str]:
     """Yield the whole screen: errors, the explanations, and remarks about the input."""
-    advice = namespace_advice(answers, documents)
     yield from error_lines(answers, style)
 
     answered = [answer for answer in answers if answer.verdict is not None]
     if getattr(options, "verbose", 0):
         for answer in answered:
-            yield from explanation(answer, style, has_doubt=bool(advice))
+            yield from _explanation(answer, documents, style)
     else:
         kubelet_configs = {unit.name: _find_kubelet_config(unit) for unit in documents.units}
         with client_for(options) as client:
             for answer in answered:
                 kubelet_config = kubelet_configs.get(answer.unit, "")
-                yield from _overview(answer, client.ask, style, kubelet_config, has_doubt=bool(advice))
+                yield from _overview(answer, documents, client.ask, style, kubelet_config)
 
     yield from notice_lines("warning", input_warnings(documents), style, detail=1)
     yield from unchecked_lines((), documents, style, detail=1)
-    for note in (*documents.notes, describe_versions(answers), advice):
+    for note in (*documents.notes, describe_versions(answers), namespace_advice(answers, documents)):
         yield from style.paragraph(note, 0, 2)
 
 
@@ -71,21 +70,17 @@ def _find_kubelet_config(unit: Documents) -> str:
     return next((encode(item.value).decode() for item in unit.state.objects if item.kind == CONFIGURATION), "")
 
 
-def _heading(answer: Answer, style: Style, *, has_doubt: bool) -> str:
-    """Return the line that names an object. ``has_doubt`` says that some objects were checked without constraints."""
-    sign = _SIGNS[answer.outcome]
-    if answer.fails:
-        sign = "refused"
-    elif answer.outcome is Outcome.ADMITTED and (answer.warnings or has_doubt):
-        sign = "warning"
+def _heading(answer: Answer, documents: Documents, style: Style) -> str:
+    """Return the line that names an object, with the sign that ``evaluate`` gives it."""
+    sign = choose_sign(answer, answer.warnings, documents, usual_sign="admitted")
     return style.heading(sign, answer.label, answer.subject.place)
 
 
-def _overview(answer: Answer, ask: Ask, style: Style, kubelet_config: str, *, has_doubt: bool) -> Iterator[str]:
+def _overview(answer: Answer, documents: Documents, ask: Ask, style: Style, kubelet_config: str) -> Iterator[str]:
     """Yield how an object gets its amounts, its class and the verdict."""
     verdict = answer.verdict or pb.Verdict()
     kind = answer.subject.kind
-    yield _heading(answer, style, has_doubt=has_doubt)
+    yield _heading(answer, documents, style)
 
     if kind not in LIMITING:
         yield from amount_tables(answer, verdict, style, stored_defaults(answer.subject, verdict, ask))
@@ -141,15 +136,10 @@ def _ask_qos_reason(verdict: pb.Verdict, ask: Ask) -> str:
     return qos.reason if qos.qos_class == verdict.conclusions.qos_class else ""
 
 
-def explanation(answer: Answer, style: Style, *, has_doubt: bool = False) -> Iterator[str]:
-    """Yield the full trace of one answer. With ``has_doubt``, an admitted object gets a warning sign, not a tick."""
-    verdict = answer.verdict
-    yield _heading(answer, style, has_doubt=has_doubt)
-    if verdict is None:
-        for text in answer.error_texts:
-            yield from style.paragraph(text, 2)
-        yield ""
-        return
+def _explanation(answer: Answer, documents: Documents, style: Style) -> Iterator[str]:
+    """Yield the full trace of one answer."""
+    verdict = answer.verdict or pb.Verdict()
+    yield _heading(answer, documents, style)
 
     reported = [finding for finding in answer.refusals if finding.reported]
     unreported = [finding for finding in answer.refusals if not finding.reported]
