@@ -40,6 +40,17 @@ def test_ten_refused_of_three_hundred(podlaw, tmp_path, monkeypatch):
     assert headings[0] == " ".join(lines[0].split())
 
 
+@pytest.mark.parametrize(("count", "flags", "shown"), [(10, [], 10), (12, [], 10), (12, ["-v"], 12)])
+def test_a_long_list_of_warnings_is_cut(podlaw, tmp_path, count, flags, shown):
+    spec = "{containers: [{name: app, image: a, resources: {limits: {memory: 512m}}}]}"
+    pods = (f"kind: Pod\nmetadata: {{name: web-{number}}}\nspec: {spec}\n" for number in range(count))
+    (tmp_path / "pods.yaml").write_text("---\n".join(pods))
+    out = podlaw("evaluate", *flags, "-f", tmp_path / "pods.yaml").out
+    assert len({line.split()[2] for line in out.splitlines() if line.startswith("! Pod")}) == shown
+    assert ("  and 2 more objects: -v shows all\n" in out) == (shown < count)
+    assert ("-v shows all" in out) == (shown < count)
+
+
 def screen(podlaw, tmp_path, spec):
     (tmp_path / "pod.yaml").write_text(f"kind: Pod\nmetadata: {{name: web}}\nspec: {spec}\n")
     return " ".join(podlaw("evaluate", "-f", tmp_path / "pod.yaml").out.split())
