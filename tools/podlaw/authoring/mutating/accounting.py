@@ -95,7 +95,7 @@ def evidence(mutation: Mutation, cases: Iterable[Case]) -> Evidence:
         result.facets.append(facets)
 
         fired_rules = {(rule.ruleset, rule.rule) for rule, _ in observer.spoke}
-        evaluated_rules = dict.fromkeys((rule.ruleset, rule.rule) for rule in observer.judged)
+        evaluated_rules = {(rule.ruleset, rule.rule) for rule in observer.judged}
         for name in evaluated_rules:
             if name in fired_rules:
                 with_effect[name].append(number)

@@ -17,16 +17,6 @@ from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.expression_tree import expressions
 
-SIDES = {
-    "<": (frozenset("<"), frozenset("=>")),
-    "<=": (frozenset("<="), frozenset(">")),
-    ">": (frozenset(">"), frozenset("<=")),
-    ">=": (frozenset(">="), frozenset("<")),
-}
-"""For each operator: the outcomes (``<``, ``=``, ``>``) with which it holds, and those with which it fails."""
-TRUTHS = (frozenset(("true",)), frozenset(("false",)))
-"""The same for all other comparisons and tests."""
-
 
 @dataclass(frozen=True, slots=True)
 class Uncovered:
@@ -107,11 +97,9 @@ def _check_comparisons(tree: PolicyTree, observer: Observer) -> Iterator[tuple[b
     for site in dict.fromkeys(map(site_of, comparisons)):
         if not tree.is_own(site.file):
             continue
-        seen = observer.outcomes.get(site, set())
-        holding, failing = SIDES.get(site.word, TRUTHS)
         place = Place(site.file, site.line, site.column)
-        yield bool(seen & holding), Uncovered(place, "comparison", f"`{site.text}` never held")
-        yield bool(seen & failing), Uncovered(place, "comparison", f"`{site.text}` never failed")
+        yield (site, True) in observer.outcomes, Uncovered(place, "comparison", f"`{site.text}` never held")
+        yield (site, False) in observer.outcomes, Uncovered(place, "comparison", f"`{site.text}` never failed")
 
 
 def _is_written_comparison(term: Term) -> bool:

@@ -4,11 +4,9 @@ The compiled rules stay as they are. Each rule gets a *probe*, a second function
 :class:`Observer`. It runs before the rule's pass. :mod:`.probes` shows an example.
 """
 
-from collections import Counter
 from collections.abc import Callable, Collection
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from typing import Any
 
 from podlaw.authoring.mutating.probes import OBSERVER, ObservingWriter, RuleKey, Site
 from podlaw.engine.compiler import lower_needed
@@ -22,14 +20,14 @@ from podlaw.engine.values.unreadable import UnreadableField
 
 @dataclass
 class Observer:
-    """What the rules did while requests were evaluated, counted in rows: combinations of facts."""
+    """What the rules did while requests were evaluated."""
 
-    judged: Counter[RuleKey] = field(default_factory=Counter)
-    """On how many rows each rule was evaluated."""
-    spoke: Counter[tuple[RuleKey, int]] = field(default_factory=Counter)
-    """On how many rows each case fired, by its rule and its number."""
-    outcomes: dict[Site, set[str]] = field(default_factory=dict)
-    """The results of each comparison and test: "<", "=" or ">" for ordered amounts, else "true" or "false"."""
+    judged: set[RuleKey] = field(default_factory=set)
+    """The rules that were evaluated on at least one row: a combination of facts."""
+    spoke: set[tuple[RuleKey, int]] = field(default_factory=set)
+    """The cases that fired, by their rule and their number."""
+    outcomes: set[tuple[Site, bool]] = field(default_factory=set)
+    """The comparisons and tests, with each result that they had."""
 
     def observed(
         self, compiled: CompiledPolicy, tree: PolicyTree, question: Question | None, operation: str
@@ -60,25 +58,9 @@ class Observer:
         # No passes are cached: the observer must see every rule.
         return replace(compiled, cached_passes=(), cached_input="", passes=tuple(passes), unknowns=Unknowns())
 
-    def row(self, rule: RuleKey) -> None:
-        """Record a row of a rule."""
-        self.judged[rule] += 1
-
-    def case(self, rule: RuleKey, number: int) -> None:
-        """Record that a case applies."""
-        self.spoke[rule, number] += 1
-
-    def ordered(self, site: Site, left: Any, right: Any, held: bool) -> bool:
-        """Record how two amounts compare, and return whether the comparison holds."""
-        outcome = "<" if left < right else ">"
-        if left == right:
-            outcome = "="
-        self.outcomes.setdefault(site, set()).add(outcome)
-        return held
-
     def held(self, site: Site, held: bool) -> bool:
         """Record whether a comparison or test holds, and return it."""
-        self.outcomes.setdefault(site, set()).add("true" if held else "false")
+        self.outcomes.add((site, bool(held)))
         return held
 
 

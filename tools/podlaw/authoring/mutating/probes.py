@@ -3,9 +3,9 @@
 The probe of a rule looks roughly like this, where ``watch`` is the observer::
 
     for container in pod.containers:
-        watch.row(rule)
+        watch.judged.add(rule)
         if watch.held(site, container.name == "app"):
-            watch.case(rule, 1)
+            watch.spoke.add((rule, 1))
             continue
 """
 
@@ -17,7 +17,7 @@ from podlaw.engine.checker.checked_rules import CheckedRule, used_lets
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.codegen.expressions import ExpressionCode
 from podlaw.engine.codegen.functions import FunctionWriter
-from podlaw.engine.codegen.operators import PYTHON_COMPARISONS
+from podlaw.engine.codegen.operators import format_comparison
 from podlaw.engine.syntax.expression_tree import expressions
 
 OBSERVER = "watch"
@@ -33,33 +33,25 @@ class RuleKey(NamedTuple):
 
 
 class Site(NamedTuple):
-    """A comparison or test in a rule file: the place of its operator, the operator, and its text."""
+    """A comparison or test in a rule file: the place of its operator, and its text."""
 
     file: str
     line: int
     column: int
-    word: str
     text: str
 
 
 def site_of(term: Term) -> Site:
     """Return the place of a comparison or test."""
     place = term.tree.named or term.tree.place
-    return Site(place.file, place.line, place.column, str(term.data), term.tree.written)
+    return Site(place.file, place.line, place.column, term.tree.written)
 
 
 class ObservingCode(ExpressionCode):
     """Writes expressions whose comparisons record their outcome; no loop becomes an index lookup."""
 
     def _compare(self, term: Term) -> str:
-        left, right = (self.of(subterm) for subterm in term.parts)
-        site = self.constant(site_of(term))
-        if term.parts[0].type.kind:
-            return f"{OBSERVER}.held({site}, {left} {'is' if term.data == '=' else 'is not'} {right})"
-        operator = PYTHON_COMPARISONS.get(term.data, term.data)
-        if term.data in ("<", "<=", ">", ">="):
-            return f"(lambda a, b: {OBSERVER}.ordered({site}, a, b, a {operator} b))({left}, {right})"
-        return f"{OBSERVER}.held({site}, {left} {operator} {right})"
+        return f"{OBSERVER}.held({self.constant(site_of(term))}, {format_comparison(self, term)})"
 
     def _test(self, term: Term) -> str:
         return f"{OBSERVER}.held({self.constant(site_of(term))}, {super()._test(term)})"
@@ -92,14 +84,14 @@ class ObservingWriter(FunctionWriter):
             depth += 1
             if binding.where is not None:
                 line(depth, f"if not {self.code.of(binding.where)}: continue")
-        line(depth, f"{OBSERVER}.row({key})")
+        line(depth, f"{OBSERVER}.judged.add({key})")
 
         written_lets: set[str] = set()
         for case in rule.cases:
             self.bind(rule, case.when, written_lets, depth)
             condition = "True" if case.when is None else self.code.of(case.when)
             line(depth, f"if {condition}:")
-            line(depth + 1, f"{OBSERVER}.case({key}, {case.number})")
+            line(depth + 1, f"{OBSERVER}.spoke.add(({key}, {case.number}))")
             # The values of the effect are computed too, because they can contain comparisons.
             effect_only = replace(case, explain=(), when=None)
             self.bind(rule, effect_only, set(written_lets), depth + 1)
