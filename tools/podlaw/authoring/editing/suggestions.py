@@ -59,7 +59,7 @@ def _find_candidates(folder: OpenFolder, file: str, lines: list[str], line: int,
     if cursor is None:
         return []
 
-    words = _apply_shadowing(_Completer(folder, folder.tree, file, cursor).suggest())
+    words = _apply_shadowing(_Completer(folder.tree, file, cursor).suggest())
     spans = {role: word_span(lines[line], column, _PATTERNS.get(role, _NAME)) for role in Role}
     return [Suggestion(word, *spans[word.role]) for word in words if MARK not in word.name]
 
@@ -81,14 +81,13 @@ def _apply_shadowing(words: Iterable[Word]) -> Iterable[Word]:
 class _Completer:
     """Uses the JSON Schema of a file, and the declarations of the policy, to find what belongs at the cursor."""
 
-    def __init__(self, folder: OpenFolder, tree: PolicyTree, file: str, cursor: EditorCursor) -> None:
+    def __init__(self, tree: PolicyTree, file: str, cursor: EditorCursor) -> None:
         subpolicy = _find_subpolicy(tree, file)
-        facts_file = f"{subpolicy}/facts.yaml" if subpolicy else "facts.yaml"
         self._file = file
         self._cursor = cursor
         self._main = tree
         self._tree = tree.parts.get(subpolicy, tree)
-        self._vocabulary = Vocabulary(self._tree, folder.documents(facts_file))
+        self._vocabulary = Vocabulary(self._tree)
         self._file_kind = _classify_file(tree, file, cursor)
 
     def suggest(self) -> Iterator[Word]:
