@@ -93,7 +93,8 @@ def changed(value: Any, steps: Steps, new: Any) -> Any:
     """Return a copy of a value with ``new`` at a path, or with nothing there if ``new`` is None."""
     step, *rest = steps
     if isinstance(step, int):
-        return [*value[:step], changed(value[step], tuple(rest), new), *value[step + 1 :]]
+        item = changed(value[step], tuple(rest), new) if rest else new
+        return [*value[:step], *([] if item is None else [item]), *value[step + 1 :]]
 
     copy = dict(value or {})
     if rest:

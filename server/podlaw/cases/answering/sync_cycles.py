@@ -1,9 +1,11 @@
 """Evaluates sync cycles of the eviction manager in sequence, and passes the state of each to the next."""
 
 import json
-import struct
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from decimal import Decimal
 from typing import Any, Final
+
+from podlaw.engine.values.go_float32 import as_float32
 
 MEMORIES: Final = ("history", "conditionsSeen", "observationsSeen")
 """The state that one cycle returns and the next one needs."""
@@ -89,16 +91,6 @@ def _encode_like_go(value: Any) -> str:
 
 def _format_float32(number: float) -> str:
     """Return a 32-bit float in the fewest digits that identify it, as Go's JSON encoder does."""
-    for mantissa_decimals in range(_FLOAT32_DIGITS):
-        scientific = f"{number:.{mantissa_decimals}e}"
-        rounded = float(scientific)
-        if struct.pack("<f", rounded) == struct.pack("<f", number):
-            break
-
-    mantissa, _, exponent_text = scientific.partition("e")
-    exponent = int(exponent_text)
-    if exponent not in _PLAIN_EXPONENTS:
-        return f"{mantissa}e{exponent:+d}"
-
-    decimals = max(mantissa_decimals - exponent, 0)
-    return f"{rounded:.{decimals}f}"
+    candidates = (f"{number:.{digits}g}" for digits in range(1, _FLOAT32_DIGITS + 1))
+    shortest = Decimal(next((text for text in candidates if as_float32(float(text)) == as_float32(number)), number))
+    return f"{shortest:f}" if shortest.adjusted() in _PLAIN_EXPONENTS else f"{shortest:e}"

@@ -10,7 +10,7 @@ Path = tuple[str | int, ...]
 Condition = Callable[[Any], bool]
 
 MAX_ROUNDS: Final = 5
-_DROPPED: Final = object()
+_ABSENT: Final = object()
 
 
 def reduced(
@@ -51,7 +51,7 @@ class _Reducer:
 
         for key in keys:
             child_path = (*path, key)
-            smaller = self._try_change(root, child_path, _DROPPED)
+            smaller = self._try_change(root, child_path, None)
             root = self.reduce(root, child_path) if smaller is None else smaller
         return root
 
@@ -64,7 +64,7 @@ class _Reducer:
 
     def _try_change(self, root: Any, path: Path, new: Any) -> Any:
         """Return the root with a part replaced, alone or in both twins; None if the condition holds for neither."""
-        candidate = _replace_at(root, path, new)
+        candidate = json_path.changed(root, path, new)
         if self.condition(candidate):
             return candidate
 
@@ -72,9 +72,9 @@ class _Reducer:
         if top_key not in self.twins or len(path) == 1:
             return None
         twin_path = (self.twins[top_key], *path[1:])
-        if json_path.at(root, twin_path, _DROPPED) != json_path.at(root, path):
+        if json_path.at(root, twin_path, _ABSENT) != json_path.at(root, path):
             return None
-        candidate = _replace_at(candidate, twin_path, new)
+        candidate = json_path.changed(candidate, twin_path, new)
         return candidate if self.condition(candidate) else None
 
 
@@ -86,16 +86,3 @@ def _list_shorter_texts(text: str) -> Iterator[str]:
     while size:
         yield from (text[:at] + text[at + size :] for at in range(0, len(text), size))
         size //= 2
-
-
-def _replace_at(root: Any, path: Path, new: Any) -> Any:
-    """Return a copy with the part at a path replaced or dropped."""
-    if not path:
-        return new
-    copy = root.copy()
-    inner = _replace_at(root[path[0]], path[1:], new)
-    if inner is _DROPPED:
-        del copy[path[0]]
-    else:
-        copy[path[0]] = inner
-    return copy
