@@ -159,3 +159,11 @@ def test_a_placeholder_for_sed_is_not_checked(repository, old, new, status):
     if status == 0:
         assert "1 not checked" in words(ran)
     assert ran.status == status
+
+
+@pytest.mark.parametrize(("namespace", "status"), [("", 1), ("\n  namespace: blog", 0)], ids=["none", "other"])
+def test_the_limit_range_of_a_template_may_be_in_any_namespace_unless_it_names_one(repository, namespace, status):
+    template = f"apiVersion: v1\nkind: LimitRange\nmetadata:\n  name: bounds{namespace}\nspec: {{{{ bounds }}}}\n"
+    web = deployment() | {"metadata": {"name": "web", "namespace": "shop"}}
+    ran = repository({"limits.yaml.j2": template, "web.yaml": yaml.dump(web)})
+    assert ran.status == status, ran.out

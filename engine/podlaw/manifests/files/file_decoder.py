@@ -46,7 +46,7 @@ class FileDecoder:
 
     def __init__(self, kinds: Kinds, namespace: str, limits: Limits) -> None:
         self._kinds = kinds
-        self._namespace = namespace or "default"
+        self._namespace = namespace or EVERYWHERE
         self._limits = limits
 
     def decode(self, source: Source, file_kind: str) -> list[Document] | ReadResult:
