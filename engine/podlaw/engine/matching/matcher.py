@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Final
 
 from podlaw.engine.matching.lowering import SHAPE_KEY, Definition, column_name
-from podlaw.engine.matching.ruleset import CHUNK, EngineRuleset
+from podlaw.engine.matching.ruleset import EngineRuleset
 
 MAX_REMEMBERED: Final = 8_192
 """How many rows a pass caches the matches of."""
@@ -24,29 +24,18 @@ class Matcher:
         """Take lowered rules; the engine compiles them in the first run."""
         self._rulesets = [(definition.shapes, EngineRuleset(definition)) for definition in definitions]
 
-    def run(self, rows: Sequence[Row]) -> list[tuple[int, int]]:
-        """Return the (row index, rule index) pairs of all matches, in the order of the rows.
+    def run(self, row: Row) -> list[int]:
+        """Return the indices of the rules that match a row, in any order.
 
         Raises EngineFault if the engine misbehaves.
         """
-        rules_by_row = self._ask(list(dict.fromkeys(rows)))
-        return [(position, rule) for position, row in enumerate(rows) for rule in rules_by_row[row]]
+        text = _format_row(row)
+        return [rule for shapes, ruleset in self._rulesets if row[0] in shapes for rule in ruleset.run(text)]
 
     def close(self) -> None:
         """Free the engine's memory; a current or later run still works and cleans up after itself."""
         for _, ruleset in self._rulesets:
             ruleset.close()
-
-    def _ask(self, rows: Sequence[Row]) -> dict[Row, list[int]]:
-        """Return the rules that match each of some different rows."""
-        rules_by_row: dict[Row, list[int]] = {row: [] for row in rows}
-        for shapes, ruleset in self._rulesets:
-            asked = [row for row in rows if row[0] in shapes]
-            for start in range(0, len(asked), CHUNK):
-                chunk = asked[start : start + CHUNK]
-                for number, rule in ruleset.run([_format_row(row) for row in chunk]):
-                    rules_by_row[chunk[number]].append(rule)
-        return rules_by_row
 
 
 def _format_row(row: Row) -> str:
