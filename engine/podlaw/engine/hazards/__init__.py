@@ -16,7 +16,7 @@ The hazard is "a memory limit goes up, and ends above 8Gi".
 Read ``influences.py`` and ``values.py`` first. ``interpreter.py`` applies them to terms, and ``rules.py`` to rules.
 """
 
-from podlaw.engine.checker.dependencies import in_order, words_in
+from podlaw.engine.checker.dependencies import find_used_words
 from podlaw.engine.compiler import lower_needed
 from podlaw.engine.hazards.rules import RuleAnalysis
 from podlaw.engine.loading.policy_tree import PolicyTree
@@ -44,13 +44,10 @@ def find_hazards(tree: PolicyTree, minor: str) -> dict[str, tuple[Hazard, ...]]:
 
 def _select_rules(tree: PolicyTree, minor: str, operation: str) -> list[Rule]:
     """Return the house rules, and the rules whose notes and conclusions they read."""
-    definitions = tree.definitions(minor)
     rules = [source.rule for source in tree.sources(minor, operation=operation)]
     selected = [rule for rule in rules if tree.is_house(rule)]
     while True:  # each round adds the rules that those so far read from
-        names_in_rules = words_in(*selected)
-        used_definitions = [definitions[name].trees for name in in_order(definitions, names_in_rules)]
-        names_read = names_in_rules | words_in(*used_definitions)
+        names_read = find_used_words(tree.visible_rule_sets, *selected)
         needed = [rule for rule in rules if tree.is_house(rule) or _writes_any(rule, names_read)]
         if len(needed) == len(selected):
             return selected
