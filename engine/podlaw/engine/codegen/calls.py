@@ -18,12 +18,11 @@ A body must be a single expression, so it assigns its variables in a condition t
 
     (wrapped(w1 + w1) if (w1 := len(v1)) is w1 else None)    # w1 = len(v1); return wrapped(w1 + w1)
 
-A `let` of a definition is lazy. That condition only marks it as not yet computed, and its first use computes it.
+A `let` of a definition is lazy. That condition only gives it an empty list, to which its first use adds the value.
 """
 
 from collections.abc import Iterable
 from dataclasses import replace
-from typing import NamedTuple
 
 from podlaw.engine.checker.base import CheckedDefinition
 from podlaw.engine.checker.terms import Term
@@ -31,24 +30,6 @@ from podlaw.engine.codegen.generator import CodeGenerator, is_plain
 from podlaw.engine.codegen.loops import format_fold
 from podlaw.engine.codegen.module import Strategy
 from podlaw.engine.codegen.writer import format_call
-
-
-class _LazyStorage(NamedTuple):
-    """The templates for a `let`: ``{name}`` is its variable, and ``{value}`` the code that computes it."""
-
-    setup: str
-    """Marks the value as not yet computed, and is always true."""
-    use: str
-
-
-_IN_VARIABLE = _LazyStorage(
-    setup="({name} := ...)",
-    use="({name} if {name} is not ... else ({name} := {value}))",  # if name is ...: name = value
-)
-_IN_LIST = _LazyStorage(
-    setup="not ({name} := [])",
-    use="({name}[0] if {name} else {name}.append({value}) or {name}[0])",  # if not name: name.append(value)
-)
 
 
 def format_application(code: CodeGenerator, term: Term) -> str:
@@ -113,14 +94,14 @@ def format_body(code: CodeGenerator, definition: CheckedDefinition, arguments: I
             assignments.append(f"{value.first_use} is {value.later_use}")
 
     # Loops are in helper functions, which can fill a list of their caller, but not assign its variable.
+    # They get slots as parameters, but no temporaries.
     has_loops = any(term.loops for term in definition.body.all())
-    storage = _IN_LIST if has_loops else _IN_VARIABLE
     for let in definition.lets:
         variables[let.slot] = let.slot if has_loops else code.module.new_temporary()
-        assignments.append(storage.setup.format(name=variables[let.slot]))
+        assignments.append(f"not ({variables[let.slot]} := [])")
 
-    let_forms = {let.slot: storage.use for let in definition.lets}
-    within_definition = replace(code, variables=variables, computed={}, lazy_let_forms=let_forms)
+    lazy_lets = frozenset(let.slot for let in definition.lets)
+    within_definition = replace(code, variables=variables, computed={}, lazy_lets=lazy_lets)
     body = within_definition.of(definition.body)
     if not assignments:
         return body

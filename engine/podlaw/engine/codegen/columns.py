@@ -18,7 +18,6 @@ that their effects can run afterwards. A *shape* is the loops of a `for each`, w
 """
 
 from collections import Counter
-from collections.abc import Iterable
 
 from podlaw.engine.checker.checked_rules import CheckedLet, used_lets
 from podlaw.engine.checker.terms import Term
@@ -75,16 +74,5 @@ def _find_shared_lets(branches: list[Branch], other_columns: list[Term], lets: l
 def _format_branch(body: BlockWriter, branch: Branch, variables: dict[str, str], lets: list[CheckedLet]) -> str:
     """Return the code that computes the columns of a branch if its test holds, and leaves them None otherwise."""
     shared_terms = [let.term for let in used_lets(branch.columns, lets)]
-    shared_terms += _find_shared_operands(branch.columns)
     values = {variables[column.identity()]: column for column in branch.columns}
     return body.format_assignments_if(branch.test, values, shared_terms)
-
-
-def _find_shared_operands(columns: Iterable[Term]) -> list[Term]:
-    """Return the amounts that occur in several comparisons."""
-    operands: list[Term] = []
-    for column in columns:
-        if column.operation == "order":  # a comparison of two amounts, such as `a > b`
-            operands += column.parts
-    uses = Counter(operand.identity() for operand in operands)
-    return [operand for operand in operands if uses[operand.identity()] > 1]

@@ -47,8 +47,8 @@ class CodeGenerator(ABC):
     """The variables that hold the values of terms, by the identity of the term."""
     present_variables: frozenset[str] = frozenset()
     """The variables that are known not to be None."""
-    lazy_let_forms: Mapping[str, str] = field(default_factory=dict)
-    """Within a definition, the form that computes a `let` at its first use, by slot; see ``calls.py``."""
+    lazy_lets: frozenset[str] = frozenset()
+    """Within a definition, the slots of the `let`s that are computed at their first use; see ``calls.py``."""
 
     @abstractmethod
     def of(self, term: Term) -> str:
