@@ -9,7 +9,7 @@ import pytest
 from podlaw import api
 from podlaw.engine import Policy, RequestError
 from podlaw.evaluation.call import evaluate
-from podlaw.messages.encoding import Json, decode, encode, encode_response
+from podlaw.messages.encoding import Json, decode, encode, encode_result
 from podlaw.v1 import policy_pb2 as pb
 from scripts.archives import unpack
 from tests.builders import GI
@@ -54,7 +54,8 @@ def example_request(name, **state):
 def lines_over_http(response):
     data = encode(response, Json(), is_short=True)
     assert decode(Json(data), pb.EvaluateResponse()) == response
-    assert json.loads(encode_response(response, Json(), is_short=True))["response"] == json.loads(data)
+    in_batch = encode_result(pb.BatchResult(response=response), Json(), is_short=True)
+    assert json.loads(in_batch)["response"] == json.loads(data)
     assert {"allowed", "findings"} <= json.loads(data)["verdict"].keys()
     return len(json.dumps(json.loads(data), indent=2).splitlines())
 

@@ -45,7 +45,7 @@ from podlaw.messages.requests.node_objects import NodeObjects
 from podlaw.messages.requests.request import admission_inputs, engine_request, to_proto_fields
 from podlaw.messages.responses.findings import add_changes, finding_message, name_objects
 from podlaw.messages.responses.outcome import settle_outcome
-from podlaw.messages.responses.verdict import orders_message, verdict_message
+from podlaw.messages.responses.verdict import answer_message, orders_message, verdict_message
 from podlaw.v1 import policy_pb2 as pb
 
 IsCancelled = Callable[[], bool]
@@ -198,7 +198,6 @@ class _Call:
     def ask_node_rules(self, request: Request, placed: PlacedPod, response: pb.EvaluateResponse) -> None:
         """Add to the response what happens on the node, to the Pod and to the others."""
         from podlaw.analysis.node_report import survey
-        from podlaw.evaluation.nodes.node_answers import add_answers
         from podlaw.evaluation.nodes.node_report import check_assumed_usage, node_messages
         from podlaw.evaluation.nodes.threshold_check import check_thresholds
 
@@ -217,7 +216,7 @@ class _Call:
         check_assumed_usage(answers)
 
         if wants_answers:
-            add_answers(response, answers, self.message)
+            response.answers.extend(answer_message(answer, self.message) for answer in answers.answers)
         elif not response.HasField("verdict"):
             response.kubernetes, response.policy_digest = version or policy.default_minor, policy.digest
 

@@ -63,13 +63,10 @@ class NodeObjects:
 
 def _estimate_size(value: CachedObject, sent_bytes: int) -> int:
     """Return about how many bytes an object takes, with everything that was derived from it."""
-    results = [entry[-1] for entry in value.derived.values() if type(entry) is tuple]
-    serialized = [result for result in results if type(result) is bytes]  # the size of these answers is known
-    large_results = len(value.derived) - len(serialized)
+    large_results = len(value.derived)
     if SPELLING_RESULT in value.derived:  # at most one path, whatever the size of the object
         large_results -= 1
     size = _OVERHEAD + sent_bytes * _JSON_FACTOR + large_results * (_OVERHEAD + sent_bytes * _DERIVED_FACTOR)
-    size += sum(map(len, serialized)) + len(serialized) * _OVERHEAD
     revision = value.derived.get("revision")  # a changed copy, which has derived results of its own
     if revision is not None:
         size += _estimate_size(revision, sent_bytes)

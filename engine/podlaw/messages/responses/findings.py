@@ -8,7 +8,7 @@ from collections.abc import Iterable, Mapping, Sequence
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, Final
 
-from podlaw.engine.verdict import HOUSE_CAUSES, Comparison, Finding, RuleReference
+from podlaw.engine.verdict import HOUSE_CAUSES, REFUSED, WARNING, Comparison, Finding, RuleReference
 from podlaw.manifests.objects.names import ObjectName, object_name
 from podlaw.messages.responses.fix_notes import CONTRADICTION, add_notes
 from podlaw.messages.responses.outcome import rejections_among
@@ -28,6 +28,7 @@ _KIND_BY_INPUT: Final = {
 _FIELD_BY_ROLE: Final = {
     field.json_name: field.name for field in pb.Explanation.DESCRIPTOR.fields if field.name != "more"
 }
+_SEVERITIES: Final = {REFUSED: pb.SEVERITY_REFUSED, WARNING: pb.SEVERITY_WARNING}
 SHORT_SUMMARY: Final = "besideTable"
 """The key in ``more`` of the summary without what the finding's table repeats."""
 _PROSE_ROLES: Final = (SHORT_SUMMARY, "inTable", "shortage", "table")
@@ -147,39 +148,15 @@ def read_rule(message: pb.RuleReference) -> RuleReference:
 def finding_message(finding: Finding, into: pb.Finding | None = None) -> pb.Finding:
     """Return the message of a finding, still without the name of its object; ``into`` is an empty one to fill."""
     message = pb.Finding() if into is None else into
-    message.MergeFromString(
-        _serialize_shared_fields(
-            finding.rule, finding.severity, finding.type, finding.stage, finding.reported, finding.root
-        )
-    )
-    message.summary, message.message, message.field = _readable_summary(finding), finding.message, finding.field
+    message.name, message.severity = finding.rule.finding, _SEVERITIES[finding.severity]
+    message.type, message.stage, message.reported = finding.type, finding.stage, finding.reported
+    message.root, message.field = finding.root, finding.field
+    message.summary, message.message = _readable_summary(finding), finding.message
+    message.rule.CopyFrom(rule_message(finding.rule))
+    message.explanation.SetInParent()
     explanation(finding.explanation, message.explanation)
-    for compared in finding.comparisons:
-        message.comparisons.add(
-            left=compared.left,
-            operator=compared.operator,
-            right=compared.right,
-            left_value=compared.left_value,
-            right_value=compared.right_value,
-        )
+    message.comparisons.extend(comparisons(finding.comparisons))
     return message
-
-
-@lru_cache(1024)
-def _serialize_shared_fields(  # noqa: PLR0913, PLR0917
-    rule: RuleReference, severity: str, type_: str, stage: str, reported: bool, root: str
-) -> bytes:
-    """Return the fields that the findings of a rule share; parsing them is faster than setting them."""
-    return pb.Finding(
-        name=rule.finding,
-        severity=f"SEVERITY_{severity.upper()}",
-        rule=rule_message(rule),
-        type=type_,
-        stage=stage,
-        reported=reported,
-        root=root,
-        explanation={},
-    ).SerializeToString()
 
 
 def comparisons(found: Iterable[Comparison]) -> list[pb.Comparison]:

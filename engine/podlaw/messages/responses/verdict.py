@@ -2,14 +2,13 @@
 
 import json
 from collections.abc import Iterable, Mapping
-from functools import lru_cache
 from itertools import repeat
 from typing import TYPE_CHECKING, Any
 
 from podlaw.analysis.orders import OrderResult, Orders
 from podlaw.engine import RequestError
 from podlaw.engine.runtime.json_patch import uncopied
-from podlaw.engine.verdict import Check, Firing, Origin, RuleReference, Value, Verdict
+from podlaw.engine.verdict import Check, Firing, Origin, Value, Verdict
 from podlaw.manifests.decoding import plain_json
 from podlaw.messages.requests.facets import Wanted, wanted
 from podlaw.messages.requests.objects import encode_like, patch_of
@@ -19,12 +18,13 @@ from podlaw.messages.responses.verdict_digest import MAX_FINDINGS, digest, shown
 from podlaw.v1 import policy_pb2 as pb
 
 if TYPE_CHECKING:
+    from google.protobuf.internal.containers import RepeatedCompositeFieldContainer
+
     from podlaw.analysis.node_report import QuestionResult
 
 MAX_COUNT = 2**63 - 1
 """The largest int64. The number of possible orders can exceed it."""
 
-_MAX_CACHED_PATH = 200
 _NESTED = (dict, list, tuple)
 
 _ORIGINS: dict[str, Any] = {name.removeprefix("ORIGIN_KIND_").lower(): number for name, number in pb.OriginKind.items()}
@@ -38,9 +38,8 @@ def verdict_message(verdict: Verdict, asked_message: pb.EvaluateRequest, into: p
     message = _decision_message(verdict, wants, into)
     message.order.extend(next(iter(verdict.order.values()), ()))
     if wants("values"):
-        _add_values(message, verdict.values)
-        if verdict.removed:
-            message.removed.extend(_add_values(pb.Verdict(), verdict.removed).values)
+        _add_values(message.values, verdict.values)
+        _add_values(message.removed, verdict.removed)
     if verdict.checks:
         message.checks.extend(map(_check_message, verdict.checks))
     if verdict.trace and asked_message.trace == pb.TRACE_LEVEL_FIRINGS:
@@ -75,30 +74,11 @@ def _decision_message(verdict: Verdict, wants: Wanted, into: pb.Verdict | None =
     return message
 
 
-def _add_values(message: pb.Verdict, values: Iterable[Value]) -> pb.Verdict:
-    """Add amounts with their origins to a message, and return it. Very long paths bypass the cache."""
-    add = message.values.add
+def _add_values(entries: "RepeatedCompositeFieldContainer[pb.Value]", values: Iterable[Value]) -> None:
+    """Add amounts with their origins to a field of a message."""
     for path, subject, requirement, resource, value, origin in values:
-        entry = add()
-        serialize = _serialize_shared_fields if len(path) <= _MAX_CACHED_PATH else _serialize_shared_fields.__wrapped__
-        entry.MergeFromString(serialize(path, requirement, resource, origin.kind, origin.rule))
-        entry.subject, entry.value = subject, value
-        if origin.source:
-            origin_message = entry.origin
-            origin_message.source, origin_message.source_name = origin.source, origin.source_name
-            if origin.earlier:
-                _set_origin(origin_message.earlier, origin.earlier)
-    return message
-
-
-@lru_cache(2048)
-def _serialize_shared_fields(
-    path: str, requirement: str, resource: str, kind: str, rule: RuleReference | None
-) -> bytes:
-    """Return the fields of a value that recur from Pod to Pod; parsing them is faster than setting them."""
-    message = pb.Value(path=path, list=requirement, resource=resource)
-    _set_origin(message.origin, Origin(kind, rule=rule))
-    return message.SerializeToString()
+        entry = entries.add(path=path, subject=subject, list=requirement, resource=resource, value=value)
+        _set_origin(entry.origin, origin)
 
 
 def _set_origin(message: pb.Origin, origin: Origin) -> None:
@@ -121,17 +101,19 @@ def orders_message(orders: Orders) -> pb.Orders:
 
 
 def _outcome_message(outcome: OrderResult) -> pb.Outcome:
-    return pb.Outcome(
+    message = pb.Outcome(
         order=outcome.order,
         allowed=outcome.verdict.allowed,
         stage=outcome.verdict.stage,
         findings=map(finding_message, outcome.refusals[:MAX_FINDINGS]),
         findings_left_out=max(0, len(outcome.refusals) - MAX_FINDINGS),
-        values=_add_values(pb.Verdict(), outcome.verdict.values).values,
-        conclusions=_conclusions_message(outcome.verdict.conclusions),
         other_first=outcome.first,
         orders=outcome.orders,
     )
+    _add_values(message.values, outcome.verdict.values)
+    for name, value in outcome.verdict.conclusions.items():
+        _set_conclusion(message.conclusions, name, value)
+    return message
 
 
 def _add_objects(message: pb.Verdict, verdict: Verdict, asked_message: pb.EvaluateRequest, wants: Wanted) -> None:
@@ -163,15 +145,6 @@ def conclusions_json(message: pb.Conclusions) -> dict[str, Any]:
     for name in sorted(message.more):
         conclusions[name] = json.loads(message.more[name].json)
     return conclusions
-
-
-def _conclusions_message(conclusions: Mapping[str, Any]) -> pb.Conclusions | None:
-    if not conclusions:
-        return None
-    message = pb.Conclusions()
-    for name, value in conclusions.items():
-        _set_conclusion(message, name, value)
-    return message
 
 
 def _set_conclusion(message: pb.Conclusions, name: str, value: Any) -> None:

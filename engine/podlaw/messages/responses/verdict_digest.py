@@ -5,37 +5,22 @@
 
 import hashlib
 from collections.abc import Mapping
-from operator import itemgetter
 from typing import Any
 
 import msgspec
 
-from podlaw.engine.verdict import Value, Verdict
+from podlaw.engine.verdict import Verdict
 
 MAX_FINDINGS = 1000
 """The most findings that an answer lists."""
 
 _encode = msgspec.json.Encoder(order="deterministic").encode
-_PATH_AND_VALUE = itemgetter(*map(Value._fields.index, ("path", "value")))
 _EMPTY: tuple[object, ...] = ("", {}, [])
 
 
 def digest(verdict: Verdict) -> str:
     """Return SHA-256 over the canonical form, in hexadecimal digits."""
     return hashlib.sha256(canonical(verdict)).hexdigest()
-
-
-class _Decision(msgspec.Struct, rename="camel", gc=False):
-    """What the digest covers, sorted by name."""
-
-    allowed: bool
-    code: int
-    conclusions: dict[str, Any]
-    findings: list[tuple[str, str, str, str]]
-    kubernetes: str
-    policy_digest: str
-    stage: str
-    values: dict[str, str]
 
 
 def canonical(verdict: Verdict) -> bytes:
@@ -49,16 +34,16 @@ def canonical(verdict: Verdict) -> bytes:
     for finding in verdict.findings[:MAX_FINDINGS]:
         findings.append((finding.rule.finding, finding.severity, finding.field, finding.message))
 
-    decision = _Decision(
-        verdict.allowed,
-        verdict.code,
-        conclusions,
-        findings,
-        kubernetes=verdict.kubernetes,
-        policy_digest=verdict.policy_digest,
-        stage=verdict.stage,
-        values=dict(map(_PATH_AND_VALUE, verdict.values)),
-    )
+    decision = {
+        "allowed": verdict.allowed,
+        "code": verdict.code,
+        "conclusions": conclusions,
+        "findings": findings,
+        "kubernetes": verdict.kubernetes,
+        "policyDigest": verdict.policy_digest,
+        "stage": verdict.stage,
+        "values": {value.path: value.value for value in verdict.values},
+    }
     return _encode(decision)
 
 
@@ -66,14 +51,10 @@ def shown(value: Any) -> Any:
     """Return a conclusion as text, texts, or texts by name: numbers are decimal, booleans ``true`` or ``false``."""
     if type(value) is str:
         return value
-    if type(value) is dict:  # the same result as for any Mapping below, without a call for each entry
-        texts = {**value}
-        for name, inner in value.items():
-            if type(inner) is not str:
-                texts[name] = str(inner) if type(inner) is int else shown(inner)
-        return texts
     if isinstance(value, int):
         return str(value).lower()
     if isinstance(value, (list, tuple)):
         return [*map(shown, value)]
-    return shown(dict(value)) if isinstance(value, Mapping) else str(value)
+    if isinstance(value, Mapping):
+        return {name: shown(inner) for name, inner in value.items()}
+    return str(value)
