@@ -90,13 +90,8 @@ class _LocalTracer:
     minor: str
     ask: _Ask
 
-    async def trace(self, requests: Sequence[pb.EvaluateRequest]) -> list[pb.Verdict]:
-        verdicts = []
-        for request in requests:
-            traced = _copy_without(request, ["trace"])
-            traced.trace = pb.TRACE_LEVEL_FIRINGS
-            verdicts.append(self.ask(traced).verdict)
-        return verdicts
+    async def send_all(self, requests: Sequence[pb.EvaluateRequest]) -> list[pb.EvaluateResponse]:
+        return list(map(self.ask, requests))
 
     async def look_up_hazards(self, findings: Sequence[str]) -> Mapping[str, Sequence[Hazard]]:
         hazards = self.policy.rules.hazards(self.minor)

@@ -12,6 +12,7 @@ regression; :mod:`podlaw.evaluation.updates.risky_changes` finds those.
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
+from copy import deepcopy
 from typing import NamedTuple, Protocol
 
 from podlaw.engine.syntax.outline import Hazard
@@ -39,8 +40,8 @@ class Regression(NamedTuple):
 class Tracer(Protocol):
     """Tells how the rules came to their findings."""
 
-    async def trace(self, requests: Sequence[pb.EvaluateRequest]) -> list[pb.Verdict]:
-        """Repeat some requests, and return their verdicts with a trace of the rules that took effect."""
+    async def send_all(self, requests: Sequence[pb.EvaluateRequest]) -> list[pb.EvaluateResponse]:
+        """Return the response to each request."""
 
     async def look_up_hazards(self, findings: Sequence[str]) -> Mapping[str, Sequence[Hazard]]:
         """Return the changes that can make some findings of house rules worse, by the name of the finding."""
@@ -55,17 +56,17 @@ async def find_regressions(evaluation: Tracer, kind: str, before: Revision, afte
         return [Regression(finding) for finding in added]
 
     # Only a trace says what exactly a finding is about, such as which container and resource.
-    old_verdict, new_verdict = await evaluation.trace([before.request, after.request])
+    old_traced, new_traced = await evaluation.send_all([_with_trace(before.request), _with_trace(after.request)])
     hazards_by_name = await evaluation.look_up_hazards(sorted({finding.name for finding in findings}))
     diff = ObjectDiff(kind, before, after)
     risks_by_name = {name: RiskyChanges(diff, hazards) for name, hazards in hazards_by_name.items()}
 
     old_violations = defaultdict(list)
-    for old in read_violations(old_verdict, kind):
+    for old in read_violations(old_traced.verdict, kind):
         old_violations[old.identity].append(old)
 
     regressions = []
-    for new in read_violations(new_verdict, kind):
+    for new in read_violations(new_traced.verdict, kind):
         counterparts = old_violations[new.identity]
         risks = risks_by_name.get(new.finding.name)  # None if the rules have just been reloaded
         if not counterparts or risks is None:
@@ -73,6 +74,13 @@ async def find_regressions(evaluation: Tracer, kind: str, before: Revision, afte
         elif regression := _compare(counterparts.pop(0), new, risks):
             regressions.append(regression)
     return regressions
+
+
+def _with_trace(request: pb.EvaluateRequest) -> pb.EvaluateRequest:
+    """Return a copy of a request that asks for a trace of the rules that took effect."""
+    traced = deepcopy(request)
+    traced.trace, traced.orders = pb.TRACE_LEVEL_FIRINGS, False
+    return traced
 
 
 def _find_added(before: Sequence[pb.Finding], after: Sequence[pb.Finding]) -> list[pb.Finding]:
