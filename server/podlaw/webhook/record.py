@@ -14,7 +14,7 @@ from podlaw.manifests.objects.names import controller_references
 from podlaw.manifests.units.subjects import POD
 from podlaw.server.calls import Call
 from podlaw.server.jobs import JobResult
-from podlaw.server.log import log_soon
+from podlaw.server.log import log_event
 from podlaw.webhook.messages import AdmissionResponse, Review
 
 _MAX_NAMES: Final = 20
@@ -105,4 +105,4 @@ class ReviewRecorder:
         }
         optional = {"reason": answer.reason, "failed": bool(answer.error), "dryRun": review.is_dry_run}
         fields |= {name: value for name, value in optional.items() if value}
-        log_soon(self._event, logging.WARNING if is_notable else logging.INFO, fields)
+        log_event(self._event, logging.WARNING if is_notable else logging.INFO, **fields)
