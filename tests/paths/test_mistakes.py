@@ -193,5 +193,6 @@ def test_loading_warns_about_a_field_without_a_path_if_a_rule_reads_it(podlaw, t
     write(tmp_path, {"pod.yaml": str(inputs_with()["pod"])})
     ran = podlaw("evaluate", "--strict", "--rules", folder, "-f", tmp_path / "pod.yaml")
     assert ran.err.count("house/facts.yaml:5:7: a rule reads `hostPID`") == count
-    assert len(contents_of(folder, Version(rule_files(folder), Policy.load(folder))).pathless_fields) == count
+    contents = contents_of(folder, Version(rule_files(folder), Policy.load(folder)))
+    assert len(contents.warnings["field without path"]) == count
     assert ran.status == 0, ran.out

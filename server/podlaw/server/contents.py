@@ -1,7 +1,7 @@
 """What a server logs about the rules folders that it has loaded."""
 
 import logging
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 
 from podlaw.server.log import log_event
@@ -9,23 +9,18 @@ from podlaw.server.log import log_event
 
 @dataclass(frozen=True, slots=True)
 class Contents:
-    """A summary of a loaded folder. ``skipped`` are paths that gave no rules, ``unparsed`` the errors in those."""
+    """A summary of a loaded folder. ``skipped`` are paths that gave no rules."""
 
     folder: str
+    version: str
+    digest: str
     house_rules: int
     rule_sets: frozenset[str]
     skipped: tuple[str, ...]
-    unparsed: tuple[str, ...]
-    simulations: tuple[str, ...] = ()
+    simulations: tuple[str, ...]
     """The folder's changes to the rules that say what Kubernetes does."""
-    version: str = ""
-    disabling_replacements: tuple[str, ...] = ()
-    """A message for each replacement that switches rules off."""
-    partial_edits: tuple[str, ...] = ()
-    """A message for each edit that reaches only some of the rules that it concerns."""
-    digest: str = ""
-    pathless_fields: tuple[str, ...] = ()
-    """A message for each field that a rule reads, but that has no path."""
+    warnings: Mapping[str, Sequence[str]]
+    """The messages about its files and rules, by the event under which they are logged."""
 
 
 def log_losses(now: Sequence[Contents], before: Sequence[Contents]) -> None:
@@ -35,16 +30,11 @@ def log_losses(now: Sequence[Contents], before: Sequence[Contents]) -> None:
     """
     earlier_rule_sets = {contents.folder: contents.rule_sets for contents in before}
     for contents in now:
-        for message in contents.unparsed:
-            log_event("file not parsed", logging.WARNING, message=message)
         if contents.simulations:
             log_event("simulation", logging.WARNING, folder=contents.folder, changes=", ".join(contents.simulations))
-        for message in contents.disabling_replacements:
-            log_event("rules switched off", logging.WARNING, message=message)
-        for message in contents.partial_edits:
-            log_event("partial edit", logging.WARNING, message=message)
-        for message in contents.pathless_fields:
-            log_event("field without path", logging.WARNING, message=message)
+        for event, messages in contents.warnings.items():
+            for message in messages:
+                log_event(event, logging.WARNING, message=message)
 
         if removed := earlier_rule_sets.get(contents.folder, frozenset()) - contents.rule_sets:
             log_event("rule sets removed", logging.WARNING, folder=contents.folder, ruleSets=", ".join(sorted(removed)))
