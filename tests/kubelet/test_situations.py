@@ -233,17 +233,27 @@ class TestMoreKills:
     def test_a_throttled_container(self, guest):
         def current_run():
             found = [status for one in named(guest, "throttled") for status in statuses(one)]
-            return next((status["restartCount"] for status in found if "running" in status["state"]), 0)
+            return next((status for status in found if "running" in status["state"]), {"restartCount": 0})
+
+        def counts(cpu_stat):
+            return {name: int(count) for name, count in map(str.split, cpu_stat.splitlines())}
 
         # The probe ends each run after about a minute, and `exec` needs one that lasts.
-        earlier = current_run()
-        guest.wait("a probe has just restarted it", lambda: current_run() > earlier)
+        earlier = current_run()["restartCount"]
+        status = guest.wait(
+            "a probe has just restarted it", lambda: (now := current_run())["restartCount"] > earlier and now
+        )
+        (stored,) = named(guest, "throttled")
+        cgroup = f"/sys/fs/cgroup/kubepods/burstable/pod{stored['metadata']['uid']}"
+        before = counts(guest.shell(f"cat {cgroup}/{status['containerID'].rpartition('/')[2]}/cpu.stat"))
         advice = advice_for(guest, THROTTLED)
         assert (advice["cause"], advice["commands"]) == ("failed-probe", [])
         assert "50m" in amounts_in(advice["steps"][0])
         (command,) = advice["measure"]
-        counts = dict(line.split() for line in run(guest, command).splitlines())
-        assert 2 * int(counts["nr_throttled"]) > int(counts["nr_periods"])
+        assert counts(run(guest, command))["nr_throttled"] > before["nr_throttled"]
+        # The Pod's cgroup has the same limit, so the container's own share of throttled periods depends on chance.
+        of_pod = counts(guest.shell(f"cat {cgroup}/cpu.stat"))
+        assert 2 * of_pod["nr_throttled"] > of_pod["nr_periods"]
 
 
 HOG_FIRST = r"now: \S+ default/hog"
