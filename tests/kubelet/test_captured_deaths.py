@@ -98,3 +98,11 @@ def test_one_screen_for_each_way_to_die(why, folder, name):
 def test_a_debug_container_does_not_change_the_advice(why, folder, name):
     """The Pod is created again from its manifest, which has no such container."""
     assert why(folder, name, ephemeralContainers=[{"name": "debugger", "image": "busybox"}]) == why(folder, name)
+
+
+@pytest.mark.parametrize(("name", "is_rejected"), [("high", True), ("", False)])
+def test_the_changed_pod_must_pass_the_priority_plugin_again(why, name, is_rejected):
+    """The Pod is created again, so its PriorityClass must exist."""
+    text = " ".join(why("oom-kills", "tiny", priorityClassName=name).split())
+    assert (f"no PriorityClass with name {name} was found" in text) == is_rejected
+    assert ("Change the manifest of the Pod, and create it again." in text) != is_rejected
