@@ -32,10 +32,13 @@ def test_hook(tmp_path):
         git("commit", "-m", "Change")
         return sum(map(int, re.findall(r"^✗ (\d+) rejected", output, re.MULTILINE)))
 
-    many = {f"{number}.yaml": deployment(name=f"web-{number}") for number in range(20)}
-    assert rejected(many | {"limits.yaml": limit_range()}, "--all-files") == 20
-    assert rejected({"new.yaml": deployment()}) == 1, "the unchanged LimitRange applies"
-    assert rejected({"new.yaml": deployment("1Gi")}, status=0, args=["--kubernetes", "1.36"]) == 0
-    assert rejected({"limits.yaml": limit_range("512Mi")}) == 21, "unchanged workloads are under the new LimitRange"
-    assert rejected({"new.yaml": deployment(namespace="shop")}, args=["-n", "shop"]) == 1
+    def many(*memory):
+        return {f"{number}.yaml": deployment(*memory, name=f"web-{number}") for number in range(20)}
+
+    assert rejected(many() | {"limits.yaml": limit_range()}, "--all-files") == 20
+    assert rejected({"new.yaml": deployment()}) == 21, "the unchanged LimitRange applies, and older rejections count"
+    assert rejected(many("1Gi") | {"new.yaml": deployment("1Gi")}, status=0, args=["--kubernetes", "1.36"]) == 0
     assert rejected({"data.json": "[1]"}, status=0) == 0
+    assert rejected({"limits.yaml": limit_range("512Mi")}) == 21, "unchanged workloads are under the new LimitRange"
+    in_shop = {"limits.yaml": limit_range(), "new.yaml": deployment(namespace="shop")}
+    assert rejected(in_shop, args=["-n", "shop"]) == 1
