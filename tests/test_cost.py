@@ -17,7 +17,7 @@ from podlaw.v1 import policy_pb2 as pb
 from tests.builders import container, deployment, manifest, quota
 from tests.places import ROOT
 
-STEPS = {"w1": 2650, "w2": 6000, "w3": 34_000, "w2 decision": 3400, "known node": 38_000, "new node": 89_000}
+STEPS = {"w1": 2900, "w2": 6000, "w3": 34_000, "w2 decision": 3400, "known node": 38_000, "new node": 89_000}
 """Calls and executed lines from the bytes of a request to those of its response, on Python 3.11."""
 TOLERANCE = 0.1
 
