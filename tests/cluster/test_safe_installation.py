@@ -5,13 +5,16 @@ Without `--registration`, that process has the routes of 0.15.0.
 """
 
 import json
+import os
 import re
 import shlex
 import ssl
+import subprocess
 from base64 import b64decode, b64encode
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import ExitStack, closing, contextmanager, suppress
 from http.client import HTTPSConnection
+from pathlib import Path
 from threading import Event
 
 import pytest
@@ -20,7 +23,7 @@ import yaml
 
 from tests.builders import container, deployment, limit_range, namespace, pod, within
 from tests.chart.helm import helm, house_rules, rendered
-from tests.cluster.api_server import free_ports
+from tests.cluster.api_server import PROGRAMS, free_ports
 from tests.cluster.chart_release import CONFIGURATIONS, OWN, release, start_webhook
 from tests.cluster.control_plane import KEEP_STATUS, control_plane
 from tests.cluster.service_proxy import service_proxy
@@ -249,12 +252,14 @@ def test_a_plain_path_that_is_written_back_stays_closed(cluster, proxy, tmp_path
 
 
 def test_an_emulated_version_must_be_set_because_helm_does_not_see_it(tmp_path):
-    with control_plane(tmp_path, "--emulated-version=1.33") as cluster:
+    version = subprocess.check_output([Path(os.environ[PROGRAMS], "kube-apiserver"), "--version"], text=True)
+    previous = f"1.{int(version.split('.')[1]) - 1}"  # an API server emulates only the last three minor versions
+    with control_plane(tmp_path, f"--emulated-version={previous}") as cluster:
         cluster.apply(namespace("policy"))
-        for values in ({}, {"service": {"controlPlane": "1.33"}}):
+        for values in ({}, {"service": {"controlPlane": previous}}):
             release(cluster, "upgrade", "--install", values=values)
             service = cluster.call("GET", "/apis/apps/v1/namespaces/policy/deployments/podlaw")[1]
-            assert ("--control-plane=1.33" in json.dumps(service)) == bool(values)
+            assert (f"--control-plane={previous}" in json.dumps(service)) == bool(values)
 
 
 def kustomization(cluster, _):
