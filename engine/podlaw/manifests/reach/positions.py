@@ -44,6 +44,8 @@ class Deployments:
     """The objects that may be in any cluster, each with those clusters of its unit that are only assumed for it."""
     further_namespaces: dict[Origin, set[str]] = field(default_factory=lambda: defaultdict(set))
     """Where objects may be deployed, besides the namespace that they were read into."""
+    namespaces_of_files: dict[str, set[str]] = field(default_factory=lambda: defaultdict(set))
+    """The same for the constraints that could not be read, by their file."""
     target_namespaces: dict[Origin, set[str]] = field(default_factory=dict)
     """Where objects without a namespace go, if each of their deployers names one."""
     release_paths: dict[str, list[str]] = field(default_factory=lambda: defaultdict(list))
@@ -153,7 +155,8 @@ class Positions:
             is_open = any(lacks_namespace(item, unit_has_one=unit_has_one) for item in in_file)
             namespace = EVERYWHERE if is_open else missing.namespace or EVERYWHERE
             environments = self._environments(owner.name, owner.split_from, missing.file)
-            yield Position(owner, namespace, environments, owner.clusters, owner.name), missing
+            for name in sorted({namespace, *self.deployments.namespaces_of_files.get(missing.file, ())}):
+                yield Position(owner, name, environments, owner.clusters, owner.name), missing
 
     def _locate(self, subject: Subject, owner: Documents) -> Iterator[Position]:
         origin = origin_of(subject)
