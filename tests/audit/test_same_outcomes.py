@@ -166,6 +166,44 @@ def test_a_manifest_beside_an_export(podlaw, tmp_path, written, exported, fails)
     assert (evaluated(podlaw, tmp_path)[1], audited(podlaw, tmp_path)[1]) == (fails, fails)
 
 
+def exported_from(cluster, *objects):
+    return [changed(item, ("metadata", "uid"), f"{cluster}-{item['metadata']['name']}") for item in objects]
+
+
+SHOP = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}}
+FULL = quota({"pods": "1"}) | {"status": {"hard": {"pods": "1"}, "used": {"pods": "1"}}}
+
+
+@pytest.mark.parametrize(
+    ("first", "second", "cluster", "stops"),
+    [
+        ([BOUNDS], [WIDE], "us", True),
+        ([SHOP, BOUNDS], [SHOP, changed(WIDE, ("metadata", "name"), "other")], "us", True),
+        ([SHOP], [SHOP, WIDE], "us", True),
+        ([FULL], [changed(FULL, ("status", "used", "pods"), "0")], "us", True),
+        ([SHOP, WIDE], [SHOP, WIDE], "us", False),
+        ([BOUNDS], [WIDE], "eu", False),
+        ([SHOP], [WIDE], "eu", False),
+    ],
+    ids=["namesakes", "other names", "only in one", "other usage", "equal", "edited copy", "one cluster"],
+)
+def test_the_exports_of_two_clusters_are_not_pooled(podlaw, tmp_path, first, second, cluster, stops):  # noqa: PLR0913, PLR0917
+    files = [
+        save(tmp_path / "a.yaml", *exported_from("eu", *first, deployment(LARGE))),
+        save(tmp_path / "b.yaml", *exported_from(cluster, *second)),
+    ]
+    ran = podlaw("audit", "-f", *files)
+    assert (ran.status, "Audit each cluster separately" in " ".join(ran.err.split())) == (2 * stops, stops), ran
+    assert podlaw("audit", "-f", files[0]).status != 2
+
+
+@pytest.mark.parametrize(("cluster", "fails"), [("us", True), ("eu", False)], ids=["another cluster", "edited copy"])
+def test_a_namesake_from_another_cluster_replaces_nothing(podlaw, tmp_path, cluster, fails):
+    first = save(tmp_path / "a.yaml", *exported_from("eu", BOUNDS), deployment(LARGE))
+    second = save(tmp_path / "b.yaml", *exported_from(cluster, WIDE))
+    assert (evaluated(podlaw, first)[1], evaluated(podlaw, first, second)[1]) == (True, fails)
+
+
 def test_a_field_in_snake_case_is_not_checked(podlaw, tmp_path):
     file = save(tmp_path / "all.yaml", BOUNDS, changed(pod(), ("spec", "init_containers"), [LARGE]))
     assert audited(podlaw, file)[0] == {"shop/web": "not checked"}
