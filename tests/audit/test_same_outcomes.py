@@ -171,37 +171,41 @@ def exported_from(cluster, *objects):
 
 
 SHOP = {"apiVersion": "v1", "kind": "Namespace", "metadata": {"name": "shop"}}
-FULL = quota({"pods": "1"}) | {"status": {"hard": {"pods": "1"}, "used": {"pods": "1"}}}
+OWN_KIND = SHOP | {"apiVersion": "servicebus.azure.com/v1"}
 
 
+@pytest.mark.parametrize("command", ["audit", "evaluate"])
 @pytest.mark.parametrize(
     ("first", "second", "cluster", "stops"),
     [
-        ([BOUNDS], [WIDE], "us", True),
-        ([SHOP, BOUNDS], [SHOP, changed(WIDE, ("metadata", "name"), "other")], "us", True),
-        ([SHOP], [SHOP, WIDE], "us", True),
-        ([FULL], [changed(FULL, ("status", "used", "pods"), "0")], "us", True),
-        ([SHOP, WIDE], [SHOP, WIDE], "us", False),
-        ([BOUNDS], [WIDE], "eu", False),
-        ([SHOP], [WIDE], "eu", False),
+        pytest.param([BOUNDS], [WIDE], "us", True, id="namesakes"),
+        pytest.param([SHOP], [SHOP, WIDE], "us", True, id="only in one"),
+        pytest.param([quota({"pods": "9"})], [quota({"pods": "9"})], "us", True, id="equal quotas"),
+        pytest.param([BOUNDS], [WIDE], "eu", False, id="edited copy"),
+        pytest.param([BOUNDS], [WIDE], "", False, id="copy without a UID"),
+        pytest.param([SHOP], [SHOP, WIDE], "eu", False, id="one cluster"),
+        pytest.param([WIDE, pod(name="db-0")], [pod(name="db-0")], "later", False, id="recreated Pod"),
+        pytest.param([SHOP, WIDE], [OWN_KIND], "azure", False, id="another API group"),
     ],
-    ids=["namesakes", "other names", "only in one", "other usage", "equal", "edited copy", "one cluster"],
 )
-def test_the_exports_of_two_clusters_are_not_pooled(podlaw, tmp_path, first, second, cluster, stops):  # noqa: PLR0913, PLR0917
+def test_the_exports_of_two_clusters_are_not_pooled(podlaw, tmp_path, command, first, second, cluster, stops):  # noqa: PLR0913, PLR0917
     files = [
         save(tmp_path / "a.yaml", *exported_from("eu", *first, deployment(LARGE))),
-        save(tmp_path / "b.yaml", *exported_from(cluster, *second)),
+        save(tmp_path / "b.yaml", *(exported_from(cluster, *second) if cluster else second)),
     ]
-    ran = podlaw("audit", "-f", *files)
-    assert (ran.status, "Audit each cluster separately" in " ".join(ran.err.split())) == (2 * stops, stops), ran
-    assert podlaw("audit", "-f", files[0]).status != 2
+    ran = podlaw(command, "-f", *files)
+    assert (ran.status, "check each cluster separately" in " ".join(ran.err.split())) == (2 * stops, stops), ran
+    assert podlaw(command, "-f", files[0]).status != 2
 
 
-@pytest.mark.parametrize(("cluster", "fails"), [("us", True), ("eu", False)], ids=["another cluster", "edited copy"])
-def test_a_namesake_from_another_cluster_replaces_nothing(podlaw, tmp_path, cluster, fails):
-    first = save(tmp_path / "a.yaml", *exported_from("eu", BOUNDS), deployment(LARGE))
-    second = save(tmp_path / "b.yaml", *exported_from(cluster, WIDE))
-    assert (evaluated(podlaw, first)[1], evaluated(podlaw, first, second)[1]) == (True, fails)
+@pytest.mark.parametrize("command", ["audit", "evaluate"])
+@pytest.mark.parametrize(("names", "status"), [(("a", "b"), 2), (("dev/all", "prod/all"), 1)], ids=["one unit", "two"])
+def test_a_folder_with_the_exports_of_two_clusters(podlaw, tmp_path, command, names, status):
+    for name, bounds in zip(names, (BOUNDS, WIDE), strict=True):
+        save(tmp_path / f"{name}.yaml", *exported_from(name, bounds, deployment(LARGE)))
+    ran = podlaw(command, "-f", tmp_path)
+    assert ("two clusters" in " ".join(ran.err.split())) == (status == 2), ran
+    assert ran.status == status, ran
 
 
 def test_a_field_in_snake_case_is_not_checked(podlaw, tmp_path):

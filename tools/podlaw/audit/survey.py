@@ -4,7 +4,7 @@ The *surrounding* objects are LimitRanges, quotas, Namespaces and classes.
 """
 
 from collections import defaultdict
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any, Final
@@ -17,10 +17,10 @@ from podlaw.manifests.decoding.decoder import ManifestError
 from podlaw.manifests.documents import MAX_OBJECTS, PAGE, Reader
 from podlaw.manifests.documents import Place as Origin
 from podlaw.manifests.json_path import at
-from podlaw.manifests.objects.stored_pods import are_from_two_clusters, is_stored
+from podlaw.manifests.objects.stored_pods import is_stored
 from podlaw.manifests.problems.notices import Notice
 from podlaw.manifests.units.state import SURROUNDINGS, ClusterState
-from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, QUOTA, ObjectKey, Source, Subject, without_usage
+from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, QUOTA, Source, Subject, without_usage
 from podlaw.workloads.answer import AFTER_ERROR
 from podlaw.workloads.placing.node_files import node_files
 
@@ -54,7 +54,7 @@ def survey(files: Iterable[tuple[str, str]], constraints: Iterable[Subject] = ()
 
     ``constraints`` also apply to the files that are from no cluster, unless these have objects with the same names.
 
-    :raises ManifestError: if there are too many objects, or if the files are from clusters with other constraints.
+    :raises ManifestError: if there are too many objects, or exports of two clusters.
     """
     result = Survey()
     readers: dict[str, Reader] = {}
@@ -64,13 +64,14 @@ def survey(files: Iterable[tuple[str, str]], constraints: Iterable[Subject] = ()
             _survey_file(result, file, cluster, reader)
         except OSError as error:
             result.errors.append(f"{file}: {error.strerror or error}")
+        if reader.second_cluster:
+            raise ManifestError(reader.second_cluster)
         if reader.is_over_limit:  # its other LimitRanges and quotas were not read
             raise ManifestError(
                 f"{file}: has too many objects, over {MAX_OBJECTS:,}: split it, for example by namespace"
             )
 
     if "" in readers:
-        _check_one_cluster(readers[""].documents.state.objects)
         result.rivals = _find_rivals(readers[""].documents.state.objects)
         for subject in constraints:
             readers[""].documents.state.add_stored(subject)
@@ -78,22 +79,6 @@ def survey(files: Iterable[tuple[str, str]], constraints: Iterable[Subject] = ()
     for cluster, reader in readers.items():
         _add_cluster(result, cluster, reader)
     return result
-
-
-def _check_one_cluster(objects: Sequence[Subject]) -> None:
-    """Raise :class:`ManifestError` if the constraints of one cluster would count for another."""
-    constraints: dict[str, dict[ObjectKey, Any]] = defaultdict(dict)
-    for item in (item for item in objects if item.kind in LIMITING):
-        constraints[item.file][item.object_key] = item.value.get("spec"), item.value.get("status")
-
-    earliest: dict[ObjectKey, Subject] = {}
-    for item in (item for item in objects if is_stored(item.value)):
-        other = earliest.setdefault(item.object_key, item)
-        if are_from_two_clusters(other, item) and constraints[other.file] != constraints[item.file]:
-            raise ManifestError(
-                f"{other.file} and {item.file} seem to be from two clusters, because each has its own {item.title}, "
-                "and their LimitRanges or quotas differ. Audit each cluster separately."
-            )
 
 
 def _find_rivals(objects: Iterable[Subject]) -> tuple[str, ...]:

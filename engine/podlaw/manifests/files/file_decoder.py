@@ -99,7 +99,7 @@ class FileDecoder:
         file = UnreadableFile(source.template or source.data, self._kinds)
         reason = f"the LimitRanges or quotas in the {title} {source.label} were not applied"
         missing = [
-            MissingConstraints(namespace or self._namespace, reason, source.label)
+            MissingConstraints(namespace or self._namespace, reason, source.label, written_namespace=namespace)
             for namespace in file.limited_namespaces(source.label)
         ]
         return ReadResult(unchecked=[Notice(title, remedy, source.label, line)], missing_constraints=missing)

@@ -21,12 +21,6 @@ def is_stored(value: Any) -> bool:
     return bool(text_at(value, "metadata", "uid"))
 
 
-def are_from_two_clusters(first: Subject, second: Subject) -> bool:
-    """Whether two files have stored objects of one name that no cluster can have at the same time."""
-    uids = {text_at(subject.value, "metadata", "uid") for subject in (first, second)}
-    return len(uids - {""}) > 1 and first.object_key == second.object_key and first.file != second.file
-
-
 def last_applied(stored: Any) -> Any:
     """Return the manifest that kubectl applied last, None if it is not known."""
     try:

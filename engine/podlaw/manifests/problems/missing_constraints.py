@@ -28,6 +28,8 @@ class MissingConstraints(NamedTuple):
     """Whether the input shows that there are constraints. A folder that was not read only may have some."""
     advice: str = ""
     """How to make them known, if correcting the file is not the way."""
+    written_namespace: str | None = None
+    """What a file that could not be read names as their namespace. None for any other cause."""
 
 
 def may_be_same(namespace: str, other: str) -> bool:

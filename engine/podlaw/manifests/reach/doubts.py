@@ -18,7 +18,6 @@ from collections.abc import Callable, Container, Hashable, Iterable, Iterator, S
 from functools import cache
 from itertools import chain, product
 
-from podlaw.manifests.objects.stored_pods import are_from_two_clusters
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE, may_be_same
 from podlaw.manifests.problems.variables import VARIABLE
 from podlaw.manifests.reach.clusters import are_apart
@@ -156,7 +155,7 @@ class Reach:
         if constraint.position.namespace not in (workloads.namespace, EVERYWHERE):
             return False  # they would meet in another namespace than that of the applied ones
         for other in _list_applied(workloads):
-            if (other.kind, other.name) != (subject.kind, subject.name) or are_from_two_clusters(subject, other):
+            if (other.kind, other.name) != (subject.kind, subject.name):
                 continue
             if subject.file in self._picked_files or other.file in self._picked_files:
                 return True

@@ -40,7 +40,7 @@ def find_deployments(deployed: Deployed, units: Units, reader: UnitReader) -> De
             deployments.release_paths[content.unit.name] += (release.path for release in installing)
 
     _note_unfollowed_targets(deployed, reader, deployments)
-    _note_moved_templates(deployed, units, reader, deployments)
+    _note_moved_templates(deployed, units, deployments)
     _note_unrendered_deployers(deployed, _list_unrendered_deployers(units, reader), deployments)
     return deployments
 
@@ -55,15 +55,16 @@ def _note_unfollowed_targets(deployed: Deployed, reader: UnitReader, deployments
             _note_unseen_route(content, target, deployments)
 
 
-def _note_moved_templates(deployed: Deployed, units: Units, reader: UnitReader, deployments: Deployments) -> None:
+def _note_moved_templates(deployed: Deployed, units: Units, deployments: Deployments) -> None:
     templates = defaultdict(list)
-    for missing in {missing for unit in units.all for missing in unit.missing_constraints if missing.file}:
-        templates[real(missing.file)].append(missing)
+    for missing in {missing for unit in units.all for missing in unit.missing_constraints}:
+        if missing.written_namespace is not None:
+            templates[real(missing.file)].append(missing)
 
     for _, target in deployed.all_targets() if templates else ():
         paths = deployed.list_target(target) if target.namespace and deployed.may_be_from_upstream(target) else ()
         for missing in (missing for path in paths for missing in templates.get(path, ())):
-            if target.moves_all or missing.namespace == (reader.namespace or "default"):
+            if target.moves_all or not missing.written_namespace:
                 deployments.namespaces_of_files[missing.file].add(target.namespace)
 
 
