@@ -3,9 +3,9 @@
 from collections.abc import Iterable, Sequence
 from typing import Any
 
-from podlaw.evaluation.doubts.upgrade_start import UpgradeStart, start_of_upgrade
 from podlaw.manifests.units.contents import Documents
 from podlaw.messages.requests.cluster_versions import ClusterVersions, choose_versions
+from podlaw.messages.requests.upgrade_start import UpgradeStart, start_of_upgrade
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
 from podlaw.workloads.placing.node_files import first_node, node_files

@@ -20,13 +20,13 @@ from podlaw.engine.dependent_findings import DependentFindings
 from podlaw.engine.questions import minor_of
 from podlaw.engine.verdict import UNDECIDED_RULE, UNREADABLE_FIELD
 from podlaw.evaluation.call import evaluate
-from podlaw.evaluation.doubts.field_reads import field_reads_by_rule
 from podlaw.evaluation.doubts.lost_reads import find_logged_lost_reads
 from podlaw.evaluation.doubts.possible_rejections import drop_doubts
 from podlaw.evaluation.doubts.withdrawal import withdraw_rejection
 from podlaw.manifests.json_path import items_at, text_at
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import Subject
+from podlaw.messages.responses.field_reads import field_reads_by_rule
 from podlaw.messages.responses.outcome import rejections_among
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer

@@ -20,9 +20,9 @@ from podlaw.conformance.replaying import CaseResult, Target, replay_on_service
 from podlaw.engine import Policy
 from podlaw.engine.earlier_digests import earlier_digests
 from podlaw.engine.policy import shipped_policy
-from podlaw.evaluation.doubts.field_reads import field_reads_message
 from podlaw.manifests.json_path import at
 from podlaw.manifests.objects.names import owner_of
+from podlaw.messages.responses.field_reads import field_reads_message
 from podlaw.v1 import policy_pb2 as pb
 
 _HOST_NETWORK: Final = ("spec", "hostNetwork")
