@@ -206,14 +206,11 @@ def workload(kind, group, spec, **status):
     ],
 )
 def test_a_workload_without_pods_counts_as_many_as_it_wants(audit, given, wanted):
-    facts = audit([given, limit_range()], status=int(wanted > 0))
-    refused = [fact["count"] for fact in of(facts, "refused")]
-    if wanted:
-        assert refused == [wanted]
-        assert of(facts, "left") == []
-    else:
-        assert refused == []
-        assert of(facts, "left") == [{"reason": f"{given['kind']} that needs no Pods", "count": 1}]
+    """One that wants none counts once, and requests nothing."""
+    facts = audit([given, limit_range()], status=1)
+    assert [fact["count"] for fact in of(facts, "refused")] == [wanted or 1]
+    assert sum(fact["count"] for fact in of(facts, "reserved") if fact["resource"] == "pods") == 1000 * wanted
+    assert of(facts, "left") == []
 
 
 def test_replicas_count_once(podlaw, tmp_path):
@@ -262,10 +259,10 @@ def test_claims_of_ephemeral_volumes_count_once(podlaw, tmp_path):
 
 
 def test_nothing_counts_zero_times(audit):
-    """Neither a workload without replicas nor a request of nothing is a finding."""
+    """Neither a workload without replicas nor a request of nothing adds a total."""
     nothing = pod("aaaaa", resources={"requests": {"cpu": "0"}})
-    facts = audit([deployment(0, {"limits": {"memory": "2Gi"}}), limit_range(), nothing])
-    assert of(facts, "answered") == [{"kind": "Pod", "count": 1}]
+    facts = audit([deployment(0, {"limits": {"memory": "1Gi"}}), limit_range(), nothing])
+    assert of(facts, "answered") == [{"kind": "Pod", "count": 2}]
     for one in facts:
         assert one["count"]
 
@@ -705,8 +702,8 @@ def test_mistakes(podlaw, options, text):
     assert text in ran.err
 
 
-def test_strict_fails_if_all_workloads_are_idle(audit):
-    assert of(audit([workload("Deployment", "apps", {"replicas": 0})], "--strict", status=1), "answered") == []
+def test_strict_fails_if_all_pods_have_finished(audit):
+    assert of(audit([pod("aaaaa", phase="Succeeded")], "--strict", status=1), "answered") == []
 
 
 def test_a_rejected_limit_range_is_not_called_a_pod(podlaw, tmp_path):

@@ -116,16 +116,14 @@ def test_the_exit_status(podlaw, tmp_path, objects, status):
     assert ("✗" in ran.out) == bool(status), ran.out
 
 
-LARGE_WORKLOAD = deployment(LARGE)
 OWNER = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "uid": "2", "controller": True}
 INTENDED = {
     "the replacement of a Pod gets new defaults": [BOUNDS, stored(ANNOTATED_POD)],
     "nothing replaces a finished Pod": [BOUNDS, stored(pod(LARGE)) | {"status": {"phase": "Succeeded"}}],
-    "a workload without replicas creates no Pod": [BOUNDS, changed(LARGE_WORKLOAD, ("spec", "replicas"), 0)],
-    "the template of its Deployment replaces that of a ReplicaSet": [
+    "the template of its Deployment has replaced that of a ReplicaSet without Pods": [
         BOUNDS,
         deployment(),
-        changed(LARGE_WORKLOAD, ("metadata", "ownerReferences"), [OWNER]) | {"kind": "ReplicaSet"},
+        changed(deployment(LARGE, replicas=0), ("metadata", "ownerReferences"), [OWNER]) | {"kind": "ReplicaSet"},
     ],
 }
 """The inputs for which only `evaluate` fails, by the reason."""

@@ -16,7 +16,6 @@ from tests.workloads.stored import stored
         (2, "NetworkPolicy", "2 NetworkPolicies"),
         (2, "Gateway", "2 Gateways"),
         (2, "Endpoints", "2 Endpoints"),
-        (2, "Job that needs no Pods", "2 Jobs that need no Pods"),
         (2000, "ReplicaSet of a workload", "2,000 ReplicaSets of workloads"),
     ],
 )

@@ -30,9 +30,10 @@ from podlaw.audit.sides import Sides, with_proposed_ranges
 from podlaw.manifests.decoding.read_error import ReadError
 from podlaw.manifests.json_path import items_at, text_at
 from podlaw.manifests.objects.kinds import shipped_kinds
+from podlaw.manifests.objects.old_revisions import find_old_revisions
 from podlaw.manifests.objects.stored_pods import is_exported_pod
 from podlaw.manifests.problems.empty_amounts import documents_as_applied
-from podlaw.manifests.problems.skipped import NEEDS_NO_PODS, OF_WORKLOAD
+from podlaw.manifests.problems.skipped import OF_WORKLOAD
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import CLAIM, KINDS, LIMITING, POD, Subject
 from podlaw.messages.requests.nearest_version import NEAREST_VERSION
@@ -84,12 +85,17 @@ def count_manifests(sides: Sides, documents: Documents, cluster: str, running_po
     owners = {text_at(subject.owner.value, "metadata", "uid") for subject in documents.subjects if subject.owner} - {""}
     _relabel_skipped(tally, documents, owners)
     trials = {doubt.name for unit in evaluated[-1].units for doubt in unit.doubtful_constraints}
-    for by_side in objects:
+    last_answers = [by_side[-1].alone for by_side in objects]
+    represented = _find_represented(last_answers, owners)
+    for position, by_side in enumerate(objects):
         answers = [parts.alone for parts in by_side]
         subject = answers[-1].subject
+        kind, _, _ = subject.object_key
         label = _label(subject, answers[-1].unit or cluster)
-        if not is_existing_pod(subject.owner.value if subject.owner else subject.value, subject.object_key[0]):
-            tally.update(_count_alone(label, answers, owners, sides))
+        if position in represented:
+            tally.update([(RowKind.SKIPPED, kind + OF_WORKLOAD)] if subject.kind in (POD, kind) else [])
+        elif not is_existing_pod(_manifest_of(subject), kind):
+            tally.update(_count_alone(label, answers, sides))
         elif answers[-1].doubt in trials:  # `counting` has the other rows about that Pod
             tally.update(doubt_rows(label, answers))
         tally.update(_new_shared_rows(by_side, label.cluster, is_comparison=is_comparison))
@@ -190,25 +196,53 @@ def _label(subject: Subject, cluster: str) -> Label:
     return Label(PLANNED if owner else RUNNING, title, subject.namespace, cluster)
 
 
-def _count_alone(label: Label, answers: Sequence[Answer], owners: Container[str], sides: Sides) -> Tally:
-    """Return the rows about a Pod or claim alone, for all its replicas. ``owners`` are the uids of all workloads."""
+def _count_alone(label: Label, answers: Sequence[Answer], sides: Sides) -> Tally:
+    """Return the rows about a Pod or claim alone, for all its replicas. Without any, it counts once."""
     subject = answers[-1].subject
-    manifest = subject.owner.value if subject.owner else subject.value
-    kind, _, _ = subject.object_key
     if subject.kind not in (POD, CLAIM):
         return Counter()
-    if _is_made_from_template(manifest, kind, owners):
-        return Counter([(RowKind.SKIPPED, kind + OF_WORKLOAD)] if subject.kind in (POD, kind) else [])
-    replicas = subject.owner.wanted if subject.owner else 1
-    if not replicas and not subject.error:
-        return Counter([(RowKind.SKIPPED, kind + NEEDS_NO_PODS)] if subject.kind == POD else [])
-
     if error := find_error(answers):
         return Counter([(RowKind.ERROR, subject.place, label.title, error)])
+
     rows = count_rows(label, answers, sides.last_policy)
     if not answers[-1].reason:
         rows[RowKind.IN_NAMESPACE, label.cluster, label.namespace, PLANNED] = 1
+    replicas = subject.owner.wanted if subject.owner else 1
+    if not replicas:
+        return Counter({row: amount for row, amount in rows.items() if row[0] != RowKind.REQUESTS})
     return Counter({row: amount * replicas for row, amount in rows.items()})
+
+
+def _manifest_of(subject: Subject) -> Any:
+    return subject.owner.value if subject.owner else subject.value
+
+
+def _find_represented(answers: Sequence[Answer], owners: Container[str]) -> set[int]:
+    """Return the positions of the objects, such as ReplicaSets, that add nothing to the answer about their owner.
+
+    ``owners`` are the uids of all workloads.
+    """
+    keys = [(answer.unit, *answer.subject.object_key) for answer in answers]
+    present = set(keys)
+    failing = {key for key, answer in zip(keys, answers, strict=True) if answer.fails}
+    # The running Pod that owns the claim of an ephemeral volume is not among the answers, but its template is.
+    volumes = [answer for answer in answers if "ephemeral" in answer.subject.path]
+    with_failing_volumes = {(volume.unit, volume.subject.namespace) for volume in volumes if volume.fails}
+
+    represented = find_old_revisions([_manifest_of(answer.subject) for answer in answers])
+    for position, answer in enumerate(answers):
+        subject = answer.subject
+        kind, namespace, _ = subject.object_key
+        if not _is_made_from_template(_manifest_of(subject), kind, owners):
+            continue
+        references = items_at(_manifest_of(subject), "metadata", "ownerReferences")
+        makers = {(answer.unit, text_at(owner, "kind"), namespace, text_at(owner, "name")) for owner in references}
+        is_idle = subject.owner is not None and not subject.owner.wanted
+        is_harmless = not answer.fails and not answer.has_error
+        is_failing_volume = subject.kind == CLAIM and (answer.unit, namespace) in with_failing_volumes
+        if is_harmless or is_failing_volume or makers & failing or (is_idle and makers & present):
+            represented.add(position)
+    return represented
 
 
 def _is_made_from_template(manifest: Any, kind: str, owners: Container[str]) -> bool:

@@ -11,9 +11,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.json_path import at, text_at
-from podlaw.manifests.objects.kinds import Kinds
 from podlaw.manifests.objects.names import workload_name
-from podlaw.manifests.objects.openshift import TEMPLATE
 from podlaw.manifests.objects.pod_groups import has_ended
 from podlaw.manifests.objects.stored_pods import (
     as_created,
@@ -23,7 +21,7 @@ from podlaw.manifests.objects.stored_pods import (
     may_have_been_resized,
 )
 from podlaw.manifests.objects.workloads import ephemeral_claims
-from podlaw.manifests.problems.skipped import NEEDS_NO_PODS, NO_NEW_OBJECT
+from podlaw.manifests.problems.skipped import NO_NEW_OBJECT
 from podlaw.manifests.units.subjects import CLAIM, POD, Subject, generated_name
 from podlaw.messages.requests.request import admission_inputs
 
@@ -33,7 +31,7 @@ _SERVER_METADATA: Final = ("uid", "resourceVersion", "creationTimestamp", "manag
 _KINDS_BY_INPUT: Final = {"pod": POD, "persistentVolumeClaim": CLAIM}
 """The inputs of rules that are the object itself, with their kinds."""
 
-_FINISHED: Final = "finished Pod"
+FINISHED: Final = "finished Pod"
 
 
 class Found(NamedTuple):
@@ -99,11 +97,6 @@ def namespace_of(value: Any) -> str:
     return text_at(value, "metadata", "namespace") or "default"
 
 
-def idle_reasons(kinds: Kinds) -> set[str]:
-    """Return the reasons for skipping which mean that an object has no Pods at the moment."""
-    return {_FINISHED, TEMPLATE + NEEDS_NO_PODS, *(name + NEEDS_NO_PODS for _, name in kinds.by_group)}
-
-
 def _has_ephemeral_volumes(pod: dict[str, Any]) -> bool:
     volumes = at(pod, ("spec", "volumes"))
     if not isinstance(volumes, list):
@@ -116,7 +109,7 @@ def _replacement_for(pod: dict[str, Any]) -> Found | Left:
     metadata = pod["metadata"]
     namespace = metadata.get("namespace") or "default"
     if has_ended(pod) and is_stored(pod):
-        return Left(_FINISHED)
+        return Left(FINISHED)
     if not isinstance(namespace, str):
         return Left("has a namespace that is not a text", is_error=True)
 

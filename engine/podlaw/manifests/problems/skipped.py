@@ -8,23 +8,20 @@ from typing import Final
 
 NO_KIND: Final = "(no kind)"
 NO_NEW_OBJECT: Final = "entry of a decision log that is not about a new object"
-# These two follow a kind.
 OF_WORKLOAD: Final = " of a workload"
-NEEDS_NO_PODS: Final = " that needs no Pods"
+"""It follows a kind."""
 
 _PLURAL_PHRASES: Final = {NO_KIND: NO_KIND, NO_NEW_OBJECT: "entries of a decision log that are not about a new object"}
-_PLURAL_ENDINGS: Final = {OF_WORKLOAD: " of workloads", NEEDS_NO_PODS: " that need no Pods"}
 
 
 def describe_skipped(number: int, key: str) -> str:
-    """Return a text such as "3 Events" or "2 Jobs that need no Pods"."""
+    """Return a text such as "3 Events" or "2 Jobs of workloads"."""
     return f"{number:,} {key if number == 1 else _plural_of_key(key)}"
 
 
 def _plural_of_key(key: str) -> str:
-    for ending, plural_ending in _PLURAL_ENDINGS.items():
-        if key.endswith(ending):
-            return _plural_of_noun(key.removesuffix(ending)) + plural_ending
+    if key.endswith(OF_WORKLOAD):
+        return f"{_plural_of_noun(key.removesuffix(OF_WORKLOAD))} of workloads"
     return _PLURAL_PHRASES.get(key) or _plural_of_noun(key)
 
 
