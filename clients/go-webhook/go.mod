@@ -8,7 +8,7 @@ require (
 	k8s.io/api v0.35.4
 	k8s.io/apimachinery v0.35.4
 	k8s.io/client-go v0.35.4
-	podlaw.dev/client v0.16.0
+	podlaw.dev/client v0.17.0
 )
 
 require (

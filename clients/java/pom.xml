@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>dev.podlaw</groupId>
   <artifactId>podlaw-client</artifactId>
-  <version>0.16.0</version>
+  <version>0.17.0</version>
 
   <properties>
     <maven.compiler.source>11</maven.compiler.source>

@@ -81,7 +81,7 @@ spec:
         - --insecure # the NetworkPolicy says who may call; docs/deploy.md describes TLS and tokens
         - --workers=2
         - --delay=5
-        image: podlaw:0.16.0
+        image: podlaw:0.17.0
         resources:
           limits:
             memory: 1Gi

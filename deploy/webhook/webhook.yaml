@@ -217,7 +217,7 @@ spec:
         - --registration=podlaw
         - --workers=2
         - --delay=5
-        image: podlaw:0.16.0
+        image: podlaw:0.17.0
         resources:
           limits:
             memory: 1Gi

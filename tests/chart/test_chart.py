@@ -47,6 +47,7 @@ def test_the_kustomizations_are_those_of_the_chart():
         "ce46cd4",
         "1dffe8e",
         "48c578e",
+        "9837553",
     ],
 )
 def test_the_values_of_a_release_are_still_the_defaults(release):
