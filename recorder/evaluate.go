@@ -21,6 +21,7 @@ var facets = map[string]func(*evaluation) (any, error){
 	"podLimits":               (*evaluation).podLimits,
 	"limitRangerPodRequests":  (*evaluation).limitRangerPodRequests,
 	"limitRangerPodLimits":    (*evaluation).limitRangerPodLimits,
+	"quantity":                (*evaluation).quantity,
 	"scheduling":              (*evaluation).scheduling,
 	"emptyDirMemorySize":      (*evaluation).emptyDirMemorySize,
 

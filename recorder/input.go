@@ -22,6 +22,8 @@ type input struct {
 	Subresource string `json:"subresource"`
 	Stored      bool   `json:"stored"`
 
+	Quantity *string `json:"quantity"`
+
 	Pod            json.RawMessage   `json:"pod"`
 	OldPod         json.RawMessage   `json:"oldPod"`
 	Claim          json.RawMessage   `json:"persistentVolumeClaim"`

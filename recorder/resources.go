@@ -50,6 +50,19 @@ func quantitiesOf[Name ~string, List ~map[Name]resource.Quantity](list List) qua
 	return out
 }
 
+// quantity says whether a text is a quantity and, if so, gives its exact value and its canonical form.
+func (e *evaluation) quantity() (any, error) {
+	if e.Quantity == nil {
+		return nil, errMissing
+	}
+	parsed, err := resource.ParseQuantity(*e.Quantity)
+	if err != nil {
+		return map[string]any{"valid": false}, nil
+	}
+	canonical := parsed.String()
+	return map[string]any{"valid": true, "value": parsed.AsDec().String(), "canonical": canonical}, nil
+}
+
 func annotationOf(pod *api.Pod) *string {
 	text := pod.Annotations["kubernetes.io/limit-ranger"]
 	return &text
