@@ -129,7 +129,10 @@ def test_an_unknown_amount_is_not_a_missing_one():
     rejection = pb.Finding(severity=pb.SEVERITY_REFUSED, reported=True, summary="Set a cpu limit")
     documents = read(POD.replace("3Gi", "1Gi, cpu: ${CPU}"))
     (answer,) = answers(
-        documents, pb.EvaluateRequest(), lambda _: pb.EvaluateResponse(verdict={"findings": [rejection]})
+        documents,
+        pb.EvaluateRequest(),
+        lambda _: pb.EvaluateResponse(verdict={"findings": [rejection]}),
+        has_house_rules=lambda: False,
     )
     assert (answer.outcome, answer.findings) == ("not checked", [])
 

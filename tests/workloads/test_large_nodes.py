@@ -22,7 +22,7 @@ def evaluated(policy, *objects):
         return client.ask(request)
 
     documents = read_sources([Source("all.yaml", "\n---\n".join(map(json.dumps, objects)).encode())])
-    return list(answers(documents, pb.EvaluateRequest(), ask)), sum(sent)
+    return answers(documents, pb.EvaluateRequest(), ask, has_house_rules=lambda: False), sum(sent)
 
 
 def crowd(count, cpu="900", sizes=1000):

@@ -2018,8 +2018,8 @@ type EvaluateManifestsResponse struct {
 	// A report on the node, including the Pods from the files that run on it. Set only if the request has a node with a
 	// summary.
 	NodeReport *NodeReport `protobuf:"bytes,5,opt,name=node_report,json=nodeReport,proto3" json:"node_report,omitempty"`
-	// REJECTED if any object is rejected. ADMITTED only if there is at least one object, and all input was read and
-	// checked.
+	// The verdict on all objects together. REJECTED if an object is rejected, or if a quota lacks room for the replicas.
+	// ADMITTED only if there is at least one object, all input was read and checked, and there are no failures.
 	Outcome Admission `protobuf:"varint,6,opt,name=outcome,proto3,enum=podlaw.v1.Admission" json:"outcome,omitempty"`
 	// Input that may create Pods that podlaw cannot see, such as a HelmRelease.
 	NotChecked []*Notice `protobuf:"bytes,7,rep,name=not_checked,json=notChecked,proto3" json:"not_checked,omitempty"`
@@ -2028,8 +2028,11 @@ type EvaluateManifestsResponse struct {
 	// Set if a LimitRange or quota in the files did not apply to a workload because one of them names no namespace.
 	// Repeat the call with one of these namespaces as `namespace`.
 	SuggestedNamespaces []string `protobuf:"bytes,9,rep,name=suggested_namespaces,json=suggestedNamespaces,proto3" json:"suggested_namespaces,omitempty"`
-	unknownFields       protoimpl.UnknownFields
-	sizeCache           protoimpl.SizeCache
+	// Everything for which `podlaw evaluate` exits with 1: the rejections, the shortages of quota, and the reasons for
+	// "not checked" whose cause is in the files.
+	Failures      []*Notice `protobuf:"bytes,10,rep,name=failures,proto3" json:"failures,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *EvaluateManifestsResponse) Reset() {
@@ -2125,16 +2128,23 @@ func (x *EvaluateManifestsResponse) GetSuggestedNamespaces() []string {
 	return nil
 }
 
-// A warning about the input, or why a part of it is not checked.
+func (x *EvaluateManifestsResponse) GetFailures() []*Notice {
+	if x != nil {
+		return x.Failures
+	}
+	return nil
+}
+
+// A failure, a warning about the input, or why a part of it is not checked.
 type Notice struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// What it is about, such as "HelmRelease shop/web".
 	Title string `protobuf:"bytes,1,opt,name=title,proto3" json:"title,omitempty"`
-	// The warning or the reason.
+	// The failure, the warning or the reason.
 	Text string `protobuf:"bytes,2,opt,name=text,proto3" json:"text,omitempty"`
 	// Where it is. Line and column are 0 if they are not known.
 	Place *Place `protobuf:"bytes,3,opt,name=place,proto3" json:"place,omitempty"`
-	// The stable name of a warning.
+	// The stable name of a failure or warning.
 	Name          string `protobuf:"bytes,4,opt,name=name,proto3" json:"name,omitempty"`
 	unknownFields protoimpl.UnknownFields
 	sizeCache     protoimpl.SizeCache
@@ -2222,7 +2232,8 @@ type ObjectAnswer struct {
 	Shortages []string `protobuf:"bytes,9,rep,name=shortages,proto3" json:"shortages,omitempty"`
 	// What differs in the version that compare_with names.
 	Comparison *VersionComparison `protobuf:"bytes,10,opt,name=comparison,proto3" json:"comparison,omitempty"`
-	// Whether the object is admitted, rejected or not checked.
+	// Whether the object is admitted, rejected or not checked. For a workload, this is about one Pod or PVC, so use the
+	// outcome of the whole response to decide whether all replicas are created.
 	Outcome Admission `protobuf:"varint,11,opt,name=outcome,proto3,enum=podlaw.v1.Admission" json:"outcome,omitempty"`
 	// Why the object is not checked.
 	Reason string `protobuf:"bytes,12,opt,name=reason,proto3" json:"reason,omitempty"`
@@ -7116,7 +7127,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x04user\x18\r \x01(\v2\x0f.podlaw.v1.UserR\x04user\"6\n" +
 	"\fManifestFile\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x12\n" +
-	"\x04text\x18\x02 \x01(\tR\x04text\"\x83\x04\n" +
+	"\x04text\x18\x02 \x01(\tR\x04text\"\xb2\x04\n" +
 	"\x19EvaluateManifestsResponse\x121\n" +
 	"\aobjects\x18\x01 \x03(\v2\x17.podlaw.v1.ObjectAnswerR\aobjects\x12\x16\n" +
 	"\x06errors\x18\x02 \x03(\tR\x06errors\x12K\n" +
@@ -7128,7 +7139,9 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\vnot_checked\x18\a \x03(\v2\x11.podlaw.v1.NoticeR\n" +
 	"notChecked\x12-\n" +
 	"\bwarnings\x18\b \x03(\v2\x11.podlaw.v1.NoticeR\bwarnings\x121\n" +
-	"\x14suggested_namespaces\x18\t \x03(\tR\x13suggestedNamespaces\x1a:\n" +
+	"\x14suggested_namespaces\x18\t \x03(\tR\x13suggestedNamespaces\x12-\n" +
+	"\bfailures\x18\n" +
+	" \x03(\v2\x11.podlaw.v1.NoticeR\bfailures\x1a:\n" +
 	"\fSkippedEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\x05R\x05value:\x028\x01\"n\n" +
@@ -7827,117 +7840,118 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	2,   // 54: podlaw.v1.EvaluateManifestsResponse.outcome:type_name -> podlaw.v1.Admission
 	21,  // 55: podlaw.v1.EvaluateManifestsResponse.not_checked:type_name -> podlaw.v1.Notice
 	21,  // 56: podlaw.v1.EvaluateManifestsResponse.warnings:type_name -> podlaw.v1.Notice
-	56,  // 57: podlaw.v1.Notice.place:type_name -> podlaw.v1.Place
-	56,  // 58: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
-	48,  // 59: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
-	46,  // 60: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
-	25,  // 61: podlaw.v1.ObjectAnswer.edits:type_name -> podlaw.v1.TextEdit
-	26,  // 62: podlaw.v1.ObjectAnswer.answers:type_name -> podlaw.v1.Answer
-	23,  // 63: podlaw.v1.ObjectAnswer.comparison:type_name -> podlaw.v1.VersionComparison
-	2,   // 64: podlaw.v1.ObjectAnswer.outcome:type_name -> podlaw.v1.Admission
-	24,  // 65: podlaw.v1.VersionComparison.differences:type_name -> podlaw.v1.VerdictDifference
-	49,  // 66: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
-	56,  // 67: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
-	48,  // 68: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
-	30,  // 69: podlaw.v1.NodeReport.pods:type_name -> podlaw.v1.PodOnNode
-	52,  // 70: podlaw.v1.NodeReport.findings:type_name -> podlaw.v1.Finding
-	28,  // 71: podlaw.v1.NodeReport.pressures:type_name -> podlaw.v1.Pressure
-	29,  // 72: podlaw.v1.Pressure.pods:type_name -> podlaw.v1.Consumer
-	29,  // 73: podlaw.v1.Pressure.outside_pods:type_name -> podlaw.v1.Consumer
-	29,  // 74: podlaw.v1.Consumer.parts:type_name -> podlaw.v1.Consumer
-	54,  // 75: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
-	34,  // 76: podlaw.v1.PodOnNode.qos:type_name -> podlaw.v1.QualityOfService
-	79,  // 77: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
-	80,  // 78: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
-	35,  // 79: podlaw.v1.PodOnNode.fit:type_name -> podlaw.v1.Fit
-	38,  // 80: podlaw.v1.PodOnNode.cgroup:type_name -> podlaw.v1.Cgroup
-	37,  // 81: podlaw.v1.PodOnNode.containers:type_name -> podlaw.v1.ContainerOnNode
-	81,  // 82: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
-	39,  // 83: podlaw.v1.PodOnNode.storage:type_name -> podlaw.v1.LocalStorage
-	43,  // 84: podlaw.v1.PodOnNode.eviction:type_name -> podlaw.v1.Eviction
-	45,  // 85: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
-	52,  // 86: podlaw.v1.PodOnNode.findings:type_name -> podlaw.v1.Finding
-	33,  // 87: podlaw.v1.PodOnNode.unknown:type_name -> podlaw.v1.Unknown
-	30,  // 88: podlaw.v1.PodOnNode.after_fix:type_name -> podlaw.v1.PodOnNode
-	32,  // 89: podlaw.v1.PodOnNode.remarks:type_name -> podlaw.v1.Remark
-	31,  // 90: podlaw.v1.PodOnNode.usage_thresholds:type_name -> podlaw.v1.UsageThreshold
-	3,   // 91: podlaw.v1.UsageThreshold.can_be_first:type_name -> podlaw.v1.Decision
-	3,   // 92: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
-	36,  // 93: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
-	38,  // 94: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
-	82,  // 95: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
-	83,  // 96: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
-	40,  // 97: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
-	41,  // 98: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
-	40,  // 99: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
-	42,  // 100: podlaw.v1.LocalStorage.checks:type_name -> podlaw.v1.StorageCheck
-	3,   // 101: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
-	3,   // 102: podlaw.v1.Eviction.first_cycle:type_name -> podlaw.v1.Decision
-	44,  // 103: podlaw.v1.Eviction.victims:type_name -> podlaw.v1.Victim
-	84,  // 104: podlaw.v1.Eviction.to_reclaim:type_name -> podlaw.v1.Eviction.ToReclaimEntry
-	3,   // 105: podlaw.v1.Victim.evicted:type_name -> podlaw.v1.Decision
-	47,  // 106: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
-	52,  // 107: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
-	58,  // 108: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
-	59,  // 109: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
-	52,  // 110: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
-	58,  // 111: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
-	59,  // 112: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
-	11,  // 113: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
-	61,  // 114: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
-	11,  // 115: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
-	11,  // 116: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
-	62,  // 117: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
-	30,  // 118: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
-	58,  // 119: podlaw.v1.Verdict.removed:type_name -> podlaw.v1.Value
-	85,  // 120: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
-	4,   // 121: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
-	49,  // 122: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
-	51,  // 123: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
-	50,  // 124: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
-	54,  // 125: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
-	55,  // 126: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
-	56,  // 127: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
-	53,  // 128: podlaw.v1.Finding.alternative_steps:type_name -> podlaw.v1.AlternativeStep
-	56,  // 129: podlaw.v1.AlternativeStep.place:type_name -> podlaw.v1.Place
-	5,   // 130: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
-	49,  // 131: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
-	57,  // 132: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
-	56,  // 133: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
-	57,  // 134: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
-	86,  // 135: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
-	87,  // 136: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
-	88,  // 137: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
-	89,  // 138: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	90,  // 139: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
-	91,  // 140: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
-	49,  // 141: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
-	92,  // 142: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
-	50,  // 143: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
-	49,  // 144: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
-	51,  // 145: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
-	50,  // 146: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
-	65,  // 147: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
-	69,  // 148: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
-	70,  // 149: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
-	71,  // 150: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
-	66,  // 151: podlaw.v1.PolicyDescription.field_reads:type_name -> podlaw.v1.FieldReads
-	67,  // 152: podlaw.v1.FieldReads.fields:type_name -> podlaw.v1.FieldRead
-	68,  // 153: podlaw.v1.FieldRead.uses:type_name -> podlaw.v1.FieldUse
-	60,  // 154: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
-	6,   // 155: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
-	15,  // 156: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
-	18,  // 157: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
-	63,  // 158: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
-	14,  // 159: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
-	16,  // 160: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
-	20,  // 161: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
-	64,  // 162: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
-	159, // [159:163] is the sub-list for method output_type
-	155, // [155:159] is the sub-list for method input_type
-	155, // [155:155] is the sub-list for extension type_name
-	155, // [155:155] is the sub-list for extension extendee
-	0,   // [0:155] is the sub-list for field type_name
+	21,  // 57: podlaw.v1.EvaluateManifestsResponse.failures:type_name -> podlaw.v1.Notice
+	56,  // 58: podlaw.v1.Notice.place:type_name -> podlaw.v1.Place
+	56,  // 59: podlaw.v1.ObjectAnswer.place:type_name -> podlaw.v1.Place
+	48,  // 60: podlaw.v1.ObjectAnswer.verdict:type_name -> podlaw.v1.Verdict
+	46,  // 61: podlaw.v1.ObjectAnswer.orders:type_name -> podlaw.v1.Orders
+	25,  // 62: podlaw.v1.ObjectAnswer.edits:type_name -> podlaw.v1.TextEdit
+	26,  // 63: podlaw.v1.ObjectAnswer.answers:type_name -> podlaw.v1.Answer
+	23,  // 64: podlaw.v1.ObjectAnswer.comparison:type_name -> podlaw.v1.VersionComparison
+	2,   // 65: podlaw.v1.ObjectAnswer.outcome:type_name -> podlaw.v1.Admission
+	24,  // 66: podlaw.v1.VersionComparison.differences:type_name -> podlaw.v1.VerdictDifference
+	49,  // 67: podlaw.v1.VersionComparison.cause:type_name -> podlaw.v1.RuleReference
+	56,  // 68: podlaw.v1.TextEdit.place:type_name -> podlaw.v1.Place
+	48,  // 69: podlaw.v1.Answer.verdict:type_name -> podlaw.v1.Verdict
+	30,  // 70: podlaw.v1.NodeReport.pods:type_name -> podlaw.v1.PodOnNode
+	52,  // 71: podlaw.v1.NodeReport.findings:type_name -> podlaw.v1.Finding
+	28,  // 72: podlaw.v1.NodeReport.pressures:type_name -> podlaw.v1.Pressure
+	29,  // 73: podlaw.v1.Pressure.pods:type_name -> podlaw.v1.Consumer
+	29,  // 74: podlaw.v1.Pressure.outside_pods:type_name -> podlaw.v1.Consumer
+	29,  // 75: podlaw.v1.Consumer.parts:type_name -> podlaw.v1.Consumer
+	54,  // 76: podlaw.v1.PodOnNode.object:type_name -> podlaw.v1.ObjectReference
+	34,  // 77: podlaw.v1.PodOnNode.qos:type_name -> podlaw.v1.QualityOfService
+	79,  // 78: podlaw.v1.PodOnNode.requests:type_name -> podlaw.v1.PodOnNode.RequestsEntry
+	80,  // 79: podlaw.v1.PodOnNode.limits:type_name -> podlaw.v1.PodOnNode.LimitsEntry
+	35,  // 80: podlaw.v1.PodOnNode.fit:type_name -> podlaw.v1.Fit
+	38,  // 81: podlaw.v1.PodOnNode.cgroup:type_name -> podlaw.v1.Cgroup
+	37,  // 82: podlaw.v1.PodOnNode.containers:type_name -> podlaw.v1.ContainerOnNode
+	81,  // 83: podlaw.v1.PodOnNode.memory_volumes:type_name -> podlaw.v1.PodOnNode.MemoryVolumesEntry
+	39,  // 84: podlaw.v1.PodOnNode.storage:type_name -> podlaw.v1.LocalStorage
+	43,  // 85: podlaw.v1.PodOnNode.eviction:type_name -> podlaw.v1.Eviction
+	45,  // 86: podlaw.v1.PodOnNode.ranks:type_name -> podlaw.v1.EvictionRank
+	52,  // 87: podlaw.v1.PodOnNode.findings:type_name -> podlaw.v1.Finding
+	33,  // 88: podlaw.v1.PodOnNode.unknown:type_name -> podlaw.v1.Unknown
+	30,  // 89: podlaw.v1.PodOnNode.after_fix:type_name -> podlaw.v1.PodOnNode
+	32,  // 90: podlaw.v1.PodOnNode.remarks:type_name -> podlaw.v1.Remark
+	31,  // 91: podlaw.v1.PodOnNode.usage_thresholds:type_name -> podlaw.v1.UsageThreshold
+	3,   // 92: podlaw.v1.UsageThreshold.can_be_first:type_name -> podlaw.v1.Decision
+	3,   // 93: podlaw.v1.Fit.fits:type_name -> podlaw.v1.Decision
+	36,  // 94: podlaw.v1.Fit.resources:type_name -> podlaw.v1.ResourceFit
+	38,  // 95: podlaw.v1.ContainerOnNode.cgroup:type_name -> podlaw.v1.Cgroup
+	82,  // 96: podlaw.v1.ContainerOnNode.requests:type_name -> podlaw.v1.ContainerOnNode.RequestsEntry
+	83,  // 97: podlaw.v1.ContainerOnNode.limits:type_name -> podlaw.v1.ContainerOnNode.LimitsEntry
+	40,  // 98: podlaw.v1.LocalStorage.budget_terms:type_name -> podlaw.v1.StorageTerm
+	41,  // 99: podlaw.v1.LocalStorage.uses:type_name -> podlaw.v1.StorageUse
+	40,  // 100: podlaw.v1.LocalStorage.usage_terms:type_name -> podlaw.v1.StorageTerm
+	42,  // 101: podlaw.v1.LocalStorage.checks:type_name -> podlaw.v1.StorageCheck
+	3,   // 102: podlaw.v1.Eviction.evicted:type_name -> podlaw.v1.Decision
+	3,   // 103: podlaw.v1.Eviction.first_cycle:type_name -> podlaw.v1.Decision
+	44,  // 104: podlaw.v1.Eviction.victims:type_name -> podlaw.v1.Victim
+	84,  // 105: podlaw.v1.Eviction.to_reclaim:type_name -> podlaw.v1.Eviction.ToReclaimEntry
+	3,   // 106: podlaw.v1.Victim.evicted:type_name -> podlaw.v1.Decision
+	47,  // 107: podlaw.v1.Orders.outcomes:type_name -> podlaw.v1.Outcome
+	52,  // 108: podlaw.v1.Outcome.findings:type_name -> podlaw.v1.Finding
+	58,  // 109: podlaw.v1.Outcome.values:type_name -> podlaw.v1.Value
+	59,  // 110: podlaw.v1.Outcome.conclusions:type_name -> podlaw.v1.Conclusions
+	52,  // 111: podlaw.v1.Verdict.findings:type_name -> podlaw.v1.Finding
+	58,  // 112: podlaw.v1.Verdict.values:type_name -> podlaw.v1.Value
+	59,  // 113: podlaw.v1.Verdict.conclusions:type_name -> podlaw.v1.Conclusions
+	11,  // 114: podlaw.v1.Verdict.pod:type_name -> podlaw.v1.KubernetesObject
+	61,  // 115: podlaw.v1.Verdict.trace:type_name -> podlaw.v1.Firing
+	11,  // 116: podlaw.v1.Verdict.persistent_volume_claim:type_name -> podlaw.v1.KubernetesObject
+	11,  // 117: podlaw.v1.Verdict.limit_ranges:type_name -> podlaw.v1.KubernetesObject
+	62,  // 118: podlaw.v1.Verdict.checks:type_name -> podlaw.v1.Check
+	30,  // 119: podlaw.v1.Verdict.on_node:type_name -> podlaw.v1.PodOnNode
+	58,  // 120: podlaw.v1.Verdict.removed:type_name -> podlaw.v1.Value
+	85,  // 121: podlaw.v1.Explanation.more:type_name -> podlaw.v1.Explanation.MoreEntry
+	4,   // 122: podlaw.v1.Finding.severity:type_name -> podlaw.v1.Severity
+	49,  // 123: podlaw.v1.Finding.rule:type_name -> podlaw.v1.RuleReference
+	51,  // 124: podlaw.v1.Finding.explanation:type_name -> podlaw.v1.Explanation
+	50,  // 125: podlaw.v1.Finding.comparisons:type_name -> podlaw.v1.Comparison
+	54,  // 126: podlaw.v1.Finding.object:type_name -> podlaw.v1.ObjectReference
+	55,  // 127: podlaw.v1.Finding.changes:type_name -> podlaw.v1.Change
+	56,  // 128: podlaw.v1.Finding.place:type_name -> podlaw.v1.Place
+	53,  // 129: podlaw.v1.Finding.alternative_steps:type_name -> podlaw.v1.AlternativeStep
+	56,  // 130: podlaw.v1.AlternativeStep.place:type_name -> podlaw.v1.Place
+	5,   // 131: podlaw.v1.Origin.kind:type_name -> podlaw.v1.OriginKind
+	49,  // 132: podlaw.v1.Origin.rule:type_name -> podlaw.v1.RuleReference
+	57,  // 133: podlaw.v1.Origin.earlier:type_name -> podlaw.v1.Origin
+	56,  // 134: podlaw.v1.Origin.place:type_name -> podlaw.v1.Place
+	57,  // 135: podlaw.v1.Value.origin:type_name -> podlaw.v1.Origin
+	86,  // 136: podlaw.v1.Conclusions.pod_requests:type_name -> podlaw.v1.Conclusions.PodRequestsEntry
+	87,  // 137: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
+	88,  // 138: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
+	89,  // 139: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
+	90,  // 140: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
+	91,  // 141: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
+	49,  // 142: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
+	92,  // 143: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
+	50,  // 144: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
+	49,  // 145: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
+	51,  // 146: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
+	50,  // 147: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
+	65,  // 148: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
+	69,  // 149: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
+	70,  // 150: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
+	71,  // 151: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
+	66,  // 152: podlaw.v1.PolicyDescription.field_reads:type_name -> podlaw.v1.FieldReads
+	67,  // 153: podlaw.v1.FieldReads.fields:type_name -> podlaw.v1.FieldRead
+	68,  // 154: podlaw.v1.FieldRead.uses:type_name -> podlaw.v1.FieldUse
+	60,  // 155: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
+	6,   // 156: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
+	15,  // 157: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
+	18,  // 158: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
+	63,  // 159: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
+	14,  // 160: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
+	16,  // 161: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
+	20,  // 162: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
+	64,  // 163: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
+	160, // [160:164] is the sub-list for method output_type
+	156, // [156:160] is the sub-list for method input_type
+	156, // [156:156] is the sub-list for extension type_name
+	156, // [156:156] is the sub-list for extension extendee
+	0,   // [0:156] is the sub-list for field type_name
 }
 
 func init() { file_podlaw_v1_policy_proto_init() }

@@ -3,7 +3,7 @@
 import re
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Final
+from typing import TYPE_CHECKING, Final, Protocol
 
 from podlaw.engine.verdict import Outcome, list_undecided_errors
 from podlaw.manifests.json_path import changed, is_below, steps_of
@@ -18,13 +18,23 @@ from podlaw.messages.responses.outcome import (
 )
 from podlaw.messages.responses.undecided import find_undecided_checks
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.namespace_findings import shortages_among
+from podlaw.workloads.namespace_findings import is_shortage, shortages_among
 
 if TYPE_CHECKING:
     from google.rpc import status_pb2
 
 
 Ask = Callable[[pb.EvaluateRequest], pb.EvaluateResponse]
+
+
+class Client(Protocol):
+    """Evaluates requests, in this process or on a server."""
+
+    def ask(self, request: pb.EvaluateRequest) -> pb.EvaluateResponse:
+        """Return the response, or raise :class:`RefusedQuestion`."""
+
+    def has_rejecting_house_rules(self) -> bool:
+        """Whether a house rule may reject a Pod or claim."""
 
 
 class RefusedQuestion(Exception):
@@ -67,7 +77,7 @@ class Answer:
     - ``sidecar_warnings`` are not in the verdict, because the check of its namespace usually gives better ones.
     - ``doubt`` is the name of the finding behind ``why_not_checked``, if the user's own files hold its cause.
     - ``may_count_twice`` says that a quota may lack room only because its usage already includes the manifests.
-    - ``fails_for_doubt`` and ``fails_for_quota`` say that its doubt, or a shortage of quota, fails a command.
+    - ``fails_for_doubt`` says that this doubt is a failure, because no setting ignores it.
     """
 
     subject: Subject
@@ -86,11 +96,10 @@ class Answer:
     doubt: str = field(default="", repr=False, kw_only=True)
     may_count_twice: bool = field(default=False, repr=False, kw_only=True)
     fails_for_doubt: bool = field(default=False, repr=False, kw_only=True)
-    fails_for_quota: bool = field(default=False, repr=False, kw_only=True)
 
     @property
     def outcome(self) -> Outcome:
-        """Whether the object is admitted, rejected or not checked. The exit status and all formats follow this."""
+        """Whether the object is admitted, rejected or not checked."""
         has_rejection = self.refused or self.subject.is_rejected_by_cluster
         has_doubt = self.verdict is None or bool(self.why_not_checked)
         return Outcome.decide(has_rejection=has_rejection, has_doubt=has_doubt)
@@ -99,6 +108,11 @@ class Answer:
     def fails(self) -> bool:
         """Whether it fails the run of a command."""
         return self.outcome is Outcome.REJECTED or self.fails_for_doubt or self.fails_for_quota
+
+    @property
+    def fails_for_quota(self) -> bool:
+        """Whether Kubernetes admits such a Pod or claim, but a quota lacks room for all that are wanted."""
+        return not self.may_count_twice and not self.refused and any(map(is_shortage, self.warnings))
 
     @property
     def has_error(self) -> bool:

@@ -1,4 +1,4 @@
-"""Decides what fails a run: whatever the user's own files hold the cause of. The exit status and all formats follow.
+"""Decides what fails a run: whatever the user's own files hold the cause of. :mod:`.verdict` lists these failures.
 
     fails                                                    keeps its `?` or `!`, and fails only with --strict
     a rejection                                              a remote chart or base
@@ -13,6 +13,7 @@ Each doubt that fails has the name of a finding, and settings can ignore that.
 
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
+from functools import cache
 from typing import Final, NamedTuple
 
 from podlaw.engine.verdict import UNDECIDED_RULE, Outcome
@@ -23,7 +24,6 @@ from podlaw.manifests.units.state import EVERYWHERE, NOT_CHECKED
 from podlaw.manifests.units.subjects import LIMITING, QUOTA, Subject
 from podlaw.messages.responses.outcome import CAUSE
 from podlaw.workloads.answer import Answer
-from podlaw.workloads.namespace_findings import is_shortage
 
 _REPLACE_VARIABLE: Final = "replace it, and pipe the result to `-f -`"
 
@@ -34,10 +34,11 @@ class _Doubt(NamedTuple):
 
 
 def mark_failures(answers: Sequence[Answer], documents: Documents, has_house_rules: Callable[[], bool]) -> list[Answer]:
-    """Return the answers with their failures marked, and mark those among ``documents.unchecked``.
+    """Return the answers with the doubts marked that fail, and mark those among ``documents.unchecked``.
 
     ``has_house_rules`` tells whether a house rule can reject a Pod or claim. It is called only for variables.
     """
+    has_house_rules = cache(has_house_rules)  # it may ask a server
     units = {unit.name: unit for unit in documents.units}
     documents.unchecked = [
         _mark_notice(notice, units.get(notice.unit, documents), has_house_rules) for notice in documents.unchecked
@@ -45,14 +46,9 @@ def mark_failures(answers: Sequence[Answer], documents: Documents, has_house_rul
     return [_mark_answer(answer, units[answer.unit], has_house_rules) for answer in answers]
 
 
-def has_failure(answers: Sequence[Answer], documents: Documents) -> bool:
-    """Whether anything fails the run."""
-    return any(answer.fails for answer in answers) or any(notice.fails for notice in documents.unchecked)
-
-
 def _mark_notice(notice: Notice, unit: Documents, has_house_rules: Callable[[], bool]) -> Notice:
     """Mark a Pod or claim that is left out for its variables, if anything could have rejected it."""
-    if notice.name != HAS_VARIABLES or notice.kind in LIMITING or HAS_VARIABLES in unit.ignored:
+    if notice.fails or notice.name != HAS_VARIABLES or notice.kind in LIMITING or HAS_VARIABLES in unit.ignored:
         return notice
     _kind, namespace, *_ = notice.identity
     if not _list_constraints(unit, namespace) and not has_house_rules():
@@ -63,8 +59,6 @@ def _mark_notice(notice: Notice, unit: Documents, has_house_rules: Callable[[], 
 def _mark_answer(answer: Answer, unit: Documents, has_house_rules: Callable[[], bool]) -> Answer:
     if answer.verdict is None or answer.outcome is Outcome.REJECTED:
         return answer
-    if not answer.may_count_twice and any(map(is_shortage, answer.warnings)):
-        answer = replace(answer, fails_for_quota=True)
     if not (answer.why_not_checked or answer.subject.unknown_usage) or answer.has_error:
         return answer
 

@@ -1,9 +1,7 @@
-"""What all formats say about a run as a whole."""
+"""What all formats report about an answer and about the input."""
 
-from collections.abc import Sequence
 from dataclasses import replace
 
-from podlaw.engine.verdict import Outcome
 from podlaw.evaluation.doubts.injected_sidecars import INJECTED, may_reject_sidecar
 from podlaw.manifests.problems.notices import Notice
 from podlaw.manifests.units.contents import Documents
@@ -19,13 +17,6 @@ def as_reported(answer: Answer) -> Answer:
     warnings = [finding for finding in answer.findings if finding.name == INJECTED]  # settings may have removed them
     sidecar = next(filter(may_reject_sidecar, warnings + answer.sidecar_warnings), None) if warnings else None
     return replace(answer, why_not_checked=answer.why_not_checked or sidecar.summary) if sidecar else answer
-
-
-def overall_outcome(answers: Sequence[Answer], documents: Documents) -> Outcome:
-    """Return "rejected" if an object is; "admitted" only if there are objects, and everything was checked."""
-    outcomes = {as_reported(answer).outcome for answer in answers}
-    is_complete = outcomes == {Outcome.ADMITTED} and not documents.errors and not documents.unchecked
-    return Outcome.decide(has_rejection=Outcome.REJECTED in outcomes, has_doubt=not is_complete)
 
 
 def input_warnings(documents: Documents) -> list[Notice]:

@@ -8,7 +8,10 @@ here the Pod template, the LimitRange and the quota, gets an answer, which passe
 3. :mod:`namespace_answers` adds whether the quota has room for all three.
 4. :mod:`tool_comparison` repeats those steps if an amount has no value, because tools differ in what they send then.
 5. :mod:`double_counting` and :mod:`constraint_trials` deal with what files alone cannot show about the cluster.
-6. :mod:`saved_failures` quotes the failure in the Deployment's status, if it has one.
+6. :mod:`statuses` adds what the status of an exported object reports.
+7. :mod:`failures` marks the doubts that fail the run.
+
+:mod:`verdict` then derives the verdict on the whole set from these answers.
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
@@ -19,10 +22,11 @@ from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
 from podlaw.workloads.constraint_trials import with_constraint_trials
 from podlaw.workloads.double_counting import with_double_counting_notes
+from podlaw.workloads.failures import mark_failures
 from podlaw.workloads.namespace_answers import with_namespaces
 from podlaw.workloads.placing.placement import with_nodes
-from podlaw.workloads.saved_failures import with_saved_failures
 from podlaw.workloads.single_objects import single_answers
+from podlaw.workloads.statuses import with_statuses
 from podlaw.workloads.tool_comparison import ToolComparison
 from podlaw.workloads.trimmed_pods import with_trimmed_pods_running
 
@@ -33,18 +37,20 @@ def answers(  # noqa: PLR0913 - the options are named
     ask: Ask,
     later: Sequence[pb.EvaluateRequest] = (),
     *,
+    has_house_rules: Callable[[], bool],
     node: pb.NodeState | None = None,
     report: pb.NodeReport | None = None,
     observe: Callable[[Iterable[Answer]], Iterable[Answer]] = iter,
     knows_cluster: bool = False,
     places_pods: bool = True,
-) -> Iterator[Answer]:
-    """Yield the answers for all subjects, in order; in each unit, those for other objects with findings follow.
+) -> list[Answer]:
+    """Return the answers for all subjects, in order; in each unit, those for other objects with findings follow.
 
     :param wanted: a request without objects, whose options apply to every subject.
     :param ask: returns the response to a request, or raises :class:`RefusedQuestion`.
     :param later: follow-up questions about each admitted Pod, as the only Pod on the question's node. A rejected Pod
         is first changed as its findings propose; if they propose nothing, it is skipped.
+    :param has_house_rules: tells whether a house rule behind ``ask`` can reject a Pod or claim.
     :param node: the node to place the Pods on, unless there are Nodes among the objects.
     :param report: is filled with the report on ``node``.
     :param observe: sees the answers for single objects, and passes them on to the later steps.
@@ -61,18 +67,18 @@ def answers(  # noqa: PLR0913 - the options are named
     def evaluate_alone(unit: Documents, kubernetes: str) -> Iterator[Answer]:
         return single_answers(unit, pb.EvaluateRequest(kubernetes=kubernetes), ask)
 
-    if not knows_cluster:
-        documents = with_trimmed_pods_running(documents, wanted, ask)
-    tools = ToolComparison(documents)
+    counted = documents if knows_cluster else with_trimmed_pods_running(documents, wanted, ask)
+    tools = ToolComparison(counted)
 
     alone = observe(single_answers(tools.applied, wanted, ask, later, node))
     placed = with_nodes(alone, tools.applied, ask, node, report=report, wanted=wanted) if places_pods else alone
     together = with_namespaces(placed, tools.applied, ask)
     results = tools.compare(together, evaluate_for_other_tool)
     if not knows_cluster:
-        results = with_double_counting_notes(results, documents)
-        results = with_constraint_trials(results, tools.applied, evaluate_alone, ask)
-    return with_saved_failures(results, documents)
+        results = with_double_counting_notes(results, counted)
+    results = with_constraint_trials(results, tools.applied, evaluate_alone, ask)
+    reported = with_statuses(results, counted, ask, explains_deaths=not knows_cluster)
+    return mark_failures(reported, documents, has_house_rules)
 
 
 def _check_assumed_usage(node: pb.NodeState, wanted: pb.EvaluateRequest, ask: Ask) -> None:

@@ -25,11 +25,12 @@ from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
 from podlaw.workloads.empty_amounts import EMPTY_AMOUNT
 from podlaw.workloads.local_client import LocalClient
-from podlaw.workloads.outcomes import as_reported, input_warnings, overall_outcome
+from podlaw.workloads.outcomes import as_reported, input_warnings
 from podlaw.workloads.pipeline import answers
 from podlaw.workloads.places import Field, fill_places, finding_fields, origin_fields
 from podlaw.workloads.run_remarks import version_warning
 from podlaw.workloads.unit_versions import describe_versions
+from podlaw.workloads.verdict import judge
 from podlaw.workloads.versions import OtherVersion
 
 MAX_OBJECTS: Final = 1000
@@ -100,10 +101,15 @@ def answer_files(
     node = request.node if request.HasField("node") else None
     report = pb.NodeReport()
     other_version = OtherVersion(documents, options, ask, request.compare_with)
-    results = list(
-        answers(
-            documents, other_version.request, ask, questions, node=node, report=report, observe=other_version.compare
-        )
+    results = answers(
+        documents,
+        other_version.request,
+        ask,
+        questions,
+        has_house_rules=policy.has_rejecting_house_rules,
+        node=node,
+        report=report,
+        observe=other_version.compare,
     )
 
     for answer, comparison in zip(results, other_version.comparisons, strict=False):
@@ -162,12 +168,14 @@ def manifests_message(found: Sequence[Answer], documents: Documents) -> pb.Evalu
             message.verdict.allowed = message.outcome == pb.ADMISSION_ADMITTED
             _convert_objects_to_text(message.verdict)
 
+    verdict = judge(found, documents)
     return pb.EvaluateManifestsResponse(
         objects=objects,
         errors=map(_valid_unicode, documents.errors),
         skipped=documents.skipped,
         notes=documents.notes,
-        outcome=f"ADMISSION_{overall_outcome(found, documents).name}",
+        outcome=f"ADMISSION_{verdict.outcome.name}",
+        failures=map(_notice_message, verdict.failures),
         not_checked=map(_notice_message, documents.unchecked),
         warnings=map(_notice_message, input_warnings(documents)),
         suggested_namespaces=_suggest_namespaces(found, documents),

@@ -3,8 +3,7 @@
 A *stored* object has a ``uid``, so it comes from a cluster. It is *saved* if podlaw reads it from a file, such as the
 output of `kubectl get`, and *observed* if podlaw has just read it from the cluster itself.
 
-:func:`find_saved_failure` and :class:`RejectionEvents` decide for `evaluate` and `audit`. Evictions and kills are in
-``diagnosis/saved.py``.
+:mod:`.statuses` adds these warnings to the answers, together with evictions and kills.
 """
 
 import re
@@ -13,7 +12,6 @@ from collections.abc import Iterable, Iterator
 from functools import lru_cache
 from typing import Any, Final
 
-from podlaw.engine.verdict import Outcome
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.objects.events import happened_before, has_created_since, last_seen
 from podlaw.manifests.objects.kinds import shipped_kinds
@@ -21,13 +19,9 @@ from podlaw.manifests.objects.names import amounts
 from podlaw.manifests.objects.pod_groups import has_ended, replica_failure
 from podlaw.manifests.objects.rollouts import has_expired_without_pods, may_be_creating
 from podlaw.manifests.objects.stored_pods import is_stored
-from podlaw.manifests.units.contents import Documents
-from podlaw.manifests.units.state import ClusterState
 from podlaw.manifests.units.subjects import POD, Owner, Subject
 from podlaw.messages.responses.readable_amounts import readable_sizes
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Answer
-from podlaw.workloads.ignoring import is_ignored
 from podlaw.workloads.placing.shipped_questions import ask_shipped_rules
 
 SAVED_FAILURE: Final = "status/rejected"
@@ -157,43 +151,3 @@ def _quote(name: str, cause: str, message: str, doubt: str) -> pb.Finding | None
     warning = pb.Finding(name=name, severity=pb.SEVERITY_WARNING, summary=f"{quotation} {step}", message=message)
     warning.explanation.more.update({"beforeStep": quotation, "nextStep": f"{step}."})
     return warning
-
-
-def with_saved_failures(answers: Iterable[Answer], documents: Documents) -> Iterator[Answer]:
-    """Yield the answers with those warnings. A rejected object gets none, because its findings say more."""
-    results = list(answers)
-    states = {unit.name: unit.state for unit in documents.units}
-    events = RejectionEvents(item for state in states.values() for item in state.objects)
-
-    pending = []
-    for position, answer in enumerate(results):
-        warning = _find_failure_of(answer, states[answer.unit], events)
-        if warning is None or answer.verdict is None or is_ignored(warning.name, documents.ignored):
-            continue
-        if warning.name == SAVED_SHORTAGE:
-            from podlaw.workloads.placing.update_warnings import find_room_warnings
-
-            if find_room_warnings(answer.verdict.on_node):  # podlaw has found that itself, with the amounts
-                continue
-            pending.append(answer.subject)
-        results[position] = answer.with_findings([warning])
-
-    if pending:
-        from podlaw.workloads.placing.pending_pods import withdraw_fits
-
-        withdraw_fits(pending, results)
-    yield from results
-
-
-def _find_failure_of(answer: Answer, state: ClusterState, events: RejectionEvents) -> pb.Finding | None:
-    """Return the failure of an object in a file. What a cluster reports at the moment is left to `why`."""
-    subject = answer.subject
-    if subject.kind != POD or subject.dry_run is not None or answer.outcome is Outcome.REJECTED:
-        return None
-    if owner := subject.owner:
-        if owner.is_observed:
-            return None
-        return find_saved_failure(owner.value, owner.kind) or events.find_failure(owner)
-
-    is_observed = subject.source is None or subject.object_key in state.previous
-    return None if is_observed else find_saved_failure(subject.value, POD)

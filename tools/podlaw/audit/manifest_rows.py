@@ -44,10 +44,9 @@ from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads import pipeline
 from podlaw.workloads.answer import Answer
 from podlaw.workloads.double_counting import DOUBLE_COUNTING_ADVICE
-from podlaw.workloads.failures import mark_failures
 from podlaw.workloads.namespace_findings import APPLY, is_shortage
 from podlaw.workloads.outcomes import input_warnings
-from podlaw.workloads.saved_failures import SAVED_FAILURE, SAVED_RESIZE, SAVED_SHORTAGE
+from podlaw.workloads.saved_failures import DIED, SAVED_FAILURE, SAVED_RESIZE, SAVED_SHORTAGE
 from podlaw.workloads.trimmed_pods import find_running_trimmed_pods
 
 _ORDINAL: Final = re.compile(r"-\d+$")
@@ -111,9 +110,11 @@ def _evaluate(sides: Sides, side: Side, documents: Documents, options: pb.Evalua
             names_alone[_identify(answer)] = {finding.name for finding in answer.findings}
             yield answer
 
-    answers = list(pipeline.answers(documents, options, sides.ask(side), observe=note_names, places_pods=False))
-    marked = mark_failures(answers, documents, sides.policy(side).has_rejecting_house_rules)
-    return {_identify(answer): _divide(answer, names_alone.get(_identify(answer), ())) for answer in marked}
+    has_house_rules = sides.policy(side).has_rejecting_house_rules
+    answers = pipeline.answers(
+        documents, options, sides.ask(side), has_house_rules=has_house_rules, observe=note_names, places_pods=False
+    )
+    return {_identify(answer): _divide(answer, names_alone.get(_identify(answer), ())) for answer in answers}
 
 
 def _divide(answer: Answer, names_alone: Container[str]) -> _Parts:
@@ -131,7 +132,7 @@ def _copy_for_side(sides: Sides, side: Side, documents: Documents, cluster: str,
     copy = documents_as_applied(documents, lambda subject: subject)
     copy.skipped, copy.warnings, copy.remarks = copy.skipped.copy(), copy.warnings.copy(), copy.remarks.copy()
     for unit in copy.units:
-        unit.ignored = {**unit.ignored, NEAREST_VERSION: ""}  # the command says it once
+        unit.ignored = {**unit.ignored, NEAREST_VERSION: "", DIED: ""}  # the command says each of them once
         unit.doubtful_constraints = list(list_doubts(unit, side, sides.question.states[cluster]))
         if side.limit_ranges:
             _propose_ranges(sides, side, unit, unit.name or cluster, running)

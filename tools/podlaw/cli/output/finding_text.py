@@ -2,7 +2,6 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from podlaw.cli.output.causes import causes_of
 from podlaw.cli.output.conclusions import speaker
 from podlaw.cli.output.finding_table import table_lines
 from podlaw.cli.output.repeats import Line
@@ -10,6 +9,7 @@ from podlaw.cli.output.style import Style
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
 from podlaw.workloads.places import quota_places
+from podlaw.workloads.results import causes_of
 
 
 def finding_table_lines(finding: pb.Finding, answer: Answer) -> Iterator[Line]:

@@ -3,11 +3,11 @@
 from collections.abc import Iterator, Sequence
 
 from podlaw.cli.output.blocks import and_more
-from podlaw.cli.output.causes import causes_of
 from podlaw.cli.output.style import Style
 from podlaw.manifests.units.subjects import LIMITING
 from podlaw.messages.responses.topics import FindingTopic, topic_of
 from podlaw.workloads.answer import Answer
+from podlaw.workloads.results import causes_of
 
 
 def error_lines(answers: Sequence[Answer], style: Style) -> Iterator[str]:

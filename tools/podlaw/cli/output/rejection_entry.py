@@ -16,7 +16,7 @@ from typing import Final, NamedTuple
 
 from podlaw.cli.output.advice_text import full_advice_lines, short_advice_lines
 from podlaw.cli.output.blocks import Block, and_more, fitted
-from podlaw.cli.output.causes import amounts_of, causes_of, kind_and_name, source_lines_of
+from podlaw.cli.output.causes import amounts_of, kind_and_name, source_lines_of
 from podlaw.cli.output.finding_text import capitalize, detail_lines, finding_table_lines, place_lines
 from podlaw.cli.output.mistakes import misnamed_resources
 from podlaw.cli.output.orders import order_lines
@@ -28,6 +28,7 @@ from podlaw.manifests.objects.stored_pods import has_finished
 from podlaw.messages.responses.findings import beside_table, explains, labelled
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
+from podlaw.workloads.results import causes_of
 
 _MAX_OTHERS: Final = 8
 

@@ -13,10 +13,10 @@ from pathlib import Path
 from typing import Any, Final
 from urllib.parse import quote
 
-from podlaw.cli.output.results import Level, Result
 from podlaw.cli.output.text import printable_json
 from podlaw.manifests.documents import FILE
 from podlaw.repositories.inputs.sources import STANDARD_INPUT
+from podlaw.workloads.results import Level, Result
 
 SCHEMA: Final = "https://json.schemastore.org/sarif-2.1.0.json"
 _LEVELS: Final = {Level.REJECTION: "error", Level.WARNING: "warning", Level.NOT_CHECKED: "note", Level.ERROR: "error"}

@@ -16,7 +16,6 @@ from podlaw.messages.requests.status import UnreadableError
 from podlaw.server.answering import IsCancelled
 from podlaw.server.jobs import Job, JobResult
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.failures import mark_failures
 from podlaw.workloads.local_client import LocalClient
 from podlaw.workloads.response import answer_files
 
@@ -41,9 +40,8 @@ def answer_evaluate(job: Job, policies: Sequence[Policy], is_cancelled: IsCancel
         request.namespace = ""
     documents = read_text(request, policy)
     answered = answer_files(request, documents, policy, is_cancelled)
-    answers = mark_failures(answered.answers, documents, policy.has_rejecting_house_rules)
 
-    message = answered._replace(answers=answers).message(documents)
+    answers, message = answered.answers, answered.message(documents)
     advice = _ADD_LIMIT_RANGE if limit_range_advice(answers, documents) else ""
     data = page_data(message, answers, documents, advice) | {"namespace": request.namespace}
     return JobResult(json.dumps(data).encode())

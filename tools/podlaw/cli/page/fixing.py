@@ -5,7 +5,7 @@ from pathlib import Path
 from typing import Final
 
 from podlaw.analysis.fixes.preferences import FixRules
-from podlaw.cli.fixing import cache_responses, prepare_run
+from podlaw.cli.fixing import DraftEvaluator
 from podlaw.cli.page.reading import read_text
 from podlaw.fixing.files import WritableFiles
 from podlaw.fixing.plans import FixPlanner
@@ -42,14 +42,14 @@ class _EditorText(WritableFiles):
 def fix_object(text: str, index: int, options: pb.EvaluateManifestsRequest, client: LocalClient) -> Fix:
     """Return the fix of the object at an index of the answers. Like ``--fix``, a safe fix covers all objects."""
     files = _EditorText(text)
-    ask = cache_responses(client.ask)
+    evaluator = DraftEvaluator(client)
 
     def run_draft(draft: Draft) -> Run:
         data = draft.files.get(_FILE) or files.original(_FILE)
         file = pb.ManifestFile(name=str(_FILE), text=data.decode())
         documents = read_text(pb.EvaluateManifestsRequest(files=[file], namespace=options.namespace), client.policy)
         documents.kubernetes = options.kubernetes
-        return prepare_run(documents, ask)
+        return evaluator.run(documents)
 
     plan = FixPlanner(files, _FILE.parent, FixRules(client.policy), run_draft).plan()
     key = dict(enumerate(plan.before.answers)).get(index)

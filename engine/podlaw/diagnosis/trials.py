@@ -28,8 +28,10 @@ from podlaw.messages.responses.findings import explains, labelled
 from podlaw.messages.responses.topics import NO_ROOM, topic_of
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask
+from podlaw.workloads.namespace_answers import with_namespaces
 from podlaw.workloads.namespace_request import AMOUNTS
-from podlaw.workloads.pipeline import answers
+from podlaw.workloads.single_objects import single_answers
+from podlaw.workloads.tool_comparison import ToolComparison
 
 _VALIDATION: Final = "validation"
 _LIMITS: Final = ".limits["
@@ -102,10 +104,15 @@ class WorkloadTrials:
             trial.state.quotas = {template.namespace: quotas}
 
         live_unit = add_cluster_state(trial, self._inventory)
-        for answer in answers(trial, pb.EvaluateRequest(kubernetes=self._kubernetes), self._ask, knows_cluster=True):
+        tools = ToolComparison(trial)
+        for answer in tools.compare(self._evaluate(tools.applied), self._evaluate):
             if answer.subject.kind == POD and answer.title == template.title:
                 return apply_quota_room(answer, live_unit)
         return None
+
+    def _evaluate(self, unit: Documents) -> Iterator[Answer]:
+        alone = single_answers(unit, pb.EvaluateRequest(kubernetes=self._kubernetes), self._ask)
+        return with_namespaces(alone, unit, self._ask)
 
     def _release_usage(self, pod: Subject, quota: Subject) -> Subject:
         """Return a ResourceQuota as it is once a Pod is deleted."""

@@ -1,12 +1,10 @@
-"""Everything that a run has to say, as one list. The formats for CI and `--strict` are made from it."""
+"""Everything that a run has to say, as one list. Its verdict, the formats for CI and `--strict` are made from it."""
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from enum import Enum, auto
 from typing import Final, NamedTuple
 
-from podlaw.cli.output.advice_text import fix_text
-from podlaw.cli.output.causes import causes_of
 from podlaw.manifests.decoding.read_error import ReadError
 from podlaw.manifests.problems.notices import Notice
 from podlaw.manifests.units.contents import Documents
@@ -17,8 +15,10 @@ from podlaw.messages.responses.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.advice import settle_advice
 from podlaw.workloads.answer import AFTER_ERROR, Answer
+from podlaw.workloads.change_text import fix_text
 from podlaw.workloads.namespace_findings import is_shortage
 from podlaw.workloads.outcomes import input_warnings
+from podlaw.workloads.saved_failures import SAVED_FAILURE
 
 _NOT_CHECKED: Final = "input/not-checked"
 _UNREADABLE: Final = "input/unreadable"
@@ -62,8 +62,10 @@ def results(answers: Sequence[Answer], documents: Documents) -> Iterator[Result]
 
 def answer_results(answer: Answer, documents: Documents) -> Iterator[Result]:
     """Yield the results about one object: its rejections, its warnings, and why it was not checked."""
-    for finding in _without_repeats(causes_of(answer)):
+    for finding in _without_repeats(causes_of(answer) or answer.refusals):
         yield _finding_result(Level.REJECTION, answer, finding)
+    if answer.subject.is_rejected_by_cluster and not answer.refused:
+        yield Result(Level.REJECTION, _object_notice(answer, answer.subject.cluster_message, SAVED_FAILURE), fails=True)
     for finding in _without_repeats(answer.warnings):
         yield _finding_result(Level.WARNING, answer, finding)
     if answer.reason:
@@ -71,6 +73,11 @@ def answer_results(answer: Answer, documents: Documents) -> Iterator[Result]:
         notice = _object_notice(answer, answer.reason, answer.doubt or _NOT_CHECKED)
         is_settled = level is Level.NOT_CHECKED and notice.name in documents.ignored
         yield Result(level, notice, is_note=is_settled, fails=answer.fails_for_doubt)
+
+
+def causes_of(answer: Answer) -> list[pb.Finding]:
+    """Return the rejections that Kubernetes reports, or that a fix solves."""
+    return [finding for finding in answer.refusals if finding.reported or finding.changes]
 
 
 def _without_repeats(findings: Sequence[pb.Finding]) -> Iterator[pb.Finding]:
