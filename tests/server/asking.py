@@ -7,7 +7,8 @@ import grpc
 from google.rpc import error_details_pb2
 
 from podlaw.evaluation.doubts.injected_sidecars import find_injector_signs
-from podlaw.evaluation.doubts.possible_rejections import with_possible_rejections
+from podlaw.evaluation.state import Call
+from podlaw.evaluation.steps import admit
 from podlaw.messages.requests import typed
 from podlaw.v1 import policy_pb2 as pb
 from tests.server.conftest import detail
@@ -49,9 +50,8 @@ def asked(case, make):
     return pb.EvaluateRequest(kubernetes=case["kubernetes"], limit_ranges=ranges, resource_quotas=quotas, **objects)
 
 
-def in_process(policy, request):
-    """Return the verdict of the rules, as "not checked" if a cluster could still reject the object."""
-    verdict = policy.evaluate(request)
-    if verdict.is_rejected:
-        return verdict
-    return with_possible_rejections(policy, request, verdict, find_injector_signs(request, policy), None)
+def digest_in_process(policy, request):
+    """Return the digest of the rules' verdict, which is "not checked" if a cluster could still reject the object."""
+    signs, response = find_injector_signs(request, policy), pb.EvaluateResponse()
+    admit(Call(pb.EvaluateRequest(), policy, None, (), None, None, request, injector_signs=signs), response)
+    return response.verdict.digest

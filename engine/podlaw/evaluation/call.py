@@ -3,11 +3,15 @@
 from collections.abc import Iterator
 from functools import partial
 
+from podlaw.analysis.handover import IsCancelled
 from podlaw.engine import Policy, RequestError
 from podlaw.engine.inspection import reads_time
 from podlaw.evaluation.caching.response_cache import ResponseCache
-from podlaw.evaluation.steps import IsCancelled, take_steps
-from podlaw.evaluation.updates.as_new import add_objections, checks_as_new, find_objections
+from podlaw.evaluation.question import answer_question
+from podlaw.evaluation.state import Call
+from podlaw.evaluation.steps import take_steps
+from podlaw.evaluation.updates.as_new import checks_as_new
+from podlaw.messages.requests.node_objects import NodeObjects
 from podlaw.messages.requests.request_builder import now
 from podlaw.v1 import policy_pb2 as pb
 
@@ -15,7 +19,7 @@ from podlaw.v1 import policy_pb2 as pb
 def evaluate(
     message: pb.EvaluateRequest,
     policy: Policy,
-    is_cancelled: IsCancelled | None = None,
+    is_cancelled: IsCancelled = None,
     cache: ResponseCache | None = None,
     *,
     silenced_rules: tuple[str, ...] = (),
@@ -29,20 +33,19 @@ def evaluate(
     if lacks_time:
         message.time = now()
 
-    response = take_steps(message, policy, is_cancelled, cache, silenced_rules)
-    if _has_rules_for_new_objects(message, policy) and response.outcome != pb.ADMISSION_REJECTED:
-        ask = partial(evaluate, policy=policy, is_cancelled=is_cancelled, cache=cache)
-        if objections := find_objections(message, response.verdict.kubernetes, policy, ask, is_cancelled):
-            add_objections(response, objections, message, policy)
+    # Each state of a node is new, so only its objects are cached. The call borrows them.
+    node_objects = NodeObjects(cache) if message.HasField("node") else None
+    evaluate_another = partial(evaluate, policy=policy, is_cancelled=is_cancelled, cache=cache)
+    call = Call(message, policy, is_cancelled, silenced_rules, node_objects, evaluate_another)
+    try:
+        response = answer_question(call, cache) if message.question else take_steps(call, cache)
+    finally:
+        if node_objects is not None:
+            node_objects.give_back()
 
     if lacks_time:
         response.time = message.time
     return response
-
-
-def _has_rules_for_new_objects(message: pb.EvaluateRequest, policy: Policy) -> bool:
-    """Whether the request is about an update that must also pass house rules for new objects."""
-    return checks_as_new(message) and policy.outline.has_house_rules
 
 
 def _reads_time(message: pb.EvaluateRequest, policy: Policy) -> bool:
@@ -57,5 +60,5 @@ def _operations(message: pb.EvaluateRequest, policy: Policy) -> Iterator[str]:
     """Yield the operations whose rules answer a request."""
     operation = "UPDATE" if message.operation == pb.OPERATION_UPDATE else "CREATE"
     yield f"{operation}/{message.subresource}" if message.subresource else operation
-    if _has_rules_for_new_objects(message, policy):
+    if checks_as_new(message) and policy.outline.has_house_rules:
         yield "CREATE"

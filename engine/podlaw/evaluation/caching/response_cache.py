@@ -8,10 +8,12 @@ from dataclasses import replace
 from operator import itemgetter
 from typing import Any, Final
 
-from podlaw.engine import Policy, Request
+from podlaw.engine import Request, RequestError
 from podlaw.engine.cache_key.relevance import encode_key
 from podlaw.engine.runtime.kept import CachedObject
 from podlaw.evaluation.caching.response_key import reduce_request
+from podlaw.evaluation.state import Call
+from podlaw.messages.requests.request import to_proto_fields
 from podlaw.v1 import policy_pb2 as pb
 
 _OVERHEAD: Final = 256
@@ -59,21 +61,16 @@ class ResponseCache:
         with self._lock:
             self._add({(key,): (value, size) for key, value, size in objects}, is_of_node=True)
 
-    def response(
-        self,
-        message: pb.EvaluateRequest,
-        request: Request,
-        policy: Policy,
-        evaluate: Callable[[Request], pb.EvaluateResponse],
-        extra_key: object = None,
-    ) -> pb.EvaluateResponse:
-        """Return the response to a message, without the names of objects; ``request`` is the engine's request for it.
+    def response(self, call: Call, evaluate: Callable[[Request], pb.EvaluateResponse]) -> pb.EvaluateResponse:
+        """Return the response to a call, without the names of objects.
 
         ``evaluate`` is called if the response is not known, with a request that contains only what the key covers.
-        ``extra_key`` is whatever else its result depends on.
         """
-        reduced = reduce_request(message, request, policy)
-        key = reduced.key if extra_key is None else reduced.key + encode_key(extra_key)
+        request = call.request
+        reduced = reduce_request(call.message, request, call.policy)
+        key = reduced.key
+        if call.injector_signs or request.silenced_rules:
+            key += encode_key((call.injector_signs, request.silenced_rules))
         digest = hashlib.sha256(key).digest()
         serialized = self._find_response(digest)
         if serialized is None:
@@ -122,28 +119,36 @@ class AdaptiveResponseCache(ResponseCache):
     """How many more misses are accepted before only samples are looked up."""
     _requests_since_sample = 0
 
-    def response(
-        self,
-        message: pb.EvaluateRequest,
-        request: Request,
-        policy: Policy,
-        evaluate: Callable[[Request], pb.EvaluateResponse],
-        extra_key: object = None,
-    ) -> pb.EvaluateResponse:
+    def response(self, call: Call, evaluate: Callable[[Request], pb.EvaluateResponse]) -> pb.EvaluateResponse:
         """Return the response; requests that take many evaluations are always looked up."""
         if self._credit:
             self._credit -= 1
         else:
             self._requests_since_sample += 1
         is_between_samples = 0 < self._requests_since_sample < _SAMPLE
-        if is_between_samples and not (message.advice or message.orders):
-            response = evaluate(request)
+        if is_between_samples and not (call.message.advice or call.message.orders):
+            response = evaluate(call.request)
             self._misses += 1
             return response
 
         hits_before = self._hits
-        response = super().response(message, request, policy, evaluate, extra_key)
+        response = super().response(call, evaluate)
         self._requests_since_sample = 0
         if self._hits > hits_before:
             self._credit = min(self._credit + _SAMPLE, _MAX_CREDIT)
         return response
+
+
+def run_or_recall(
+    call: Call, run_rules: Callable[[Call], pb.EvaluateResponse], cache: ResponseCache | None
+) -> pb.EvaluateResponse:
+    """Return the result of ``run_rules``, from the cache if its key has all that decides the answer."""
+
+    def run(request: Request) -> pb.EvaluateResponse:
+        try:
+            return run_rules(call._replace(request=request, run_rules=run_rules))
+        except RequestError as error:
+            raise to_proto_fields(error) from None
+
+    lacks_key = call.node_objects or call.unread or "objects" in call.request.inputs or call.request.has_variables
+    return run(call.request) if cache is None or lacks_key else cache.response(call, run)

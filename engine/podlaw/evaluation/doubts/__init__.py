@@ -1,1 +1,1 @@
-"""Warns about mistakes in the input, and says what is not checked. Start at :mod:`.unread_input`."""
+"""Finds the reasons to doubt what the rules have answered. Start at :mod:`.withdrawal`, which applies them."""

@@ -5,7 +5,8 @@ have only some of Kubernetes' fields. A house rule that reads another one would 
 a wrong answer. Such a rule is therefore silenced, and the response says to send text.
 """
 
-from collections.abc import Container, Iterator, Mapping, Sequence, Set
+from collections.abc import Iterator, Mapping, Sequence, Set
+from copy import deepcopy
 from typing import Any, Final, NamedTuple
 from weakref import WeakKeyDictionary
 
@@ -16,7 +17,8 @@ from podlaw.engine.syntax.facts import FactSchema, Field
 from podlaw.engine.syntax.field_paths import FieldName
 from podlaw.engine.values.own_names import unqualified
 from podlaw.engine.verdict import UNDECIDED_RULE, UNREADABLE_FIELD
-from podlaw.evaluation.doubts.withdrawal import withdraw_rejection
+from podlaw.evaluation.doubts.withdrawal import Claim, Doubt
+from podlaw.evaluation.state import Call
 from podlaw.manifests.json_path import at, steps_of
 from podlaw.manifests.units.state import NOT_CHECKED
 from podlaw.messages.requests.objects import is_typed
@@ -96,7 +98,7 @@ def find_lost_reads(message: pb.EvaluateRequest, request: Request, policy: Polic
         can_lose_fields = any(list_lost_facts(schema, name) for schema in schemas for name in MESSAGES)
         _can_lose_fields[policy] = can_lose_fields
     # The search for the rules takes long, and callers who send text never need it.
-    if not can_lose_fields or not typed_inputs(message):
+    if not can_lose_fields or request.question or not typed_inputs(message):
         return ()
     return [read for read in _list_candidates(policy) if _applies(read, message, request)]
 
@@ -120,50 +122,39 @@ def _list_candidates(policy: Policy) -> list[LostRead]:
     return _lost_reads_by_policy[policy]
 
 
-def report_lost_reads(lost_reads: Sequence[LostRead], response: pb.EvaluateResponse) -> None:
+def check_typed_objects(call: Call, response: pb.EvaluateResponse) -> Iterator[Doubt]:
     """Name the field that each silenced rule uses. The object is not checked, unless another rule rejects it anyway."""
-    verdict = response.verdict
-    _drop_node_findings(response, {read.rule for read in lost_reads if read.operations is None})
-    _reword_missing_values(verdict, lost_reads)
+    lost_reads = find_lost_reads(call.message, call.request, call.policy) if call.request.silenced_rules else ()
+    if not lost_reads:
+        return
+    for read in lost_reads:
+        if read.operations is None:  # such a rule runs in requests of its own, and was not silenced
+            yield Doubt(pb.Finding(name=read.rule), Claim.NODE_FINDINGS)
 
-    may_lack_default = any(read.affects_others for read in lost_reads if read.operations is not None)
-    if may_lack_default:  # then the other rules may have seen wrong quantities
-        response.ClearField("orders")
-        response.ClearField("after_changes")
-        response.ClearField("without_cuts")
-    is_unchecked = may_lack_default or not is_rejected(verdict)
-    if is_unchecked:
-        withdraw_rejection(verdict)
+    # If a silenced rule could have set a default, the other rules may have seen wrong quantities.
+    if any(read.affects_others for read in lost_reads if read.operations is not None):
+        claim = Claim.AMOUNTS
+    else:
+        claim = Claim.NOTHING if is_rejected(response.verdict) else Claim.DECISION
+    names = dict.fromkeys((read.description for read in lost_reads), LOST_FIELD)
+    if claim is not Claim.NOTHING:
+        names[lost_reads[0].description] = NOT_CHECKED
 
-    for index, text in enumerate(dict.fromkeys(read.description for read in lost_reads)):
-        name = NOT_CHECKED if is_unchecked and index == 0 else LOST_FIELD
-        reworded = next((finding for finding in verdict.findings if finding.summary == text), None)
-        if reworded is None:
-            verdict.findings.append(warning_message(name, text))
-        else:
-            reworded.name = name
-
-
-def _reword_missing_values(verdict: pb.Verdict, lost_reads: Sequence[LostRead]) -> None:
-    """Replace the advice to set a value that the message has lost: the object may well have it."""
-    for finding in verdict.findings:
-        explanation = finding.explanation.more
-        for read in lost_reads:
-            is_same_rule = explanation.get(UNDECIDED_RULE, read.rule) == read.rule
-            if is_same_rule and explanation.get(UNREADABLE_FIELD) == read.field:
-                finding.summary = finding.message = read.description
-                verdict.digest = ""
+    # The advice to set a value that the message has lost is replaced: the object may well have that value.
+    for finding in response.verdict.findings:
+        if texts := [read.description for read in lost_reads if _asks_for(finding, read)]:
+            reworded = deepcopy(finding)
+            reworded.name = names.pop(texts[-1], finding.name)
+            reworded.summary = reworded.message = texts[-1]
+            yield Doubt(reworded, claim, part=finding)
+    for text, name in names.items():
+        yield Doubt(warning_message(name, text), claim)
 
 
-def _drop_node_findings(response: pb.EvaluateResponse, rules: Container[str]) -> None:
-    """Remove the findings of some rules about nodes, which run in requests of their own and are not silenced."""
-    report = response.node_report
-    lists = [response.verdict.on_node.findings, report.findings]
-    lists += [pod.findings for pod in report.pods]
-    lists += [answer.verdict.findings for answer in response.answers]
-    for findings in lists:
-        for finding in [finding for finding in findings if finding.name in rules]:
-            findings.remove(finding)
+def _asks_for(finding: pb.Finding, read: LostRead) -> bool:
+    """Whether a finding says that the value of a lost read is missing."""
+    explanation = finding.explanation.more
+    return explanation.get(UNDECIDED_RULE, read.rule) == read.rule and explanation.get(UNREADABLE_FIELD) == read.field
 
 
 def _applies(read: LostRead, message: pb.EvaluateRequest, request: Request) -> bool:

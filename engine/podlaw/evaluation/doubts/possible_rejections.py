@@ -6,7 +6,7 @@ finding that leaves the object "not checked". Its explanation names the warning 
 can ignore it.
 """
 
-from collections.abc import Callable, Container, Iterable, Iterator
+from collections.abc import Container, Iterable, Iterator
 from dataclasses import replace
 from itertools import chain
 from typing import Any, Final, NamedTuple
@@ -15,66 +15,66 @@ from podlaw.analysis.orders import RANDOM_ORDER, find_failing_order, judged_inpu
 from podlaw.engine import Policy, Request
 from podlaw.engine.input_adapter import NOT_CHECKED
 from podlaw.engine.verdict import Finding, Verdict, new_warning
-from podlaw.evaluation.doubts.injected_sidecars import InjectorSigns, may_reject_sidecar, sidecar_warnings
+from podlaw.evaluation.doubts.injected_sidecars import may_reject_sidecar, sidecar_warnings
 from podlaw.evaluation.doubts.suspect_constraints import WITHOUT_STATUS, lacks_status
+from podlaw.evaluation.doubts.withdrawal import Claim, Doubt
+from podlaw.evaluation.state import Call
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
 from podlaw.manifests.units.classes import limited_storage_classes
 from podlaw.manifests.units.subjects import without_usage
+from podlaw.messages.responses.findings import finding_message
 from podlaw.messages.responses.outcome import CAUSE, settle_outcome
 from podlaw.v1 import policy_pb2 as pb
 
 _OLD_OBJECTS: Final = {"pod": "oldPod", "persistentVolumeClaim": "oldPersistentVolumeClaim"}
 
 
-class _Doubt(NamedTuple):
+class _Reason(NamedTuple):
     """Why an object is not checked, and the name of the warning that this stands for."""
 
     cause: str
     text: str
 
 
-def with_possible_rejections(
-    policy: Policy,
-    request: Request,
-    verdict: Verdict,
-    signs: InjectorSigns | None,
-    is_cancelled: Callable[[], bool] | None,
-) -> Verdict:
-    """Return the verdict on an object that no rule rejects, as "not checked" if a cluster could still reject it."""
-    if not (verdict.findings or signs or "resourceQuotas" in request.inputs):  # as in most calls
-        return verdict
-    doubts = list(_describe_invalid_types(verdict.findings, request))
+def check_admission(call: Call, _: pb.EvaluateResponse) -> Iterator[Doubt]:
+    """Yield the reasons why a cluster could reject an object that no rule rejects, and the warnings about sidecars."""
+    if call.admission is None:
+        return
+    request, verdict = call.admission
+    policy, signs = call.policy, call.injector_signs
+    if not (verdict.findings or signs or "resourceQuotas" in request.inputs) or verdict.is_rejected:  # as in most calls
+        return
+    reasons = list(_describe_invalid_types(verdict.findings, request))
 
     # The other checks assume that each quota has its status by now.
     enforced_request = _with_quota_statuses(policy, request)
-    enforced = verdict if enforced_request is request else policy.evaluate(enforced_request, is_cancelled)
+    enforced = verdict if enforced_request is request else policy.evaluate(enforced_request, call.is_cancelled)
     if verdict.allowed and not enforced.allowed:
-        doubts.append(_describe_new_quota(enforced))
-    if enforced.allowed and (failing := find_failing_order(policy, enforced_request, enforced, is_cancelled)):
-        doubts.append(_describe_order(failing))
+        reasons.append(_describe_new_quota(enforced))
+    if enforced.allowed and (failing := find_failing_order(policy, enforced_request, enforced, call.is_cancelled)):
+        reasons.append(_describe_order(failing))
     if enforced.allowed and (name := _find_failing_class(policy, enforced_request)):
-        doubts.append(_Doubt(NOT_CHECKED.finding, describe_failing_class(name)))
+        reasons.append(_Reason(NOT_CHECKED.finding, describe_failing_class(name)))
     sidecars = sidecar_warnings(signs, enforced_request, enforced, policy) if signs else []
-    doubts += (_Doubt(warning.name, warning.summary) for warning in sidecars if may_reject_sidecar(warning))
+    for warning in sidecars:
+        yield Doubt(finding_message(warning))
+        if may_reject_sidecar(warning):
+            reasons.append(_Reason(warning.name, warning.summary))
 
-    if not doubts and not sidecars:
-        return verdict
-    subject = judged_input(policy, request)
-    unchecked = [
-        new_warning(doubt.text, NOT_CHECKED, {CAUSE: doubt.cause}, root=subject) for doubt in dict.fromkeys(doubts)
-    ]
-    return replace(verdict, allowed=verdict.allowed and not doubts, findings=(*unchecked, *verdict.findings, *sidecars))
+    for cause, text in dict.fromkeys(reasons):
+        finding = new_warning(text, NOT_CHECKED, {CAUSE: cause}, root=judged_input(policy, request))
+        yield Doubt(finding_message(finding), Claim.ADMISSION)
 
 
-def _describe_invalid_types(warnings: Iterable[Finding], request: Request) -> Iterator[_Doubt]:
-    """Yield a doubt for each item of a LimitRange that was meant for something, but applies to nothing."""
+def _describe_invalid_types(warnings: Iterable[Finding], request: Request) -> Iterator[_Reason]:
+    """Yield a reason for each item of a LimitRange that was meant for something, but applies to nothing."""
     for warning in warnings:
         if warning.type == "FieldValueInvalid" and warning.field.endswith(".type"):
             limit_range = at(request.inputs, steps_of(warning.root))
             name = text_at(limit_range, "metadata", "name") or warning.root
             item_type = text_at(limit_range, *steps_of(warning.field))
             text = f'LimitRange {name} has the invalid type "{item_type}", so its bounds were not applied'
-            yield _Doubt(warning.name, f"{text}: correct {warning.field}")
+            yield _Reason(warning.name, f"{text}: correct {warning.field}")
 
 
 def _with_quota_statuses(policy: Policy, request: Request) -> Request:
@@ -118,17 +118,17 @@ def describe_failing_class(name: str) -> str:
     )
 
 
-def _describe_new_quota(failing: Verdict) -> _Doubt:
+def _describe_new_quota(failing: Verdict) -> _Reason:
     cause = f"a ResourceQuota has no status yet, and once it has one, {failing.findings[0].summary}"
-    return _Doubt(WITHOUT_STATUS, f"{cause}. Send it with the status that the cluster gives it")
+    return _Reason(WITHOUT_STATUS, f"{cause}. Send it with the status that the cluster gives it")
 
 
-def _describe_order(failing: Verdict) -> _Doubt:
+def _describe_order(failing: Verdict) -> _Reason:
     order = ", ".join(chain.from_iterable(failing.order.values()))
     effect = "rejects" if failing.is_rejected else "may reject"
     cause = f"Kubernetes applies the LimitRanges in random order, and {effect} this in the order {order}"
     advice = "Make their defaults equal, or set the value in the container"
-    return _Doubt(RANDOM_ORDER.finding, f"{cause}: {failing.findings[0].summary}. {advice}")
+    return _Reason(RANDOM_ORDER.finding, f"{cause}: {failing.findings[0].summary}. {advice}")
 
 
 def drop_doubts(response: pb.EvaluateResponse, causes: Container[str]) -> None:

@@ -3,10 +3,13 @@
 These are remarks on the request, not on the object, so they come with every facet and under any rules.
 """
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from typing import Any, Final
 
+from podlaw.evaluation.doubts.withdrawal import Doubt
+from podlaw.evaluation.state import Call
 from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.objects.names import object_name
 from podlaw.messages.responses.outcome import warning_message
 from podlaw.v1 import policy_pb2 as pb
 
@@ -14,8 +17,9 @@ OTHER_NAMESPACE: Final = "inputs/limit-range-of-another-namespace"
 WITHOUT_STATUS: Final = "inputs/quota-without-status"
 
 
-def suspect_constraints(inputs: Mapping[str, Any]) -> Iterator[pb.Finding]:
+def check_constraints(call: Call, _: pb.EvaluateResponse) -> Iterator[Doubt]:
     """For a Pod or claim, warn of each LimitRange of another namespace, and each ResourceQuota without a status."""
+    inputs = call.request.inputs
     subject = inputs.get("pod") or inputs.get("persistentVolumeClaim")
     if not subject:
         return
@@ -42,6 +46,6 @@ def lacks_status(quota: Any) -> bool:
     return not at(quota, ("status", "hard")) and bool(at(quota, ("spec", "hard")))
 
 
-def _warning(name: str, root: str, kind: str, value: Any, problem: str) -> pb.Finding:
+def _warning(name: str, root: str, kind: str, value: Any, problem: str) -> Doubt:
     text = f"{kind} {text_at(value, 'metadata', 'name') or root} {problem}"
-    return warning_message(name, text, root=root)
+    return Doubt(warning_message(name, text, root=root, object=object_name(value, kind)._asdict()))

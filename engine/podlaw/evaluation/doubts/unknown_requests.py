@@ -1,8 +1,11 @@
 """Tells a caller who reads the requests of a whole Pod that the rules could not count all of them."""
 
+from collections.abc import Iterator
 from typing import Final
 
 from podlaw.engine.verdict import Verdict
+from podlaw.evaluation.doubts.withdrawal import Doubt
+from podlaw.evaluation.state import Call
 from podlaw.messages.responses.outcome import warning_message
 from podlaw.v1 import policy_pb2 as pb
 
@@ -11,11 +14,11 @@ UNKNOWN_OVERHEAD: Final = "inputs/unknown-overhead"
 _CONCLUSION: Final = "whyRequestsUnknown"
 
 
-def warn_of_unknown_requests(verdict: pb.Verdict, admission: Verdict | None, asked: pb.EvaluateRequest) -> None:
-    """Add a warning if the request names the sum. Other callers get none, because a warning can fail their run."""
-    cause = why_requests_unknown(admission)
-    if cause and ("podRequests" in asked.facets or asked.question == "totals"):
-        verdict.findings.append(warning_message(UNKNOWN_OVERHEAD, f"{cause}: send that class", root="pod"))
+def check_overhead(call: Call, _: pb.EvaluateResponse) -> Iterator[Doubt]:
+    """Warn if the request names the sum. Other callers get no warning, because one can fail their run."""
+    cause = why_requests_unknown(call.admission.verdict) if call.admission else ""
+    if cause and ("podRequests" in call.message.facets or call.message.question == "totals"):
+        yield Doubt(warning_message(UNKNOWN_OVERHEAD, f"{cause}: send that class", root="pod"))
 
 
 def why_requests_unknown(admission: Verdict | None) -> str:

@@ -3,85 +3,126 @@
 One example is ``init_containers`` for ``initContainers``, as Kubernetes' Python client names the field.
 """
 
-from collections.abc import Mapping
-from dataclasses import replace
+from collections.abc import Iterator
 from functools import partial
-from typing import Any, Final, NamedTuple
+from itertools import islice
+from typing import Any, Final
 
-from podlaw.engine import Policy
+from podlaw.engine import Policy, Request
 from podlaw.engine.input_adapter import NOT_CHECKED
 from podlaw.engine.runtime.kept import derived
-from podlaw.engine.verdict import Verdict, new_warning
-from podlaw.evaluation.doubts.misspelt_constraints import misspelt_constraints
-from podlaw.evaluation.doubts.withdrawal import withdraw_assurances
+from podlaw.engine.verdict import new_warning
+from podlaw.evaluation.doubts.withdrawal import Claim, Doubt
+from podlaw.evaluation.state import Call, UnreadInput
+from podlaw.manifests.decoding.plain_json import encode
 from podlaw.manifests.files.kubelet_files import unread_thresholds
-from podlaw.manifests.json_path import path_text
+from podlaw.manifests.json_path import path_text, text_at
+from podlaw.manifests.objects.kinds import shipped_kinds
+from podlaw.manifests.problems.missing_constraints import misspelt_constraint
+from podlaw.manifests.problems.misspellings import misspellings
 from podlaw.manifests.problems.node_spelling import find_misspelt_field
+from podlaw.manifests.units.subjects import LIMIT_RANGE, QUOTA
 from podlaw.messages.requests.request import admission_inputs, proto_path
-from podlaw.messages.requests.snake_case import UnreadField, snake_case_field, snake_case_on_node
+from podlaw.messages.requests.snake_case import (
+    ADVICE,
+    UnreadField,
+    is_from_to_dict,
+    snake_case_field,
+    snake_case_on_node,
+)
+from podlaw.messages.responses.findings import finding_message
 from podlaw.messages.responses.outcome import warning_message
 from podlaw.messages.responses.topics import FIELD_PROBLEM, mark_as_node_note
 from podlaw.v1 import policy_pb2 as pb
 
 NOT_READ: Final = "node-state/not-read"
 
+_INPUTS: Final = (("limitRanges", LIMIT_RANGE), ("resourceQuotas", QUOTA))
+_MAX_CACHED: Final = 256
+_MAX_CACHED_BYTES: Final = 4096
+_known_correct: dict[int, Any] = {}
+"""Small objects that have no misspelling, by ``id``: ``read_limit`` decodes equal manifests to the same object.
 
-class UnreadInput(NamedTuple):
-    """Why the rules overlook a part of an object or of its constraints."""
-
-    reason: str
-    field: UnreadField | None = None
-
-    def leave_unchecked(self, verdict: Verdict) -> Verdict:
-        """Return a verdict as "not checked". A rejection stands."""
-        if verdict.is_rejected:
-            return verdict
-        return replace(verdict, allowed=False, findings=(new_warning(self.reason, NOT_CHECKED, {}), *verdict.findings))
-
-    def leave_node_open(self, response: pb.EvaluateResponse) -> None:
-        """Take back the assurances about a node that a field of the object could change."""
-        if self.field:
-            _withdraw_assurances(response, self.field)
+Holding each object keeps Python from reusing its ``id``.
+"""
 
 
-def find_unread_input(inputs: Mapping[str, Any], policy: Policy) -> UnreadInput | None:
+def find_unread_input(request: Request, policy: Policy) -> UnreadInput | None:
     """Return what the rules of admission overlook in a request, if anything."""
+    if request.question:
+        return None
+    inputs = request.inputs
     is_on_node = "nodePods" in inputs
     objects = admission_inputs(inputs) if is_on_node else inputs
     if field := snake_case_field(objects, policy, is_on_node=is_on_node):
         return UnreadInput(f"{proto_path(field.path)} {field.reason}", field)
-    reason = misspelt_constraints(inputs)
-    return UnreadInput(reason) if reason else None
+    for name, kind in _INPUTS:
+        for value in inputs.get(name, ()):
+            if id(value) not in _known_correct and (reason := _find_misspelling(kind, value)):
+                return UnreadInput(reason)
+    return None
 
 
-def check_node_state(inputs: Mapping[str, Any], policy: Policy, response: pb.EvaluateResponse) -> None:
+def _find_misspelling(kind: str, value: Any) -> str:
+    """Return why the rules cannot apply a LimitRange or ResourceQuota as intended; "" if it is spelt correctly."""
+    if not value:
+        return f"a {kind} of the request is empty"
+
+    entry = shipped_kinds().built_in.get(kind)
+    title = f"{kind} {text_at(value, 'metadata', 'name')}".strip()
+    constraints = {key: inner for key, inner in value.items() if key not in ("metadata", "status")}
+    if entry and (missing := misspelt_constraint(title, "", islice(misspellings(entry, constraints), 1))):
+        return f"{missing.reason}; {ADVICE}" if is_from_to_dict(value) else missing.reason
+
+    if len(_known_correct) >= _MAX_CACHED:
+        _known_correct.clear()
+    if len(encode(value)) <= _MAX_CACHED_BYTES:
+        _known_correct[id(value)] = value
+    return ""
+
+
+def check_object(call: Call, _: pb.EvaluateResponse) -> Iterator[Doubt]:
+    """Doubt the admission of an object if the rules overlook a part of it, or of its constraints."""
+    if call.unread:
+        yield Doubt(finding_message(new_warning(call.unread.reason, NOT_CHECKED, {})), Claim.ADMISSION)
+
+
+def check_object_on_node(call: Call, _: pb.EvaluateResponse) -> Iterator[Doubt]:
+    """Doubt the assurances about a node that an overlooked field of the object could change."""
+    if call.unread and call.unread.field:
+        yield _doubt_assurances(call.unread.field)
+
+
+def check_node_state(call: Call, response: pb.EvaluateResponse) -> Iterator[Doubt]:
     """Warn about fields and eviction thresholds that the rules overlook in the state of the node."""
-    unread = snake_case_on_node(inputs, policy) if "nodePods" in inputs else None
+    if not call.message.HasField("node"):
+        return
+    inputs = call.request.inputs
+    unread = snake_case_on_node(inputs, call.policy) if "nodePods" in inputs else None
     if unread:
-        _withdraw_assurances(response, unread)
-        _warn(response, unread)
+        yield _doubt_assurances(unread)
+        yield from _warn(response, unread)
     settings = inputs.get("kubeletConfig")
     if settings and (reason := derived(settings, NOT_READ, (), partial(unread_thresholds, settings))):
-        _warn(response, UnreadField("kubeletConfig", reason))
+        yield from _warn(response, UnreadField("kubeletConfig", reason))
     elif not unread and (misspelt := find_misspelt_field(inputs)):
         reason = f"is not a field that podlaw reads; correct it if you meant {misspelt.meant}"
-        _warn(response, UnreadField(path_text(misspelt.path), reason), is_note=True)
+        yield from _warn(response, UnreadField(path_text(misspelt.path), reason), is_note=True)
 
 
-def _withdraw_assurances(response: pb.EvaluateResponse, unread: UnreadField) -> None:
-    for pod in (response.verdict.on_node, *response.node_report.pods):
-        withdraw_assurances(pod, proto_path(unread.path), unread.reason)
+def _doubt_assurances(unread: UnreadField) -> Doubt:
+    return Doubt(pb.Finding(field=proto_path(unread.path), summary=unread.reason), Claim.ASSURANCES)
 
 
-def _warn(response: pb.EvaluateResponse, unread: UnreadField, *, is_note: bool = False) -> None:
+def _warn(response: pb.EvaluateResponse, unread: UnreadField, *, is_note: bool = False) -> Iterator[Doubt]:
     field = proto_path(unread.path)
     finding = warning_message(NOT_READ, f"{field} {unread.reason}", root="node", field=field)
     if is_note:
         mark_as_node_note(finding)
         finding.explanation.more[FIELD_PROBLEM] = unread.reason
     if response.HasField("node_report"):
-        response.node_report.findings.append(finding)
+        yield Doubt(finding, part=response.node_report)
     if response.verdict.HasField("on_node"):
-        response.verdict.on_node.findings.append(finding)
-    elif response.HasField("verdict"):
-        response.verdict.findings.append(finding)
+        yield Doubt(finding, part=response.verdict.on_node)
+    if response.HasField("verdict"):
+        yield Doubt(finding)

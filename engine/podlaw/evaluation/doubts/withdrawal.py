@@ -1,9 +1,113 @@
-"""Takes back what the rules have concluded, if it turns out that they did not see the whole input."""
+"""Takes back what the rules have concluded, if it turns out that they did not see the whole input.
 
-from collections.abc import Sequence
+Suppose that the rules admit a Pod with a field ``init_containers``, which they cannot read. A check finds that field,
+and yields a *doubt*: a finding that names it, and the *claim* that no longer holds, here the admission.
+Checks never change a response. Only :func:`apply_doubts` does.
+"""
 
-from podlaw.messages.responses.outcome import NOT_CHECKED_ON_NODE, rejections_among
+from collections.abc import Callable, Iterable, Sequence
+from enum import Enum, auto
+from typing import NamedTuple
+
+from podlaw.engine import Policy
+from podlaw.evaluation.state import Call
+from podlaw.manifests.units.state import NOT_CHECKED
+from podlaw.messages.responses.outcome import NOT_CHECKED_ON_NODE, is_rejected, rejections_among
 from podlaw.v1 import policy_pb2 as pb
+
+
+class Claim(Enum):
+    """What a response says, and a doubt can withdraw."""
+
+    NOTHING = auto()
+    """The finding is only a warning."""
+    ADMISSION = auto()
+    """That the object is admitted; a rejection stands. The finding comes first, and is "not checked" or a rejection."""
+    DECISION = auto()
+    """That the object is admitted, or that it is rejected."""
+    AMOUNTS = auto()
+    """The decision, and all else that follows from the amounts: the orders, and the verdicts after a fix."""
+    ASSURANCES = auto()
+    """That any Pod fits, or is not evicted. The finding's field and summary say what is ``unknown``."""
+    THRESHOLD = auto()
+    """One usage threshold. The finding's summary becomes its ``reason``."""
+    NODE_FINDINGS = auto()
+    """What the rule with the finding's name has found on the node."""
+
+
+class Doubt(NamedTuple):
+    """A reason not to trust a response."""
+
+    finding: pb.Finding
+    withdraws: Claim = Claim.NOTHING
+    part: pb.Verdict | pb.PodOnNode | pb.NodeReport | pb.UsageThreshold | pb.Finding | None = None
+    """The part of the response that shows the finding, by default the verdict. Another finding is replaced by it."""
+
+
+Check = Callable[[Call, pb.EvaluateResponse], Iterable[Doubt]]
+
+
+def apply_doubts(checks: Iterable[Check], call: Call, response: pb.EvaluateResponse) -> None:
+    """Run checks in their order, withdraw the claim of each doubt from the response, and show its finding."""
+    for check in checks:
+        against_admission = []
+        for doubt in list(check(call, response)):
+            match doubt.withdraws:
+                case Claim.ADMISSION:
+                    against_admission.append(doubt.finding)
+                case Claim.DECISION | Claim.AMOUNTS:
+                    _withdraw_decision(response, with_amounts=doubt.withdraws is Claim.AMOUNTS)
+                    _show(doubt, response.verdict)
+                case Claim.ASSURANCES:
+                    for pod in (response.verdict.on_node, *response.node_report.pods):
+                        _withdraw_assurances(pod, doubt.finding.field, doubt.finding.summary)
+                case Claim.NODE_FINDINGS:
+                    _withdraw_node_findings(response, doubt.finding.name)
+                case Claim.THRESHOLD | Claim.NOTHING:
+                    _show(doubt, response.verdict)
+        if against_admission and not is_rejected(response.verdict):
+            _withdraw_admission(response.verdict, against_admission, call.policy)
+
+
+def _show(doubt: Doubt, verdict: pb.Verdict) -> None:
+    part = doubt.part or verdict
+    if isinstance(part, pb.UsageThreshold):
+        part.can_be_first, part.reason = pb.DECISION_UNKNOWN, doubt.finding.summary
+        part.ClearField("first_from")
+    elif isinstance(part, pb.Finding):
+        part.CopyFrom(doubt.finding)
+        verdict.digest = ""
+    else:
+        part.findings.append(doubt.finding)
+
+
+def _withdraw_admission(verdict: pb.Verdict, findings: Sequence[pb.Finding], policy: Policy) -> None:
+    """Put findings before the warnings of a verdict that rejects nothing, unless it has them already."""
+    if rejections := rejections_among(findings):
+        verdict.stage = rejections[0].stage
+        verdict.code = next(stage.code for stage in policy.outline.policy.stages if stage.name == verdict.stage)
+    known = {finding.summary for finding in verdict.findings if finding.name == NOT_CHECKED}
+    for finding in reversed(findings):
+        if finding.summary not in known:
+            verdict.findings.insert(0, finding)
+    verdict.allowed, verdict.digest = False, ""
+
+
+def _withdraw_decision(response: pb.EvaluateResponse, *, with_amounts: bool) -> None:
+    withdraw_rejection(response.verdict)
+    if with_amounts:
+        response.ClearField("orders")
+        response.ClearField("after_changes")
+        response.ClearField("without_cuts")
+
+
+def _withdraw_node_findings(response: pb.EvaluateResponse, name: str) -> None:
+    lists = [response.verdict.on_node.findings, response.node_report.findings]
+    lists += [pod.findings for pod in response.node_report.pods]
+    lists += [answer.verdict.findings for answer in response.answers]
+    for findings in lists:
+        for finding in [finding for finding in findings if finding.name == name]:
+            findings.remove(finding)
 
 
 def withdraw_rejection(verdict: pb.Verdict, *, keep_only: Sequence[str] | None = None) -> None:
@@ -28,7 +132,7 @@ def fit_in_doubt(fits: "pb.Decision") -> "pb.Decision":
     return pb.DECISION_UNKNOWN if fits == pb.DECISION_YES else fits
 
 
-def withdraw_assurances(pod: pb.PodOnNode, path: str, reason: str) -> None:
+def _withdraw_assurances(pod: pb.PodOnNode, path: str, reason: str) -> None:
     """Turn "fits" and "is not evicted" into "unknown", because the unread input at ``path`` could change them."""
     fits = fit_in_doubt(pod.fit.fits)
     if fits != pod.fit.fits:

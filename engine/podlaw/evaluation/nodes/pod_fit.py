@@ -32,6 +32,11 @@ def decide_fit(fit: FitConclusions, node: NodeConclusions, unknowns: Iterable[Un
     return message
 
 
+def kubelet_rejects(pod: pb.PodOnNode | None) -> bool:
+    """Whether a bound Pod is rejected; a critical one that does not fit preempts others instead."""
+    return pod is not None and pod.fit.fits == pb.DECISION_NO and not pod.eviction.is_protected
+
+
 def find_missing_input(fit: FitConclusions) -> list[Unknown]:
     """Return the input that the comparison lacks, unless the Pod is known not to fit anyway."""
     if fit.missing_for_fit is None or _reasons_against(fit):

@@ -5,5 +5,5 @@ Start reading at :mod:`house_check`. It evaluates the object before and after th
 of the two, and asks :mod:`risky_changes` which :mod:`changes` could make one worse.
 
 The webhook calls this from :mod:`podlaw.webhook.house`, and ``Evaluate`` from :mod:`as_new`, which also
-looks for :mod:`missed_violations`, and puts the result into the response.
+looks for :mod:`missed_violations`, and yields the result as doubts.
 """

@@ -6,9 +6,8 @@ The webhook knows all that the rules read. A caller of the service can leave som
 from dataclasses import replace
 from typing import Final
 
-from podlaw.engine import Policy
 from podlaw.evaluation.doubts.lost_reads import LOST_FIELD
-from podlaw.evaluation.steps import IsCancelled
+from podlaw.evaluation.state import Call
 from podlaw.evaluation.updates.house_check import find_doubt
 from podlaw.evaluation.updates.violations import Revision
 from podlaw.manifests.units.state import NOT_CHECKED
@@ -21,14 +20,14 @@ from podlaw.v1 import policy_pb2 as pb
 _MISSING_INPUTS: Final = "missingInputs"
 
 
-def find_doubts(after: Revision, kind: str, policy: Policy, is_cancelled: IsCancelled | None) -> list[pb.Finding]:
+def find_doubts(after: Revision, kind: str, call: Call) -> list[pb.Finding]:
     """Return the reasons to doubt the verdict on a changed object, in which no new violation was found."""
     findings = [finding for finding in after.verdict.findings if not _is_about_missing_input(finding)]
     if doubts := [mark_not_checked(finding) for finding in findings if _casts_doubt_on_update(finding)]:
         return doubts
     if doubt := find_doubt(pb.Verdict(findings=findings, findings_left_out=after.verdict.findings_left_out)):
         return [warning_message(NOT_CHECKED, f"the {kind} cannot be checked against the house rules: {doubt.text}")]
-    if missing_input := _find_missing_input(after, policy, is_cancelled):
+    if missing_input := _find_missing_input(after, call):
         return [missing_input]
     return []
 
@@ -46,7 +45,7 @@ def _casts_doubt_on_update(finding: pb.Finding) -> bool:
     return finding.name in (NOT_CHECKED, LOST_FIELD)
 
 
-def _find_missing_input(after: Revision, policy: Policy, is_cancelled: IsCancelled | None) -> pb.Finding | None:
+def _find_missing_input(after: Revision, call: Call) -> pb.Finding | None:
     """Return why a stored object is not checked without some input; None if the rules need no further one.
 
     Its verdict does not tell. That of a rejected object names no missing input, and that of a new Pod asks for the
@@ -57,9 +56,10 @@ def _find_missing_input(after: Revision, policy: Policy, is_cancelled: IsCancell
     if not old_violations and not any(map(_is_about_missing_input, findings)):
         return None
 
-    request = replace(engine_request(after.request, policy), silenced_rules=old_violations, has_class_values=True)
+    request = engine_request(after.request, call.policy)
+    request = replace(request, silenced_rules=old_violations, has_class_values=True)
     known = {finding.summary for finding in findings}
-    for finding in policy.evaluate(request, is_cancelled).findings:
+    for finding in call.policy.evaluate(request, call.is_cancelled).findings:
         names = finding.explanation.get(_MISSING_INPUTS)
         if names and old_violations:  # the finding could blame one of them
             text = f"the request has no {names}, which a rule for new objects needs: add that to the request"

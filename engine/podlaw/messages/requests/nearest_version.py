@@ -5,7 +5,6 @@ from collections.abc import Sequence
 from typing import Any, Final
 
 from podlaw.manifests.json_path import changed, text_at
-from podlaw.v1 import policy_pb2 as pb
 
 NEAREST_VERSION: Final = "kubernetes/nearest-version"
 """The name of the warning that another version has answered."""
@@ -47,12 +46,6 @@ def kubelet_version(node: Any) -> str:
 def with_kubelet_version(node: Any, minor: str) -> Any:
     """Return a copy of a Node whose kubelet reports a version."""
     return changed(node, _KUBELET_VERSION, minor)
-
-
-def add_notice(response: pb.EvaluateResponse, notice: str) -> None:
-    """Add the warning that another version has answered: to the verdict, or else to the report on the node."""
-    findings = (response.verdict if response.HasField("verdict") else response.node_report).findings
-    findings.add(name=NEAREST_VERSION, severity=pb.SEVERITY_WARNING, field="kubernetes", summary=notice, message=notice)
 
 
 def _number(version: str) -> int:

@@ -36,6 +36,9 @@ def verdict_message(verdict: Verdict, asked_message: pb.EvaluateRequest, into: p
     """Return the message with the parts of the verdict that the request asks for; ``into`` is an empty one to fill."""
     wants = wanted(asked_message.facets[:])
     message = _decision_message(verdict, wants, into)
+    if asked_message.objects:  # an object whose finding is left out would count as admitted
+        message.findings.extend(map(finding_message, verdict.findings[MAX_FINDINGS:]))
+        message.findings_left_out = 0
     message.order.extend(next(iter(verdict.order.values()), ()))
     if wants("values"):
         _add_values(message.values, verdict.values)
@@ -46,6 +49,15 @@ def verdict_message(verdict: Verdict, asked_message: pb.EvaluateRequest, into: p
         message.trace.extend(map(_firing_message, verdict.trace))
     _add_objects(message, verdict, asked_message, wants)
     return message
+
+
+def cover_added_findings(message: pb.Verdict, verdict: Verdict) -> None:
+    """If the message of a verdict has got further findings, make its digest and the limit of findings cover them."""
+    total = len(message.findings) + message.findings_left_out
+    if total > len(verdict.findings):
+        del message.findings[MAX_FINDINGS:]
+        message.findings_left_out = total - len(message.findings)
+        message.digest = "" if verdict.decision_only else digest(verdict, message)
 
 
 def answer_message(answer: "QuestionResult", asked_message: pb.EvaluateRequest) -> pb.Answer:

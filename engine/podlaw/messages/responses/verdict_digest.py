@@ -9,7 +9,8 @@ from typing import Any
 
 import msgspec
 
-from podlaw.engine.verdict import Verdict
+from podlaw.engine.verdict import REFUSED, WARNING, Verdict
+from podlaw.v1 import policy_pb2 as pb
 
 MAX_FINDINGS = 1000
 """The most findings that an answer lists."""
@@ -18,24 +19,28 @@ _encode = msgspec.json.Encoder(order="deterministic").encode
 _EMPTY: tuple[object, ...] = ("", {}, [])
 
 
-def digest(verdict: Verdict) -> str:
+def digest(verdict: Verdict, doubted: pb.Verdict | None = None) -> str:
     """Return SHA-256 over the canonical form, in hexadecimal digits."""
-    return hashlib.sha256(canonical(verdict)).hexdigest()
+    return hashlib.sha256(canonical(verdict, doubted)).hexdigest()
 
 
-def canonical(verdict: Verdict) -> bytes:
-    """Return the decision as canonical JSON in UTF-8: keys sorted by code points, no white space."""
+def canonical(verdict: Verdict, doubted: pb.Verdict | None = None) -> bytes:
+    """Return the decision as canonical JSON in UTF-8: keys sorted by code points, no white space.
+
+    ``doubted`` is the message of the verdict, if doubts have changed its findings or ``allowed``.
+    """
     conclusions = {}
     for name, value in verdict.conclusions.items():
         if value or value not in _EMPTY:  # 0 and false count
             conclusions[name] = shown(value)
 
     findings = []
-    for finding in verdict.findings[:MAX_FINDINGS]:
-        findings.append((finding.rule.finding, finding.severity, finding.field, finding.message))
+    for finding in (doubted or verdict).findings[:MAX_FINDINGS]:
+        severity = REFUSED if finding.severity in (REFUSED, pb.SEVERITY_REFUSED) else WARNING
+        findings.append((finding.name, severity, finding.field, finding.message))
 
     decision = {
-        "allowed": verdict.allowed,
+        "allowed": (doubted or verdict).allowed,
         "code": verdict.code,
         "conclusions": conclusions,
         "findings": findings,

@@ -4,49 +4,48 @@ A *usage threshold* says from which usage on a Pod is the first to be evicted. T
 shipped order sorts by. Changed rules can sort by anything, such as labels, so the threshold may be wrong for them.
 """
 
-from collections.abc import Iterable
+from collections.abc import Iterator
 from functools import cache, lru_cache
 from typing import Final
 
-from podlaw.analysis.handover import IsCancelled, PlacedPod, inputs_for, receiver
+from podlaw.analysis.handover import inputs_for, receiver
 from podlaw.engine import Policy, Request
 from podlaw.engine.questions import minor_of, question_of
 from podlaw.engine.shipped_record import read_release_record
+from podlaw.evaluation.doubts.withdrawal import Claim, Doubt
+from podlaw.evaluation.state import Call
 from podlaw.v1 import policy_pb2 as pb
 
 _HUGE_USAGE: Final = 2**60
 _WHY_UNKNOWN: Final = "these rules change the eviction order; set an assumed usage to get the rank"
 
 
-def check_thresholds(
-    pods: Iterable[pb.PodOnNode], policy: Policy, placed: PlacedPod, kubernetes: str, is_cancelled: IsCancelled
-) -> None:
-    """Rank the Pod at usages around each threshold, and mark the threshold as unknown if a ranking contradicts it.
-
-    All ``pods`` are messages about the Pod of the request.
-    """
-    node_rules = _find_changed_node_rules(policy)
+def check_thresholds(call: Call, response: pb.EvaluateResponse) -> Iterator[Doubt]:
+    """Rank the Pod at usages around each of its thresholds, and doubt those that a ranking contradicts."""
+    placed = call.placed
+    if placed is None or not response.verdict.on_node.usage_thresholds:
+        return
+    node_rules = _find_changed_node_rules(call.policy)
     if node_rules is None:
         return
-    minor = minor_of(node_rules.outline, kubernetes)
+    minor = minor_of(node_rules.outline, call.versions.kubelet.minor)
     question = question_of(node_rules.outline, "ranking")
 
     @cache
     def first_victim(signal: str, resource: str, usage: int) -> str:
         assumed = {**placed.inputs, "signal": signal, "assumedUsage": {resource: str(min(usage, _HUGE_USAGE))}}
         inputs = inputs_for(node_rules, question, minor, assumed) if question else assumed
-        verdict = node_rules.evaluate(Request(inputs, minor, question="ranking"), is_cancelled)
+        verdict = node_rules.evaluate(Request(inputs, minor, question="ranking"), call.is_cancelled)
         return str(verdict.conclusions.get("evicted"))
 
-    for pod in pods:
+    own = response.verdict.on_node
+    for pod in (own, *(copy for copy in response.node_report.pods if copy.about == own.about)):
         names = pod.object.name, f"{pod.object.namespace}/{pod.object.name}"
         for threshold in pod.usage_thresholds:
             for usage, should_be_first in _list_predictions(threshold):
                 is_first = first_victim(threshold.signal, threshold.resource, usage) in names
                 if is_first != should_be_first:
-                    threshold.can_be_first = pb.DECISION_UNKNOWN
-                    threshold.reason = _WHY_UNKNOWN
-                    threshold.ClearField("first_from")
+                    yield Doubt(pb.Finding(summary=_WHY_UNKNOWN), Claim.THRESHOLD, threshold)
                     break
 
 

@@ -1,0 +1,52 @@
+"""Answers a call that names one ``question`` of the rules. Its response has no outcome, and no report on the node."""
+
+from dataclasses import replace
+
+from podlaw.analysis.handover import PlacedPod, for_question
+from podlaw.analysis.node_aliases import with_aliases
+from podlaw.evaluation import checks
+from podlaw.evaluation.advice import add_advice
+from podlaw.evaluation.caching.response_cache import ResponseCache, run_or_recall
+from podlaw.evaluation.doubts.withdrawal import apply_doubts
+from podlaw.evaluation.state import Admission, Call
+from podlaw.evaluation.steps import read_request
+from podlaw.messages.responses.findings import name_objects
+from podlaw.messages.responses.verdict import verdict_message
+from podlaw.v1 import policy_pb2 as pb
+
+
+def answer_question(call: Call, cache: ResponseCache | None) -> pb.EvaluateResponse:
+    """Return the response to a call that names a question."""
+    call = read_request(call)
+    response = run_or_recall(call, _run_rules, cache)
+    name_objects(response, call.request.inputs)
+    apply_doubts(checks.ABOUT_CLUSTER, call, response)
+    return response
+
+
+def _run_rules(call: Call) -> pb.EvaluateResponse:
+    policy, message = call.policy, call.message
+    # The control plane admits the Pod, even if the question is for the kubelet.
+    admission = replace(call.request, kubernetes=call.versions.control_plane.minor)
+    if message.node.stored:
+        request, placed = call.request, PlacedPod(call.request.inputs)
+    else:
+        request, placed = for_question(policy, admission, call.is_cancelled)
+    request = with_aliases(policy, replace(request, kubernetes=call.request.kubernetes))
+    verdict = placed.evaluate(policy, request, call.is_cancelled)
+
+    response = pb.EvaluateResponse()
+    if not message.limit_ranges or "limitRanges" in request.inputs:
+        verdict_message(verdict, message, response.verdict)
+        add_advice(call, request, verdict, response)
+    else:
+        # These rules do not see the LimitRanges, so the rejections of admission become their warnings.
+        message = pb.EvaluateRequest()
+        message.CopyFrom(call.message)
+        message.ClearField("limit_ranges")
+        verdict_message(replace(verdict, findings=(*verdict.findings, *placed.rejections)), message, response.verdict)
+
+    if placed.admission is not None:
+        call = call._replace(admission=Admission(admission, placed.admission))
+    apply_doubts(checks.ABOUT_ANSWER, call, response)
+    return response

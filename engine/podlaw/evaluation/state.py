@@ -1,0 +1,64 @@
+"""What the steps of a call pass on to each other, and to the checks."""
+
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from typing import Any, NamedTuple
+
+from podlaw.analysis.handover import IsCancelled, PlacedPod
+from podlaw.engine import Policy, Request
+from podlaw.engine.verdict import Verdict
+from podlaw.messages.requests.cluster_versions import DEFAULT_VERSIONS, ClusterVersions
+from podlaw.messages.requests.node_objects import NodeObjects
+from podlaw.messages.requests.snake_case import UnreadField
+from podlaw.v1 import policy_pb2 as pb
+
+
+@dataclass(slots=True)
+class InjectorSigns:
+    """What the rule about sidecars reads of a request, but admission does not: metadata about injectors, by input."""
+
+    metadata: dict[str, dict[str, Any]]
+    is_stored: bool
+    uses_host_network: bool = False
+    sidecars: list[dict[str, Any]] = field(default_factory=list)
+    """The name and image of each container that is named like an injected one."""
+    has_namespace: bool = True
+
+
+class UnreadInput(NamedTuple):
+    """Why the rules overlook a part of an object or of its constraints."""
+
+    reason: str
+    field: UnreadField | None = None
+
+
+class Admission(NamedTuple):
+    """What the rules of the API server were asked, and their answer before any doubt."""
+
+    request: Request
+    verdict: Verdict
+
+
+class Call(NamedTuple):
+    """One call, as far as the steps have got."""
+
+    message: pb.EvaluateRequest
+    policy: Policy
+    is_cancelled: IsCancelled
+    silenced_rules: tuple[str, ...]
+    node_objects: NodeObjects | None
+    evaluate: Callable[[pb.EvaluateRequest], pb.EvaluateResponse]
+    """Answers another request with the same rules and the same cache."""
+
+    # From step 1:
+    request: Request = Request({})
+    """While the rules run, it may lack the fields that no rule reads."""
+    versions: ClusterVersions = DEFAULT_VERSIONS
+    injector_signs: InjectorSigns | None = None
+    unread: UnreadInput | None = None
+
+    # While the rules run:
+    run_rules: "Callable[[Call], pb.EvaluateResponse] | None" = None
+    """Asks them about a variant of this call."""
+    admission: Admission | None = None
+    placed: PlacedPod | None = None
