@@ -17,20 +17,23 @@ from podlaw.installation import missing_extra
 class Compression(NamedTuple):
     """How a compressed file begins and is usually named, and the program that writes it."""
 
-    magic_number: bytes
+    magic_numbers: tuple[bytes, ...]
     suffix: str
     program: str
 
 
-GZIP: Final = Compression(b"\x1f\x8b", ".gz", "gzip")
-COMPRESSIONS: Final = (GZIP, Compression(b"\x28\xb5\x2f\xfd", ".zst", "zstd"))
+_SKIPPABLE_FRAMES: Final = tuple((0x184D2A50 + number).to_bytes(4, "little") for number in range(16))
+"""A Zstandard file can begin with such a frame, as those of ``pzstd`` do."""
+
+GZIP: Final = Compression((b"\x1f\x8b",), ".gz", "gzip")
+COMPRESSIONS: Final = (GZIP, Compression((b"\x28\xb5\x2f\xfd", *_SKIPPABLE_FRAMES), ".zst", "zstd"))
 _OTHER_ARCHIVES: Final = (b"BZh9", b"\xfd7zX", b"\x04\x22\x4d\x18", b"PK\x03\x04")
 """How bzip2, xz, LZ4 and ZIP files begin."""
 
 
 def compression_of(head: bytes) -> Compression | None:
     """Return the compression of a file that begins like this, if it has one."""
-    return next((known for known in COMPRESSIONS if head.startswith(known.magic_number)), None)
+    return next((known for known in COMPRESSIONS if head.startswith(known.magic_numbers)), None)
 
 
 @contextmanager
