@@ -1,4 +1,4 @@
-"""An example or test that only a new version of Kubernetes fails gets a warning, and breaks no folder."""
+"""An example or test that only a new version of Kubernetes fails gets advice. It fails `rules test` alone."""
 
 import re
 from xml.etree import ElementTree
@@ -17,11 +17,11 @@ pytestmark = pytest.mark.long
 PASSING = HOUSE_MINORS.index("1.38")
 
 
-@pytest.mark.parametrize("command", ["check", "test"])
-def test_the_warning_says_what_to_write(podlaw, tmp_path, command):
+@pytest.mark.parametrize(("command", "label", "status"), [("check", "warning: ", 0), ("test", "", 1)])
+def test_the_message_says_what_to_write(podlaw, tmp_path, command, label, status):
     ran = podlaw("rules", command, write(tmp_path))
-    assert "own.yaml:9:5: warning: on 1.38" in ran.out
-    assert ran.status == 0
+    assert f"own.yaml:9:5: {label}on 1.38" in ran.out
+    assert ran.status == status
 
     (advised,) = set(re.findall("write `(.*?)`", ran.out))
     followed = podlaw("rules", command, write(tmp_path, f"{advised}, "))
@@ -29,15 +29,16 @@ def test_the_warning_says_what_to_write(podlaw, tmp_path, command):
     assert followed.status == 0
 
 
-def test_such_a_test_has_neither_passed_nor_failed(podlaw, tmp_path):
+def test_such_a_test_fails(podlaw, tmp_path):
     ran = podlaw("rules", "test", write(tmp_path / "house"), "--junit", tmp_path / "report.xml")
-    assert "tests.yaml:3: warning: pod-level pages on 1.38" in ran.out
-    assert f"{PASSING} passed, 0 failed, " in ran.out
+    assert "tests.yaml:3: pod-level pages on 1.38" in ran.out
+    assert f"{PASSING} passed, 1 failed; " in ran.out
 
     report = ElementTree.parse(tmp_path / "report.xml")  # noqa: S314 - our own file
-    assert report.findall(".//failure") == []
+    assert report.findall(".//skipped") == []
     for suite in report.getroot():
-        assert 'write `until: "1.38"`' in suite.find(".//skipped").get("message")
+        failure = suite.find(".//failure")
+        assert 'write `until: "1.38"`' in failure.get("message") + failure.text
     assert len(report.getroot()) == 2
 
 
@@ -70,10 +71,10 @@ def test_it_kills_no_mutant_by_failing_anyway(tmp_path):
 def test_a_hole_is_called_a_hole(podlaw, tmp_path):
     ran = podlaw("rules", "test", write_with_hole(tmp_path))
     hole = "rule `pages` has a hole: it rejects this object up to 1.37, but admits it on 1.38"
-    assert f"own.yaml:9:5: warning: {hole}" in ran.out
-    assert f"tests.yaml:3: warning: pod-level pages on 1.38: {hole}" in ran.out
+    assert f"own.yaml:9:5: {hole}" in ran.out
+    assert f"tests.yaml:3: pod-level pages on 1.38: {hole}" in ran.out
     assert "until" not in ran.out
-    assert ran.status == 0
+    assert ran.status == 1
 
     (advised,) = set(re.findall("`podlaw (.*?)`", ran.out))
     assert "limitRangerLimits" in podlaw(*advised.split()).out

@@ -2,6 +2,7 @@
 
 import json
 import re
+import threading
 from copy import deepcopy
 from functools import cache
 from pathlib import Path
@@ -19,8 +20,9 @@ from podlaw.conformance.servers.reference import Reference
 from podlaw.engine import Policy
 from podlaw.messages.requests.objects import is_typed, read
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import RefusedQuestion
 from tests.conformance.mock_servers import Honest, error, listening
-from tests.places import CASES, ROOT
+from tests.places import CASES
 from tests.rule_folders import write
 
 DEFAULTED = "statement/limit-range/nothing-declared-gets-both-defaults"
@@ -31,8 +33,7 @@ REJECTS_ALL = {
     "stages: [{stage: own, after: runtimeClassCheck, code: 403}]",
     "own.yaml": "{ruleset: own, version: 1.0.0, stage: own, rules: [{name: none, when: pod.name != '', deny: no Pod}]}",
 }
-FIRST_CALL = "the first call of docs/service.md"
-OBJECT_FORM = "the form of the returned object"
+FIRST_CALL = "for a plain Pod as YAML text"
 
 
 @cache
@@ -145,16 +146,16 @@ def test_a_damaged_pod_fails(policy, operation, complaint):
 
 
 @pytest.mark.parametrize(
-    ("operation", "is_incomplete"),
+    ("operation", "fails"),
     [
         ({"op": "add", "path": "/spec/hostPID", "value": True}, True),
         ({"op": "add", "path": "/status", "value": {"phase": "Pending"}}, False),
         ({"op": "add", "path": "/metadata/creationTimestamp", "value": None}, False),
     ],
 )
-def test_an_added_field_is_a_doubt_if_kubernetes_would_store_it(policy, operation, is_incomplete):
+def test_an_added_field_fails_if_kubernetes_would_store_it(policy, operation, fails):
     (result,) = replay(changing(policy, change_response=patching(operation)), shipped("statements", DEFAULTED))
-    assert (result.agrees, result.is_incomplete) == (True, is_incomplete)
+    assert result.agrees != fails
 
 
 def test_a_server_may_drop_a_field_that_kubernetes_does_not_know(policy):
@@ -162,7 +163,7 @@ def test_a_server_may_drop_a_field_that_kubernetes_does_not_know(policy):
     case.input["pod"]["spec"]["misspelled"] = True
     operations = {"op": "add", "path": "/spec/misspelled", "value": True}, {"op": "remove", "path": "/spec/misspelled"}
     (result,) = replay(changing(policy, change_response=patching(*operations)), [case])
-    assert (result.agrees, result.doubts) == (True, {})
+    assert result.agrees
 
 
 @pytest.mark.long
@@ -192,13 +193,39 @@ def test_a_form_that_changes_the_answer_excuses_a_difference_but_no_error(policy
     monkeypatch.setattr("podlaw.conformance.servers.cross_checks.FORMS", [Form("lossy", send, may_change_answer=True)])
     server = changing(policy, rejecting(lambda request: has_error and request.HasField("user"), code_pb2.INTERNAL))
     (result,) = replay(server, shipped("statements", DEFAULTED))
-    assert (result.agrees, result.doubts) == (not has_error, {})
+    assert result.agrees != has_error
     assert all("ends with INTERNAL" in sentence for sentence in result.contradictions)
 
 
 class Reversed(Honest):
     def ask_batch(self, batch):
         return pb.BatchEvaluateResponse(results=super().ask_batch(batch).results[::-1])
+
+
+class RepeatsLast(Honest):
+    def ask_batch(self, batch):
+        results = super().ask_batch(batch).results
+        return pb.BatchEvaluateResponse(results=[one if one.error.code else results[-1] for one in results])
+
+
+class InTextOrder(Honest):
+    def ask_batch(self, batch):
+        results = super().ask_batch(batch).results
+        return pb.BatchEvaluateResponse(results=[results[index] for index in sorted(range(len(results)), key=str)])
+
+
+class AdmitsInvalidInBatch(Honest):
+    def ask_batch(self, batch):
+        response = super().ask_batch(batch)
+        for result in response.results:
+            if result.error.code:
+                result.response.outcome = pb.ADMISSION_ADMITTED
+        return response
+
+
+class WithoutSharedRanges(Honest):
+    def ask_batch(self, batch):
+        return super().ask_batch(pb.BatchEvaluateRequest(requests=batch.requests))
 
 
 class WithoutErrors(Honest):
@@ -231,13 +258,94 @@ class WithoutBatches(Honest):
     ("server", "complaint"),
     [
         (Reversed, "a valid request gets an error"),
-        (WithoutErrors, "the number of results is 1"),
+        (RepeatsLast, "in a batch, for profile/limit-range/"),
+        (InTextOrder, "in a batch, for profile/limit-range/"),
+        (AdmitsInvalidInBatch, "in a batch, a request with an unreadable Pod is admitted"),
+        (WithoutSharedRanges, "in a batch, for profile/limit-range/"),
+        (WithoutErrors, "a batch of 13 requests has 12 results"),
         (AllOrNothing, "one invalid request makes the whole batch fail"),
         (AddsSharedRanges, "but the server's first response has"),
     ],
 )
 def test_a_fault_in_batches_fails(policy, server, complaint):
     assert fails_with(server(policy), profile("limit-range"), complaint)
+
+
+class FailsOpen(Honest):
+    def ask(self, request):
+        try:
+            return super().ask(request)
+        except RefusedQuestion:
+            return pb.EvaluateResponse(outcome=pb.ADMISSION_ADMITTED, verdict={"allowed": True})
+
+
+def only_first_document(request):
+    for sent in request.limit_ranges:
+        if sent.text:
+            sent.text = sent.text.partition("\n---")[0]
+
+
+@pytest.mark.long
+def test_unreadable_input_must_not_be_admitted(policy):
+    assert fails_with(FailsOpen(policy), profile("qos"), "a call with a Pod that is cut off is admitted")
+    assert fails_with(changing(policy, only_first_document), profile("limit-range"), "two YAML documents")
+
+
+class Overlapping(Honest):
+    """A call from a thread of the replay waits for a second one, so the two overlap on any machine."""
+
+    def __init__(self, policy, on_overlap):
+        super().__init__(policy)
+        self.on_overlap, self.pair, self.current = on_overlap, threading.Barrier(2), None
+
+    def ask(self, request):
+        if threading.current_thread() is threading.main_thread():
+            return super().ask(request)
+        self.current = request
+        self.pair.wait(60)
+        return super().ask(self.on_overlap(self))
+
+
+@pytest.mark.long
+def test_concurrent_calls_must_not_share_a_request(policy):
+    assert fails_with(Overlapping(policy, lambda server: server.current), profile("qos"), "among concurrent calls")
+
+
+@pytest.mark.long
+def test_a_server_may_limit_its_load(policy):
+    def reject(_):
+        raise error(code_pb2.RESOURCE_EXHAUSTED)
+
+    server = Overlapping(policy, reject)
+    assert all(result.agrees for result in replay(server, profile("qos")[:60]))
+    assert server.current is not None
+
+
+def caching_ranges_by(*keys):
+    cached = {}
+
+    def change_request(request):
+        for sent in request.limit_ranges:
+            if b'"resourceVersion"' in sent.manifest and b'"kind":"List"' not in sent.manifest:
+                metadata = json.loads(sent.manifest)["metadata"]
+                sent.CopyFrom(cached.setdefault(tuple(map(metadata.get, keys)), deepcopy(sent)))
+
+    return change_request
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("keys", "fails"), [(["uid"], True), (["uid", "resourceVersion"], False)])
+def test_a_cache_must_notice_an_edited_limit_range(policy, keys, fails):
+    cases = shipped("profiles", "profile/limit-range/")[:60]
+    assert fails_with(changing(policy, caching_ranges_by(*keys)), cases, "after an edit of its LimitRanges") == fails
+
+
+@pytest.mark.long
+def test_a_case_takes_fewer_than_eight_calls(policy):
+    requests = []
+    cases = profile("limit-range")
+    assert all(result.agrees for result in replay(changing(policy, requests.append), cases))
+    assert len(requests) < 8 * len(cases)  # each request of a batch counts, too
 
 
 class BehindGateway(Honest):
@@ -253,8 +361,8 @@ class WithEmptyBatches(Honest):
 @pytest.mark.long
 @pytest.mark.parametrize("server", [WithoutBatches, BehindGateway, WithEmptyBatches])
 def test_each_open_rejection_of_batches_is_only_a_lack(policy, server):
-    results = list(replay(server(policy), profile("requests")[:40]))
-    assert all(result.agrees and not result.doubts for result in results)
+    results = list(replay(server(policy), profile("requests")[:60]))
+    assert all(result.agrees for result in results)
     assert {feature for result in results for feature in result.lacks} == {"batches"}
 
 
@@ -265,7 +373,7 @@ def test_a_server_may_always_return_the_time(policy):
 
     server = changing(policy, lambda request: request.ClearField("time"), set_time)
     for result in replay(server, profile("eviction")[:30]):
-        assert (result.unanswered, result.contradictions, result.doubts) == ({}, {}, {})
+        assert (result.unanswered, result.contradictions) == ({}, {})
 
 
 def answering_manifests(_, response):
@@ -275,55 +383,32 @@ def answering_manifests(_, response):
 
 @pytest.mark.long
 @pytest.mark.parametrize(
-    ("name", "changes", "subject"),
+    ("name", "changes", "complaint"),
     [
-        ("limit-range", {"change_response": never_admits}, "outcome"),
-        ("limit-range", {"change_response": lambda _, response: response.ClearField("outcome")}, "outcome"),
-        ("limit-range", {"change_response": answering_manifests}, OBJECT_FORM),
-        ("limit-range", {"change_request": rejecting(lambda request: request.pod.text)}, "calls as text"),
-        (
-            "limit-range",
-            {"change_request": rejecting(lambda request: request.control_plane)},
-            "calls using control_plane",
-        ),
+        ("limit-range", {"change_response": answering_manifests}, "although the object was sent in that form"),
+        ("limit-range", {"change_request": rejecting(lambda request: request.pod.text)}, "a call as text"),
+        ("limit-range", {"change_request": rejecting(lambda sent: sent.control_plane)}, "a call using control_plane"),
         (
             "limit-range",
             {"change_request": rejecting(lambda request: is_typed(request.pod), code_pb2.DEADLINE_EXCEEDED)},
-            "calls as typed messages",
+            "a call as typed messages",
         ),
-        (
-            "limit-range",
-            {"change_response": lambda _, response: response.DiscardUnknownFields()},
-            OBJECT_FORM,
-        ),
+        ("limit-range", {"change_response": lambda _, response: response.DiscardUnknownFields()}, "has lost a field"),
         ("qos", {"change_response": never_admits}, FIRST_CALL),
         ("eviction", {"change_request": rejecting(lambda request: "decision" in request.facets)}, FIRST_CALL),
-        (
-            "requests",
-            {"change_request": rejecting(lambda request: "onNode" in request.facets)},
-            "calls without a question",
-        ),
-        ("local-storage", {"change_response": never_sure}, "calls without a question"),
+        ("requests", {"change_request": rejecting(lambda sent: "onNode" in sent.facets)}, "a call without a question"),
+        ("local-storage", {"change_response": never_sure}, "a call without a question"),
     ],
 )
-def test_doubt_makes_a_case_incomplete_and_fails_none(policy, name, changes, subject):
-    results = list(replay(changing(policy, **changes), profile(name)[:60]))
-    assert all(result.agrees for result in results)
-    assert any(subject in result.doubts for result in results)
+def test_an_answer_that_callers_cannot_use_fails(policy, name, changes, complaint):
+    assert fails_with(changing(policy, **changes), profile(name)[:60], complaint)
 
 
 @pytest.mark.long
 def test_a_server_that_ignores_control_plane_is_right_for_its_default_version_alone(policy):
     server = changing(policy, lambda request: request.ClearField("control_plane"))
-    assert not any(result.doubts for result in replay(server, profile("qos")[:30]))
-    assert any("calls using control_plane" in result.doubts for result in replay(server, profile("qos", "1.36")))
-
-
-@pytest.mark.long
-def test_a_batch_that_is_more_definite_than_a_doubtful_call_is_no_failure(policy):
-    server = changing(policy, change_response=never_admits)
-    server.ask_batch = Honest(policy).ask_batch
-    assert all(result.agrees for result in replay(server, profile("limit-range")[:20]))
+    assert all(result.agrees for result in replay(server, profile("qos")[:30]))
+    assert fails_with(server, profile("qos", "1.36"), "a call using control_plane")
 
 
 def reversed_ranks(_, response):
@@ -389,11 +474,10 @@ def without_pod_requests(request, response):
         pytest.param({"change_request": rejecting(asks_for_pod_requests, code_pb2.UNKNOWN)}, id="exception"),
     ],
 )
-def test_a_server_without_the_facet_pod_requests_is_incomplete(policy, report, changes):
+def test_a_server_without_the_facet_pod_requests_fails(policy, report, changes):
     arguments = "shipped/profiles.jsonl", "--prefix", "profile/requests/", "--kubernetes", "1.35"
     ran = report(changing(policy, **changes), *arguments)
-    assert ran.status == 0
-    assert "result: incomplete: calls without a question" in ran.out
+    assert ran.status == 1
     assert "with facets [podRequests] gets no answer" in ran.out
 
 
@@ -402,7 +486,7 @@ def test_a_pod_that_requests_nothing_needs_no_qos_class_on_its_node(policy):
     server = changing(policy, change_response=lambda _, response: response.verdict.on_node.ClearField("qos"))
     results = replay(server, cases)
     assert results
-    assert not any("verdict.on_node.requests" in doubt for result in results for doubt in result.doubts.values())
+    assert not any("verdict.on_node.requests" in text for result in results for text in result.contradictions)
 
 
 def test_the_report_names_the_status_of_a_failed_call(policy, report):
@@ -425,7 +509,7 @@ def test_the_facet_pod_requests_may_leave_out_requests_of_0(policy, monkeypatch)
     cases = [case for case in cases if set(case.expect["podRequests"].values()) <= {"0"}]
     results = replay(changing(policy, change_response=drop_zeros), cases)
     assert any(case.expect["podRequests"] for case in cases)
-    assert not any(result.contradictions or result.doubts for result in results)
+    assert not any(result.contradictions for result in results)
 
 
 def test_a_pod_that_admission_would_change_is_still_judged_on_its_node(policy, monkeypatch):
@@ -435,7 +519,7 @@ def test_a_pod_that_admission_would_change_is_still_judged_on_its_node(policy, m
     )  # the case is repeated without its question
     cases = shipped("kubelet-handwritten", "kubelet-handwritten/potato-aggregates")
     (result,) = replay(Honest(policy), cases)
-    assert (result.agrees, result.doubts) == (True, {})
+    assert result.agrees
 
     server = changing(policy, change_response=lambda _, response: response.verdict.on_node.requests.update(cpu="77"))
     assert fails_with(server, cases, "for verdict.on_node.requests")
@@ -459,17 +543,8 @@ def answering_text(is_affected):
 )
 def test_no_form_of_a_call_is_blamed_for_a_fault_of_plain_calls(policy, is_affected, blamed):
     results = replay(changing(policy, change_response=answering_text(is_affected)), profile("limit-range")[:12])
-    doubts = {sentence for result in results for sentence in result.doubts.values()}
-    assert doubts == {f"{blamed}verdict.pod.manifest is absent, although the object was sent in that form"}
-
-
-def test_an_object_in_the_wrong_form_does_not_hide_a_fault_in_another_form_of_the_call(policy):
-    def change_response(request, response):
-        answering_text(lambda _: True)(request, response)
-        if request.pod.text and "object" in request.facets:
-            response.verdict.pod.text = response.verdict.pod.text.replace('"image":"', '"image":"x')
-
-    assert fails_with(changing(policy, change_response=change_response), profile("limit-range"), "[decision, object]")
+    sentences = {sentence for result in results for sentence in result.contradictions}
+    assert sentences == {f"{blamed}verdict.pod.manifest is absent, although the object was sent in that form"}
 
 
 def rewriting_patch(rewrite):
@@ -556,14 +631,13 @@ def test_no_profile_rests_on_podlaw_alone(policy, name):
         response.node_report.conditions.append("PIDPressure")
 
     server = changing(policy, change_response=differs_in_what_no_case_records)
-    assert all(result.agrees and not result.doubts for result in replay(server, profile(name)[:20]))
+    assert all(result.agrees for result in replay(server, profile(name)[:20]))
 
 
 @pytest.mark.parametrize("change_response", [always_evicts, never_sure])
 def test_an_eviction_in_a_later_cycle_is_compared_with_podlaw(policy, change_response):
     (result,) = replay(changing(policy, change_response=change_response), shipped("statements", STAYS))
-    assert result.is_incomplete
-    assert "but podlaw's own answer, which no recording backs, is" in result.doubts["verdict.on_node.eviction.evicted"]
+    assert any("eviction.evicted is" in text and "podlaw's own answer" in text for text in result.contradictions)
 
 
 def ignoring_spec_of_node(request):
@@ -599,18 +673,17 @@ def no_assumed_thresholds(_, response):
 )
 def test_a_situation_that_no_case_records_is_compared_with_podlaw(policy, changes, complaint):
     results = replay(changing(policy, **changes), shipped("whole-call", "whole-call/"))
-    assert any(complaint in sentence for result in results for sentence in result.doubts.values())
+    assert any(complaint in sentence for result in results for sentence in result.contradictions)
 
 
 @pytest.mark.long
-def test_a_ranking_that_differs_only_for_typed_pods_is_a_doubt(policy):
+def test_a_ranking_that_differs_only_for_typed_pods_fails(policy):
     def losing_volumes(request):  # as the typed messages of releases before 0.5.0 do
         for sent in filter(is_typed, request.node.pods):
             sent.pod.spec.ClearField("volumes")
 
     results = list(replay(changing(policy, losing_volumes), shipped("realistic-profiles", DISKS)))
-    assert all(result.agrees for result in results)
-    assert any("as typed messages, ranking" in sentence for result in results for sentence in result.doubts.values())
+    assert any("as typed messages, ranking" in sentence for result in results for sentence in result.contradictions)
 
 
 class ClassBeforeDefaults(Honest):
@@ -625,14 +698,14 @@ class ClassBeforeDefaults(Honest):
 @pytest.mark.long
 def test_the_class_must_follow_the_defaults(policy):
     results = replay(ClassBeforeDefaults(policy), profile("limit-range"))
-    assert any("for the returned Pod without" in sentence for result in results for sentence in result.doubts.values())
+    assert any("for the returned Pod without" in sentence for result in results for sentence in result.contradictions)
 
 
 def test_own_cases_are_not_compared_with_the_built_in_rules(policy):
     (case,) = [case for case in read_cases([CASES / "statements.jsonl"]) if case.id == DEFAULTED]
     house_rule = patching({"op": "add", "path": "/spec/containers/0/image", "value": "mirror/app"})
     (result,) = replay(changing(policy, rejecting(lambda request: request.pod.text), house_rule), [case])
-    assert (result.agrees, result.doubts) == (True, {})
+    assert result.agrees
 
 
 @pytest.mark.long
@@ -640,7 +713,7 @@ def test_own_cases_are_not_compared_with_the_built_in_rules(policy):
 def test_built_in_rules_that_fail_a_case_are_no_measure(policy, tmp_path, is_broken):
     edited = None if is_broken else Policy.load(write(tmp_path, REJECTS_ALL))
     (result,) = replay(Honest(policy), shipped("statements", DEFAULTED), Reference(lambda: edited))
-    assert (result.agrees, list(result.doubts)) == (True, ["the comparison with podlaw"])
+    assert any("podlaw's own rules do not pass this case" in sentence for sentence in result.contradictions)
 
 
 @pytest.fixture
@@ -652,21 +725,15 @@ def report(podlaw):
     return run
 
 
-def test_the_report_names_the_field_and_a_case(policy, report, tmp_path):
+def test_the_report_says_why_a_case_is_not_checked(policy, report, tmp_path):
     server = changing(policy, change_response=never_admits)
     ran = report(server, "shipped/statements.jsonl", "--id", DEFAULTED, "--junit", tmp_path / "report.xml")
-    assert ran.status == 0
-    assert f"result: incomplete: outcome in 1 case, such as {DEFAULTED}" in ran.out
-    assert ran.out.endswith("1 passed, 0 failed; 1 incomplete among what passed\n")
-
-    page = (ROOT / "docs" / "conformance.md").read_text("utf-8")
-    shown = page.partition("together with one of its cases:\n\n")[2].partition("\n\n")[0]
-    assert "\n".join(line.removeprefix("    ") for line in shown.splitlines()) in ran.out
+    assert ran.status == 1
+    assert ran.out.endswith("0 passed, 1 failed; 1 not checked\n")
 
     test = ElementTree.parse(tmp_path / "report.xml").find(".//testcase")  # noqa: S314 - podlaw wrote it
     assert test.get("name") == DEFAULTED
-    assert test.find("skipped").get("message") == f"incomplete: outcome, {FIRST_CALL}"
-    assert "but Kubernetes' recording has" in test.find("system-out").text
+    assert test.find("failure").get("message") == "not checked: no Namespace was sent"
 
 
 @pytest.mark.long

@@ -17,7 +17,7 @@ from tests.conftest import EVERY
 from tests.places import CASES, ROOT
 from tests.recorded import recorded
 
-LISTED_ONLY = {"real-kubelet", "statements"}
+LISTED_ONLY = {"may-be-unchecked", "real-kubelet", "statements"}
 FEW = "shipped/runtime-class.jsonl"
 SIDECAR = builders.container("log") | {"restartPolicy": "Always"}
 

@@ -98,21 +98,21 @@ def test_a_log_that_has_lost_everything_says_so(log):
 
 
 @pytest.mark.parametrize(
-    "command",
+    ("command", "status"),
     [
-        "cases replay",
-        "audit --strict -f",
-        pytest.param("rules diff shipped shipped --strict --decisions", marks=pytest.mark.long),
+        ("cases replay", 2),
+        ("audit --strict -f", 0),
+        pytest.param("rules diff shipped shipped --strict --decisions", 0, marks=pytest.mark.long),
     ],
 )
-def test_the_summary_has_the_count_and_nothing_fails(podlaw, log, command):
+def test_the_summary_has_the_count(podlaw, log, command, status):
     log.write_text(FIRST + SECOND)
     assert "missing" not in podlaw(*command.split(), log).out
 
     log.write_text(FIRST + reported(1, 1, serverId="a") + gap(100, 100) + SECOND + CUT)
     ran = podlaw(*command.split(), log)
     assert "101 calls are missing from the decision log" in ran.out
-    assert ran.status == 0
+    assert ran.status == status
 
 
 def test_an_audit_reads_calls_with_the_statistics_of_a_node(podlaw, log):

@@ -88,6 +88,12 @@ def test_one_version_can_conform(replay, cases):
     assert found["result"] == "conforms to eviction for Kubernetes 1.35"
 
 
+@pytest.mark.parametrize(("options", "conforms"), [((), True), (("--shard", "1/2"), False)])
+def test_json_says_whether_the_target_conforms(replay, options, conforms):
+    ran = replay("--profile", "qos", "--kubernetes", "1.35", "-o", "json", *options)
+    assert json.loads(ran.out)["conforms"] is conforms
+
+
 def test_a_list_of_versions_can_conform(replay, cases):
     found = heading(replay("--profile", "qos", "--kubernetes", "1.35, 1.34"))
     assert found["cases"] == f"{len(cases['qos']) * 2 // len(MINORS)} of {len(cases['qos'])} ran"

@@ -13,7 +13,6 @@ from podlaw.v1 import policy_pb2 as pb
 from tests.builders import claim, container, pod
 from tests.conformance.audit_logs import NAMESPACE, event
 from tests.conformance.logged_calls import exchange, seeded_exchanges, text, write_log
-from tests.paths.houses import house, rule
 from tests.places import CASES, ROOT
 from tests.rule_folders import write
 
@@ -103,17 +102,6 @@ def test_recording_again_changes_nothing(podlaw, tmp_path):
     recorded = podlaw("cases", "record", "-f", "examples/limit-range.yaml", "examples/ratio-nine.yaml").out
     recorded += (CASES / "statements.jsonl").read_text("utf-8")
     assert record_again(podlaw, tmp_path / "cases.jsonl", recorded.encode()) == (0, recorded, "")
-
-
-@pytest.mark.long
-@pytest.mark.parametrize(("inputs", "status"), [({}, 2), ({"namespace": {"metadata": {"name": "shop"}}}, 0)])
-def test_a_case_is_not_accepted_as_not_checked(podlaw, tmp_path, inputs, status):
-    folder = house(tmp_path, rule('pod.name != "" and namespace.labels["env"] != "dev"'))
-    admitted = case("admitted", {"admission": {"allowed": True}, "outcome": "admitted"})
-    admitted["input"] |= inputs
-    ran = record_again(podlaw, tmp_path / "cases.jsonl", json.dumps(admitted).encode(), "--rules", folder)
-    assert ran.status == status
-    assert ("can no longer check this case" in ran.err) is (status == 2)
 
 
 def test_cases_with_the_same_id_keep_it(podlaw, tmp_path):

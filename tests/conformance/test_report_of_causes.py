@@ -79,7 +79,7 @@ def test_features_are_not_counted_without_a_failure_or_for_one_case(replay, tmp_
 
 def test_every_tag_about_the_input_is_a_feature():
     about_answers = {tag for tag, meaning in TAGS.items() if meaning.startswith("Checks ")} | {"whole-call"}
-    assert TAGS.keys() - about_answers - {"real-kubelet", "statements"} == FEATURES
+    assert TAGS.keys() - about_answers - {"may-be-unchecked", "real-kubelet", "statements"} == FEATURES
 
 
 @pytest.mark.long

@@ -1,4 +1,4 @@
-"""The forms in which callers send a request, such as YAML text, typed messages or a batch."""
+"""The forms in which callers send a request, such as YAML text or typed messages."""
 
 import json
 import re
@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterable, Iterator
 from copy import deepcopy
 from functools import partial
 from typing import Final, NamedTuple
+from uuid import NAMESPACE_OID, uuid5
 
 from google.rpc import code_pb2
 
@@ -18,14 +19,8 @@ from podlaw.messages.requests.objects import read
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import RefusedQuestion
 
-_BATCHES: Final = "batches"
 _REFUSALS: Final = (code_pb2.UNIMPLEMENTED, code_pb2.INVALID_ARGUMENT, code_pb2.PERMISSION_DENIED)
 """The last one comes from a gateway that lets only some methods through."""
-_ALL_REJECTED: Final = pb.KubernetesObject(
-    manifest=encode({"metadata": {"name": "other"}, "spec": {"limits": [{"type": "Pod", "min": {"cpu": "1M"}}]}})
-)
-"""A LimitRange that does not belong to the request. If a server applies it all the same, its answer changes."""
-_INVALID_REQUEST: Final = pb.EvaluateRequest(pod=pb.KubernetesObject(manifest=b"{"))
 _PLAIN_QUANTITY: Final = re.compile(rb'("(?:cpu|memory)":)"((?:0|[1-9]\d{0,8})(?:\.\d{1,3})?)"')
 
 UNKNOWN_FIELD: Final = encode_unknown_field("kept")
@@ -34,10 +29,6 @@ UNKNOWN_FIELD: Final = encode_unknown_field("kept")
 
 class TimedOutError(UnsupportedRequest):
     """A server has given up a call. That is neither an answer nor a sign that it lacks something."""
-
-
-class WrongBatchError(Exception):
-    """The results of a batch do not match its requests; the text says how."""
 
 
 class Service(NamedTuple):
@@ -57,13 +48,6 @@ class Form(NamedTuple):
     """Whether the form loses details of some requests, such as the difference between an empty map and none."""
     optional_feature: str = ""
     """What a server lacks if it rejects this form and may still conform; "" if callers depend on the form."""
-
-    def only_casts_doubt(self, *, is_about_node: bool) -> bool:
-        """Whether a different answer in this form makes a case incomplete, instead of failing it.
-
-        The typed messages of early releases lack fields that the rules about nodes read, such as a volume's type.
-        """
-        return self.may_change_answer and is_about_node
 
 
 def is_refusal(error: Exception) -> bool:
@@ -161,43 +145,16 @@ def _with_full_version(request: pb.EvaluateRequest, service: Service, *, field: 
     return response
 
 
-def _beside_invalid_request(request: pb.EvaluateRequest, service: Service) -> pb.EvaluateResponse:
-    shared_ranges = [_ALL_REJECTED] if request.limit_ranges else []
-    try:
-        return _last_response(
-            pb.BatchEvaluateRequest(requests=[_INVALID_REQUEST, request], limit_ranges=shared_ranges), service
-        )
-    except (RefusedQuestion, UnsupportedRequest) as error:
-        if not is_refusal(error):
-            raise
-    _last_response(pb.BatchEvaluateRequest(requests=[request]), service)  # a server without batches rejects this, too
-    raise WrongBatchError("one invalid request makes the whole batch fail")
-
-
-def _can_share_ranges(request: pb.EvaluateRequest) -> bool:
-    """A batch gives its LimitRanges only to a request with an object."""
-    return bool(request.limit_ranges) and (request.HasField("pod") or request.HasField("persistent_volume_claim"))
-
-
-def _with_shared_ranges(request: pb.EvaluateRequest, service: Service) -> pb.EvaluateResponse:
-    batch = pb.BatchEvaluateRequest(requests=[request, request], limit_ranges=request.limit_ranges)
-    for one in batch.requests:
-        one.ClearField("limit_ranges")
-    batch.requests[0].limit_ranges.append(_ALL_REJECTED)
-    return _last_response(batch, service)
-
-
-def _last_response(batch: pb.BatchEvaluateRequest, service: Service) -> pb.EvaluateResponse:
-    results = service.evaluate_batch(batch).results
-    if len(results) != len(batch.requests):
-        raise WrongBatchError(f"the number of results is {len(results)}, but that of requests {len(batch.requests)}")
-    if results[-1].error.code == code_pb2.DEADLINE_EXCEEDED:
-        raise TimedOutError(results[-1].error.message)
-    if results[-1].error.code == code_pb2.UNIMPLEMENTED:
-        raise UnsupportedRequest(results[-1].error.message)
-    if not results[-1].HasField("response"):
-        raise WrongBatchError(f"a valid request gets an error: {results[-1].error.message}")
-    return results[-1].response
+def _after_edit(request: pb.EvaluateRequest, service: Service) -> pb.EvaluateResponse:
+    """Send each LimitRange without its items first, and then as it is after an edit, which keeps the ``uid``."""
+    earlier = deepcopy(request)
+    for before, after in zip(earlier.limit_ranges, request.limit_ranges, strict=True):
+        edited = read(after, "", "", [])
+        metadata = {**edited.get("metadata", {}), "uid": str(uuid5(NAMESPACE_OID, after.manifest.decode()))}
+        before.manifest = encode({**edited, "metadata": {**metadata, "resourceVersion": "1"}, "spec": {"limits": []}})
+        after.manifest = encode({**edited, "metadata": {**metadata, "resourceVersion": "2"}})
+    service.evaluate(earlier)
+    return service.evaluate(request)
 
 
 PLAIN: Final = Form("", lambda request, service: service.evaluate(request))
@@ -205,11 +162,10 @@ PLAIN: Final = Form("", lambda request, service: service.evaluate(request))
 
 FORMS: Final = (
     Form("as text", _as_text),
-    Form("in a batch that has unrelated LimitRanges", _beside_invalid_request, optional_feature=_BATCHES),
     Form("as typed messages", _as_typed, may_change_answer=True, optional_feature="typed messages"),
     Form("using control_plane", partial(_with_full_version, field="control_plane"), _has_one_version),
     Form("as YAML", _as_yaml, may_change_answer=True),
-    Form("in a batch that has its LimitRanges", _with_shared_ranges, _can_share_ranges, optional_feature=_BATCHES),
+    Form("after an edit of its LimitRanges", _after_edit, lambda sent: bool(sent.limit_ranges), may_change_answer=True),
     Form("in Lists", _in_lists, _has_lists, may_change_answer=True),
     Form("using numbers as quantities", _with_numbers, _has_plain_quantity, may_change_answer=True),
     Form("using /configz", _as_configz, lambda request: bool(request.node.kubelet_config), may_change_answer=True),

@@ -9,7 +9,7 @@ replayed, but one that only asks whether the Pod has a selector can.
 
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
-from functools import cache, cached_property, partial
+from functools import cache, cached_property
 from typing import Any, Final
 
 from podlaw.cases.answering.node_facets import NODE_FACETS
@@ -18,7 +18,6 @@ from podlaw.cases.masking import ANY_VALUE, Masking, has_mask
 from podlaw.conformance.case_files.format import Case
 from podlaw.conformance.replaying import CaseResult, Target, replay_on_service
 from podlaw.engine import Policy
-from podlaw.engine.earlier_digests import earlier_digests
 from podlaw.engine.policy import shipped_policy
 from podlaw.manifests.json_path import at
 from podlaw.manifests.objects.names import owner_of
@@ -117,7 +116,7 @@ def local_target(policy: Policy, cases: Iterable[Case]) -> Target:
     def replay(case: Case, facets: list[str]) -> CaseResult:
         if reason := describe_masked(masked_reads.find_paths(case)):
             return CaseResult(case, facets, unchecked=reason)
-        return replay_on_service(case, facets, policy, partial(earlier_digests, policy))
+        return replay_on_service(case, facets, policy)
 
     return replay
 

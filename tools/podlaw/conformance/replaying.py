@@ -9,14 +9,14 @@ from podlaw.cases.answering.facets import CaseError, CaseEvaluator
 from podlaw.cases.answering.own_facets import OUTCOME
 from podlaw.cases.answering.whole_call import Call
 from podlaw.conformance.call_forms import is_refusal, name_status
-from podlaw.conformance.case_files.field_selectors import decides_any, overlay_selected
+from podlaw.conformance.case_files.field_selectors import DECISION_PARTS, decides_any, overlaps_any, overlay_selected
 from podlaw.conformance.case_files.format import Case
-from podlaw.conformance.case_files.tags import outline_of
+from podlaw.conformance.case_files.tags import MAY_BE_UNCHECKED, outline_of
 from podlaw.conformance.comparison import Difference, differences
 from podlaw.conformance.service_calls import Exchange, ServiceCalls
 from podlaw.engine import EvaluationFault, Policy, RequestError, UnsupportedRequest
+from podlaw.engine.verdict import Outcome
 from podlaw.manifests.decoding.decoder import encode
-from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import RefusedQuestion
 
 if TYPE_CHECKING:
@@ -41,26 +41,27 @@ class CaseResult:
     skipped: str = ""
     """Why the target cannot answer such a case; it then neither passes nor fails."""
     unchecked: str = ""
-    """Why no answer of the target could be trusted or compared; the case then fails."""
+    """Why the case fails as "not checked": the ``reason``, or else that a log has masked what the rules read."""
     is_pinned: bool = False
     """Whether a server answered with the version that the case names, in place of its default."""
     reason: str = ""
-    """Why the service leaves the object unchecked, if it does."""
+    """Why the service leaves the object unchecked, if it does. The case may expect that."""
     depends_on_time: bool = False
     """Whether the rules have read the time of the call, so that an equal call can get another answer."""
-    may_have_been_unchecked: bool = False
-    """Whether the case is ``unchecked`` because it does not say if the service checked the object at the time."""
     contradictions: dict[str, str] = field(default_factory=dict)
     """What else is wrong with a server's responses: sentences, each with the facet that it concerns."""
-    doubts: dict[str, str] = field(default_factory=dict)
-    """The fields and calls that a server leaves open, or whose answer only podlaw disputes, each with a sentence."""
     lacks: Collection[str] = ()
     """The optional features that a server has rejected openly, such as batches."""
 
     @property
-    def is_incomplete(self) -> bool:
-        """Whether the case passes, but a caller could not rely on every answer."""
-        return self.agrees and bool(self.doubts)
+    def is_checked(self) -> bool:
+        """Whether the target has decided the case. One that is not checked passes if it expects that."""
+        return not (self.unchecked or self.reason)
+
+    @property
+    def is_masked(self) -> bool:
+        """Whether the case was not evaluated, because its log lacks a value that the rules read."""
+        return bool(self.unchecked) and not self.reason
 
     @property
     def agrees(self) -> bool:
@@ -96,6 +97,7 @@ def replay_against(
     known: dict[bytes, CaseResult] = {}
     for case, facets in chosen:
         identity = [case.kubernetes, case.policy, list(case.typed), case.input, case.expect, facets]
+        identity.append(MAY_BE_UNCHECKED in case.tags)
         identity.append(case.id if case.is_shipped else "")  # the id says whether a profile has the case
         key = hashlib.sha256(encode(identity)).digest()
         if key not in known or known[key].depends_on_time:
@@ -112,6 +114,7 @@ def without_objects(result: CaseResult) -> CaseResult:
 
 def loosen(target: Target, selectors: Collection[str], *, by_value: bool) -> Target:
     """Return a target that compares only the selected facets and fields, and amounts by value if so asked."""
+    compares_decision = any(overlaps_any(part, selectors) for part in DECISION_PARTS)
 
     def replay(case: Case, facets: list[str]) -> CaseResult:
         result = target(case, facets)
@@ -121,6 +124,8 @@ def loosen(target: Target, selectors: Collection[str], *, by_value: bool) -> Tar
             return CaseResult(case, [], skipped="the target shows none of the parts")
 
         loose = replace(result, facets=shown, differing={}, answered={})
+        if result.reason and not compares_decision:
+            loose.unchecked = ""
         for facet, whole in result.answered.items():
             answered = overlay_selected((facet,), selectors, expect[facet], whole)
             _compare(loose, facet, answered, by_value=by_value)
@@ -137,17 +142,14 @@ def compare_answers(case: Case, facets: list[str], answers: Mapping[str, Any], e
             _compare(result, facet, answers[facet])
         else:
             result.unanswered[facet] = f"not answered: {error}"
+    if answers.get(OUTCOME) == Outcome.NOT_CHECKED:
+        _leave_unchecked(result, "the program has answered with that outcome")
     return result
 
 
-def replay_on_service(
-    case: Case, facets: list[str], service: Policy | Call, earlier_digests: Callable[[], Collection[str]] = tuple
-) -> CaseResult:
-    """Answer the facets of a case as the service does, in this process or on a server, and compare them.
-
-    ``earlier_digests`` returns the digests that the service's house rules had in earlier releases.
-    """
-    return _replay_calls(case, facets, ServiceCalls(service, case), earlier_digests)
+def replay_on_service(case: Case, facets: list[str], service: Policy | Call) -> CaseResult:
+    """Answer the facets of a case as the service does, in this process or on a server, and compare them."""
+    return _replay_calls(case, facets, ServiceCalls(service, case))
 
 
 def replay_on_server(
@@ -155,15 +157,13 @@ def replay_on_server(
     facets: list[str],
     server: Call,
     cross_check: Callable[[CaseResult, Sequence[Exchange]], "Objections"],
-    earlier_digests: Callable[[], Collection[str]] = tuple,
 ) -> CaseResult:
     """Like :func:`replay_on_service`, but also judge the other fields and calls that belong to the facets."""
     calls = ServiceCalls(server, case)
     try:
-        result = _replay_calls(case, facets, calls, earlier_digests)
+        result = _replay_calls(case, facets, calls)
         objections = cross_check(result, calls.exchanges)
         result.contradictions = {sentence: found.facet for sentence, found in objections.contradictions.items()}
-        result.doubts = objections.doubts
         result.lacks = objections.lacks
     except (RefusedQuestion, UnsupportedRequest) as error:  # a check has asked the server again
         return compare_answers(case, facets, {}, str(error))
@@ -172,52 +172,27 @@ def replay_on_server(
     return result
 
 
-def _replay_calls(
-    case: Case, facets: list[str], calls: ServiceCalls, earlier_digests: Callable[[], Collection[str]]
-) -> CaseResult:
+def _replay_calls(case: Case, facets: list[str], calls: ServiceCalls) -> CaseResult:
     result = CaseResult(case, facets)
     evaluator = CaseEvaluator(case.input, case.kubernetes, calls.ask, calls.call)
     for facet in facets:
         _answer(result, facet, evaluator)
 
     result.depends_on_time = bool(calls.supplied_time)
-    result.reason = next((response.reason for response in calls.responses if response.reason), "")
-    if result.reason:
-        result.unchecked = _why_not_comparable(result, calls.responses, earlier_digests)
-        result.may_have_been_unchecked = bool(result.unchecked)
+    if calls.reason:
+        _leave_unchecked(result, calls.reason)
     return result
 
 
-def _why_not_comparable(
-    result: CaseResult, responses: Iterable[pb.EvaluateResponse], earlier_digests: Callable[[], Collection[str]]
-) -> str:
-    """Return why an object is unchecked now, if an old case cannot show whether it was unchecked then, too."""
+def _leave_unchecked(result: CaseResult, reason: str) -> None:
+    """Note that the target has answered "not checked". That fails the case, unless the case allows it."""
     case = result.case
-    compares_admission = "admission" in result.facets or "onNode" in result.facets
-    if not _lacks_outcome(case) or not compares_admission:
-        return ""
-    has_same_house_rules = case.policy in earlier_digests()
-    return "" if has_same_house_rules else next(_undecided_rules(case, responses), "")
-
-
-def _lacks_outcome(case: Case) -> bool:
-    """Whether a case expects an answer of podlaw, but cannot tell an admitted object from an unchecked one.
-
-    That holds for what podlaw logged or recorded up to 0.10.0, and for a hand-written case without ``stage``.
-    """
-    if OUTCOME in case.expect or not case.expect.get("admission", {}).get("allowed"):
-        return False
-    return bool(case.policy) or case.id.startswith("recorded/") or "stage" not in case.expect["admission"]
-
-
-def _undecided_rules(case: Case, responses: Iterable[pb.EvaluateResponse]) -> Iterator[str]:
-    """Yield why rules lack an input, unless the case shows that they lacked it when it was recorded."""
-    for response in responses:
-        if response.verdict.policy_digest != case.policy:
-            for finding in response.verdict.findings:
-                is_recorded = finding.summary in case.expect.get("warnings", ())
-                if "undecidedRule" in finding.explanation.more and not is_recorded:
-                    yield finding.summary
+    if OUTCOME in result.facets:
+        is_allowed = OUTCOME not in result.differing
+    else:
+        is_allowed = case.expect.get(OUTCOME) == Outcome.NOT_CHECKED or MAY_BE_UNCHECKED in case.tags
+    result.reason = reason
+    result.unchecked = "" if is_allowed else reason
 
 
 def _answer(result: CaseResult, facet: str, evaluator: CaseEvaluator) -> None:

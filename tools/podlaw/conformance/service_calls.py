@@ -48,9 +48,12 @@ class ServiceCalls:
         """The time that the rules have read, if it is not among the inputs."""
 
     @property
-    def responses(self) -> list[pb.EvaluateResponse]:
-        """The responses so far."""
-        return [exchange.response for exchange in self.exchanges]
+    def reason(self) -> str:
+        """Why one of the responses so far leaves its object unchecked; "" if none does."""
+        for exchange in self.exchanges:
+            if exchange.response.outcome == pb.ADMISSION_NOT_CHECKED:
+                return exchange.response.reason or "the response gives no reason"
+        return ""
 
     def call(self, message: pb.EvaluateRequest) -> pb.EvaluateResponse:
         """Fill in the typed objects and the time of a message, and return the response to it."""

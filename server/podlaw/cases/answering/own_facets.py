@@ -34,7 +34,7 @@ _ANNOTATION: Final = ("metadata", "annotations", "kubernetes.io/limit-ranger")
 
 
 def companions_of(paths: Iterable[str]) -> list[str]:
-    """Return the facets that complete others. For example, ``admission.allowed`` is true for an unchecked object."""
+    """Return the facets that complete others. For example, ``outcome`` tells whether an object was checked."""
     return list(dict.fromkeys(facet for path in paths for facet in _COMPANIONS.get(path, ())))
 
 

@@ -15,6 +15,7 @@ from podlaw.engine.compiler import lower_policy
 from podlaw.engine.errors import Place
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.policy import Policy
+from podlaw.engine.syntax.exceptions import build_time_condition
 from podlaw.engine.syntax.expression_tree import expressions
 
 
@@ -94,8 +95,12 @@ def _check_comparisons(tree: PolicyTree, observer: Observer) -> Iterator[tuple[b
         roots += [definition.body for definition in lowered.checker.definitions.values() if definition is not None]
     comparisons = (term for root in roots for term in root.all() if _is_written_comparison(term))
 
+    # The author of an exception writes only its last day, and podlaw adds the comparisons with the time.
+    expiries = (build_time_condition(exception) for rule in measured.rules() for exception in rule.exceptions)
+    generated = {part.written for expiry in expiries for part in expiry.walk()}
+
     for site in dict.fromkeys(map(site_of, comparisons)):
-        if not tree.is_own(site.file):
+        if not tree.is_own(site.file) or site.text in generated:
             continue
         place = Place(site.file, site.line, site.column)
         yield (site, True) in observer.outcomes, Uncovered(place, "comparison", f"`{site.text}` never held")

@@ -5,7 +5,7 @@ An example has its inputs under ``given``, and expectations such as ``denies`` o
     - given: {container: {requests: {cpu: 1}}}
       denies: [no limit]
 
-A failure is an error, unless only a version of Kubernetes that is new to the folder fails. Then it is a warning.
+A failure is an error, unless only a version of Kubernetes that is new to the folder fails. Then it can be a warning.
 """
 
 from collections.abc import Callable, Iterator
@@ -32,6 +32,7 @@ def check_examples(policy: Policy, sound: SoundPolicy, warn: Warn | None = None)
     """Return the problems of all examples: missing, for an unknown minor version, or failed.
 
     ``sound`` is the same policy after checking. ``warn`` gets each example that only a new version of Kubernetes fails.
+    Without it, such an example is a problem, too.
     """
     tree = policy.rules.tree
     problems: list[Problem] = []
@@ -44,8 +45,12 @@ def check_examples(policy: Policy, sound: SoundPolicy, warn: Warn | None = None)
         last_passing = find_last_passing(policy, failed.first_minor, tested_minors)
         if not last_passing:
             problems += _list_problems(policy, failed)
-        elif warn is not None:
-            warn(_build_warning(policy, failed, last_passing))
+            continue
+        problem = _describe_outdated(policy, failed, last_passing)
+        if warn is None:
+            problems.append(problem)
+        else:
+            warn(replace(problem, message=f"warning: {problem.message}"))
     return sorted(problems)
 
 
@@ -67,15 +72,15 @@ def _list_problems(policy: Policy, failed: FailedExample) -> Iterator[Problem]:
             yield replace(problem, message=f"on {', '.join(in_order(minors))}, {problem.message}")
 
 
-def _build_warning(policy: Policy, failed: FailedExample, last_passing: str) -> Problem:
-    """Return the warning about an example that only new versions fail."""
+def _describe_outdated(policy: Policy, failed: FailedExample, last_passing: str) -> Problem:
+    """Return the problem of an example that only new versions fail."""
     if _stopped_rejecting(policy, failed):
         message = describe_hole(failed.source.rule.name, last_passing, failed.first_minor)
         hint = advise_closing(failed.first_minor)
     else:
         message = "; ".join(problem.message for problem in sorted(_list_problems(policy, failed)))
         hint = advise_range(failed.first_minor, "example")
-    return failed.example.place.problem(f"warning: {message}", hint)
+    return failed.example.place.problem(message, hint)
 
 
 def _stopped_rejecting(policy: Policy, failed: FailedExample) -> bool:

@@ -1,6 +1,6 @@
 """Examples and tests that only a newer version of Kubernetes fails.
 
-In a folder that may be older than this version, they get a warning, so that an upgrade of podlaw breaks no folder.
+In a folder that may be older than this version, they get advice. ``rules check`` only warns about such an example.
 """
 
 from collections.abc import Iterable, Iterator

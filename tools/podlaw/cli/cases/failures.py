@@ -1,4 +1,4 @@
-"""Describes the failed and the incomplete cases of a replay: what differs, and how to replay each one alone."""
+"""Describes the failed cases of a replay: what differs, and how to replay each one alone."""
 
 import argparse
 from collections import defaultdict
@@ -47,27 +47,6 @@ def failure_details(outcome: CaseResult) -> Iterator[str]:
             yield f"{difference.place}: recorded {recorded}, answered {answered}"
     for contradiction in outcome.contradictions:
         yield contradiction[:_MAX_TEXT_LENGTH]
-
-
-def group_by_doubt(outcomes: list[CaseResult]) -> dict[str, list[CaseResult]]:
-    """Return the incomplete cases by the field or call that is in doubt, with the most frequent one first."""
-    by_subject = defaultdict(list)
-    for outcome in outcomes:
-        for subject in outcome.doubts if outcome.is_incomplete else ():
-            by_subject[subject].append(outcome)
-    return dict(sorted(by_subject.items(), key=lambda item: (-len(item[1]), item[0])))
-
-
-def doubt_lines(outcomes: list[CaseResult], options: argparse.Namespace) -> Iterator[str]:
-    """Yield the first fields and calls that make cases incomplete, each with one of those cases."""
-    by_subject = group_by_doubt(outcomes)
-    for subject, incomplete in list(by_subject.items())[: options.show]:
-        example = incomplete[0]
-        yield f"{counted(len(incomplete), 'case')} incomplete: {subject}"
-        yield f"  {example.case.id}: {example.doubts[subject][:_MAX_TEXT_LENGTH]}"
-        yield f"  again: {_replay_command(example.case, options)}"
-    if (hidden := len(by_subject) - options.show) > 0:
-        yield f"and {counted(hidden, 'more cause')} of incomplete cases (--show N shows more)"
 
 
 def _describe_failure(outcome: CaseResult, repeats: list[CaseResult], options: argparse.Namespace) -> Iterator[str]:

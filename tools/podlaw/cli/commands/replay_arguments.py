@@ -69,6 +69,7 @@ def _add_report_options(parser: argparse.ArgumentParser) -> None:
         "fails if such a case passes",
     )
     options.junit(parser)
+    options.output(parser, "text", "json")
 
 
 def _add_target_options(parser: argparse.ArgumentParser) -> None:

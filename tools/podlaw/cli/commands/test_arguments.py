@@ -23,13 +23,12 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         action="store_true",
         help="show the rules, branches and sides of comparisons that no example, test or recorded case covers",
     )
-    options.cases(parser, "also include these recorded cases in the coverage")
+    options.cases(parser, "also include these recorded cases, if they pass, in the coverage")
     parser.add_argument(
         "--least",
         metavar="PERCENT",
         type=options.percent,
-        default=0.0,
-        help="with --coverage, fail if the coverage is below this value (default: %(default)g)",
+        help="show the coverage, and fail if it is below this value",
     )
 
 
@@ -37,5 +36,5 @@ COMMAND: Final = Command(
     "test",
     "run the tests in a rules folder",
     add_arguments,
-    ("podlaw rules test", "podlaw rules test my-rules/ --coverage --least 90"),
+    ("podlaw rules test", "podlaw rules test my-rules/ --least 90"),
 )

@@ -7,7 +7,12 @@ A *selector* is the name of a facet and some keys below it, joined by dots. A ke
 from collections.abc import Collection, Iterable, Iterator
 from typing import Any, Final
 
+from podlaw.cases.answering.facets import VALIDATIONS
+from podlaw.cases.answering.own_facets import OUTCOME
 from podlaw.conformance.case_files.amounts import Keys, is_amount_list
+
+DECISION_PARTS: Final = ("admission.allowed", "onNode.admitted", OUTCOME, *VALIDATIONS)
+"""The parts of a case that say whether its object is admitted."""
 
 _RECORDED_IN_PART: Final = frozenset({"admission", "steps", "onNode", "evictionOrder"})
 """In these facets, a key that a case lacks was not recorded. In the others, its absence is the answer."""

@@ -18,6 +18,9 @@ import msgspec
 from podlaw.manifests.objects.names import counted
 from podlaw.server.decision_gaps import LOSS_EVENT, Gap, parse_gap
 
+MISSING_CALLS: Final = "missing-calls"
+"""The name of the test that stands for the calls which a log has lost."""
+
 _EVENT_START: Final = rb'\{"time": ?"[^"]+", ?"level": ?"\w+", ?"event":'  # a long line is cut off, so is no JSON
 _LOG_LINE: Final = re.compile(_EVENT_START + rb"|[IWEF]\d{4} \d\d:\d\d:|WARNING: All log messages before absl")
 """How the log lines of a server and of gRPC begin; ``kubectl logs`` prints them between the decisions."""

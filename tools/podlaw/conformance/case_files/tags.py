@@ -9,6 +9,9 @@ from typing import Any, Final
 
 from podlaw.manifests.json_path import at, items_at, text_at
 
+MAY_BE_UNCHECKED: Final = "may-be-unchecked"
+"""The tag of a case that passes both with its recorded answer and with the outcome "not checked"."""
+
 _CHECKS: Final = {
     "admission": (
         *("admission", "outcome", "defaults", "warnings"),

@@ -2,16 +2,16 @@
 
 A response gives some decisions in several fields, of which a facet reads one. For example, the facet ``admission``
 reads the findings, whereas callers act on ``outcome``. These checks need no other answer to compare with, so they also
-hold for users' own cases and house rules. Each check must accept the honest responses of all releases.
+hold for users' own cases and house rules.
 """
 
 import json
 from collections.abc import Callable, Collection, Iterator
 from typing import Final
 
-from podlaw.conformance.case_files.field_selectors import find_compared_facet
+from podlaw.conformance.case_files.field_selectors import DECISION_PARTS, find_compared_facet
 from podlaw.conformance.servers import node_contradictions
-from podlaw.conformance.servers.response_fields import DECISION_PARTS, OBJECT_PARTS
+from podlaw.conformance.servers.response_fields import OBJECT_PARTS
 from podlaw.conformance.servers.returned_objects import (
     PatchError,
     apply_patch,
@@ -44,7 +44,7 @@ def find_contradictions(
 
 
 def _check_decision(exchange: Exchange) -> Iterator[str]:
-    """Compare ``outcome`` and ``allowed`` with the findings. An unset outcome contradicts nothing."""
+    """Compare ``outcome`` and ``allowed`` with the findings."""
     response = exchange.response
     if not response.HasField("verdict") and not response.outcome:  # the request has only a node
         return
@@ -54,7 +54,7 @@ def _check_decision(exchange: Exchange) -> Iterator[str]:
     if decision == pb.ADMISSION_ADMITTED and has_explained_doubt and not exchange.has_own_facets:
         decision = pb.ADMISSION_NOT_CHECKED
 
-    if response.outcome and response.outcome != decision:
+    if response.outcome != decision:
         yield f"outcome is {_ADMISSIONS.get(response.outcome, response.outcome)}, but the verdict {_MEANINGS[decision]}"
     if decision == pb.ADMISSION_NOT_CHECKED:  # another implementation may set `allowed` from its rejections alone
         return

@@ -4,9 +4,7 @@
 2. For a shipped case, it is compared with podlaw's own response.
 3. The call is repeated with the facets that callers use and, for a shipped case, in other forms.
 4. A shipped case is varied, to reach the answers that no case records.
-
-No step excuses anything silently. What is neither right nor known to be wrong is a *doubt*: the case does not fail,
-but the server does not conform either.
+5. Some shipped cases are sent together with others, and are followed by input that nobody can read.
 """
 
 import random
@@ -22,7 +20,9 @@ from podlaw.conformance.case_files.profiles import PROFILES
 from podlaw.conformance.comparison import differences
 from podlaw.conformance.objections import Contradiction, Objections, attempt
 from podlaw.conformance.replaying import CaseResult
+from podlaw.conformance.servers.call_groups import CallGroups
 from podlaw.conformance.servers.contradictions import find_contradictions
+from podlaw.conformance.servers.plain_calls import check_first_call, check_unreadable_input
 from podlaw.conformance.servers.reference import Reference
 from podlaw.conformance.servers.repeated_questions import (
     MAIN_CALL,
@@ -32,7 +32,6 @@ from podlaw.conformance.servers.repeated_questions import (
     ask_in_form,
 )
 from podlaw.conformance.servers.response_comparison import (
-    OBJECT_FORM,
     ComparedFields,
     compare_with_first,
     compare_with_podlaw,
@@ -43,6 +42,7 @@ from podlaw.conformance.servers.variations import NODE_VARIATIONS, check_class_a
 from podlaw.conformance.service_calls import Exchange
 from podlaw.manifests.decoding.decoder import encode
 from podlaw.messages.requests.facets import DECISION, ON_NODE
+from podlaw.messages.responses.outcome import is_rejected
 from podlaw.v1 import policy_pb2 as pb
 
 Facets = tuple[str, ...]
@@ -51,8 +51,8 @@ _Item = TypeVar("_Item")
 _FORMS_PER_CALL: Final = 2
 _MAIN_CALL_TURNS: Final = 3
 """A question is repeated as the main call three times as often as in each form."""
-_FIRST_POD: Final = "{metadata: {name: web}, spec: {containers: [{name: app, image: nginx}]}}"
-_FIRST_CALL: Final = "the first call of docs/service.md"
+_GROUP_TURNS: Final = 16
+"""One case in so many gets step 5, which takes many calls."""
 
 
 class CrossChecker:
@@ -62,7 +62,8 @@ class CrossChecker:
         self.server = server
         self._selectors = selectors
         self._reference = reference
-        self._doubts_about_first_call = cache(partial(_make_first_call, server))
+        self._groups = CallGroups(server)
+        self._check_first_call = cache(partial(check_first_call, server))
 
     def check(self, result: CaseResult, exchanges: Sequence[Exchange]) -> Objections:
         """Return the objections against the server's answers to a case; ``exchanges`` are the calls for its facets."""
@@ -75,27 +76,18 @@ class CrossChecker:
         check = _CaseCheck(result, self.server, self._selectors, self._reference)
         for first in calls:
             objections.add(check.check_call(first))
-        if not result.case.is_shipped:  # it may be meant for house rules, so nobody knows which answers are possible
-            return Objections(objections.contradictions)
+        if not result.case.is_shipped or not exchanges:  # another case may be meant for house rules
+            return objections
 
-        if exchanges and not calls:
+        case, facet = result.case, result.facets[0]
+        if not calls:
             objections.add(check.repeat_questions(exchanges[0].request))
-        objections.add(Objections(doubts=self._doubts_about_first_call(result.case.kubernetes)))
+        if not objections.contradictions and check.draw(range(_GROUP_TURNS), 1) == [0]:
+            first = exchanges[0]
+            objections.add(self._groups.check(case, facet, first, check.select_fields(first.request)))
+            objections.add(check_unreadable_input(self.server, first.request, facet))
+        objections.add(self._check_first_call(case.kubernetes, facet))
         return objections
-
-
-def _make_first_call(server: Service, kubernetes: str) -> dict[str, str]:
-    """Return a doubt unless the server answers the call that callers start with, whatever the cases are about."""
-    request = pb.EvaluateRequest(pod=pb.KubernetesObject(text=_FIRST_POD), kubernetes=kubernetes, facets=[DECISION])
-    how_called = f"as YAML text with facets [{DECISION}]"
-
-    def check() -> Objections:
-        if server.evaluate(request).outcome in (pb.ADMISSION_ADMITTED, pb.ADMISSION_REJECTED):
-            return Objections()
-        return Objections(doubts={"": f"{how_called}, outcome neither admits nor rejects a plain Pod"})
-
-    found = attempt(check, PLAIN, how_called, "")
-    return dict.fromkeys([_FIRST_CALL], "".join([*found.contradictions, *found.doubts.values()])) if found else {}
 
 
 @dataclass(slots=True)
@@ -110,26 +102,22 @@ class _CaseCheck:
         return self.result.case
 
     def check_call(self, first: Exchange) -> Objections:
-        fields = self._select_fields(first.request)
+        fields = self.select_fields(first.request)
         objections = self._compare_with_podlaw(first, fields) if self.case.is_shipped else Objections()
-        is_measure_for_forms = self.case.is_shipped and not objections  # another form may be right where this is open
 
-        answered_facets = [tuple(first.request.facets)] if fields else []
-        for facets in _list_usual_facets(first.request):
-            found = self._repeat(first, fields, facets, PLAIN, self.server)
-            if any(field.facet == facets[-1] for field in fields):
-                if _has_answered(found):
-                    answered_facets.append(facets)
-            else:  # the case is about something else, so the server need not offer these facets
-                found.doubts.clear()
-            objections.add(found)
+        # A server need not offer the facets that the case is not about.
+        judged = {field.facet for field in fields}
+        usual_facets = [facets for facets in _list_usual_facets(first.request) if facets[-1] in judged]
+        for facets in usual_facets:
+            if OBJECT not in facets or not is_rejected(first.response.verdict):  # nobody stores a rejected object
+                objections.add(self._repeat(first, fields, facets, PLAIN, self.server))
 
-        if is_measure_for_forms and answered_facets and not objections.contradictions:
-            objections.add(self._repeat_in_forms(first, fields, answered_facets))
+        if self.case.is_shipped and fields and not objections:
+            objections.add(self._repeat_in_forms(first, fields, [tuple(first.request.facets), *usual_facets]))
             objections.add(self._vary(first, fields))
         return objections
 
-    def _select_fields(self, request: pb.EvaluateRequest) -> ComparedFields:
+    def select_fields(self, request: pb.EvaluateRequest) -> ComparedFields:
         facet_by_field = {}
         for field in FIELDS:
             if (field.in_own_cases or self.case.is_shipped) and field.is_returned_for(request):
@@ -148,13 +136,11 @@ class _CaseCheck:
 
         return self.reference.compare(self.case, check)
 
-    def _repeat_in_forms(
-        self, first: Exchange, fields: ComparedFields, answered_facets: Sequence[Facets]
-    ) -> Objections:
+    def _repeat_in_forms(self, first: Exchange, fields: ComparedFields, all_facets: Sequence[Facets]) -> Objections:
         """All forms with all facets would take too long, so the cases take turns."""
-        turns = [(form, facets) for facets in answered_facets for form in FORMS if form.fits(first.request)]
+        turns = [(form, facets) for facets in all_facets for form in FORMS if form.fits(first.request)]
         objections = Objections()
-        for form, facets in self._draw(turns, _FORMS_PER_CALL):
+        for form, facets in self.draw(turns, _FORMS_PER_CALL):
             found = self._repeat(first, fields, facets, form, self.server)
             on_podlaw = partial(self._repeat_from_start, first, fields, facets, form)
             objections.add(self.reference.discount(self.case, form, found, on_podlaw))
@@ -166,7 +152,7 @@ class _CaseCheck:
         variations = [variation for variation in NODE_VARIATIONS if variation.fits(first.request.node)]
         if not variations:
             return Objections()
-        (variation,) = self._draw(variations, 1)
+        (variation,) = self.draw(variations, 1)
         return self.reference.compare(self.case, partial(check_varied_node, first, fields, variation, self.server))
 
     def _repeat_from_start(
@@ -183,18 +169,18 @@ class _CaseCheck:
 
         def check() -> Objections:
             repeated = first._replace(request=request, response=form.send(request, service))
-            return compare_with_first(first, repeated, returned, form, how_called)
+            return compare_with_first(first, repeated, returned, how_called)
 
-        return attempt(check, form, how_called, self.result.facets[0])
+        return attempt(check, how_called, self.result.facets[0], form.optional_feature)
 
     def repeat_questions(self, request: pb.EvaluateRequest) -> Objections:
         """Repeat the questions of a case in one other form, as far as the server has answered them rightly."""
         facets = [facet for facet in self.result.facets if facet in self.selectors and self._is_right(facet)]
         forms = [form for form in FORMS if form.fits(request)]
         turns = [*forms, *[MAIN_CALL] * _MAIN_CALL_TURNS]
-        (form,) = self._draw(turns, 1)
+        (form,) = self.draw(turns, 1)
         if form is not MAIN_CALL:
-            return self._run(form, partial(ask_in_form, self.case, facets, form, has_node=request.HasField("node")))
+            return self._run(form, partial(ask_in_form, self.case, facets, form))
 
         objections = self._run(form, partial(ask_as_main_call, self.case, facets))
         if POD_REQUESTS in facets:  # a check of its own, because admission can change this answer and keep the other
@@ -210,15 +196,10 @@ class _CaseCheck:
         is_wrong = facet in answered and differences(facet, expect[facet], answered[facet], expect, by_value=True)
         return facet not in self.result.unanswered and not is_wrong
 
-    def _draw(self, turns: Sequence[_Item], count: int) -> list[_Item]:
+    def draw(self, turns: Sequence[_Item], count: int) -> list[_Item]:
         """A case always gets the same turns, so that it fails in the same way if it is replayed alone."""
         seed = encode([self.case.kubernetes, self.case.input])
         return random.Random(seed).sample(turns, count)  # noqa: S311 - nothing is secret
-
-
-def _has_answered(objections: Objections) -> bool:
-    """Whether a call has an answer to compare other calls with. An object in the wrong form can still be read."""
-    return not objections.contradictions and objections.doubts.keys() <= {OBJECT_FORM}
 
 
 def _list_usual_facets(request: pb.EvaluateRequest) -> list[Facets]:

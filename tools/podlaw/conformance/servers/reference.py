@@ -13,9 +13,9 @@ from podlaw.engine import EvaluationFault, Policy, PolicyError, RequestError, Un
 from podlaw.engine.syntax.rule_files import shipped_folder
 from podlaw.v1 import policy_pb2 as pb
 
-_NO_REFERENCE: Final = {
-    "the comparison with podlaw": "podlaw's own rules do not pass this case; if you have edited them, undo that"
-}
+_NO_REFERENCE: Final = (
+    "podlaw's own rules do not pass this case, so they are no measure; if you have edited them, undo that"
+)
 
 
 def load_built_in_rules() -> Policy | None:
@@ -39,7 +39,7 @@ class Reference:
     def compare(self, case: Case, check: Callable[[Service], Objections]) -> Objections:
         """Return the objections of a check that takes its expected values from podlaw, if podlaw can be trusted."""
         objections = self._run(case, check)
-        return Objections(doubts=dict(_NO_REFERENCE)) if objections is None else objections
+        return Objections.of(min(case.expect), [_NO_REFERENCE]) if objections is None else objections
 
     def discount(
         self, case: Case, form: Form, objections: Objections, check: Callable[[Service], Objections]
@@ -48,12 +48,8 @@ class Reference:
         if not objections or not form.may_change_answer:
             return objections
         own = self._run(case, check)
-        if own is not None and not own:
-            return objections
-        remaining = objections.without_answers()
-        if own is None:
-            remaining.doubts |= _NO_REFERENCE
-        return remaining
+        is_form_lossy = own is not None and bool(own)
+        return objections.without_answers() if is_form_lossy else objections
 
     def _run(self, case: Case, check: Callable[[Service], Objections]) -> Objections | None:
         """Return the objections of a check that calls podlaw; None if they may be due to a fault of its rules."""

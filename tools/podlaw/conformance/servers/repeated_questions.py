@@ -14,7 +14,7 @@ from podlaw.cases.answering.whole_call import EVICTION_ORDER, Call, message_for
 from podlaw.conformance.call_forms import Form, Service
 from podlaw.conformance.case_files.format import Case
 from podlaw.conformance.comparison import differences
-from podlaw.conformance.objections import Contradiction, Objections, attempt
+from podlaw.conformance.objections import Objections, attempt
 from podlaw.conformance.servers.response_fields import ExpectedFrom
 from podlaw.conformance.service_calls import ServiceCalls
 from podlaw.engine import EvaluationFault, UnsupportedRequest
@@ -32,7 +32,7 @@ POD_REQUESTS: Final = "podRequests"
 """The name of a facet both of a case and of a call."""
 
 
-def ask_in_form(case: Case, facets: Iterable[str], form: Form, service: Service, *, has_node: bool) -> Objections:
+def ask_in_form(case: Case, facets: Iterable[str], form: Form, service: Service) -> Objections:
     """Answer the facets again, with every request in another form."""
 
     def send(request: pb.EvaluateRequest) -> pb.EvaluateResponse:
@@ -41,10 +41,7 @@ def ask_in_form(case: Case, facets: Iterable[str], form: Form, service: Service,
     evaluator = CaseEvaluator(case.input, case.kubernetes, ServiceCalls(send).ask, send)
     objections = Objections()
     for facet in facets:
-        found = _judge(case, facet, partial(evaluator.answer, facet), form, form.name)
-        if found.contradictions and not found.errors and form.only_casts_doubt(is_about_node=has_node):
-            found = Objections(doubts={facet: next(iter(found.contradictions))})
-        objections.add(found)
+        objections.add(_judge(case, facet, partial(evaluator.answer, facet), form, form.name))
     return objections
 
 
@@ -81,9 +78,9 @@ def _judge(case: Case, facet: str, answer: Callable[[], Any], form: Form, how_ca
     def check() -> Objections:
         found = differences(facet, case.expect[facet], answer(), case.expect, by_value=True)
         sentences = [f"{how_called}, {ExpectedFrom.RECORDING.describe(one)}" for one in found]
-        return Objections(dict.fromkeys(sentences, Contradiction(facet)))
+        return Objections.of(facet, sentences)
 
-    return attempt(check, form, how_called, facet)
+    return attempt(check, how_called, facet, form.optional_feature)
 
 
 def _ask_about_pod(given: Mapping[str, Any], kubernetes: str, call: Call) -> pb.PodOnNode:

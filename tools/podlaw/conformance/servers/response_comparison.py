@@ -2,19 +2,16 @@
 
 Most fields are compared as values. The patch and the returned object are compared by the object that a caller would
 store, because two patches can differ and still lead to the same object.
-
-A difference that proves the server wrong is a contradiction, which fails the case. Any other is at most a doubt, which
-makes the case incomplete.
 """
 
 import json
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from typing import Any, Final, NamedTuple
+from typing import Any, NamedTuple
 
-from podlaw.conformance.call_forms import PLAIN, UNKNOWN_FIELD, Form
-from podlaw.conformance.comparison import ABSENT, Difference
-from podlaw.conformance.objections import Contradiction, Objections
+from podlaw.conformance.call_forms import UNKNOWN_FIELD
+from podlaw.conformance.comparison import Difference
+from podlaw.conformance.objections import Objections
 from podlaw.conformance.servers.response_fields import OBJECT, ExpectedFrom, Field
 from podlaw.conformance.servers.returned_objects import (
     PatchError,
@@ -25,7 +22,6 @@ from podlaw.conformance.servers.returned_objects import (
     stored_part,
 )
 from podlaw.conformance.service_calls import Exchange
-from podlaw.messages.requests.facets import NODE_REPORT, ON_NODE
 from podlaw.messages.requests.objects import encode_like, is_typed, read
 from podlaw.messages.requests.request import OBJECTS
 from podlaw.messages.responses.outcome import is_rejected
@@ -33,12 +29,6 @@ from podlaw.v1 import policy_pb2 as pb
 
 ComparedFields = Mapping[Field, str]
 """The fields to compare, each with the facet of the case that it concerns."""
-
-OBJECT_FORM: Final = "the form of the returned object"
-"""The subject of the doubt about a server that returns an object in another form than it was sent in."""
-
-_UNDECIDED: Final = ('"DECISION_UNKNOWN"', '"ADMISSION_NOT_CHECKED"')
-"""The values by which a response says that it cannot tell. A :class:`Difference` has its values as JSON."""
 
 
 class _ObjectDifference(NamedTuple):
@@ -54,55 +44,36 @@ def compare_with_podlaw(
 ) -> Objections:
     """Judge a server's first response by podlaw's ``own`` response to the same request.
 
-    A difference from podlaw alone is a doubt: it proves no difference from Kubernetes, and podlaw's own forecasts have
-    changed between releases. If the case is ``in_profile``, it is not even that, because a profile asks only for what
-    Kubernetes does. A difference from the recording has failed the case already, so only a damaged object fails it
-    here.
+    A profile asks only for what Kubernetes does. So if the case is ``in_profile``, a difference from podlaw alone
+    does not count, and one from the recording has failed the case already.
     """
     objections = Objections()
     for field, facet in fields.items():
         if field.expected_from is ExpectedFrom.REQUEST:
-            objections.add(_judge_object(field, facet, first, own.verdict, in_profile=in_profile))
-        elif doubt := _find_doubt_about_value(field, first.response, own, in_profile=in_profile):
-            objections.doubts.setdefault(field.name, doubt)
+            objections.add(Objections.of(facet, _judge_object(field, first, own.verdict, in_profile=in_profile)))
+        else:
+            differing = field.differences(own, first.response, by_value=True)
+            objections.add(Objections.of(facet, map(field.expected_from.describe, differing)))
     return objections
 
 
-def _find_doubt_about_value(
-    field: Field, response: pb.EvaluateResponse, own: pb.EvaluateResponse, *, in_profile: bool
-) -> str | None:
-    """Describe the first difference from podlaw that casts a doubt on a field."""
-    for found in field.differences(own, response, by_value=True):
-        # Kubernetes always decides, so no recording backs an answer that podlaw leaves open.
-        expected_from = ExpectedFrom.PODLAW if found.recorded in _UNDECIDED else field.expected_from
-        if expected_from is ExpectedFrom.RECORDING or not in_profile:
-            return expected_from.describe(found)
-    return None
-
-
-def _judge_object(field: Field, facet: str, first: Exchange, own: pb.Verdict, *, in_profile: bool) -> Objections:
+def _judge_object(field: Field, first: Exchange, own: pb.Verdict, *, in_profile: bool) -> Iterator[str]:
     """Judge the returned object or the patch. A server must keep those parts of the request that podlaw keeps."""
     name = object_field(first.request)
     verdict = first.response.verdict
     if is_rejected(own) or is_rejected(verdict):
-        return Objections()  # nobody stores a rejected object
+        return  # nobody stores a rejected object
     if not own.HasField(name):
-        return Objections()  # there is nothing to compare with
+        return  # there is nothing to compare with
     if field.facet == OBJECT and not verdict.HasField(name):
-        return Objections(doubts={field.name: f"verdict.{name} is absent"})
+        yield f"verdict.{name} is absent"
+        return
 
-    objections = Objections()
     for found, is_changed_by_podlaw in _compare_object_with_podlaw(field, first, own):
-        if is_changed_by_podlaw:
-            if not in_profile:
-                objections.doubts.setdefault(field.name, ExpectedFrom.PODLAW.describe(found))
-        elif found.recorded == ABSENT:
-            # The server has added a field. That may be right, because Kubernetes sets more defaults than podlaw.
-            sentence = f"{found.place} is {found.answered}, but no recording has that field"
-            objections.doubts.setdefault(field.name, sentence)
-        else:
-            objections.contradictions[ExpectedFrom.REQUEST.describe(found)] = Contradiction(facet)
-    return objections
+        if not is_changed_by_podlaw:
+            yield ExpectedFrom.REQUEST.describe(found)
+        elif not in_profile:
+            yield ExpectedFrom.PODLAW.describe(found)
 
 
 def _compare_object_with_podlaw(field: Field, first: Exchange, own: pb.Verdict) -> Iterator[_ObjectDifference]:
@@ -128,38 +99,16 @@ def _compare_object_with_podlaw(field: Field, first: Exchange, own: pb.Verdict) 
         yield _ObjectDifference(_place_in_response(found, field, name), found not in changes_by_server)
 
 
-def compare_with_first(
-    first: Exchange, repeated: Exchange, fields: ComparedFields, form: Form, how_called: str
-) -> Objections:
-    """Judge the response to a repeated call by the first one. ``how_called`` says how the call was repeated.
-
-    In another form, a server may be unable to tell: a house rule may need a field that a typed message lacks.
-    """
-    was_checked = first.response.outcome != pb.ADMISSION_NOT_CHECKED
-    is_checked = repeated.response.outcome != pb.ADMISSION_NOT_CHECKED
-    if form is not PLAIN and was_checked and not is_checked:
-        return Objections(doubts={"outcome": f"{how_called}, the object is not checked: {repeated.response.reason}"})
-
+def compare_with_first(first: Exchange, repeated: Exchange, fields: ComparedFields, how_called: str) -> Objections:
+    """Judge the response to a repeated call by the first one. ``how_called`` says how the call was repeated."""
     objections = Objections()
     for field, facet in fields.items():
-        for found in _compare_field_with_first(field, first, repeated):
-            sentence = f"{how_called}, {ExpectedFrom.SERVER.describe(found)}"
-            if _may_be_due_to_form(found, field, form):
-                objections.doubts.setdefault(field.name, sentence)
-            else:
-                objections.contradictions[sentence] = Contradiction(facet)
+        differing = _compare_field_with_first(field, first, repeated)
+        sentences = [f"{how_called}, {ExpectedFrom.SERVER.describe(found)}" for found in differing]
         if field.facet == OBJECT:
-            objections.add(_check_object_form(first, repeated, how_called))
+            sentences += _check_object_form(first, repeated, how_called)
+        objections.add(Objections.of(facet, sentences))
     return objections
-
-
-def _may_be_due_to_form(found: Difference, field: Field, form: Form) -> bool:
-    """Whether a server that is right can differ like this, because the form has lost a detail of the request."""
-    if form is PLAIN:
-        return False
-    if found.answered in _UNDECIDED:
-        return True
-    return form.only_casts_doubt(is_about_node=field.facet in (ON_NODE, NODE_REPORT))
 
 
 def _compare_field_with_first(field: Field, first: Exchange, repeated: Exchange) -> Iterator[Difference]:
@@ -199,13 +148,13 @@ def _keep_typed_fields(value: Any, typed: pb.KubernetesObject, name: str) -> Any
     return read(encode_like(typed, value), path="", kind=kind, errors=[])
 
 
-def _check_object_form(first: Exchange, repeated: Exchange, how_called: str) -> Objections:
+def _check_object_form(first: Exchange, repeated: Exchange, how_called: str) -> list[str]:
     """Check the form of both returned objects. If the first one is wrong already, the repetition is not the cause."""
     if problem := _describe_wrong_form(first):
-        return Objections(doubts={OBJECT_FORM: problem})
+        return [problem]
     if problem := _describe_wrong_form(repeated):
-        return Objections(doubts={OBJECT_FORM: f"{how_called}, {problem}"})
-    return Objections()
+        return [f"{how_called}, {problem}"]
+    return []
 
 
 def _describe_wrong_form(exchange: Exchange) -> str | None:

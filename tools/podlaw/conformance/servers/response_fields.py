@@ -9,16 +9,15 @@ from typing import Any, Final
 from google.protobuf.message import Message
 
 from podlaw.cases.answering.facets import VALIDATIONS
-from podlaw.cases.answering.own_facets import DEFAULTS, OUTCOME, qualified_name
+from podlaw.cases.answering.own_facets import DEFAULTS, qualified_name
 from podlaw.cases.answering.whole_call import EVICTION_ORDER
+from podlaw.conformance.case_files.field_selectors import DECISION_PARTS
 from podlaw.conformance.comparison import ABSENT, Difference, differing_paths
 from podlaw.conformance.servers.returned_objects import written_like
 from podlaw.messages.requests.facets import DECISION, NODE_REPORT, ON_NODE, wanted
 from podlaw.messages.responses.outcome import rejections_among
 from podlaw.v1 import policy_pb2 as pb
 
-DECISION_PARTS: Final = ("admission.allowed", "onNode.admitted", OUTCOME, *VALIDATIONS)
-"""The parts of a case that say whether its object is admitted."""
 OBJECT_PARTS: Final = ("admission.resources", DEFAULTS)
 CAUSES_PRESSURE: Final = "later-cycles/causes-pressure"
 JSON_PATCH: Final = "jsonPatch"
@@ -176,7 +175,7 @@ _POD_FIELDS: Final = (
 """The fields of a ``PodOnNode``, which are judged both for the Pod of the request and in the report on the node."""
 
 FIELDS: Final = (
-    Field("outcome", DECISION, DECISION_PARTS, ExpectedFrom.RECORDING, in_own_cases=True),
+    Field("outcome", DECISION, DECISION_PARTS, ExpectedFrom.SERVER, in_own_cases=True),
     Field("verdict.allowed", DECISION, DECISION_PARTS, ExpectedFrom.SERVER, in_own_cases=True),
     Field("verdict.stage", DECISION, ("admission.stage",), ExpectedFrom.SERVER),
     Field("verdict.code", DECISION, ("admission.stage",)),

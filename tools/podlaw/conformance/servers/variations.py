@@ -1,13 +1,12 @@
 """Changes the input of a shipped case into a situation that callers meet, but that no case records.
 
-For example, Kubernetes' code has no answer such as "unknown", and names no victims. With no recording to show that
-an answer is false, a difference is only a doubt.
+For example, Kubernetes' code has no answer such as "unknown", and names no victims. So the expected answer is podlaw's.
 """
 
 from collections.abc import Callable
 from typing import Any, Final, NamedTuple
 
-from podlaw.conformance.call_forms import PLAIN, Service, with_facets
+from podlaw.conformance.call_forms import Service, with_facets
 from podlaw.conformance.comparison import Difference
 from podlaw.conformance.objections import Objections, attempt
 from podlaw.conformance.servers.response_comparison import ComparedFields, compare_with_podlaw
@@ -80,10 +79,10 @@ def check_varied_node(
 
     def check() -> Objections:
         varied = first._replace(request=request, response=server.evaluate(request))
-        doubts = compare_with_podlaw(varied, own, compared, in_profile=False).doubts
-        return Objections(doubts={name: f"{variation.name}, {sentence}" for name, sentence in doubts.items()})
+        found = compare_with_podlaw(varied, own, compared, in_profile=False).contradictions
+        return Objections({f"{variation.name}, {sentence}": about for sentence, about in found.items()})
 
-    return attempt(check, PLAIN, variation.name, next(iter(compared.values())))
+    return attempt(check, variation.name, next(iter(compared.values())))
 
 
 def check_class_after_defaults(first: Exchange, fields: ComparedFields, server: Service) -> Objections:
@@ -106,6 +105,6 @@ def check_class_after_defaults(first: Exchange, fields: ComparedFields, server: 
         if answered in ("", verdict.conclusions.qos_class):
             return Objections()
         found = Difference("verdict.conclusions.qos_class", verdict.conclusions.qos_class, answered)
-        return Objections(doubts={found.place: f"{how_called}, {ExpectedFrom.SERVER.describe(found)}"})
+        return Objections.of(facet, [f"{how_called}, {ExpectedFrom.SERVER.describe(found)}"])
 
-    return attempt(check, PLAIN, how_called, facet)
+    return attempt(check, how_called, facet)

@@ -1,0 +1,161 @@
+"""Sends a shipped case together with eleven similar ones: in concurrent calls, and in one batch.
+
+Each answer must equal the one that the server gives to the same request alone. So a case does not fail because the
+server is wrong about one of the others. These come from the case's file, so they are the same if it is replayed alone.
+"""
+
+import random
+from collections.abc import Sequence
+from concurrent.futures import ThreadPoolExecutor
+from contextlib import suppress
+from copy import deepcopy
+from functools import lru_cache, partial
+from itertools import cycle, islice
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from google.rpc import code_pb2
+
+from podlaw.cases.answering.facets import CaseError, CaseEvaluator
+from podlaw.cases.answering.messages import read_verdict
+from podlaw.conformance.call_forms import Service, is_refusal
+from podlaw.conformance.case_files.format import Case, read_cases
+from podlaw.conformance.objections import CALL_ERRORS, Objections, attempt
+from podlaw.conformance.servers.plain_calls import admits
+from podlaw.conformance.servers.response_comparison import ComparedFields, compare_with_first
+from podlaw.conformance.servers.response_fields import Field
+from podlaw.conformance.servers.returned_objects import object_field
+from podlaw.conformance.service_calls import Exchange, ServiceCalls
+from podlaw.engine import UnsupportedRequest
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import RefusedQuestion
+
+_GROUP_SIZE: Final = 12
+_INVALID_INDEX: Final = 5
+"""The place of the invalid request in the batch. It has valid ones on both sides."""
+_INVALID_REQUEST: Final = pb.EvaluateRequest(pod={"manifest": b"{"})
+_CONCLUSIONS: Final = Field("verdict.conclusions", "", (), read=lambda found: read_verdict(found.verdict).conclusions)
+"""The answer to a question."""
+
+
+class _Kind(NamedTuple):
+    """What similar cases share. A server that can answer one of them can be asked the others."""
+
+    file: str
+    kubernetes: str
+    facets: frozenset[str]
+    has_limit_ranges: bool
+
+    @classmethod
+    def of(cls, case: Case) -> "_Kind":
+        return cls(case.file, case.kubernetes, frozenset(case.expect), bool(case.input.get("limitRanges")))
+
+
+class _Member(NamedTuple):
+    """A case of a group, with the server's answer to its first call."""
+
+    id: str
+    alone: Exchange
+
+
+class CallGroups:
+    """Checks groups of calls on one server. The similar cases of each kind are sent alone only once."""
+
+    def __init__(self, server: Service) -> None:
+        self._server = server
+        self._ask_similar = lru_cache(1)(partial(_ask_similar, server))
+
+    def check(self, case: Case, facet: str, first: Exchange, fields: ComparedFields) -> Objections:
+        """Return the objections against the group of a case, whose first call is ``first``."""
+        own = _Member(case.id, first)
+        others = self._ask_similar(_Kind.of(case), facet) or [own]
+        members = [own, *islice(cycle(others), _GROUP_SIZE - 1)]
+        group = _Group(self._server, members, facet, fields)
+        objections = attempt(group.send_concurrently, "among concurrent ones", facet)
+        objections.add(attempt(group.send_as_batch, "of BatchEvaluate", facet, optional_feature="batches"))
+        return objections
+
+
+@lru_cache(1)
+def _read_shipped(file: str) -> list[Case]:
+    return read_cases([Path(file)])
+
+
+def _ask_similar(server: Service, kind: _Kind, facet: str) -> list[_Member]:
+    """Return some cases of a kind with their answers, without those that the server does not answer."""
+    similar = [case for case in _read_shipped(kind.file) if _Kind.of(case) == kind]
+    random.Random(0).shuffle(similar)  # noqa: S311 - nothing is secret
+    members = []
+    for case in similar[: _GROUP_SIZE - 1]:
+        calls = ServiceCalls(server.evaluate, case)
+        with suppress(CaseError, *CALL_ERRORS):
+            CaseEvaluator(case.input, case.kubernetes, calls.ask, calls.call).answer(facet)
+        members += [_Member(case.id, exchange) for exchange in calls.exchanges[:1]]
+    return members
+
+
+class _Group(NamedTuple):
+    server: Service
+    members: Sequence[_Member]
+    facet: str
+    fields: ComparedFields
+
+    def send_concurrently(self) -> Objections:
+        with ThreadPoolExecutor(len(self.members)) as pool:
+            responses = [pool.submit(self.server.evaluate, deepcopy(member.alone.request)) for member in self.members]
+
+        objections = Objections()
+        for member, response in zip(self.members, responses, strict=True):
+            error = response.exception()
+            is_busy = isinstance(error, RefusedQuestion) and error.status.code == code_pb2.RESOURCE_EXHAUSTED
+            if not is_busy:  # a server may limit its load
+                objections.add(self._compare(member, response.result(), "among concurrent calls"))
+        return objections
+
+    def send_as_batch(self) -> Objections:
+        valid_batch = self._build_batch()
+        batch = deepcopy(valid_batch)
+        batch.requests.insert(_INVALID_INDEX, _INVALID_REQUEST)
+        try:
+            results = list(self.server.evaluate_batch(batch).results)
+        except CALL_ERRORS as error:
+            if not is_refusal(error):
+                raise
+            self.server.evaluate_batch(valid_batch)  # a server without batches rejects this one, too
+            return Objections.of(self.facet, ["in a batch, one invalid request makes the whole batch fail"])
+
+        if len(results) != len(batch.requests):
+            return Objections.of(self.facet, [f"a batch of {len(batch.requests)} requests has {len(results)} results"])
+        if all(result.error.code == code_pb2.UNIMPLEMENTED for result in results):
+            raise UnsupportedRequest(results[0].error.message)
+        return self._compare_results(results)
+
+    def _build_batch(self) -> pb.BatchEvaluateRequest:
+        """Move the LimitRanges of the first request to the batch, which must not give them to the others."""
+        batch = pb.BatchEvaluateRequest(requests=[member.alone.request for member in self.members])
+        first = batch.requests[0]
+        if object_field(first) and all(request.limit_ranges for request in batch.requests):
+            batch.limit_ranges.extend(first.limit_ranges)
+            first.ClearField("limit_ranges")
+        return batch
+
+    def _compare_results(self, results: list[pb.BatchResult]) -> Objections:
+        objections = Objections()
+        if admits(results.pop(_INVALID_INDEX).response):
+            objections.add(Objections.of(self.facet, ["in a batch, a request with an unreadable Pod is admitted"]))
+        for member, result in zip(self.members, results, strict=True):
+            if result.HasField("response"):
+                objections.add(self._compare(member, result.response, "in a batch"))
+            else:
+                sentence = f"in a batch, for {member.id}, a valid request gets an error: {result.error.message}"
+                objections.add(Objections.of(self.facet, [sentence]))
+        return objections
+
+    def _compare(self, member: _Member, response: pb.EvaluateResponse, how_called: str) -> Objections:
+        request = member.alone.request
+        if request.question:
+            fields = {_CONCLUSIONS: self.facet}
+        else:
+            fields = {field: facet for field, facet in self.fields.items() if field.is_returned_for(request)}
+        repeated = member.alone._replace(response=response)
+        return compare_with_first(member.alone, repeated, fields, f"{how_called}, for {member.id}")
