@@ -174,11 +174,16 @@ class _CaseCheck:
         return attempt(check, how_called, self.result.facets[0], form.optional_feature)
 
     def repeat_questions(self, request: pb.EvaluateRequest) -> Objections:
-        """Repeat the questions of a case in one other form, as far as the server has answered them rightly."""
+        """Repeat the questions of a case in other forms, as far as the server has answered them rightly."""
         facets = [facet for facet in self.result.facets if facet in self.selectors and self._is_right(facet)]
         forms = [form for form in FORMS if form.fits(request)]
         turns = [*forms, *[MAIN_CALL] * _MAIN_CALL_TURNS]
-        (form,) = self.draw(turns, 1)
+        objections = Objections()
+        for form in dict.fromkeys(self.draw(turns, _FORMS_PER_CALL)):
+            objections.add(self._repeat_question(facets, form))
+        return objections
+
+    def _repeat_question(self, facets: list[str], form: Form) -> Objections:
         if form is not MAIN_CALL:
             return self._run(form, partial(ask_in_form, self.case, facets, form))
 
