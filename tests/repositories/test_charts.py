@@ -56,7 +56,8 @@ def test_an_upgrade_renders_for_both_versions(repository):
     assert "a chart renders other" in words(ran)
     assert ran.status == 1
     assert repository({}, "--from", "1.35", "--to", "1.36", command="upgrade").status == 0
-    assert "renders differently" in words(repository({}, "--from", "1.35", "--to", "1.37", command="audit"))
+    assert repository({}, "--from", "1.35", "--to", "1.37", command="audit").status == 1
+    assert repository({}, "--from", "1.35", "--to", "1.36", command="audit").status == 0
 
 
 @renderers

@@ -7,7 +7,7 @@ import grpc
 import pytest
 
 from podlaw.cli.arguments import parser
-from podlaw.cli.diff_inputs import supplied
+from podlaw.cli.diff_inputs import compare_supplied
 from podlaw.cluster.connection import connect
 from podlaw.messages.requests.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
@@ -69,7 +69,8 @@ def test_each_entry_point_has_the_expected_outcome(podlaw, policy, server, tmp_p
     case = json.loads(podlaw("cases", "record", "-f", file).out)
     outcomes["record"] = outcome_of([case["expect"]["admission"]["allowed"]])
     options = parser().parse_args(["rules", "diff", "rules", "rules", "-f", str(file)])
-    outcomes["rules diff"] = outcome_of(policy.evaluate(entry.request).allowed for entry in supplied(options, policy))
+    compared = [entry.answers.new for entry in compare_supplied(options, policy, policy) if entry.answers]
+    outcomes["rules diff"] = outcome_of(result.outcome == "admitted" for result in compared)
     with grpc.insecure_channel(server.address) as channel:
         stub, request = PolicyServiceStub(channel), request_with(case["input"], pb.EvaluateRequest())
         manifests = pb.EvaluateManifestsRequest(files=[{"name": "all.yaml", "text": file.read_text()}])

@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
-from typing import Literal, NamedTuple, TypeVar
+from typing import Literal, NamedTuple
 
 from podlaw.engine.values.minors import number
 from podlaw.engine.verdict import (
@@ -15,7 +15,6 @@ from podlaw.engine.verdict import (
     Verdict,
 )
 
-_Item = TypeVar("_Item")
 Kind = Literal["outcome", "rejection", "value", "conclusion", "warning", "patch"]
 
 
@@ -29,15 +28,39 @@ class Statement(NamedTuple):
     name: str
     text: str
     rule: RuleReference | None = None
+    message: str = ""
+    """The text of a rejection without its type of error."""
+
+    @property
+    def rule_name(self) -> str:
+        """The name of the findings of its rule; "" if that is not known."""
+        return self.rule.finding if self.rule else ""
+
+    @property
+    def summary(self) -> str:
+        """How a report shows it beside the outcome, without the stage, status code and type of error."""
+        if self.kind in ("outcome", "rejection"):
+            return self.message
+        return f"warning: {self.text}" if self.kind == "warning" else f"{self.name}: {self.text}"
 
 
 class ChangedStatement(NamedTuple):
-    """A statement that differs, with its text in each verdict; "" if that verdict lacks it."""
+    """A statement that differs, as each verdict makes it; None if that verdict lacks it."""
 
     kind: Kind
     name: str
-    before: str
-    after: str
+    old: Statement | None
+    new: Statement | None
+
+    @property
+    def before(self) -> str:
+        """The old text, or ""."""
+        return self.old.text if self.old else ""
+
+    @property
+    def after(self) -> str:
+        """The new text, or ""."""
+        return self.new.text if self.new else ""
 
 
 class VerdictComparison(NamedTuple):
@@ -56,14 +79,13 @@ class _Effect(NamedTuple):
 
 def compare(before: Verdict, after: Verdict) -> VerdictComparison:
     """Return how two verdicts differ; only verdicts with a trace reveal the cause."""
-    lost, added = differing(statements(before), statements(after))
-    old_texts = {(statement.kind, statement.name): statement.text for statement in lost}
-    new_texts = {(statement.kind, statement.name): statement.text for statement in added}
+    # Between two Kubernetes versions, one rule often takes over from another.
+    by_rule = before.kubernetes == after.kubernetes
+    lost, added = differing(statements(before), statements(after), by_rule=by_rule)
+    old = {(statement.kind, statement.name): statement for statement in lost}
+    new = {(statement.kind, statement.name): statement for statement in added}
 
-    changes = []
-    for key in old_texts | new_texts:
-        kind, name = key
-        changes.append(ChangedStatement(kind, name, before=old_texts.get(key, ""), after=new_texts.get(key, "")))
+    changes = [ChangedStatement(*key, old.get(key), new.get(key)) for key in old | new]
     if not changes:
         return VerdictComparison(changes=(), cause=None)
 
@@ -82,35 +104,25 @@ def differing(
     """
 
     def identify(statement: Statement) -> tuple[str, ...]:
-        rule_name = statement.rule.finding if by_rule and statement.rule else ""
-        return statement.kind, statement.name, statement.text, rule_name
+        return statement.kind, statement.name, statement.text, statement.rule_name if by_rule else ""
 
     old = {identify(statement): statement for statement in before}
     new = {identify(statement): statement for statement in after}
-    lost, added = exclusive(old, new)
-    return [old[key] for key in lost], [new[key] for key in added]
-
-
-def exclusive(before: Iterable[_Item], after: Iterable[_Item]) -> tuple[list[_Item], list[_Item]]:
-    """Return the items that only the first has, and those that only the second has, in their order."""
-    old = list(before)
-    new = list(after)
-    common = set(old) & set(new)
-    lost = [item for item in old if item not in common]
-    added = [item for item in new if item not in common]
-    return lost, added
+    return [old[key] for key in old if key not in new], [new[key] for key in new if key not in old]
 
 
 def by_stage(stage: str, code: int) -> str:
     """Return the words for what rejects a request, such as ``by validation (422)``."""
-    return f"by {stage} ({code})"
+    return f"by {stage} ({code})" if code else f"by {stage}"
 
 
 def statements(verdict: Verdict) -> Iterator[Statement]:
     """Break a verdict down into the statements by which it is compared."""
     outcome = f"refused {by_stage(verdict.stage, verdict.code)}" if verdict.is_rejected else "admitted"
     yield Statement("outcome", "outcome", outcome)
-    yield from rejections((_full_message(finding), finding.rule) for finding in verdict.refusals)
+    numbered = rejections((_full_message(finding), finding.rule) for finding in verdict.refusals)
+    messages = (f"{one.field}: {one.message}" if one.field else one.message for one in verdict.refusals)
+    yield from (statement._replace(message=message) for statement, message in zip(numbered, messages, strict=True))
     for finding in verdict.warnings:
         text = finding.summary
         if field := finding.explanation.get(UNREADABLE_FIELD):  # the summary has a path in the rules folder
@@ -159,9 +171,7 @@ def differing_rules(before: Verdict, after: Verdict) -> list[RuleReference]:
     """Return the rule of each effect that only one of two traced verdicts has, in the order in which they act."""
     old = _collect_effects(before)
     new = _collect_effects(after)
-    lost, added = exclusive(old, new)
-
-    effects = [old[key] for key in lost] + [new[key] for key in added]
+    effects = [old[key] for key in old if key not in new] + [new[key] for key in new if key not in old]
     effects.sort(key=lambda effect: effect.position)
     return [effect.rule for effect in effects]
 

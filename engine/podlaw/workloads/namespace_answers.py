@@ -9,7 +9,7 @@ namespace, so the check runs once for each *scope*: the objects that are applied
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from podlaw.manifests.units.contents import Documents
@@ -36,10 +36,14 @@ class _Draft:
         """The answer without those findings. An object can be in several scopes, and each starts from this."""
         self.answer = original
 
-    def add_findings(self, findings: Iterable[pb.Finding]) -> None:
+    def add_findings(self, findings: Sequence[pb.Finding], lacking_quota: Mapping[str, int]) -> None:
         """Add the findings that no earlier scope has added."""
         known = self.answer.findings
-        self.answer = self.answer.with_findings(finding for finding in findings if finding not in known)
+        self.answer = replace(
+            self.answer.with_findings(finding for finding in findings if finding not in known),
+            shared_findings=self.answer.shared_findings | {finding.name for finding in findings},
+            lacking_quota=Counter(self.answer.lacking_quota) | Counter(lacking_quota),
+        )
 
     def leave_unchecked(self, reason: str, doubt: str) -> None:
         """Say why the object is not checked. An earlier reason stays, unless only this one has a named ``doubt``."""
@@ -128,7 +132,7 @@ def _add_results(member: Member, drafts: list[_Draft], scope: Scope, all_drafts:
     # The findings are shown once, preferably beside a rejection.
     target = next((draft for draft in drafts if draft.answer.refused), drafts[0])
     drop_repeated_need(target.answer.findings, member)
-    target.add_findings(findings)
+    target.add_findings(findings, member.lacking_quota)
     for draft in drafts:
         draft.leave_unchecked(member.why_not_checked, member.doubt)
 

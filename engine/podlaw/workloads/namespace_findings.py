@@ -1,9 +1,10 @@
 """Reads the findings of the rules about whole namespaces."""
 
 import re
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import Final, NamedTuple
 
+from podlaw.engine.values.quantity import parse
 from podlaw.messages.responses.topics import TOPIC, FindingTopic
 from podlaw.v1 import policy_pb2 as pb
 
@@ -40,3 +41,21 @@ def is_shortage(finding: pb.Finding) -> bool:
 def shortages_among(findings: Iterable[pb.Finding]) -> list[str]:
     """Return what findings say about room for all replicas, without the advice that follows."""
     return [finding.explanation.more[_SHORTAGE] for finding in findings if _SHORTAGE in finding.explanation.more]
+
+
+def measure_lacking_quota(needs: Iterable[Mapping[str, str]], findings: Iterable[pb.Finding]) -> dict[str, int]:
+    """Return by how many thousandths the conclusion ``quotaNeeds`` exceeds each QUOTA/RESOURCE that is too small."""
+    shortages = list(filter(is_shortage, findings))
+    if not shortages:
+        return {}
+    reported_keys = {key for finding in shortages for key in finding.explanation.more.get("keys", "").split()}
+    lacking = {}
+    for need in needs:
+        if "hard" not in need:
+            continue
+        key, hard = f"{need['quota']}/{need['resource']}", parse(need["hard"]).milli
+        if (at_rest := parse(need["atRest"]).milli) > hard:
+            lacking[key] = at_rest - hard
+        elif key in reported_keys:  # a Helm hook needs nothing at rest
+            lacking[key] = parse(need["duringUpdates"]).milli - hard
+    return lacking

@@ -21,9 +21,10 @@ from podlaw.messages.requests.cluster_versions import Origin, assume_control_pla
 from podlaw.messages.requests.object_lists import expand_pods
 from podlaw.messages.requests.request import OBJECTS
 from podlaw.messages.requests.request_builder import user_input
+from podlaw.messages.responses.findings import rule_message
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
-from podlaw.workloads.empty_amounts import EMPTY_AMOUNT
+from podlaw.workloads.changes import Change, Run, compare_runs, run_pipeline
 from podlaw.workloads.local_client import LocalClient
 from podlaw.workloads.outcomes import as_reported, input_warnings
 from podlaw.workloads.pipeline import answers
@@ -31,7 +32,7 @@ from podlaw.workloads.places import Field, fill_places, finding_fields, origin_f
 from podlaw.workloads.run_remarks import version_warning
 from podlaw.workloads.unit_versions import describe_versions
 from podlaw.workloads.verdict import judge
-from podlaw.workloads.versions import OtherVersion
+from podlaw.workloads.versions import comparable_request
 
 MAX_OBJECTS: Final = 1000
 MAX_QUESTIONS: Final = 10
@@ -51,7 +52,6 @@ class FileAnswers(NamedTuple):
             response.notes.append(describe_versions(self.answers))
         if self.node_report is not None:
             response.node_report.CopyFrom(self.node_report)
-        # Only subjects are compared, and they come before the other objects.
         for message, comparison in zip(response.objects, self.comparisons, strict=False):
             message.comparison.CopyFrom(comparison)
         return response
@@ -83,7 +83,7 @@ def answer_files(
     control_plane: str = "",
 ) -> FileAnswers:
     """Evaluate the ``documents`` that were read from the files of a request, with its options."""
-    ask = LocalClient(policy, is_cancelled, (RequestError, UnsupportedRequest)).ask
+    client = LocalClient(policy, is_cancelled, (RequestError, UnsupportedRequest))
     version = versions_of_request(request, policy.minors).control_plane
     kubernetes, notice = version.minor, version.notice
     minor_of(policy.outline, kubernetes)  # an unknown version is one error, not one for each object
@@ -100,30 +100,50 @@ def answer_files(
     questions = [pb.EvaluateRequest(question=question, node=request.node) for question in request.questions]
     node = request.node if request.HasField("node") else None
     report = pb.NodeReport()
-    other_version = OtherVersion(documents, options, ask, request.compare_with)
+    if request.compare_with:
+        options.trace = max(options.trace, pb.TRACE_LEVEL_FIRINGS)  # the trace reveals the cause of a difference
+    has_house_rules = policy.has_rejecting_house_rules
     results = answers(
-        documents,
-        other_version.request,
-        ask,
-        questions,
-        has_house_rules=policy.has_rejecting_house_rules,
-        node=node,
-        report=report,
-        observe=other_version.compare,
+        documents, options, client.ask, questions, has_house_rules=has_house_rules, node=node, report=report
     )
 
-    for answer, comparison in zip(results, other_version.comparisons, strict=False):
-        if answer.doubt and not _is_rejected_anyway(answer, comparison):  # the trials come after the comparison
-            comparison.CopyFrom(pb.VersionComparison(kubernetes=comparison.kubernetes, errors=[answer.reason]))
+    comparisons = []
+    if request.compare_with:
+        other_options = comparable_request(minor_of(policy.outline, request.compare_with))
+        other_options.orders = request.orders
+        other = run_pipeline(documents, other_options, client, node=node)
+        changes = compare_runs(Run(documents, results), other).changes
+        comparisons = [_comparison_message(change, other_options.kubernetes) for change in changes]
+        results = [_reduce_trace(change.old, request.trace) for change in changes]
 
     has_report = bool(request.node.summary or request.node.metrics or report.pods)
-    return FileAnswers(results, other_version.comparisons, report if has_report else None)
+    return FileAnswers(results, comparisons, report if has_report else None)
 
 
-def _is_rejected_anyway(doubted: Answer, comparison: pb.VersionComparison) -> bool:
-    """Whether the other version alone rejects an object. It has got 0 for an empty amount, so that proves nothing."""
-    has_other_outcome = any(difference.kind == "outcome" for difference in comparison.differences)
-    return has_other_outcome and not comparison.allowed and doubted.doubt != EMPTY_AMOUNT
+def _comparison_message(change: Change, kubernetes: str) -> pb.VersionComparison:
+    """Return how the answer of the version ``kubernetes`` differs."""
+    old, new = change.old, change.new
+    errors = new.error_texts or old.error_texts or ([new.reason] if new.reason else [])
+    if errors:
+        return pb.VersionComparison(kubernetes=kubernetes, errors=errors)
+    changes, cause = change.comparison
+    return pb.VersionComparison(
+        kubernetes=kubernetes,
+        allowed=not new.refused,
+        differences=[
+            pb.VerdictDifference(kind=one.kind, name=one.name, before=one.before, after=one.after) for one in changes
+        ],
+        cause=rule_message(cause) if cause else None,
+    )
+
+
+def _reduce_trace(answer: Answer, level: pb.TraceLevel) -> Answer:
+    """Return an answer without the trace that only the comparison needed."""
+    if answer.verdict is not None and level < pb.TRACE_LEVEL_FIRINGS:
+        answer.verdict.ClearField("trace")
+    if answer.verdict is not None and level < pb.TRACE_LEVEL_CHECKS:
+        answer.verdict.ClearField("checks")
+    return answer
 
 
 def _check_other_version(version: str, policy: Policy) -> None:

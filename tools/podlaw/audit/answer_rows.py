@@ -1,20 +1,18 @@
-"""Turns the answers about one Pod or claim into rows. There is one answer for each side of the audit."""
+"""Turns the change in one Pod or claim into rows. An audit that compares nothing has only the new answer."""
 
 from collections import Counter
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
-from typing import NamedTuple
+from typing import Final, NamedTuple
 
-from podlaw.analysis.comparison import compare, exclusive
-from podlaw.analysis.policy_differences import noticeable
 from podlaw.audit.rows import FindingRow, Row, RowKind, Tally, in_cluster
-from podlaw.engine import Policy
+from podlaw.audit.sides import Sides
 from podlaw.engine.values.quantity import parse
-from podlaw.engine.verdict import Outcome
 from podlaw.messages.responses.findings import labelled
-from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
-from podlaw.workloads.versions import compare_messages, read_value, read_verdict
+from podlaw.workloads.changes import Change
+from podlaw.workloads.saved_failures import SAVED_FAILURE, SAVED_RESIZE, SAVED_SHORTAGE
+
+SAVED: Final = (SAVED_FAILURE, SAVED_SHORTAGE, SAVED_RESIZE)
 
 
 class Label(NamedTuple):
@@ -35,47 +33,54 @@ class Label(NamedTuple):
         return FindingRow(kind, self.source, self.title, rule, reason, in_cluster(self.namespace, self.cluster))
 
 
-def find_error(answers: Sequence[Answer]) -> str:
+def change_between(answers: Sequence[Answer]) -> Change:
+    """Return the change from the answer of the first side to that of the second, if there is one."""
+    return Change(answers[0], answers[1]) if len(answers) > 1 else Change.first(answers[0])
+
+
+def is_own(finding: str, answer: Answer) -> bool:
+    """Whether a finding of this name is about the Pod or claim alone, and not about its whole object or namespace."""
+    return finding not in answer.shared_findings and finding not in SAVED
+
+
+def find_error(change: Change, sides: Sides) -> str:
     """Return why some side has no answer; "" if all have one."""
-    for answer in answers:
-        if errors := answer.error_texts or answer.undecided_errors(uses_details=len(answers) > 1):
+    for answer in (change.old, change.new):
+        if errors := answer.error_texts or answer.undecided_errors(uses_details=sides.is_comparison):
             return "; ".join(errors)
     return ""
 
 
-def needs_trace(answers: Sequence[Answer]) -> bool:
+def needs_trace(change: Change, sides: Sides) -> bool:
     """Whether two sides differ, and only a trace can tell which rule is the cause. Tracing is slow."""
-    old, new = answers[0].verdict, answers[-1].verdict
-    if old is None or new is None or old is new or not compare_messages(old, new).changes:
-        return False
-    names_a_rule = any(rule for rule, _ in _list_noticeable(old) ^ _list_noticeable(new))
-    return old.kubernetes != new.kubernetes or not names_a_rule
+    descriptions = _describe_changes(change) if sides.is_comparison else []
+    has_other_version = sides.question.sides[0].kubernetes != sides.question.sides[-1].kubernetes
+    return bool(descriptions) and (has_other_version or not any(rule for rule, _ in descriptions))
 
 
-def count_rows(label: Label, answers: Sequence[Answer], policy: Policy) -> Tally:
-    """Return the rows about one object that has no error. ``policy`` has the rules of the last side."""
-    old, new = answers[0], answers[-1]
-    tally: Tally = Counter([(RowKind.ANSWERED, new.subject.kind), *doubt_rows(label, answers)])
+def count_rows(label: Label, change: Change, sides: Sides) -> Tally:
+    """Return the rows about one object that has no error."""
+    new = change.new
+    tally: Tally = Counter([(RowKind.ANSWERED, new.subject.kind), *doubt_rows(label, change)])
     namespace = in_cluster(label.namespace, label.cluster)
-    for side, answer in enumerate(answers):
+    for side, answer in enumerate((change.old, new) if sides.is_comparison else (new,)):
         for resource, amount in _list_requests(answer):
             tally[RowKind.REQUESTS, label.source, namespace, resource, str(side)] = parse(amount).milli
 
-    if old is new:
-        tally.update(_warning_rows(label, new))
-        tally.update(_rejection_rows(label, new))
+    if sides.is_comparison:
+        tally.update(_change_rows(label, change, sides))
     else:
-        tally.update(_change_rows(label, old, new, policy))
+        tally.update(_warning_rows(label, new))
+        tally.update(_rejection_rows(label, change))
     return tally
 
 
-def doubt_rows(label: Label, answers: Sequence[Answer]) -> Iterator[Row]:
+def doubt_rows(label: Label, change: Change) -> Iterator[Row]:
     """Yield why the last side leaves an object unchecked, and repeat that as a failure if it is a new one."""
-    old, new = answers[0], answers[-1]
+    new = change.new
     if new.why_not_checked and new.reason:
         yield RowKind.NOT_CHECKED, label.title, new.reason
-    failed_before = old.outcome is Outcome.REJECTED or (old.fails_for_doubt and old.doubt == new.doubt)
-    if new.fails_for_doubt and (old is new or not failed_before):
+    if change.has_new_doubt:
         yield RowKind.FAILURE, label.title, new.reason
 
 
@@ -88,7 +93,7 @@ def _list_requests(answer: Answer) -> list[tuple[str, str]]:
 
 def _warning_rows(label: Label, answer: Answer) -> Iterator[Row]:
     """Yield the warnings about an object. Of a rejected one, only those of house rules count."""
-    warnings = answer.warnings
+    warnings = [warning for warning in answer.warnings if is_own(warning.name, answer)]
     if not answer.refused:
         yield from ((RowKind.WARNING, label.title, labelled(warning)) for warning in warnings)
     by_house = dict.fromkeys((warning.name, labelled(warning)) for warning in warnings if warning.rule.house)
@@ -96,9 +101,10 @@ def _warning_rows(label: Label, answer: Answer) -> Iterator[Row]:
         yield label.row(RowKind.ALSO_HOUSE_WARNING if number else RowKind.HOUSE_WARNING, rule, text)
 
 
-def _rejection_rows(label: Label, answer: Answer, cause: str = "") -> Iterator[Row]:
-    """Yield a row for each rejection that Kubernetes reports. Only the first counts the object as rejected."""
-    reported = [finding for finding in answer.refusals if finding.reported] or answer.refusals
+def _rejection_rows(label: Label, change: Change, cause: str = "") -> Iterator[Row]:
+    """Yield a row for each new rejection that Kubernetes reports. Only the first counts the object as rejected."""
+    own = [finding for finding in change.new_rejections if is_own(finding.name, change.new)]
+    reported = [finding for finding in own if finding.reported] or own
     rejections = dict.fromkeys((finding.name, labelled(finding)) for finding in reported)
     for number, (rule, text) in enumerate(rejections):
         yield (
@@ -106,48 +112,37 @@ def _rejection_rows(label: Label, answer: Answer, cause: str = "") -> Iterator[R
         )
 
 
-def _change_rows(label: Label, old: Answer, new: Answer, policy: Policy) -> Iterator[Row]:
+def _change_rows(label: Label, change: Change, sides: Sides) -> Iterator[Row]:
     """Yield what differs between two sides."""
-    before, after = old.verdict or pb.Verdict(), new.verdict or pb.Verdict()
-    traced = (
-        compare(read_verdict(before), read_verdict(after)).cause if after.trace and needs_trace([old, new]) else None
-    )
+    traced = change.comparison.cause if needs_trace(change, sides) else None
     cause = traced.finding if traced else ""
 
-    if new.refused and old.refused:
-        yield RowKind.STILL_REJECTED, label.title
-    elif new.refused:
-        yield from _rejection_rows(label, new, cause)
+    if change.new_rejections:
+        yield from _rejection_rows(label, change, cause)
         return
-    elif old.refused:
-        rejection = old.refusals[0]
+    if change.new.refused:
+        yield RowKind.STILL_REJECTED, label.title
+    elif change.old.refused:
+        rejection = change.old.refusals[0]
         yield label.row(RowKind.NEWLY_ADMITTED, cause or rejection.name, labelled(rejection))
         return
 
-    if before.kubernetes == after.kubernetes or compare_messages(before, after).changes:
-        yield from _class_changes(before, after, policy)
-        yield from _other_change(label, before, after, cause)
+    declared = sides.last_policy.outline.fact_schema.conclusions
+    for changed in change.comparison.changes:
+        is_class = changed.kind == "conclusion" and changed.name in declared and declared[changed.name].words
+        if is_class and changed.before and changed.after:  # one of a few words, such as the QoS class
+            yield RowKind.QOS_CHANGE, changed.before, changed.after
 
-
-def _class_changes(before: pb.Verdict, after: pb.Verdict, policy: Policy) -> Iterator[Row]:
-    """Yield the changes of the conclusions that are one of a few words, such as the QoS class."""
-    old, new = read_verdict(before).conclusions, read_verdict(after).conclusions
-    for name, declared in policy.outline.fact_schema.conclusions.items():
-        if declared.words and old.get(name) and new.get(name) and old[name] != new[name]:
-            yield RowKind.QOS_CHANGE, str(old[name]), str(new[name])
-
-
-def _other_change(label: Label, before: pb.Verdict, after: pb.Verdict, cause: str) -> Iterator[Row]:
-    """Yield one change that stands for all, preferably one that names its rule."""
-    lost, added = exclusive(_list_noticeable(before), _list_noticeable(after))
-    changes = sorted(added) + sorted((rule, f"no longer {text}") for rule, text in lost)
-    if changes:
-        with_rule = [(rule, text) for rule, text in changes if rule]
-        rule, text = (with_rule or changes)[0]
+    # One change stands for all, preferably one that names its rule.
+    if descriptions := _describe_changes(change):
+        rule, text = min(descriptions, key=lambda description: not description[0])
         yield label.row(RowKind.CHANGED, cause or rule, text)
 
 
-def _list_noticeable(verdict: pb.Verdict) -> frozenset[tuple[str, str]]:
-    """Return all that users can notice, as pairs of a rule ("" if unknown) and a text."""
-    values = tuple(map(read_value, verdict.values))
-    return frozenset(noticeable(replace(read_verdict(verdict), values=values)))
+def _describe_changes(change: Change) -> list[tuple[str, str]]:
+    """Return what is new in the Pod or claim and then what is gone, as pairs of a rule ("" if unknown) and a text."""
+    changes = [changed for changed in change.comparison.changes if changed.kind != "outcome"]
+    added = [(changed.new.rule_name, changed.new.summary) for changed in changes if changed.new]
+    lost = [(changed.old.rule_name, f"no longer {changed.old.summary}") for changed in changes if changed.old]
+    descriptions = sorted(added) + sorted(lost)
+    return [(rule, text) for rule, text in descriptions if is_own(rule, change.old) and is_own(rule, change.new)]

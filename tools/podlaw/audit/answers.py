@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 from functools import cache
 from typing import TYPE_CHECKING, Any, Final, NamedTuple
 
-from podlaw.audit.answer_rows import Label, count_rows, find_error, needs_trace
+from podlaw.audit.answer_rows import Label, change_between, count_rows, find_error, needs_trace
 from podlaw.audit.decoding import TOO_DEEP
 from podlaw.audit.objects import Found
 from podlaw.audit.old_defaults import keep_defaults, without_defaults
@@ -113,13 +113,14 @@ class Answers:
             if not with_own_amounts[0].refused:
                 found, answers = resized, with_own_amounts
 
-        if error := find_error(answers):
+        change = change_between(answers)
+        if error := find_error(change, self.sides):
             return Result(Counter(), error)
-        if needs_trace(answers):
-            answers = self._ask_sides(found, cluster, with_trace=True)
+        if needs_trace(change, self.sides):
+            change = change_between(self._ask_sides(found, cluster, with_trace=True))
         label = Label(RUNNING, found.workload, found.namespace, cluster)
-        rows = count_rows(label, answers, self.sides.last_policy)
-        if not found.is_logged and not answers[-1].reason:
+        rows = count_rows(label, change, self.sides)
+        if not found.is_logged and not change.new.reason:
             rows[RowKind.IN_NAMESPACE, cluster, found.namespace, RUNNING] = 1
         return Result(rows)
 
@@ -153,7 +154,7 @@ class Answers:
             namespace = stored.with_state(with_proposed_ranges(stored.state, side, [name]), [])
             versions = versions_of_units(namespace, options, None)
             has_empty_amounts = ToolComparison(namespace).applied is not namespace
-            setups.append(_Setup(policy, self.sides.ask(side), options, namespace, versions, has_empty_amounts))
+            setups.append(_Setup(policy, self.sides.client(side).ask, options, namespace, versions, has_empty_amounts))
         return setups
 
 

@@ -5,7 +5,6 @@ a value is *blind*. Its findings mean nothing, and neither do those that depend 
 """
 
 from collections.abc import Mapping, Sequence
-from dataclasses import replace
 from functools import cache
 from typing import Any, NamedTuple
 
@@ -87,7 +86,7 @@ def _keep_new_rejection(answers: Sequence[Answer], reason: str) -> list[Answer]:
     """Reduce a comparison for which a log lacks values to what is certain: that the last side rejects the object."""
     old, new = answers
     if new.refused and old.refused:
-        return [replace(new), new]  # no other difference is certain
+        return [new, new]  # no other difference is certain
     if new.refused:
         return [old, new]
     return [Answer(answer.subject, [], pb.Verdict(allowed=True), why_not_checked=reason) for answer in answers]

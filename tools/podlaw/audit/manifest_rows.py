@@ -6,12 +6,10 @@ object or namespace, such as a shortage of quota, which count once.
 
 import re
 from collections import Counter
-from collections.abc import Container, Hashable, Iterable, Iterator, Sequence
-from copy import deepcopy
-from dataclasses import replace
-from typing import Any, Final, NamedTuple
+from collections.abc import Container, Iterator, Sequence
+from typing import Any, Final
 
-from podlaw.audit.answer_rows import Label, count_rows, doubt_rows, find_error, needs_trace
+from podlaw.audit.answer_rows import SAVED, Label, count_rows, doubt_rows, find_error, is_own, needs_trace
 from podlaw.audit.doubts import list_doubts
 from podlaw.audit.objects import is_existing_pod, workload_title
 from podlaw.audit.question import Side
@@ -19,7 +17,6 @@ from podlaw.audit.replacements import add_quota_usage, preview_replacements
 from podlaw.audit.rows import (
     PLANNED,
     RUNNING,
-    FindingRow,
     ObjectTitle,
     Row,
     RowKind,
@@ -39,12 +36,11 @@ from podlaw.manifests.units.subjects import CLAIM, KINDS, LIMITING, POD, Subject
 from podlaw.messages.requests.nearest_version import NEAREST_VERSION
 from podlaw.messages.responses.findings import labelled
 from podlaw.messages.responses.notes import is_note
-from podlaw.messages.responses.outcome import rejections_among
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads import pipeline
 from podlaw.workloads.answer import Answer
+from podlaw.workloads.changes import Change, Comparison, compare_runs, run_pipeline
 from podlaw.workloads.double_counting import DOUBLE_COUNTING_ADVICE
-from podlaw.workloads.namespace_findings import APPLY, is_shortage
+from podlaw.workloads.namespace_findings import APPLY
 from podlaw.workloads.outcomes import input_warnings
 from podlaw.workloads.saved_failures import DIED, SAVED_FAILURE, SAVED_RESIZE, SAVED_SHORTAGE
 from podlaw.workloads.trimmed_pods import find_running_trimmed_pods
@@ -52,85 +48,50 @@ from podlaw.workloads.trimmed_pods import find_running_trimmed_pods
 _ORDINAL: Final = re.compile(r"-\d+$")
 
 
-class _Parts(NamedTuple):
-    """An answer, divided into what it says about the Pod or claim alone, and the findings of the later steps."""
-
-    whole: Answer
-    alone: Answer
-    shared: list[pb.Finding]
-
-
-def count_manifests(sides: Sides, documents: Documents, cluster: str, running_pods: Sequence[Any] = ()) -> Tally:
-    """Return the rows about some manifests. Each unit of a repository counts as a cluster of that name.
+def count_manifests(
+    sides: Sides, by_side: Sequence[Documents], cluster: str, running_pods: Sequence[Any] = ()
+) -> Tally:
+    """Return the rows about the manifests of each side. Each unit of a repository counts as a cluster of that name.
 
     Under proposed LimitRanges, the quotas count what would replace ``running_pods``, and those among the manifests.
     """
 
-    def evaluate_sides(*, with_trace: bool) -> tuple[list[Documents], list[list[_Parts]]]:
-        copies, by_side = [], []
-        for side in sides.question.sides:
-            copies.append(_copy_for_side(sides, side, documents, cluster, running_pods))
-            by_side.append(_evaluate(sides, side, copies[-1], sides.options(side, cluster, with_trace=with_trace)))
-        return copies, [[objects[key] for objects in by_side if key in objects] for key in by_side[-1]]
+    def compare_sides(*, with_trace: bool) -> Comparison:
+        runs = []
+        for side, documents in zip(sides.question.sides, by_side, strict=True):
+            prepared = _copy_for_side(sides, side, documents, cluster, running_pods)
+            options = sides.options(side, cluster, with_trace=with_trace)
+            runs.append(run_pipeline(prepared, options, sides.client(side), places_pods=False))
+        if sides.is_comparison:
+            return compare_runs(*runs)
+        return Comparison(runs[0].documents, list(map(Change.first, runs[0].answers)))
 
-    evaluated, objects = evaluate_sides(with_trace=False)
-    if any(needs_trace([parts.alone for parts in by_side]) for by_side in objects):
-        evaluated, objects = evaluate_sides(with_trace=True)
+    documents, changes = compare_sides(with_trace=False)
+    if any(needs_trace(change, sides) for change in changes):
+        documents, changes = compare_sides(with_trace=True)
 
-    is_comparison = len(sides.question.sides) > 1
-    tally = input_rows(evaluated[-1], cluster)
-    if is_comparison:
-        tally -= Counter({row: n for row, n in input_rows(evaluated[0], cluster).items() if row[0] == RowKind.FAILURE})
+    tally = input_rows(documents, cluster)
     owners = {text_at(subject.owner.value, "metadata", "uid") for subject in documents.subjects if subject.owner} - {""}
     _relabel_skipped(tally, documents, owners)
-    trials = {doubt.name for unit in evaluated[-1].units for doubt in unit.doubtful_constraints}
-    last_answers = [by_side[-1].alone for by_side in objects]
-    represented = _find_represented(last_answers, owners)
-    for position, by_side in enumerate(objects):
-        answers = [parts.alone for parts in by_side]
-        subject = answers[-1].subject
+    trials = {doubt.name for unit in documents.units for doubt in unit.doubtful_constraints}
+    represented = _find_represented(changes, owners)
+    for position, change in enumerate(changes):
+        subject = change.new.subject
         kind, _, _ = subject.object_key
-        label = _label(subject, answers[-1].unit or cluster)
+        label = _label(subject, change.new.unit or cluster)
         if position in represented:
             tally.update([(RowKind.SKIPPED, kind + OF_WORKLOAD)] if subject.kind in (POD, kind) else [])
         elif not is_existing_pod(_manifest_of(subject), kind):
-            tally.update(_count_alone(label, answers, sides))
-        elif answers[-1].doubt in trials:  # `counting` has the other rows about that Pod
-            tally.update(doubt_rows(label, answers))
-        tally.update(_new_shared_rows(by_side, label.cluster, is_comparison=is_comparison))
+            tally.update(_count_alone(label, change, sides))
+        elif change.new.doubt in trials:  # `counting` has the other rows about that Pod
+            tally.update(doubt_rows(label, change))
+        tally.update(_shared_rows(change, label.cluster, sides))
     return tally
 
 
-def _evaluate(sides: Sides, side: Side, documents: Documents, options: pb.EvaluateRequest) -> dict[Hashable, _Parts]:
-    """Return the answers of one side, under keys that hold for all sides."""
-    names_alone: dict[Hashable, set[str]] = {}
-
-    def note_names(answers: Iterable[Answer]) -> Iterator[Answer]:
-        for answer in answers:
-            names_alone[_identify(answer)] = {finding.name for finding in answer.findings}
-            yield answer
-
-    has_house_rules = sides.policy(side).has_rejecting_house_rules
-    answers = pipeline.answers(
-        documents, options, sides.ask(side), has_house_rules=has_house_rules, observe=note_names, places_pods=False
-    )
-    return {_identify(answer): _divide(answer, names_alone.get(_identify(answer), ())) for answer in answers}
-
-
-def _divide(answer: Answer, names_alone: Container[str]) -> _Parts:
-    shared = [finding for finding in answer.findings if finding.name not in names_alone]
-    if answer.verdict is None or not shared:
-        return _Parts(answer, answer, [])
-    verdict = deepcopy(answer.verdict)
-    verdict.ClearField("findings")
-    verdict.findings.extend(finding for finding in answer.findings if finding.name in names_alone)
-    return _Parts(answer, replace(answer, verdict=verdict), shared)
-
-
 def _copy_for_side(sides: Sides, side: Side, documents: Documents, cluster: str, running: Sequence[Any]) -> Documents:
-    """Return the documents with the LimitRanges of a side, in a copy that the pipeline may add to."""
+    """Return a copy of the documents with the LimitRanges of a side."""
     copy = documents_as_applied(documents, lambda subject: subject)
-    copy.skipped, copy.warnings, copy.remarks = copy.skipped.copy(), copy.warnings.copy(), copy.remarks.copy()
     for unit in copy.units:
         unit.ignored = {**unit.ignored, NEAREST_VERSION: "", DIED: ""}  # the command says each of them once
         unit.doubtful_constraints = list(list_doubts(unit, side, sides.question.states[cluster]))
@@ -141,7 +102,7 @@ def _copy_for_side(sides: Sides, side: Side, documents: Documents, cluster: str,
 
 def _propose_ranges(sides: Sides, side: Side, unit: Documents, cluster: str, running: Sequence[Any]) -> None:
     """Give a unit the LimitRanges of a side, and note what its running Pods would take of the quotas under them."""
-    options, ask = sides.options(side, cluster), sides.ask(side)
+    options, ask = sides.options(side, cluster), sides.client(side).ask
     if unit.state.quotas:
         trimmed = [pod.value for pod in find_running_trimmed_pods(unit, options, ask)]
         pods = [item.value for item in unit.state.objects if item.kind == POD]
@@ -163,11 +124,6 @@ def _relabel_skipped(tally: Tally, documents: Documents, owners: Container[str])
             if is_skipped and _is_made_from_template(item.value, item.kind, owners):
                 tally -= Counter([(RowKind.SKIPPED, item.kind)])
                 tally[RowKind.SKIPPED, item.kind + OF_WORKLOAD] += 1
-
-
-def _identify(answer: Answer) -> Hashable:
-    subject = answer.subject
-    return answer.unit, subject.place, subject.path, subject.kind, subject.title
 
 
 def input_rows(documents: Documents, cluster: str) -> Tally:
@@ -197,16 +153,16 @@ def _label(subject: Subject, cluster: str) -> Label:
     return Label(PLANNED if owner else RUNNING, title, subject.namespace, cluster)
 
 
-def _count_alone(label: Label, answers: Sequence[Answer], sides: Sides) -> Tally:
+def _count_alone(label: Label, change: Change, sides: Sides) -> Tally:
     """Return the rows about a Pod or claim alone, for all its replicas. Without any, it counts once."""
-    subject = answers[-1].subject
+    subject = change.new.subject
     if subject.kind not in (POD, CLAIM):
         return Counter()
-    if error := find_error(answers):
+    if error := find_error(change, sides):
         return Counter([(RowKind.ERROR, subject.place, label.title, error)])
 
-    rows = count_rows(label, answers, sides.last_policy)
-    if not answers[-1].reason:
+    rows = count_rows(label, change, sides)
+    if not change.new.reason:
         rows[RowKind.IN_NAMESPACE, label.cluster, label.namespace, PLANNED] = 1
     replicas = subject.owner.wanted if subject.owner else 1
     if not replicas:
@@ -218,17 +174,17 @@ def _manifest_of(subject: Subject) -> Any:
     return subject.owner.value if subject.owner else subject.value
 
 
-def _find_represented(answers: Sequence[Answer], owners: Container[str]) -> set[int]:
+def _find_represented(changes: Sequence[Change], owners: Container[str]) -> set[int]:
     """Return the positions of the objects, such as ReplicaSets, that add nothing to the answer about their owner.
 
     ``owners`` are the uids of all workloads.
     """
-    keys = [(answer.unit, *answer.subject.object_key) for answer in answers]
-    present = set(keys)
-    failing = {key for key, answer in zip(keys, answers, strict=True) if answer.fails}
+    answers = [change.new for change in changes]
+    failing_answers = [change.new for change in changes if change.fails]
+    present = {(answer.unit, *answer.subject.object_key) for answer in answers}
+    failing = {(answer.unit, *answer.subject.object_key) for answer in failing_answers}
     # The running Pod that owns the claim of an ephemeral volume is not among the answers, but its template is.
-    volumes = [answer for answer in answers if "ephemeral" in answer.subject.path]
-    with_failing_volumes = {(volume.unit, volume.subject.namespace) for volume in volumes if volume.fails}
+    with_failing_volumes = {answer.unit for answer in failing_answers if "ephemeral" in answer.subject.path}
 
     represented = find_old_revisions([_manifest_of(answer.subject) for answer in answers])
     for position, answer in enumerate(answers):
@@ -238,10 +194,10 @@ def _find_represented(answers: Sequence[Answer], owners: Container[str]) -> set[
             continue
         references = items_at(_manifest_of(subject), "metadata", "ownerReferences")
         makers = {(answer.unit, text_at(owner, "kind"), namespace, text_at(owner, "name")) for owner in references}
+        is_harmless = not changes[position].fails and not answer.has_error
+        is_reported = makers & failing or (kind == CLAIM and answer.unit in with_failing_volumes)
         is_idle = subject.owner is not None and not subject.owner.wanted
-        is_harmless = not answer.fails and not answer.has_error
-        is_failing_volume = subject.kind == CLAIM and (answer.unit, namespace) in with_failing_volumes
-        if is_harmless or is_failing_volume or makers & failing or (is_idle and makers & present):
+        if is_harmless or is_reported or (is_idle and makers & present):
             represented.add(position)
     return represented
 
@@ -257,55 +213,49 @@ def _is_made_from_template(manifest: Any, kind: str, owners: Container[str]) -> 
     return False
 
 
-def _new_shared_rows(by_side: Sequence[_Parts], cluster: str, *, is_comparison: bool) -> list[Row]:
-    """Return the rows about a whole object; of two sides, those that only the second has."""
-    *earlier, last = by_side
-    known = {_identify_problem(row) for parts in earlier for row in _shared_rows(parts, cluster)}
-    rows = list(_shared_rows(last, cluster))
-    new_failures = {row[-1] for row in rows if row[0] == RowKind.FAILURE and _identify_problem(row) not in known}
-    rows = [row for row in rows if _identify_problem(row) not in known or not new_failures.isdisjoint(row)]
-    return [row for row in rows if not (is_comparison and row[0] == RowKind.SAVED)]
-
-
-def _identify_problem(row: Row) -> Row:
-    """Return a row without its text, in which amounts differ. A failure with other amounts is a new one."""
-    if isinstance(row, FindingRow):
-        return row.kind.removeprefix("also "), row.rule
-    return row if row[0] == RowKind.FAILURE else row[:2]
-
-
-def _shared_rows(parts: _Parts, cluster: str) -> Iterator[Row]:
-    """Yield the rows about a whole object. For a LimitRange, a quota or a Service, these are all that it has."""
-    answer = parts.whole
+def _shared_rows(change: Change, cluster: str, sides: Sides) -> Iterator[Row]:
+    """Yield the new findings about a whole object. For a LimitRange, a quota or a Service, it has no other rows."""
+    answer = change.new
     subject = answer.subject
     kind, namespace, name = subject.object_key
     label = Label(PLANNED, f"{kind} {namespace}/{name}", namespace, cluster)
-    if subject.kind in LIMITING and (error := find_error([answer])):
+    if subject.kind in LIMITING and (error := find_error(change, sides)):
         yield RowKind.ERROR, subject.place, label.title, error
     elif subject.kind not in (POD, CLAIM) and not answer.has_error:
-        yield from doubt_rows(label, [answer])
+        yield from doubt_rows(label, change)
 
-    for number, finding in enumerate(_select_rejections(parts)):
+    for number, finding in enumerate(_select_rejections(change)):
         row = label.row(RowKind.ALSO_REJECTED if number else RowKind.REJECTED, finding.name, labelled(finding))
         if subject.kind in LIMITING or finding.stage == APPLY:
             row = row._replace(workload=ObjectTitle(label.title))
         yield row
-    if subject.kind in LIMITING and not answer.refused:
-        yield from ((RowKind.WARNING, label.title, labelled(finding)) for finding in parts.alone.warnings)
-    for finding in parts.shared:
-        if finding.severity == pb.SEVERITY_WARNING:
-            yield from _warning_rows(finding, answer, label)
+
+    old_names = {finding.name for finding in change.old.findings}
+    shortages = change.new_shortages
+    for finding in answer.findings:
+        if finding.severity != pb.SEVERITY_WARNING or (finding.name in old_names and finding not in shortages):
+            continue
+        if not is_own(finding.name, answer):
+            yield from _warning_rows(finding, answer, label, sides)
+        elif subject.kind in LIMITING and not answer.refused and finding in answer.warnings:
+            yield RowKind.WARNING, label.title, labelled(finding)
+    yield from ((RowKind.FAILURE, label.title, labelled(finding)) for finding in shortages)
 
 
-def _select_rejections(parts: _Parts) -> list[pb.Finding]:
-    """Return the rejections of a whole object. If its Pod or claim is rejected alone, that says more."""
-    if parts.whole.subject.kind in LIMITING:
-        return parts.whole.refusals
-    return [finding for finding in rejections_among(parts.shared) if finding.rule.house or not parts.alone.refused]
+def _select_rejections(change: Change) -> list[pb.Finding]:
+    """Return the new rejections of a whole object. If its Pod or claim is rejected alone, that says more."""
+    answer = change.new
+    if answer.subject.kind in LIMITING:
+        return change.new_rejections
+    is_rejected_alone = any(is_own(finding.name, answer) for finding in answer.refusals)
+    shared = [finding for finding in change.new_rejections if not is_own(finding.name, answer)]
+    return [finding for finding in shared if finding.rule.house or not is_rejected_alone]
 
 
-def _warning_rows(finding: pb.Finding, answer: Answer, label: Label) -> Iterator[Row]:
+def _warning_rows(finding: pb.Finding, answer: Answer, label: Label, sides: Sides) -> Iterator[Row]:
     owner, text = answer.subject.owner, labelled(finding)
+    if finding.name in SAVED and sides.is_comparison:
+        return
     if finding.name == SAVED_FAILURE and owner:  # a ReplicaSet has the title of its Deployment
         is_owned = _is_made_from_template(owner.value, owner.kind, ())
         title = in_cluster(workload_title(owner.value, owner.kind), label.cluster) if is_owned else label.title
@@ -316,5 +266,3 @@ def _warning_rows(finding: pb.Finding, answer: Answer, label: Label) -> Iterator
         yield RowKind.NOTE, f"Namespace {in_cluster(label.namespace, label.cluster)}: {text}."
     else:
         yield label.row(RowKind.NAMESPACE_WARNING, finding.name, text)
-        if answer.fails_for_quota and is_shortage(finding):
-            yield RowKind.FAILURE, label.title, text

@@ -50,7 +50,7 @@ def _count_namespaces(question: Question, files: Sequence[tuple[NamespaceKey, Pa
         # An error leaves the other objects unchecked only if it may hide a constraint, which the survey has noted.
         tally.update(input_rows(Documents(errors=documents.errors), cluster))
         documents.errors = []
-        tally.update(count_manifests(sides, documents, cluster, running_pods))
+        tally.update(count_manifests(sides, [documents] * len(question.sides), cluster, running_pods))
         if not cluster:
             tally.update(_rows_about_reach(documents, may_fail=len(question.sides) == 1))
     return tally
@@ -85,7 +85,9 @@ def _split_off_running_pods(sides: Sides, objects: Objects, key: NamespaceKey) -
     cluster, _ = key
     side = sides.question.sides[0]
     documents = _read_namespace(sides, others, key)
-    names = {pod.name for pod in find_running_trimmed_pods(documents, sides.options(side, cluster), sides.ask(side))}
+    names = {
+        pod.name for pod in find_running_trimmed_pods(documents, sides.options(side, cluster), sides.client(side).ask)
+    }
     manifests = []
     for entry in others:
         if is_existing_pod(entry.value, entry.kind) and text_at(entry.value, "metadata", "name") in names:

@@ -14,7 +14,6 @@ from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.state import ClusterState
 from podlaw.manifests.units.subjects import LIMIT_RANGE, Subject
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Ask
 from podlaw.workloads.local_client import LocalClient
 
 OBJECT_ERRORS: Final = (EvaluationFault, RequestError, UnsupportedRequest)
@@ -30,6 +29,7 @@ class Sides:
         :raises PolicyError: if they have errors.
         """
         self.question = question
+        self.is_comparison = len(question.sides) > 1
         self._policies = {side.rules: Policy.load(side.rules) for side in question.sides}
         self.last_policy = self.policy(question.sides[-1])
         self.kinds = kinds_of(self.last_policy)
@@ -38,9 +38,9 @@ class Sides:
         """Return the rules of a side."""
         return self._policies[side.rules]
 
-    def ask(self, side: Side) -> Ask:
-        """Return a function that evaluates in this process."""
-        return LocalClient(self.policy(side), errors=OBJECT_ERRORS).ask
+    def client(self, side: Side) -> LocalClient:
+        """Return what evaluates for a side, in this process."""
+        return LocalClient(self.policy(side), errors=OBJECT_ERRORS)
 
     def options(self, side: Side, cluster: str, *, with_trace: bool = False) -> pb.EvaluateRequest:
         """Return the base of all requests. An object that is created again passes the mutating webhooks again."""

@@ -31,6 +31,8 @@ class Inputs:
     """The Nodes of each unit of a repository, including shared ones."""
     repository: Documents | None = None
     """The manifests that are evaluated together, instead of being read from ``files``."""
+    upgraded_repository: Documents | None = None
+    """The same for the last side."""
     unit_files: set[str] = field(default_factory=set)
     """The ``files`` that were exported from its units."""
     is_pooled: bool = False

@@ -36,7 +36,7 @@ def death_rows(
         return
     (side,) = question.sides
     sides = Sides(question)
-    ask = sides.ask(side)
+    ask = sides.client(side).ask
 
     for (cluster, namespace), objects in read_troubled_namespaces(troubled, parts, folder):
         documents = read_objects(objects, namespace, sides.kinds)

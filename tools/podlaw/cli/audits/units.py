@@ -21,7 +21,6 @@ from podlaw.cli.rules_folder import named_folders
 from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.objects.stored_pods import is_stored
-from podlaw.manifests.problems.notices import Notice
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.state import is_surrounding
 from podlaw.manifests.units.subjects import LIMITING
@@ -44,6 +43,8 @@ class Repository(NamedTuple):
     paths: Sequence[str] = ()
     """The paths that form it; empty if all are plain files."""
     documents: Documents | None = None
+    upgraded: Documents | None = None
+    """The same for the version of ``--to``, for which a chart may render other objects."""
     is_pooled: bool = False
     """Whether files of several folders count as one cluster, although they may be for several environments."""
 
@@ -69,13 +70,13 @@ def read_repository(options: argparse.Namespace) -> Repository:
         return Repository()
 
     names = [str(path) for path in paths if listings[path]]
-    documents = _read_units(names, settings, options)
+    documents, upgraded = _read_units(names, settings, options)
     has_gitops_objects = any(map(is_deployer, documents.state.objects))  # such as an Application of Argo CD
     # The constraints of an export must reach the plain files, which matters more than their doubts.
     depends_on_reading = bool(documents.doubtful_constraints or options.namespace) and not has_export
     if len(documents.units) > 1 or has_gitops_objects or settings.exclude or depends_on_reading:
-        turn_into_errors(documents)
-        return Repository(names, documents)
+        turn_into_errors(upgraded)
+        return Repository(names, documents, upgraded)
     return Repository()
 
 
@@ -89,31 +90,16 @@ def _is_export(file: Path) -> bool:
     return bool(_UID.search(source.data))
 
 
-def _read_units(names: Sequence[str], settings: Settings, options: argparse.Namespace) -> Documents:
-    """Render the units for the old Kubernetes version. Both sides of a comparison get these same objects."""
+def _read_units(names: Sequence[str], settings: Settings, options: argparse.Namespace) -> tuple[Documents, Documents]:
+    """Return the units as they are rendered for the old and for the new Kubernetes version."""
     named, namespace = options.before or options.kubernetes, options.namespace or ""
     new = read(names, namespace, replace(settings, kubernetes=options.after or named or settings.kubernetes))
     if not (new.depends_on_version and options.after):
-        return new
+        return new, new
 
     minors = common_minors(named_folders(options))
     from_versions = starts_of_units(new, minors, options.after, named, settings.kubernetes, is_audit=True)
-    old = read(names, namespace, replace(settings, kubernetes=version_to_render(from_versions)))
-    old.unchecked.extend(_compare_renderings(old, new))
-    return old
-
-
-def _compare_renderings(old: Documents, new: Documents) -> Iterator[Notice]:
-    """Yield a notice for each unit that has other Pods or constraints in the new version."""
-    old_specs = {unit.name: _specs_of(unit) for unit in old.units}
-    for unit in new.units:
-        if old_specs.get(unit.name) != _specs_of(unit):
-            reason = f"it renders differently for Kubernetes {new.kubernetes}: compare with `podlaw upgrade`"
-            yield Notice(f"Unit {unit.name}", reason)
-
-
-def _specs_of(unit: Documents) -> list[Any]:
-    return [subject.value.get("spec") for subject in unit.subjects]
+    return read(names, namespace, replace(settings, kubernetes=version_to_render(from_versions))), new
 
 
 def export_units(documents: Documents, folder: Path) -> Iterator[tuple[str, str]]:

@@ -1,0 +1,170 @@
+"""Compares two runs of the pipeline, for `upgrade`, `rules diff`, the preview of `audit`, and ``compare_with``.
+
+The runs differ in their rules, Kubernetes version or LimitRanges. A comparison fails for what fails the new run, unless
+the old run had the same failure:
+
+    old run                      new run                       the comparison
+    admitted                     rejected                      fails
+    rejected                     rejected                      passes
+    a quota lacks 1Gi            it lacks 2Gi                  fails
+    a quota lacks 1Gi            it lacks 512Mi                passes
+    a doubt fails the run        another doubt does            fails
+"""
+
+from collections import defaultdict, deque
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass, replace
+from functools import cached_property
+from typing import Any, NamedTuple
+
+from podlaw.analysis.comparison import VerdictComparison
+from podlaw.engine.verdict import Outcome
+from podlaw.manifests.problems.empty_amounts import documents_as_applied
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import KINDS
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads import pipeline
+from podlaw.workloads.answer import Answer, Client
+from podlaw.workloads.namespace_findings import is_shortage
+from podlaw.workloads.versions import compare_messages
+
+
+class Run(NamedTuple):
+    """The answers of the pipeline, and the documents with what it has noted in them."""
+
+    documents: Documents
+    answers: Sequence[Answer]
+
+
+@dataclass(frozen=True)
+class Change:
+    """The old and the new answer about one object. They may be alike."""
+
+    old: Answer
+    new: Answer
+    lacks_more_quota: bool = True
+    """Whether its namespace lacks more of some quota than in the old run."""
+
+    @classmethod
+    def first(cls, answer: Answer) -> "Change":
+        """Return the change for an object without an old answer: all its findings and failures are new."""
+        return cls(_without_findings(answer), answer)
+
+    @cached_property
+    def comparison(self) -> VerdictComparison:
+        """How the verdicts differ. Only those with a trace reveal the cause."""
+        if self.old.verdict is None or self.new.verdict is None:
+            return VerdictComparison(changes=(), cause=None)
+        return compare_messages(self.old.verdict, self.new.verdict)
+
+    @property
+    def differs(self) -> bool:
+        """Whether users can notice a difference."""
+        return self.fails or self.old.outcome is not self.new.outcome or bool(self.comparison.changes)
+
+    @property
+    def fails(self) -> bool:
+        """Whether it fails the comparison."""
+        return self.is_newly_rejected or self.has_new_doubt or bool(self.new_rejections or self.new_shortages)
+
+    @property
+    def is_newly_rejected(self) -> bool:
+        """Whether only the new answer rejects the object."""
+        return self.new.refused and not self.old.refused
+
+    @property
+    def new_rejections(self) -> list[pb.Finding]:
+        """The rejections that are not just another reason for an old one."""
+        return [finding for finding in self.new.refusals if not self._was_rejected_like(finding)]
+
+    def _was_rejected_like(self, rejection: pb.Finding) -> bool:
+        old_names = {finding.name for finding in self.old.refusals}
+        if rejection.name not in self.new.shared_findings:
+            return bool(old_names - self.old.shared_findings)
+        if rejection.rule.house:  # it may be about the whole namespace, and only be shown with this object
+            return rejection.name in old_names
+        return bool(old_names)
+
+    @property
+    def has_new_doubt(self) -> bool:
+        """Whether a doubt fails the new run, for an object that was neither rejected nor had that doubt."""
+        had_same_doubt = self.old.fails_for_doubt and self.old.doubt == self.new.doubt
+        return self.new.fails_for_doubt and not had_same_doubt and self.old.outcome is not Outcome.REJECTED
+
+    @property
+    def new_shortages(self) -> list[pb.Finding]:
+        """The shortages of quota that have begun or got worse. A new rejection says more."""
+        return _list_shortages(self.new) if self.lacks_more_quota and not self.is_newly_rejected else []
+
+
+class Comparison(NamedTuple):
+    """All objects of two runs. In the ``documents`` of the new run, only the notices with a new failure fail."""
+
+    documents: Documents
+    changes: list[Change]
+
+    @property
+    def fails(self) -> bool:
+        """Whether the new run has a failure that the old one lacks."""
+        return any(change.fails for change in self.changes) or any(notice.fails for notice in self.documents.unchecked)
+
+
+def run_pipeline(documents: Documents, request: pb.EvaluateRequest, client: Client, **options: Any) -> Run:
+    """Evaluate a copy of some documents, because the pipeline adds to them. ``options`` are those of the pipeline."""
+    copy = documents_as_applied(documents, lambda subject: subject)
+    copy.skipped, copy.warnings, copy.remarks = copy.skipped.copy(), copy.warnings.copy(), copy.remarks.copy()
+    answers = pipeline.answers(copy, request, client.ask, has_house_rules=client.has_rejecting_house_rules, **options)
+    return Run(copy, answers)
+
+
+def compare_runs(old: Run, new: Run) -> Comparison:
+    """Return a change for each object: first for those of the old run in its order, then for the others."""
+    old_shortages = _measure_shortages(old.answers)
+    changes = []
+    for before, after in _pair(old.answers, new.answers):
+        lacked = old_shortages.get((after.unit, after.subject.namespace))
+        lacks_more = lacked is None or any(amount > lacked.get(key, 0) for key, amount in after.lacking_quota.items())
+        changes.append(Change(before, after, lacks_more))
+
+    failed_before = {(notice.label, notice.name) for notice in old.documents.unchecked if notice.fails}
+    new.documents.unchecked = [
+        replace(notice, fails=False) if (notice.label, notice.name) in failed_before else notice
+        for notice in new.documents.unchecked
+    ]
+    return Comparison(new.documents, changes)
+
+
+def _pair(old: Iterable[Answer], new: Iterable[Answer]) -> Iterator[tuple[Answer, Answer]]:
+    """Yield the answers about each object. They go by label, because a chart can differ between the runs."""
+    unpaired: dict[str, deque[Answer]] = defaultdict(deque)
+    for answer in new:
+        unpaired[answer.label].append(answer)
+
+    for answer in old:
+        if unpaired[answer.label]:
+            yield answer, unpaired[answer.label].popleft()
+        elif answer.subject.kind not in KINDS:  # such as a Service, which has an answer only if it has findings
+            yield answer, _without_findings(answer)
+
+    for answers in unpaired.values():
+        for answer in answers:
+            has_news = answer.fails or answer.subject.kind not in KINDS
+            yield _without_findings(answer) if has_news else answer, answer
+
+
+def _without_findings(answer: Answer) -> Answer:
+    return Answer(answer.subject, [], pb.Verdict(allowed=True), unit=answer.unit)
+
+
+def _list_shortages(answer: Answer) -> list[pb.Finding]:
+    """Return the shortages that fail an answer, or would if it were not rejected."""
+    return [] if answer.may_count_twice else list(filter(is_shortage, answer.warnings))
+
+
+def _measure_shortages(answers: Iterable[Answer]) -> dict[tuple[str, str], dict[str, int]]:
+    """Return what each unit lacks in each namespace. An eased shortage can be reported with other objects."""
+    lacking: dict[tuple[str, str], dict[str, int]] = defaultdict(dict)
+    for answer in answers:
+        if _list_shortages(answer):
+            lacking[answer.unit, answer.subject.namespace].update(answer.lacking_quota)
+    return lacking
