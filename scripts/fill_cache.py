@@ -12,7 +12,7 @@ from tempfile import TemporaryDirectory
 
 from podlaw.engine import Policy
 from podlaw.engine.caching.modules import Module, generate_text
-from podlaw.engine.inspection import finding_names, questions
+from podlaw.engine.inspection import finding_names
 from podlaw.engine.inventory import rule_set_names
 from podlaw.engine.policy import shipped_policy
 from podlaw.engine.precompilation import precompile
@@ -40,7 +40,7 @@ def fill(shipped: Policy, *, with_bytecode: bool) -> None:
 
 
 def _store_texts(shipped: Policy) -> None:
-    for question, policy in ((None, shipped), *questions(shipped)):
+    for question, policy in ((None, shipped), *shipped.questions.values()):
         operations = policy.operations[:1] if question else policy.operations
         for minor, operation in product(policy.minors, operations):
             module = Module(minor, question, operation)

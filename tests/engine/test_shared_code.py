@@ -9,7 +9,6 @@ import pytest
 from podlaw.engine import Policy, compiler
 from podlaw.engine.cache import Cache
 from podlaw.engine.precompilation import precompile
-from podlaw.engine.questions import question_of
 from podlaw.engine.rules import Rules
 from tests.places import ROOT
 
@@ -73,5 +72,5 @@ def test_shared_code_equals_fresh_code(cache, monkeypatch):
 def test_a_folder_that_takes_part_gets_its_own_code(cache, tmp_path, files):
     shared, fresh = (policy_with(folder_with(tmp_path, files), own) for own in (cache, Cache()))
     for policy in (shared, fresh):
-        policy.rules.precompile(policy.default_minor, question_of(policy.outline, "check"), "CREATE", shares=True)
+        policy.rules.precompile(policy.default_minor, policy.question("check"), "CREATE", shares=True)
     assert code_of(shared) == code_of(fresh)

@@ -1,13 +1,14 @@
 """What DescribePolicy marks as internal."""
 
-from podlaw.engine.inspection import questions
 from podlaw.messages.description import policy_message
 
 
 def test_internal_questions_and_facets_are_marked(policy):
     description = policy_message(policy)
     marks = {question.name: question.internal for question in description.questions}
-    helpers = [question.name for name in ("fixes", "diagnosis") for question, _ in questions(policy.parts[name])]
+    helpers = [
+        question.name for name in ("fixes", "diagnosis") for question, _ in policy.parts[name].questions.values()
+    ]
     for name in (*helpers, "placement", "outlook"):
         assert marks[name]
     for name in ("fit", "ranking", "oomScore"):

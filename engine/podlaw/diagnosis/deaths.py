@@ -220,7 +220,7 @@ class Deaths:
             "isCurrent": self._is_current(death, origin),
             "limitRanges": [limit_range.value for limit_range in answer.applied_ranges],
         }
-        with suppress(RefusedQuestion):  # an old copy of the rules lacks these questions
+        with suppress(RefusedQuestion):  # a Pod is malformed, or the rules lack a question
             evidence["defaults"] = sorted("/".join(default) for default in self._causes.defaults(pod))
             evidence["storage"] = self._causes.storage_budget(pod)
             evidence["templateStorage"] = self._causes.storage_budget(template)

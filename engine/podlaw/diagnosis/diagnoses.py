@@ -144,7 +144,7 @@ def _find_defaults(pod: Any, causes: Causes) -> set[DefaultedAmount]:
     """Return what a LimitRange gave a Pod, unless the Pod has changed: the annotation about that outlives a resize."""
     generation = at(pod, ("metadata", "generation")) or 1
     if generation <= 1 and at(pod, ("metadata", "annotations")):
-        with suppress(RefusedQuestion):  # an old copy of the rules lacks the question
+        with suppress(RefusedQuestion):  # the Pod is malformed
             return causes.defaults(pod)
     return set()
 
@@ -192,6 +192,6 @@ def _warn_about_patch(answer: Answer, observation: Observation, causes: Causes) 
     patch = {change.path: change.after for finding in answer.findings for change in finding.changes}
     if not patch or subject.kind != POD or subject.source is not None:
         return
-    with suppress(RefusedQuestion):  # an old copy of the rules cannot tell what fits
+    with suppress(RefusedQuestion):  # a Pod or Node is malformed
         if warning := warn_about_room(subject, patch, observation.pods, causes.room):
             yield warning

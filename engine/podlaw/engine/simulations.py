@@ -33,11 +33,12 @@ Digests = dict[str, str]
 
 
 class Provenance(NamedTuple):
-    """Whether a folder is a copy of the current release, and which rule sets of its release it changes or removes.
+    """Whether a folder is a copy, even of the current release, and which rule sets it changes or removes.
 
     A rule set that only warns never counts as changed.
     """
 
+    is_copy: bool = False
     is_current: bool = False
     changed: tuple[str, ...] = ()
 
@@ -143,7 +144,7 @@ def origin_of(tree: PolicyTree) -> Provenance:
     changed = sorted(name for name, digest in nearest.items() if digests.get(name) != digest)
     # Two releases can differ only in warnings. Then they have the same digests, and only the versions tell them apart.
     is_current = nearest is current and not _has_earlier_version(tree)
-    return Provenance(is_current=is_current, changed=tuple(changed))
+    return Provenance(is_copy=True, is_current=is_current, changed=tuple(changed))
 
 
 def _has_earlier_version(tree: PolicyTree) -> bool:

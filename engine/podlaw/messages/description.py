@@ -3,7 +3,7 @@
 from functools import cache
 
 from podlaw.engine import Policy
-from podlaw.engine.inspection import compiled_digest, house_inputs, questions
+from podlaw.engine.inspection import compiled_digest, house_inputs
 from podlaw.messages.requests.facets import internal_facets, known_facets
 from podlaw.v1 import policy_pb2 as pb
 
@@ -23,7 +23,7 @@ def policy_message(policy: Policy) -> pb.PolicyDescription:
             pb.QuestionDescription(
                 name=question.name, about=question.about, needs=question.needs, internal=question.is_internal
             )
-            for question, _ in questions(policy)
+            for question, _ in policy.questions.values()
         ],
         facets=known_facets(policy),
         internal_facets=internal_facets(policy),

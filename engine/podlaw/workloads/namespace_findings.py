@@ -34,7 +34,7 @@ def parse_request_path(text: str) -> RequestPath | None:
 
 def is_shortage(finding: pb.Finding) -> bool:
     """Whether a warning says that a quota has no room for what is applied, even before any update or scaling."""
-    more = finding.explanation.more  # older copies of the rules do not say which of these are only open questions
+    more = finding.explanation.more
     return more.get(TOPIC) in (FindingTopic.REPLICAS, FindingTopic.ROOM) and SHOWN_AS not in more
 
 

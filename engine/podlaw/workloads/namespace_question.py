@@ -45,7 +45,7 @@ class NamespaceQuestion(NamedTuple):
         if has_manifests and SIGN_OF_VARIABLE in request.SerializeToString():
             request.manifest_variables.SetInParent()
         if any(member.autoscaler_target for member in self.members):
-            request.ClearField("facets")  # older copies of the rules know no facet for resized Pods
+            request.ClearField("facets")  # the resized Pods are further conclusions
         return self.ask(request).verdict
 
     def admit(self, subject: Subject) -> pb.Verdict | None:

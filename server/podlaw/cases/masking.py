@@ -11,7 +11,6 @@ from typing import Any, Final, NamedTuple
 
 from podlaw.analysis.node_aliases import HOST_NODE, SELECTION_ALIASES
 from podlaw.engine import Policy
-from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.types import TEXT, Type
 from podlaw.manifests.json_path import at, changed, text_at
 
@@ -67,7 +66,7 @@ class Masking:
 
     def __init__(self, policy: Policy) -> None:
         self._policy = policy
-        self._schemas = tuple(_schemas(policy))
+        self._schemas = [participant.outline.fact_schema for participant in policy.participants]
         self._inputs: dict[tuple[str, bool], _TrieNode] = {}
 
     def masked(self, inputs: Mapping[str, Any], reduced: Container[str] = ()) -> dict[str, Any]:
@@ -187,9 +186,3 @@ def mask_flags(value: Any) -> Iterator[bool]:
             yield from mask_flags(inner)
     elif value not in (None, "") and not isinstance(value, bool):
         yield isinstance(value, str) and bool(_MASK.fullmatch(value))
-
-
-def _schemas(policy: Policy) -> Iterator[FactSchema]:
-    yield policy.outline.fact_schema
-    for subpolicy in policy.parts.values():
-        yield from _schemas(subpolicy)

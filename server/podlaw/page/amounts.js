@@ -94,9 +94,8 @@ function shareBrokenBounds(amounts) {
   }
 }
 
-function isMinOrMax({ explanation: { limitRange, bound, atLeast, atMost, more } }) {
-  const isRatio = more?.topic === "ratio" || (atMost && number(atMost) !== number(bound)); // old rules name no topic
-  return Boolean(limitRange) && Boolean(atLeast || atMost) && !isRatio;
+function isMinOrMax({ explanation: { limitRange, atLeast, atMost, more } }) {
+  return Boolean(limitRange) && Boolean(atLeast || atMost) && more?.topic !== "ratio";
 }
 
 function markPartsOfRejectedTotals(groupsByHolder) {

@@ -10,7 +10,6 @@ from typing import Any, Final, NamedTuple
 from podlaw.engine import Policy, Request
 from podlaw.engine.syntax.outline import Hazard
 from podlaw.server.jobs import Job, JobResult
-from podlaw.workloads.placing.shipped_questions import ask_shipped_rules
 
 HAZARDS: Final = "FindHazards"
 ROLLOUT: Final = "DescribeRollout"
@@ -30,13 +29,8 @@ def _find_hazards(policy: Policy, minor: str, findings: Sequence[str]) -> Mappin
 
 
 def _describe_rollout(policy: Policy, workload: Mapping[str, Any], replicas: int) -> Rollout:
-    question, inputs = "updateStrategy", {"plannedUpdate": {"workload": workload, "replicas": replicas}}
-    diagnosis = policy.parts.get("diagnosis")
-    conclusions: Mapping[str, Any]
-    if diagnosis and "stopsPodsFirst" in diagnosis.outline.fact_schema.conclusions:
-        conclusions = diagnosis.evaluate(Request(inputs, question=question)).conclusions
-    else:  # an old copy of the rules; others spare the workers a second policy
-        conclusions = ask_shipped_rules(question, inputs)
+    inputs = {"plannedUpdate": {"workload": workload, "replicas": replicas}}
+    conclusions: Mapping[str, Any] = policy.evaluate(Request(inputs, question="updateStrategy")).conclusions
     return Rollout(conclusions.get("stopsPodsFirst", False), conclusions.get("hasOldPods", False))
 
 

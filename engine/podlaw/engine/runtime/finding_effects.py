@@ -18,11 +18,12 @@ import re
 from collections.abc import Mapping
 from typing import Any
 
+from podlaw.engine.copy_defaults import defaults
 from podlaw.engine.errors import FieldViolation, RequestError
 from podlaw.engine.runtime.actions import Action, CaseRun, Facts
 from podlaw.engine.runtime.effects import Effects, PendingDenial
 from podlaw.engine.runtime.facts import FactRecord
-from podlaw.engine.verdict import REFUSED, WARNING, Check, Comparison, Finding, new_finding
+from podlaw.engine.verdict import REFUSED, WARNING, Check, Comparison, Finding, RuleReference, new_finding
 
 SUMMARY = "summary"
 """The key under `explain` that says in plain English what is wrong."""
@@ -71,7 +72,13 @@ def record_passed_check(effects: Effects, run: CaseRun, facts: Facts) -> None:
     check = run.explain_passed_check(effects.environment, facts)
     if check is not None:  # otherwise, the check does not apply to these facts
         explanation, comparisons = check
+        _add_defaults(explanation, action.reference)
         effects.checks.append(Check(action.stage, action.reference, select_details(explanation), comparisons))
+
+
+def _add_defaults(explanation: dict[str, str], rule: RuleReference) -> None:
+    if "topic" not in explanation:
+        explanation.update(defaults("explanations").get(rule.finding, {}))
 
 
 def _build_findings(
@@ -81,6 +88,7 @@ def _build_findings(
     action = run.action
     messages, path, explanation, comparisons = run.compute(effects.environment, facts)
     summary = explanation.pop(SUMMARY, "")
+    _add_defaults(explanation, action.reference)
     if not all(explanation.values()):
         explanation = select_details(explanation)
 

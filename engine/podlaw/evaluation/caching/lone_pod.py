@@ -18,7 +18,6 @@ from typing import Final
 from podlaw.engine.cache_key.field_usage import FieldUsage
 from podlaw.engine.cache_key.follow_ups import FollowUps, ForwardedInput
 from podlaw.engine.cache_key.relevance import Relevance, Relevant
-from podlaw.engine.inspection import questions
 from podlaw.engine.policy import Policy
 from podlaw.engine.questions import minor_of, operation_of
 from podlaw.engine.syntax.outline import Handover, Question
@@ -47,7 +46,7 @@ def reduce_lone_pod(policy: Policy, request: Request) -> Relevant:
 
 @lru_cache(64)
 def _build_relevance(policy: Policy, minor: str, operation: str, given: tuple[str, ...]) -> Relevance | None:
-    """Return what matters of the ``given`` inputs; None if everything does, or if the rules are too old to say."""
+    """Return what matters of the ``given`` inputs; None if everything does, or if the rules cannot say."""
     schema = policy.outline.fact_schema
     admission_inputs = set(given).difference(_NODE_INPUTS)
     admission_key = policy.rules.compiled(minor, None, operation).cache_key
@@ -92,7 +91,7 @@ def _list_asked_questions(
     policy: Policy, handover: Handover, available_inputs: set[str]
 ) -> Iterator[tuple[Question, Policy]]:
     """Yield the questions that a call with these inputs can ask, each with its policy or subpolicy."""
-    for question, subpolicy in questions(policy):
+    for question, subpolicy in policy.questions.values():
         is_about_node = subpolicy.outline.policy.handover is not None
         is_asked = is_about_node or question.in_reports or question.name == handover.question
         is_admission_step = question.as_given  # no report has such a question

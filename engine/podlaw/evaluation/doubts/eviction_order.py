@@ -10,7 +10,7 @@ from typing import Final
 
 from podlaw.analysis.handover import inputs_for, receiver
 from podlaw.engine import Policy, Request
-from podlaw.engine.questions import minor_of, question_of
+from podlaw.engine.questions import minor_of
 from podlaw.engine.shipped_record import read_release_record
 from podlaw.evaluation.doubts.withdrawal import Claim, Doubt
 from podlaw.evaluation.state import Call
@@ -29,7 +29,7 @@ def check_thresholds(call: Call, response: pb.EvaluateResponse) -> Iterator[Doub
     if node_rules is None:
         return
     minor = minor_of(node_rules.outline, call.versions.kubelet.minor)
-    question = question_of(node_rules.outline, "ranking")
+    question = node_rules.question("ranking")
 
     @cache
     def first_victim(signal: str, resource: str, usage: int) -> str:

@@ -54,8 +54,8 @@ def _why_unanswered(
 ) -> FieldViolation | None:
     """Return why a question has no answer about a Pod; None if it has one."""
     # The policy's `handover` passes the Pod from admission to the rules about nodes. Only the fit does without.
-    if not node.survey.has_handover and question != FIT_QUESTION:
-        return FieldViolation("policy", "has no handover to the rules about nodes; the shipped rules have one")
+    if node.survey.no_receiver and question != FIT_QUESTION:
+        return node.survey.no_receiver
     if answer is None:
         return FieldViolation(node.survey.missing.get(question, "policy"), "is missing")
     if answer.refused:

@@ -56,7 +56,7 @@ OBJECT_INPUTS: Final = {POD: "pod", CLAIM: "persistentVolumeClaim"}
 """The inputs of the rules that are the evaluated object, by its kind."""
 
 NOT_CHECKED: Final = NOT_CHECKED_RULE.finding
-"""The warning about an input that was not applied, for example by a copy of older rules."""
+"""The warning about an input that was not applied."""
 
 _NAMESPACE_PATH: Final = "metadata.namespace"
 

@@ -4,7 +4,6 @@ from collections.abc import Callable, Collection
 from typing import Any, Final
 
 from podlaw.engine import FieldViolation, Policy
-from podlaw.engine.inspection import questions
 from podlaw.manifests.problems.reasons import INVALID, TOO_MANY
 from podlaw.v1 import policy_pb2 as pb
 
@@ -45,10 +44,10 @@ def known_facets(policy: Policy) -> tuple[str, ...]:
 
 def internal_facets(policy: Policy) -> tuple[str, ...]:
     """Return the conclusions that only internal questions answer with."""
-    asked = [question for question, _ in questions(policy)]
+    asked = [question for question, _ in policy.questions.values()]
     internal = {name for question in asked if question.is_internal for name in question.answers}
-    for subpolicy in policy.parts.values():
-        if all(question.is_internal for question, _ in questions(subpolicy)):
+    for subpolicy in policy.participants[1:]:
+        if all(question.is_internal for question, _ in subpolicy.questions.values()):
             internal.update(subpolicy.conclusions - policy.outline.fact_schema.conclusions.keys())
     internal.difference_update(*(question.answers for question in asked if not question.is_internal))
     return tuple(name for name in policy.conclusions if name in internal)

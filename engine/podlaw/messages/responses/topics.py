@@ -3,12 +3,10 @@
 Code that treats some findings specially goes by their topic, so it does not depend on the names of rules.
 """
 
-import json
 from enum import StrEnum
-from functools import cache
-from pathlib import Path
 from typing import Final
 
+from podlaw.engine.copy_defaults import defaults
 from podlaw.engine.values.finding_names import finding_name
 from podlaw.v1 import policy_pb2 as pb
 
@@ -56,9 +54,7 @@ NO_ROOM: Final = (FindingTopic.REPLICAS, FindingTopic.ROOM, FindingTopic.STUCK_U
 
 def topic_of(result: pb.Finding | pb.Check) -> str:
     """Return the topic of a finding or check; "" if it has none."""
-    if TOPIC in result.explanation.more:
-        return result.explanation.more[TOPIC]
-    return _released_topic(result.rule)
+    return result.explanation.more.get(TOPIC, "")
 
 
 def is_node_note(finding: pb.Finding) -> bool:
@@ -76,18 +72,5 @@ def is_from_house_rule(value: pb.Value) -> bool:
     origin = value.origin
     # Rounding sets a field from its own earlier value, so the house rule is one step back.
     is_rounded = origin.source.endswith(value.path) and origin.earlier.rule.house
-    return origin.rule.house or is_rounded or _released_topic(origin.rule) == "rounding"
-
-
-def _released_topic(rule: pb.RuleReference) -> str:
-    return _load_released_topics().get(finding_name(rule.ruleset, rule.rule), "")
-
-
-@cache
-def _load_released_topics() -> dict[str, str]:
-    """Return the topics of the rules up to 0.3.0, by the name of their finding.
-
-    Those rules set no topic, and users may still have copies of them. Later rules need no entry.
-    """
-    topics: dict[str, str] = json.loads(Path(__file__).with_name("released_topics.json").read_bytes())
-    return topics
+    explanation = defaults("explanations").get(finding_name(origin.rule.ruleset, origin.rule.rule), {})
+    return origin.rule.house or is_rounded or explanation.get(TOPIC) == "rounding"

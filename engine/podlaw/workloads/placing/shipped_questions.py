@@ -1,4 +1,4 @@
-"""Asks the shipped rules in ``rules/diagnosis``. An old copy of the rules lacks these questions."""
+"""Asks the shipped rules in ``rules/diagnosis``, for callers that have no policy at hand."""
 
 from collections.abc import Mapping
 from typing import Any

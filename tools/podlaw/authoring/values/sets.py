@@ -62,7 +62,7 @@ class ValueSets:
             return True
         if values is not self.resources:
             return False
-        # An older copy of the rules may know fewer resources.
+        # A complete policy need not list all resources of Kubernetes.
         return not self._schema.unit_of or any(text in schema.unit_of for schema in shipped_facts())
 
     def unit(self, resource: str) -> str:

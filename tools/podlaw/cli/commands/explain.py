@@ -127,7 +127,7 @@ def _outcome_lines(answer: Answer, style: Style) -> Iterator[str]:
 
 
 def _ask_qos_reason(verdict: pb.Verdict, ask: Ask) -> str:
-    """Ask the rules about nodes why a Pod has its QoS class; return "" if they are an old copy that cannot say."""
+    """Ask the rules about nodes why a Pod has its QoS class; return "" if they cannot say."""
     request = pb.EvaluateRequest(kubernetes=verdict.kubernetes, pod=verdict.pod, facets=["onNode"])
     try:
         qos = ask(request).verdict.on_node.qos

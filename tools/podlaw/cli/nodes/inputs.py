@@ -11,7 +11,6 @@ from typing import Any, Final
 from podlaw.cli.nodes.files import NodeFiles, NodeSources
 from podlaw.cli.options import LAYOUTS
 from podlaw.engine import Policy
-from podlaw.engine.inspection import questions
 from podlaw.manifests.files.kubelet_files import needs_thresholds
 from podlaw.manifests.problems.input_error import InputError
 from podlaw.manifests.units.contents import Documents
@@ -121,7 +120,7 @@ def name_inputs(inputs: NodeInputs, options: argparse.Namespace, policy: Policy)
     has_usage = "metrics" in inputs.state or options.steps
     hints = {key: hint for key, hint in _HOW_TO_ADD.items() if key not in inputs.state and not has_usage}
     # A question that is asked for each signal lists the valid signals.
-    for question, _ in questions(policy):
+    for question, _ in policy.questions.values():
         if question.each == "signal" and isinstance(question.of, tuple):
             hints["signal"] = f"use one of {', '.join(question.of)}"
     return InputNames(named_files, hints)

@@ -46,7 +46,7 @@ def storage_lines(verdict: pb.Verdict, ask: Ask, style: Style, kubelet_config: s
         request.node.kubelet_config = kubelet_config
     try:
         conclusions = ask(request).verdict.conclusions.more
-    except RefusedQuestion as error:  # an old copy of the rules lacks the question, or the configuration is wrong
+    except RefusedQuestion as error:  # the configuration is wrong, or the rules lack the question
         if kubelet_config:
             yield from style.paragraph(f"The kubelet's configuration is not used: {error}", 2, 2)
             yield from storage_lines(verdict, ask, style)
@@ -120,7 +120,7 @@ def stored_defaults(subject: Subject, verdict: pb.Verdict, ask: Ask) -> set[str]
     question = pb.EvaluateRequest(kubernetes=verdict.kubernetes, question=_DEFAULTS_QUESTION)
     try:
         conclusions = ask(request_with({"pod": subject.value}, question)).verdict.conclusions.more
-    except RefusedQuestion:  # an old copy of the rules lacks the question
+    except RefusedQuestion:  # the Pod is malformed
         return set()
     resources_by_path = json.loads(conclusions[_DEFAULTS_QUESTION].json or "{}")
     return {f"{path}[{resource}]" for path, resources in resources_by_path.items() for resource in resources}
