@@ -53,7 +53,7 @@ class Metrics:
         """Returns how many calls are missing in the decision log."""
 
         self._total = self._histogram("podlaw_call_duration_seconds", "How long calls took.")
-        self._waiting = self._histogram("podlaw_call_waiting_seconds", "How long calls waited for a worker.")
+        self._waiting = self._histogram("podlaw_call_waiting_seconds", "How long calls waited to be evaluated.")
         self._evaluating = self._histogram("podlaw_call_evaluation_seconds", "How long workers evaluated.")
 
         self._outcomes = Counter("podlaw_outcomes", "Objects by outcome.", ("outcome",), registry=self.registry)
