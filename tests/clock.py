@@ -14,11 +14,13 @@ from pathlib import Path
 
 HOUR = 3600
 _real = time.monotonic
+_real_date = time.time
 _LEAD, _STOPPED_AT = range(2)
 _START_UP = """
 import time
 from tests.clock import Clock, use_asyncio_timers
-time.monotonic = Clock({folder!r}).now
+clock = Clock({folder!r})
+time.monotonic, time.time = clock.now, clock.date
 use_asyncio_timers()
 """
 
@@ -37,6 +39,10 @@ class Clock:
 
     def now(self):
         return (self._state[_STOPPED_AT] or _real()) + self._state[_LEAD]
+
+    def date(self):
+        """What `time.time` returns in a server: it advances too, but never stops."""
+        return _real_date() + self._state[_LEAD]
 
     def advance(self, seconds):
         self._state[_LEAD] += seconds

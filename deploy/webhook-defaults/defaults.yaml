@@ -6,9 +6,7 @@ metadata:
   labels:
     app.kubernetes.io/name: podlaw
     app.kubernetes.io/instance: "podlaw"
-    app.kubernetes.io/component: registration
   annotations:
-    argocd.argoproj.io/sync-wave: "1" # after the rollout
     admissions.enforcer/disabled: "true" # or AKS changes the namespaceSelector, and the next upgrade conflicts with that
     cert-manager.io/inject-ca-from: podlaw/podlaw-webhook # without cert-manager: set caBundle
 webhooks:

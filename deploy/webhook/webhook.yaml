@@ -134,37 +134,6 @@ subjects:
   name: podlaw-webhook
   namespace: podlaw
 ---
-# To keep the plain path while Pods run that know no other.
-apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
-metadata:
-  name: podlaw-webhook
-  namespace: podlaw
-  labels:
-    app.kubernetes.io/name: podlaw
-    app.kubernetes.io/instance: "podlaw"
-rules:
-- apiGroups: [""]
-  resources: [pods]
-  verbs: [list]
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: RoleBinding
-metadata:
-  name: podlaw-webhook
-  namespace: podlaw
-  labels:
-    app.kubernetes.io/name: podlaw
-    app.kubernetes.io/instance: "podlaw"
-roleRef:
-  apiGroup: rbac.authorization.k8s.io
-  kind: Role
-  name: podlaw-webhook
-subjects:
-- kind: ServiceAccount
-  name: podlaw-webhook
-  namespace: podlaw
----
 apiVersion: v1
 kind: Service
 metadata:
@@ -250,9 +219,7 @@ metadata:
   labels:
     app.kubernetes.io/name: podlaw
     app.kubernetes.io/instance: "podlaw"
-    app.kubernetes.io/component: registration
   annotations:
-    argocd.argoproj.io/sync-wave: "1" # after the rollout
     admissions.enforcer/disabled: "true" # or AKS changes the namespaceSelector, and the next upgrade conflicts with that
     cert-manager.io/inject-ca-from: podlaw/podlaw-webhook # without cert-manager: set caBundle
 webhooks:

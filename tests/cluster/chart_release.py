@@ -50,7 +50,7 @@ def webhook_of(cluster, folder, port, secret):
     return start_webhook(cluster, folder, port, secret, spec)
 
 
-def start_webhook(cluster, folder, port, secret, spec, *, own=OWN, is_patient=False):  # noqa: PLR0913
+def start_webhook(cluster, folder, port, secret, spec, *, own=OWN, is_patient=False, clock=None):  # noqa: PLR0913
     """Start a process with the arguments, volumes and rights of a Pod in the namespace at the path ``own``."""
     for source in (volume["configMap"] for volume in spec["volumes"] if "configMap" in volume):
         config_map = cluster.call("GET", f"{own}/configmaps/{source['name']}")[1]
@@ -66,4 +66,4 @@ def start_webhook(cluster, folder, port, secret, spec, *, own=OWN, is_patient=Fa
         for part in re.sub(r"0\.0\.0\.0:\d+", f"127.0.0.1:{port}", word.replace("=/", f"={folder}/")).split("=", 1)
     )
     module = "tests.webhook.patient" if is_patient else "podlaw"
-    return started(*words, "--kubeconfig", folder / "account", command=command, module=module)
+    return started(*words, "--kubeconfig", folder / "account", command=command, module=module, clock=clock)

@@ -1,4 +1,4 @@
-"""After a default installation, only the API server gets reviews, and an upgrade loses none of them.
+"""After a default installation, only the API server gets reviews, and an upgrade blocks nothing.
 
 No container runs. Each Pod of the webhook is a process with the arguments, volumes and rights of its Deployment.
 Without `--registration`, that process has the routes of 0.15.0.
@@ -8,12 +8,11 @@ import json
 import os
 import re
 import shlex
-import ssl
 import subprocess
-from base64 import b64decode, b64encode
+from base64 import b64encode
 from concurrent.futures import ThreadPoolExecutor
-from contextlib import ExitStack, closing, contextmanager, suppress
-from http.client import HTTPSConnection
+from contextlib import ExitStack, contextmanager
+from functools import partial
 from pathlib import Path
 from threading import Event
 
@@ -23,9 +22,10 @@ import yaml
 
 from tests.builders import container, deployment, limit_range, namespace, pod, within
 from tests.chart.helm import helm, house_rules, rendered
-from tests.cluster.api_server import PROGRAMS, free_ports
-from tests.cluster.chart_release import CONFIGURATIONS, OWN, release, start_webhook
-from tests.cluster.control_plane import KEEP_STATUS, control_plane
+from tests.cluster.api_server import PROGRAMS
+from tests.cluster.chart_release import CONFIGURATIONS, release
+from tests.cluster.control_plane import control_plane
+from tests.cluster.replicas import registered_paths, send, serving_pod
 from tests.cluster.service_proxy import service_proxy
 from tests.places import ROOT
 from tests.serving import wait_until
@@ -35,6 +35,7 @@ pytestmark = pytest.mark.cluster
 
 MANUAL = (ROOT / "docs" / "deploy.md").read_text()
 RELEASED = ROOT / "tests/released/48c578e/chart.tgz"
+CHANGELOG = (ROOT / "CHANGELOG.md").read_text()
 TOO_LARGE = pod(container(limits={"memory": "9Gi"}))
 INVENTED = review_of(within("payroll", limit_range(max={"cpu": "1m"})))
 PLAIN_PATHS = ("/review", "/mutate", "/review/", "/review/0123", "/mutate/0123", "/reviews", "/")
@@ -52,49 +53,6 @@ def cluster(tmp_path, proxy):
         running.apply(namespace("policy"), namespace("payroll"), namespace("shop", **{"podlaw.dev/mode": "deny"}))
         running.apply(within("payroll", deployment(container(limits={"cpu": "750m"}), name="salaries")))
         yield running
-
-
-def send(port, method, path, body=None):
-    """Call a Pod as any other Pod can, and return the status and the text."""
-    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
-    context.check_hostname = False
-    context.verify_mode = ssl.CERT_NONE
-    with closing(HTTPSConnection("127.0.0.1", port, timeout=60, context=context)) as connection:
-        connection.request(method, path, body and json.dumps(body))
-        response = connection.getresponse()
-        return response.status, response.read().decode()
-
-
-@contextmanager
-def serving_pod(cluster, proxy, folder, own=OWN, certificate=None):
-    """Run a Pod of the current Deployment, and make it an endpoint of the Service once it is ready."""
-    spec = cluster.call("GET", f"{own.replace('api', 'apis/apps')}/deployments/podlaw-webhook")[1]["spec"]
-    if certificate is None:
-        data = cluster.call("GET", f"{own}/secrets/podlaw-webhook-certificate")[1]["data"]
-        certificate = {name: b64decode(value).decode() for name, value in data.items()}
-    (port,) = free_ports(1)
-    folder = folder / str(port)
-    folder.mkdir()
-
-    def is_ready():
-        with suppress(OSError):
-            return send(port, "GET", "/readyz")[0] == 200
-
-    with start_webhook(
-        cluster, folder, port, certificate, spec["template"]["spec"], own=own, is_patient=True
-    ) as running:
-        wait_until(is_ready)
-        running.port = port
-        proxy.ports = [*proxy.ports, port]
-        try:
-            yield running
-        finally:
-            proxy.ports = [other for other in proxy.ports if other != port]
-
-
-def registered_paths(cluster):
-    entries = [entry for path in CONFIGURATIONS for one in cluster.items(path) for entry in one["webhooks"]]
-    return {entry["clientConfig"]["service"].get("path", "") for entry in entries}
 
 
 def wait_for_secrets(cluster):
@@ -121,7 +79,7 @@ def assert_tells_nothing(webhook):
 
 
 @contextmanager
-def every_pod_is_reviewed(cluster):
+def every_pod_is_reviewed(cluster, *, or_admitted=False):
     """Create Pods all the time, over several connections. Only a busy machine may keep one from being denied."""
     done = Event()
 
@@ -137,7 +95,8 @@ def every_pod_is_reviewed(cluster):
             yield
         finally:
             done.set()
-    assert_reviewed(message for stream in streams for message in stream.result())
+    messages = {message for stream in streams for message in stream.result()}
+    assert_reviewed(messages - {"admitted"} if or_admitted else messages)
 
 
 def assert_reviewed(messages):
@@ -166,46 +125,63 @@ def test_the_default_chart_answers_only_the_api_server(cluster, proxy, tmp_path)
         assert "salaries" in send(webhook.port, "POST", path, INVENTED)[1]
 
 
-def test_upgrades_from_the_last_release_and_rollbacks_lose_no_review(cluster, proxy, tmp_path):
+def replace_pod(cluster, old_pod, start_new_pod):
+    """Run an old and a new Pod side by side while the API server opens new connections, and then end the old one."""
+    new = start_new_pod()
+    with ThreadPoolExecutor(12) as threads:
+        assert_reviewed(set(threads.map(creation, [cluster] * 36)) - {"admitted"})
+    old_pod.close()
+    wait_until(lambda: "more than 8Gi" in creation(cluster))
+    return new
+
+
+def failure_policies(cluster):
+    return {entry["failurePolicy"] for path in CONFIGURATIONS for entry in cluster.items(path)[0]["webhooks"]}
+
+
+def test_helm_upgrades_from_the_plain_path_and_back_as_the_changelog_says(cluster, proxy, tmp_path):
+    during, afterwards = map(str.split, re.findall(r"`(--set webhook.failurePolicy=\w*)`", CHANGELOG))
     values = {"rules": house_rules(tmp_path), "webhook": {"failurePolicy": "Fail", "houseDefaults": True}}
-    release(cluster, "install", "--wait", values=values, chart=RELEASED)
-    with ExitStack() as old_pod, ExitStack() as new_pods:
+    release(cluster, "install", values=values, chart=RELEASED)
+    with ExitStack() as old_pod, ExitStack() as new_pod:
         old = old_pod.enter_context(serving_pod(cluster, proxy, tmp_path))
         wait_until(lambda: "more than 8Gi" in creation(cluster))
         assert "salaries" in send(old.port, "POST", "/review", INVENTED)[1]
 
-        with every_pod_is_reviewed(cluster):
-            release(cluster, "upgrade", "--reuse-values", values={"podAnnotations": {KEEP_STATUS: ""}})  # it stalls
-            new = new_pods.enter_context(serving_pod(cluster, proxy, tmp_path))
-            assert "let the rollout finish" in new.wait_for("path not renewed")[0]["message"]
-            release(cluster, "upgrade", "--reuse-values", values={"webhook": {"excludedNamespaces": ["network"]}})
-            wait_for_reviews(cluster, old, new)
-            assert registered_paths(cluster) == {"/review", "/mutate"}
-        old_pod.close()
-        wait_until(lambda: "more than 8Gi" in creation(cluster))
-
-        with every_pod_is_reviewed(cluster):
-            release(cluster, "upgrade", "--wait", values=values)
-            first = wait_for_secrets(cluster)
-            release(cluster, "upgrade", "--wait", values=values)  # so that the rollback restores no plain path
-            wait_for_reviews(cluster, new)
-            release(cluster, "upgrade", "--wait", values=values | {"podLabels": {"revision": "later"}})
-            later = new_pods.enter_context(serving_pod(cluster, proxy, tmp_path))
-            later.wait_for("path renewed", 2)
-            wait_for_reviews(cluster, new, later)
-            assert not first & registered_paths(cluster)
-            release(cluster, "rollback", "--wait")
-            wait_for_reviews(cluster, new, later)
-
-        wait_until(lambda: send(new.port, "POST", "/review", INVENTED)[0] == 403)
+        with every_pod_is_reviewed(cluster, or_admitted=True):
+            release(cluster, "upgrade", "--reset-then-reuse-values", *during, values={})
+            new = replace_pod(cluster, old_pod, lambda: new_pod.enter_context(serving_pod(cluster, proxy, tmp_path)))
+            wait_for_secrets(cluster)
+            release(cluster, "upgrade", "--reset-then-reuse-values", *afterwards, values={})
+        assert failure_policies(cluster) == {"Fail", "Ignore"}
         assert_tells_nothing(new)
-        with every_pod_is_reviewed(cluster):
-            release(cluster, "rollback", "--wait", revision=1)
-            wait_for_reviews(cluster, new, later)
+
+        with every_pod_is_reviewed(cluster, or_admitted=True):
+            release(cluster, "upgrade", "--reset-then-reuse-values", *during, values={}, chart=RELEASED)
+            replace_pod(cluster, new_pod, lambda: old_pod.enter_context(serving_pod(cluster, proxy, tmp_path)))
         assert registered_paths(cluster) == {"/review", "/mutate"}
 
 
-def test_house_rules_hold_in_an_outage_until_it_is_ended_as_the_manual_says(cluster, proxy, tmp_path):
+def test_later_upgrades_and_rollbacks_lose_no_review(cluster, proxy, tmp_path):
+    values = {"rules": house_rules(tmp_path), "webhook": {"houseDefaults": True}}
+    release(cluster, "install", "--wait", values=values)
+    with ExitStack() as pods:
+        first = pods.enter_context(serving_pod(cluster, proxy, tmp_path))
+        first.wait_for("path renewed", 2)
+        wait_until(lambda: "more than 8Gi" in creation(cluster))
+        with every_pod_is_reviewed(cluster):
+            release(cluster, "upgrade", "--wait", values=values)
+            paths = registered_paths(cluster)
+            release(cluster, "upgrade", "--wait", values=values | {"podLabels": {"revision": "later"}})
+            later = pods.enter_context(serving_pod(cluster, proxy, tmp_path))
+            later.wait_for("path renewed", 2)
+            wait_for_reviews(cluster, first, later)
+            assert not paths & registered_paths(cluster)
+            release(cluster, "rollback", "--wait")
+            wait_for_reviews(cluster, first, later)
+
+
+def test_house_rules_hold_in_an_outage_until_it_is_ended_as_the_manual_says(cluster, proxy, tmp_path, clock):
     release(cluster, "install", "--wait", values={"rules": house_rules(tmp_path)})
     with serving_pod(cluster, proxy, tmp_path):
         (shown,) = wait_for_secrets(cluster)
@@ -213,7 +189,8 @@ def test_house_rules_hold_in_an_outage_until_it_is_ended_as_the_manual_says(clus
     assert "failed calling webhook" in creation(cluster)
     assert creation(cluster, "payroll") == "admitted"
 
-    with serving_pod(cluster, proxy, tmp_path) as webhook:  # the error has shown the path to a user
+    clock.advance(11 * 60)
+    with serving_pod(cluster, proxy, tmp_path, clock=clock) as webhook:  # the error has shown the path to a user
         wait_until(lambda: send(webhook.port, "POST", shown, INVENTED)[0] == 403)
 
     unregister, register = re.findall(r"(?m)^    (.*)", re.search(r"(?s)### Ending an outage(.*?)###", MANUAL)[1])
@@ -298,30 +275,38 @@ def test_applied_manifests_need_no_secret_and_keep_it(cluster, proxy, tmp_path, 
 
 
 @pytest.mark.parametrize("options", [(), ("--server-side",)], ids=["client-side", "server-side"])
-def test_rendered_manifests_replace_those_of_the_last_release_in_two_waves(cluster, proxy, tmp_path, options):
-    webhook = {"certificate": {"certManager": True}, "houseDefaults": True, "failurePolicy": "Fail"}
-    values = {"rules": house_rules(tmp_path), "webhook": webhook}
-    released = helm("template", "podlaw", "--namespace=policy", values=values, chart=RELEASED).stdout
-    apply(cluster, filter(None, yaml.safe_load_all(released)), *options)
+def test_a_kustomization_upgrades_from_the_plain_path_and_back_as_the_changelog_says(cluster, proxy, tmp_path, options):
+    values = {"rules": house_rules(tmp_path), "webhook": {"certificate": {"certManager": True}, "houseDefaults": True}}
+    strict = values | {"webhook": values["webhook"] | {"failurePolicy": "Fail"}}
+    released = helm("template", "podlaw", "--namespace=policy", values=strict, chart=RELEASED).stdout
+    before, after = list(filter(None, yaml.safe_load_all(released))), rendered(**values)
+    apply(cluster, before, *options)
     certificate = issue_as_cert_manager(cluster, "podlaw-webhook.policy.svc")
-    objects = rendered(**values)
-    for value in objects:
-        wave = value["metadata"].get("annotations", {}).get("argocd.argoproj.io/sync-wave")
-        assert wave == ("1" if "webhooks" in value else None)
+    start = partial(serving_pod, cluster, proxy, tmp_path, certificate=certificate)
 
     with ExitStack() as old_pod, ExitStack() as new_pod:
-        old_pod.enter_context(serving_pod(cluster, proxy, tmp_path, certificate=certificate))
+        old_pod.enter_context(start())
         wait_until(lambda: "more than 8Gi" in creation(cluster))
-        with every_pod_is_reviewed(cluster):
-            apply(cluster, objects, *options, "--selector=app.kubernetes.io/component!=registration")
-        old_pod.close()  # the stand-in for the kubelet has replaced its Pod at once
-        new = new_pod.enter_context(serving_pod(cluster, proxy, tmp_path, certificate=certificate))
-        wait_until(lambda: "more than 8Gi" in creation(cluster))
-        with every_pod_is_reviewed(cluster):
+        with every_pod_is_reviewed(cluster, or_admitted=True):
+            apply(cluster, with_printed_patch(cluster, after, tmp_path), *options)
+            new = replace_pod(cluster, old_pod, lambda: new_pod.enter_context(start()))
             paths = wait_for_secrets(cluster)
-            apply(cluster, objects, *options)
-            wait_for_reviews(cluster, new)
+            apply(cluster, after, *options)
         assert registered_paths(cluster) == paths
+        assert failure_policies(cluster) == {"Fail", "Ignore"}
+        assert_tells_nothing(new)
+
+        with every_pod_is_reviewed(cluster, or_admitted=True):
+            apply(cluster, with_printed_patch(cluster, before, tmp_path), *options)
+            replace_pod(cluster, new_pod, lambda: old_pod.enter_context(start()))
+        assert registered_paths(cluster) == {"/review", "/mutate"}
+
+
+def with_printed_patch(cluster, objects, folder):
+    (patch,) = re.findall(r"`(\{target: .*?)`", CHANGELOG)
+    (folder / "objects.yaml").write_text(yaml.safe_dump_all(objects))
+    (folder / "kustomization.yaml").write_text(f"resources: [objects.yaml]\npatches:\n- {patch}\n")
+    return list(yaml.safe_load_all(cluster.kubectl("kustomize", folder).stdout))
 
 
 def test_a_new_entry_gets_the_authority_that_the_operator_has_entered(cluster, proxy, tmp_path):

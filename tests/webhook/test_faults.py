@@ -1,7 +1,10 @@
 """What the webhook does when something is wrong: under ``warn`` the cluster goes on, under ``deny`` the call fails."""
 
 import json
+import re
 import time
+from contextlib import ExitStack, closing
+from select import select
 
 import pytest
 
@@ -39,6 +42,38 @@ def test_it_follows_the_cluster_and_its_own_certificate(tmp_path):
             assert (tmp_path / "tls.crt").read_bytes() != before
             wait_until(lambda: webhook.warnings("Deployment web") == [] and webhook.running.log("files read again"))
             assert webhook.running.log("cluster not read")
+
+
+@pytest.mark.long
+def test_a_replica_that_is_cut_off_stops_being_ready_and_then_closes_its_connections(tmp_path, clock):
+    def review_over(connection):
+        connection.request("POST", "/review", json.dumps(REVIEWS["Deployment web"]))
+        response = connection.getresponse()
+        response.read()
+        return response
+
+    with fake_cluster(tmp_path, namespace("shop", "warn")) as cluster, ExitStack() as stack:
+        webhook = stack.enter_context(asked(tmp_path, cluster.kubeconfig, clock=clock))
+        wait_until(lambda: webhook.send("GET", "/readyz")[0] == 200)
+        cluster.is_refusing = True
+        cluster.forget()
+        webhook.running.wait_for("cluster not read", 10)
+        stack.enter_context(clock.stopped())
+        age = float(re.search(rb"\npodlaw_cluster_view_age_seconds (.*)", webhook.send("GET", "/metrics")[1])[1])
+
+        clock.advance(85 - age)
+        busy, idle = (stack.enter_context(closing(webhook.connection())) for _ in range(2))
+        assert webhook.send("GET", "/readyz")[0] == 200
+        assert not review_over(busy).will_close
+        assert not review_over(idle).will_close
+
+        clock.advance(10)
+        assert webhook.send("GET", "/readyz")[0] == 503
+        assert review_over(busy).will_close
+        assert not select([idle.sock], [], [], 0)[0]
+        clock.advance(40)
+        assert idle.sock.recv(1) == b""
+        assert webhook.send("GET", "/healthz")[0] == 200
 
 
 @pytest.mark.long

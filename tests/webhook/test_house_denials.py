@@ -211,6 +211,37 @@ def test_a_workload_that_cannot_be_read(house, error, fails):
     assert bool(answered(house, review_of(owned, user=CONTROLLER), Unreadable(SHOP)).error) is fails
 
 
+class CutOff(View):
+    async def stored(self, *_):
+        raise UnreadableError("no answer")
+
+
+OWNER_KIND = '(owner.kind otherwise "")'
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("rule", "validation_fails", "mutation_fails"),
+    [
+        ({"when": 'container.name = "a"', "deny": "no"}, False, False),
+        ({"when": f'{OWNER_KIND} = "CronJob"', "deny": "no"}, True, True),
+        ({"when": 'container.writtenLimits["cpu"] is present', "deny": "no"}, True, True),
+        ({"when": f'{OWNER_KIND} = "CronJob"', "fill": 'container.limits["cpu"]', "with": "1"}, False, True),
+    ],
+)
+def test_an_unread_workload_fails_only_a_review_that_can_depend_on_it(tmp_path, rule, validation_fails, mutation_fails):
+    folder = write_folder(tmp_path / "house")
+    rules = [{"name": "a", "for each": {"container": "pod.containers"}, **rule}]
+    stage = "houseRules" if "deny" in rule else "houseDefaults"
+    (folder / "a.yaml").write_text(json.dumps({"ruleset": "house", "version": "1.0.0", "stage": stage, "rules": rules}))
+    policy = Policy.load(folder)
+    owned = pod()
+    owned["metadata"]["ownerReferences"] = [{"apiVersion": "batch/v1", "kind": "Job", "name": "a", "controller": True}]
+    review = review_of(owned, user=CONTROLLER)
+    assert bool(answered(policy, review, CutOff(SHOP)).error) is validation_fails
+    assert bool(mutated(policy, review, CutOff(SHOP)).error) is mutation_fails
+
+
 @pytest.mark.parametrize(
     "annotations",
     [

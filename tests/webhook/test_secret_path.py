@@ -9,22 +9,20 @@ from queue import Empty, SimpleQueue
 
 import pytest
 
-from podlaw.cluster.errors import NoReadAccessError
 from podlaw.webhook import secret_path
 from podlaw.webhook.mutators import WEBHOOKS
+from podlaw.webhook.path_signer import PathSigner
 from podlaw.webhook.view import VALIDATING_WEBHOOKS
 from tests.serving import wait_until
 
-OLD_POD = {"metadata": {"name": "old"}, "spec": {"containers": [{"args": ["webhook"]}]}}
-NEW_POD = {"metadata": {"name": "new"}, "spec": {"containers": [{"args": ["webhook", "--registration=podlaw"]}]}}
 KNOWN = "/review/" + "a" * 32
 
 
 class Cluster:
-    """One webhook configuration, and the Pods of its Service."""
+    """One webhook configuration."""
 
-    def __init__(self, path, *pods, status=200):
-        self.pods, self.status = pods, status
+    def __init__(self, path, status=200):
+        self.status = status
         self.is_watchable = True
         self.changes = SimpleQueue()
         self.register(path)
@@ -43,11 +41,9 @@ class Cluster:
     def path(self):
         return self.configuration["webhooks"][0]["clientConfig"]["service"].get("path", "")
 
-    def pages(self, resource, *_, fieldSelector="metadata.name=podlaw", **_query):  # noqa: N803
-        if resource.plural == "pods" and self.pods is None:
-            raise NoReadAccessError("pods: you have no right to do this")
+    def pages(self, *_, fieldSelector="metadata.name=podlaw", **_query):  # noqa: N803
         named = [deepcopy(self.configuration)] if fieldSelector == "metadata.name=podlaw" else []
-        yield {"metadata": {"resourceVersion": "1"}, "items": self.pods if resource.plural == "pods" else named}
+        yield {"metadata": {"resourceVersion": "1"}, "items": named}
 
     def watch(self, *_):
         with suppress(Empty):
@@ -68,17 +64,18 @@ def events(monkeypatch):
 
 
 @pytest.fixture
-def start(monkeypatch, events):
+def start(monkeypatch, events, clock):
+    monkeypatch.setattr("time.time", clock.date)
     monkeypatch.setattr(secret_path, "_WAIT_SECONDS", 0.02)
     started = []
 
-    def start(cluster, name="podlaw", resource=VALIDATING_WEBHOOKS):
+    def start(cluster, name="podlaw", resource=VALIDATING_WEBHOOKS, key=b"shared"):
         """Return a function that tells whether a path works, after the first attempt to write one."""
-        path = secret_path.SecretPath(cluster, resource, name, "/review")
+        path = secret_path.SecretPath(cluster, resource, name, "/review", PathSigner(lambda: key))
         started.append(path)
         path.start()
         wait_until(lambda: events)
-        return lambda tried: asyncio.run(path.is_registered(tried))
+        return lambda tried: path.is_signed(tried) or asyncio.run(path.is_registered(tried))
 
     yield start
     for path in started:
@@ -86,48 +83,52 @@ def start(monkeypatch, events):
         path._watch.stop()  # noqa: SLF001 - it normally ends with the process
 
 
-@pytest.mark.parametrize(
-    ("path", "pods"),
-    [
-        ("", [OLD_POD]),
-        (KNOWN, []),
-        ("/review/", []),
-        (
-            "/review",
-            [NEW_POD | {"spec": {"containers": [{"command": ["sh", "-c", "podlaw webhook --registration=a"]}]}}],
-        ),
-        ("/review", [NEW_POD]),
-        ("/review", [OLD_POD | {"status": {"phase": "Failed"}}]),
-        ("/review", [OLD_POD | {"metadata": {"deletionTimestamp": "2020-01-01T00:00:00Z"}}]),
-    ],
-)
-def test_a_start_writes_a_secret_and_only_that_works(start, monkeypatch, path, pods):
+@pytest.mark.parametrize("path", ["", KNOWN, "/review/", "/review"])
+def test_a_start_writes_a_secret_and_only_that_works(start, monkeypatch, path):
     monkeypatch.setattr(secret_path, "_OVERLAP_SECONDS", 0)
-    cluster = Cluster(path, *pods)
+    cluster = Cluster(path)
     works = start(cluster)
     assert re.fullmatch("/review/[0-9a-f]{32}", cluster.path)
     wait_until(lambda: works(cluster.path))
     assert not any(map(works, ("/review", "/review/", KNOWN, cluster.path[:-1])))
 
 
-@pytest.mark.parametrize("metadata", [{}, {"deletionTimestamp": "2999-01-01T00:00:00Z"}])
-def test_the_plain_path_stays_while_an_older_pod_can_answer(start, events, metadata):
-    cluster = Cluster("/review", NEW_POD, OLD_POD | {"metadata": {"name": "old"} | metadata})
-    works = start(cluster)
-    assert events[0]["message"] == "Pod old answers only on /review: let the rollout finish"
-    assert cluster.path == "/review"
-    assert works("/review")
-
-
-def test_the_secret_is_replaced_at_intervals_and_the_last_one_works_a_little_longer(start, events, monkeypatch):
-    monkeypatch.setattr(secret_path, "_RENEWAL_SECONDS", 0)
-    monkeypatch.setattr(secret_path, "_OVERLAP_SECONDS", 1000)
+def test_the_secret_is_replaced_when_it_is_due_and_works_a_minute_longer(start, clock):
     cluster = Cluster(KNOWN)
     works = start(cluster)
-    second = cluster.path
-    wait_until(lambda: cluster.path != second and len(events) > 2)
-    assert works(KNOWN)
-    wait_until(lambda: works(second))
+    first = cluster.path
+    clock.advance(601)
+    wait_until(lambda: works("/review/unknown") or cluster.path != first)
+    assert works(first)
+    clock.advance(60)
+    wait_until(lambda: not works(first))
+    assert works(cluster.path)
+
+
+def test_a_path_that_cannot_be_renewed_keeps_working(start, clock):
+    cluster = Cluster(KNOWN)
+    works = start(cluster)
+    cluster.status = 403
+    clock.advance(3600)
+    assert works(cluster.path)
+
+
+@pytest.mark.parametrize("secret", ["0" * 32, "f" * 32])
+def test_a_random_or_expired_path_that_helm_restores_is_replaced(start, secret):
+    cluster = Cluster("")
+    start(cluster)
+    cluster.register(f"/review/{secret}")
+    wait_until(lambda: secret not in cluster.path)
+
+
+def test_a_fresh_path_with_another_key_works_and_stays(start, events, monkeypatch):
+    monkeypatch.setattr(secret_path, "_WAIT_SECONDS", 30)
+    cluster = Cluster("")
+    works = start(cluster)
+    other = "/review/" + PathSigner(lambda: b"another").make_secret()
+    cluster.register(other)
+    assert works(other)
+    assert (cluster.path, len(events)) == (other, 1)
 
 
 def test_without_the_right_to_write_nobody_is_answered(start, events):
@@ -143,36 +144,12 @@ def test_without_the_right_to_write_nobody_is_answered(start, events):
 @pytest.mark.parametrize("is_first", [True, False])
 def test_a_path_that_anyone_can_guess_does_not_work_when_it_is_written_back(start, monkeypatch, path, is_first):
     monkeypatch.setattr(secret_path, "_OVERLAP_SECONDS", 1000)
-    cluster = Cluster(path if is_first else "", NEW_POD)
+    cluster = Cluster(path if is_first else "")
     works = start(cluster)
     cluster.register(path)
     wait_until(lambda: works(path) or cluster.path != path)
     assert not works(path)
     wait_until(lambda: works(cluster.path))
-
-
-def test_the_plain_path_outlasts_the_last_older_pod_a_little(start, monkeypatch):
-    monkeypatch.setattr(secret_path, "_OVERLAP_SECONDS", 1000)
-    cluster = Cluster("/review", OLD_POD)
-    works = start(cluster)
-    cluster.pods = []
-    wait_until(lambda: not works("/review/unknown") and cluster.path != "/review")
-    assert works("/review")
-
-
-def test_the_plain_path_works_when_a_rollback_takes_the_new_permissions_away(start):
-    cluster = Cluster("", NEW_POD)
-    works = start(cluster)
-    cluster.pods, cluster.status = None, 403
-    cluster.register("/review")
-    wait_until(lambda: works("/review"))
-
-
-def test_the_plain_path_does_not_work_for_a_webhook_that_never_had_these_permissions(start, events):
-    cluster = Cluster("/review", status=403)
-    cluster.pods = None
-    assert not start(cluster)("/review")
-    assert events[0]["message"] == "pods: you have no right to do this"
 
 
 def test_a_replica_whose_watch_is_interrupted_knows_each_new_path(start, monkeypatch):
@@ -197,12 +174,3 @@ def test_a_misnamed_registration_is_logged_once_with_the_next_step(start, events
         f"{resource.plural}/podlow does not exist or calls no Service, so its reviews are not answered: "
         "create it, or set --registration to podlaw"
     )
-
-
-@pytest.mark.parametrize("path", ["", KNOWN])
-def test_without_the_plain_path_a_secret_is_written_although_pods_cannot_be_listed(start, path):
-    cluster = Cluster(path)
-    cluster.pods = None
-    works = start(cluster)
-    assert cluster.path != path
-    wait_until(lambda: works(cluster.path))

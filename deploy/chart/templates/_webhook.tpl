@@ -28,9 +28,7 @@ their volume, so ca.crt keeps the previous authority.
 name: {{ .Release.Name }}
 labels:
   {{- include "podlaw.labels" . | nindent 2 }}
-  app.kubernetes.io/component: registration
 annotations:
-  argocd.argoproj.io/sync-wave: "1" # after the rollout
   admissions.enforcer/disabled: "true" # or AKS changes the namespaceSelector, and the next upgrade conflicts with that
 {{- if .Values.webhook.certificate.certManager }}
   cert-manager.io/inject-ca-from: {{ .Release.Namespace }}/{{ .Release.Name }}-webhook # without cert-manager: set caBundle

@@ -77,27 +77,4 @@ subjects:
 - kind: ServiceAccount
   name: {{ $name }}
   namespace: {{ toYaml .Release.Namespace }}
----
-# To keep the plain path while Pods run that know no other.
-apiVersion: rbac.authorization.k8s.io/v1
-kind: Role
-metadata:
-  {{- include "podlaw.metadata" (list . $name) | nindent 2 }}
-rules:
-- apiGroups: [""]
-  resources: [pods]
-  verbs: [list]
----
-apiVersion: rbac.authorization.k8s.io/v1
-kind: RoleBinding
-metadata:
-  {{- include "podlaw.metadata" (list . $name) | nindent 2 }}
-roleRef:
-  apiGroup: rbac.authorization.k8s.io
-  kind: Role
-  name: {{ $name }}
-subjects:
-- kind: ServiceAccount
-  name: {{ $name }}
-  namespace: {{ toYaml .Release.Namespace }}
 {{- end }}

@@ -16,7 +16,7 @@ from podlaw.cluster.resources import Resource
 
 Value = TypeVar("Value")
 
-_WATCH_SECONDS: Final = 60
+_WATCH_SECONDS: Final = 30
 """After how long the server ends a watch, which then begins again: this is how a broken connection is noticed."""
 
 _SOON_SECONDS: Final = 5.0
@@ -53,7 +53,7 @@ class Watch(Generic[Value]):
 
     @property
     def age(self) -> float:
-        """How many seconds ago the server last sent something; normally a minute at most."""
+        """How many seconds ago the server last sent something; normally half a minute at most."""
         return time.monotonic() - self._last_contact
 
     def within(self, namespace: str) -> Mapping[str, Value]:
@@ -95,7 +95,9 @@ class Watch(Generic[Value]):
         """Read the list, unless its version is still known, and then the changes until the server ends the watch."""
         if not self._version:
             self._list()
-        for event in self._cluster.watch(self._resource, self._version, _WATCH_SECONDS):
+        # After an interruption, a short watch confirms at once that nothing else has changed.
+        seconds = 1 if self.age > _WATCH_SECONDS else _WATCH_SECONDS
+        for event in self._cluster.watch(self._resource, self._version, seconds):
             self._apply_event(event)
         self._last_contact = time.monotonic()
 

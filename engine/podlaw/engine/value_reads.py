@@ -11,6 +11,7 @@ from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.reachability import named
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.compiler import lower_needed
+from podlaw.engine.loading.node_denials import denies
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.policy import Policy
 from podlaw.engine.rule_influence import name_of
@@ -39,6 +40,7 @@ class RuleUses(NamedTuple):
     uses: Mapping[tuple[str, str], Use]
     finding: str
     """The name of the rule's findings."""
+    denies: bool
 
 
 def find_uses(policy: Policy, minor: str, *, with_wording: bool = True) -> list[RuleUses]:
@@ -56,7 +58,7 @@ def find_uses(policy: Policy, minor: str, *, with_wording: bool = True) -> list[
         reads = ValueReads(lowered.checker.definitions, partial(_is_house_read, tree, rule))
         reads.visit_rule(rule, with_wording=with_wording)
         operations = rule.rule.on or policy.operations[:1]
-        found.append(RuleUses(operations, rule.shape.inputs, rule.reads, reads.uses, name_of(rule)))
+        found.append(RuleUses(operations, rule.shape.inputs, rule.reads, reads.uses, name_of(rule), denies(rule.rule)))
     return found
 
 

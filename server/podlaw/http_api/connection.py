@@ -77,6 +77,11 @@ class Connection(H11Protocol):
         self._restart_timer(IDLE_SECONDS)
         super().on_response_complete()
 
+    def close_if_idle(self) -> None:
+        """Close the connection if it has been answered, and no further request has begun."""
+        if self._is_idle and not self.transport.is_closing():
+            self.transport.close()
+
     def connection_lost(self, exc: Exception | None) -> None:
         """Forget the connection."""
         super().connection_lost(exc)

@@ -16,6 +16,6 @@ def health_routes(server: Server) -> tuple[BaseRoute, ...]:
     async def readyz(_: Request) -> PlainTextResponse:
         if await server.is_ready():
             return PlainTextResponse("ok\n")
-        return PlainTextResponse("the server is loading or stopping\n", 503)
+        return PlainTextResponse("the server is loading, stopping or cut off from the cluster\n", 503)
 
     return Route("/healthz", healthz), Route("/readyz", readyz)

@@ -59,13 +59,13 @@ class Web:
         self._tls = tls
         self.metrics = Metrics(tls)
 
-    def start(self, server: Server) -> str:
-        """Listen, and return the URL; raise :class:`~podlaw.server.process.ListenError`."""
+    def start(self, server: Server, closes_idle: Callable[[], bool] = lambda: False) -> str:
+        """Listen, and return the URL; raise :class:`ListenError`. While ``closes_idle``, no idle connection is kept."""
         listening = _listen(self._address)
         _log_warnings()
         routes = (*self._routes(server), *health_routes(server), *self.metrics.routes(server))
         application = Starlette(routes=routes, middleware=(self._hosts,))
-        server.transports.append(_Uvicorn(application, listening, self._tls))
+        server.transports.append(_Uvicorn(application, listening, self._tls, closes_idle))
 
         scheme = "https" if self._tls else "http"
         host, port = listening.getsockname()[:2]
@@ -77,7 +77,13 @@ class Web:
 class _Uvicorn(uvicorn.Server):
     """Serves an application in the running event loop, and leaves signals to the command."""
 
-    def __init__(self, application: Starlette, listening: socket.socket, tls: ssl.SSLContext | None) -> None:
+    def __init__(
+        self,
+        application: Starlette,
+        listening: socket.socket,
+        tls: ssl.SSLContext | None,
+        closes_idle: Callable[[], bool],
+    ) -> None:
         config = uvicorn.Config(
             application,
             http=partial(Connection, tls=tls),  # type: ignore[arg-type] # uvicorn only needs a callable
@@ -92,7 +98,16 @@ class _Uvicorn(uvicorn.Server):
             timeout_keep_alive=IDLE_SECONDS,
         )
         super().__init__(config)
+        self._closes_idle = closes_idle
         self._serving = asyncio.create_task(self.serve([listening]))
+
+    async def on_tick(self, counter: int) -> bool:
+        """Close idle connections if that is wanted; uvicorn calls this ten times a second."""
+        if self._closes_idle():
+            for connection in self.server_state.connections:
+                if isinstance(connection, Connection):
+                    connection.close_if_idle()
+        return await super().on_tick(counter)
 
     def capture_signals(self) -> AbstractContextManager[None]:  # type: ignore[override] # a generator there
         """Keep uvicorn from installing its signal handlers."""

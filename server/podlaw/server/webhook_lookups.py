@@ -5,14 +5,19 @@ These methods are not part of the API. Both sides are processes of one server, s
 
 import pickle
 from collections.abc import Callable, Mapping, Sequence
+from functools import cache
 from typing import Any, Final, NamedTuple
 
 from podlaw.engine import Policy, Request
 from podlaw.engine.syntax.outline import Hazard
+from podlaw.engine.value_reads import find_uses
 from podlaw.server.jobs import Job, JobResult
 
 HAZARDS: Final = "FindHazards"
 ROLLOUT: Final = "DescribeRollout"
+NEEDS_WORKLOAD: Final = "NeedsWorkload"
+
+_FROM_WORKLOAD: Final = {("input", "owner"), ("Container", "writtenRequests"), ("Container", "writtenLimits")}
 
 
 class Rollout(NamedTuple):
@@ -34,7 +39,18 @@ def _describe_rollout(policy: Policy, workload: Mapping[str, Any], replicas: int
     return Rollout(conclusions.get("stopsPodsFirst", False), conclusions.get("hasOldPods", False))
 
 
-LOOKUPS: Final[Mapping[str, Callable[..., Any]]] = {HAZARDS: _find_hazards, ROLLOUT: _describe_rollout}
+@cache
+def _needs_workload(policy: Policy, minor: str, only_to_deny: bool) -> bool:
+    """Whether a house rule can depend on the workload of a Pod. An earlier rule may have copied that into a note."""
+    rules = [rule for rule in find_uses(policy, minor or policy.default_minor) if rule.denies or not only_to_deny]
+    return any((kind, name) in _FROM_WORKLOAD or kind == "notes" for rule in rules for kind, name in rule.reads)
+
+
+LOOKUPS: Final[Mapping[str, Callable[..., Any]]] = {
+    HAZARDS: _find_hazards,
+    ROLLOUT: _describe_rollout,
+    NEEDS_WORKLOAD: _needs_workload,
+}
 
 
 def look_up(job: Job, policies: Sequence[Policy], *_: object) -> JobResult:
@@ -48,3 +64,5 @@ def prepare_lookups(policy: Policy, minor: str) -> None:
     _describe_rollout(policy, {}, 0)
     if policy.outline.has_house_rules:
         policy.rules.hazards(minor)
+        for only_to_deny in (True, False):
+            _needs_workload(policy, minor, only_to_deny)

@@ -1,7 +1,7 @@
 """Tells the API server from other callers: it posts its reviews to a path that only the registration names.
 
 The API server sends no credentials to a webhook unless its own flags say so, and no NetworkPolicy can select it.
-The webhook writes the path itself: a kustomization cannot create a secret, and a chart cannot wait for a rollout.
+The webhook writes the path itself: a kustomization cannot create a secret, and a chart cannot renew one.
 """
 
 import asyncio
@@ -9,27 +9,21 @@ import json
 import logging
 import math
 import re
-import secrets
 import time
-from contextlib import suppress
-from datetime import UTC, datetime
 from http import HTTPStatus
 from threading import Event, Thread
 from typing import Any, Final
 
 from podlaw.cluster.connection import Connection
-from podlaw.cluster.errors import ClusterError, NoReadAccessError, NotFoundError
-from podlaw.cluster.resources import PODS, Resource
+from podlaw.cluster.errors import ClusterError, NotFoundError
+from podlaw.cluster.resources import Resource
 from podlaw.cluster.watch import Watch
-from podlaw.manifests.json_path import items_at, text_at
-from podlaw.manifests.objects.stored_pods import LAST_APPLIED
+from podlaw.manifests.json_path import items_at
 from podlaw.server.log import log_event
+from podlaw.webhook.path_signer import PathSigner, is_due
 from podlaw.webhook.view import VALIDATING_WEBHOOKS, log_read_error
 
 _FIELD_MANAGER: Final = "podlaw"
-
-_RENEWAL_SECONDS: Final = 600
-"""How often the secret is replaced. If a call fails under ``failurePolicy: Fail``, the error shows its URL."""
 
 _OVERLAP_SECONDS: Final = 5
 """How long a replaced path still works: an API server can learn of the change later than the webhook."""
@@ -46,22 +40,28 @@ _READ_SECONDS: Final = 5
 class SecretPath:
     """Follows the paths in one webhook configuration, and keeps a fresh secret in them."""
 
-    def __init__(self, cluster: Connection, resource: Resource, name: str, plain_path: str) -> None:
+    def __init__(self, cluster: Connection, resource: Resource, name: str, plain_path: str, signer: PathSigner) -> None:
         """Prepare for paths below ``plain_path``; nothing is read or written before :meth:`start`."""
         self._cluster = cluster
         self._resource = resource
         self._name = name
         self._plain_path = plain_path
+        self._secret_path = re.compile(plain_path + "/([0-9a-f]{32})")
+        self._signer = signer
         self._watch = Watch(cluster, resource, self._note_change, log_read_error)
         self._working: dict[str, float] = {}
         """Until when each path works."""
-        self._renewal_time = 0.0
-        self._has_listed_pods = self._is_complete = self._is_stopped = False
+        self._has_renewed = self._is_complete = self._is_stopped = False
         self._outdated = Event()
 
     def is_complete(self) -> bool:
         """Whether a path works, or the configuration is known to be missing: it can come after the rollout."""
         return self._is_complete
+
+    def is_signed(self, path: str) -> bool:
+        """Whether a replica has written a path, and it has not expired. This needs no API server."""
+        match = self._secret_path.fullmatch(path)
+        return match is not None and self._signer.is_valid(match[1])
 
     async def is_registered(self, path: str) -> bool:
         """Whether the API server has been told to call a path, and the webhook may answer there."""
@@ -104,28 +104,21 @@ class SecretPath:
             self._outdated.wait(_READ_SECONDS)
 
     def _synchronize(self) -> None:
-        """Read the paths. Write a new secret at the start, at intervals, and whenever an entry has none."""
+        """Read the paths. Write a new secret at the start, when it is due, and whenever an entry has none."""
         page = next(self._cluster.pages(self._resource, fieldSelector=f"metadata.name={self._name}"))
         configuration: Any = next(iter(page["items"]), {})
-        services = _services_in(configuration)
+        services = [client["service"] for client in _clients_in(configuration)]
         if not services:
             self._answer_on(set())
             self._is_complete = True
             self._report_missing()
             return
 
-        paths = {service.get("path", "") for service in services}
-        secret_paths = {path for path in paths if re.fullmatch(f"{self._plain_path}/[0-9a-f]{{32}}", path)}
-        self._answer_on(secret_paths)
-        if paths != secret_paths or time.monotonic() > self._renewal_time:
-            if self._plain_path not in paths:
-                with suppress(ClusterError):  # only to learn, for a later rollback, whether Pods can be listed
-                    self._find_older_pod(services[0])
-            elif older := self._find_older_pod(services[0]):
-                self._answer_on(secret_paths | {self._plain_path})
-                raise ClusterError(f"{older} answers only on {self._plain_path}: let the rollout finish")
-            if not self._is_stopped:
-                configuration = self._renew(configuration)
+        matches = [self._secret_path.fullmatch(service.get("path", "")) for service in services]
+        self._answer_on({match[0] for match in matches if match})
+        is_fresh = self._has_renewed and all(match and not is_due(match[1]) for match in matches)
+        if not is_fresh and not self._is_stopped:
+            configuration = self._renew(configuration)
         self._disown_fields(configuration)
 
     def _disown_fields(self, configuration: Any) -> None:
@@ -154,41 +147,18 @@ class SecretPath:
 
     def _renew(self, configuration: Any) -> Any:
         """Give all entries a new path, and return the stored configuration; raise :class:`ClusterError`."""
-        path = f"{self._plain_path}/{secrets.token_hex(16)}"
+        path = f"{self._plain_path}/{self._signer.make_secret()}"
         clients = _clients_in(configuration)
         bundle = next((client["caBundle"] for client in clients if "caBundle" in client), None)
         for client in clients:
             client["service"]["path"] = path
             client.setdefault("caBundle", bundle)  # whoever sets it by hand does not know of an upgrade's new entries
 
-        # `kubectl apply` deletes a field that is in this annotation, and no longer in the manifest.
-        annotations = configuration["metadata"].get("annotations", {})
-        applied = json.loads(annotations.get(LAST_APPLIED) or "{}")
-        for service in _services_in(applied):
-            if "path" in service:
-                del service["path"]
-                annotations[LAST_APPLIED] = json.dumps(applied)
-
         stored = self._store(configuration)
         self._answer_on({path})
-        self._renewal_time = time.monotonic() + _RENEWAL_SECONDS
+        self._has_renewed = True
         log_event("path renewed", resource=self._resource.plural)
         return stored
-
-    def _find_older_pod(self, service: Any) -> str:
-        """Name a Pod of a Service that knows only the plain path, even one that terminates; "" if there is none."""
-        try:
-            pages = list(self._cluster.pages(PODS, service["namespace"], labelSelector=f"app={service['name']}"))
-        except NoReadAccessError:
-            if self._has_listed_pods:  # a rollback to 0.15.0 takes this permission away
-                return "the release whose role cannot list Pods"
-            raise
-        self._has_listed_pods = True
-        for pod in (pod for page in pages for pod in page["items"] if not _has_ended(pod)):
-            commands = [one.get("command", []) + one.get("args", []) for one in pod["spec"]["containers"]]
-            if not any("--registration" in word for command in commands for word in command):
-                return f"Pod {pod['metadata']['name']}"
-        return ""
 
     def _store(self, configuration: Any) -> Any:
         """Update the configuration, and return it as it is stored; raise :class:`ClusterError`."""
@@ -207,14 +177,3 @@ def _clients_in(configuration: Any) -> list[dict[str, Any]]:
     """Return the ``clientConfig`` of each entry that calls a Service."""
     clients = [entry["clientConfig"] for entry in items_at(configuration, "webhooks")]
     return [client for client in clients if "service" in client]
-
-
-def _services_in(configuration: Any) -> list[dict[str, Any]]:
-    return [client["service"] for client in _clients_in(configuration)]
-
-
-def _has_ended(pod: Any) -> bool:
-    """Whether a Pod has finished, or has outlasted its grace period, as on a lost node."""
-    deadline = text_at(pod, "metadata", "deletionTimestamp")
-    is_overdue = bool(deadline) and datetime.fromisoformat(deadline) < datetime.now(UTC)
-    return is_overdue or text_at(pod, "status", "phase") in ("Succeeded", "Failed")
