@@ -173,3 +173,11 @@ def test_a_replay_does_not_hold_the_log_in_memory(podlaw, tmp_path, monkeypatch,
 
     assert "400 requests replayed" in ran.out
     assert peak < log.stat().st_size / 2
+
+
+@each_command
+@pytest.mark.parametrize("name", ["OLD.JSONL", "old.Log.1", "OLD.NDJSON.GZ"])
+def test_a_log_whose_extension_has_capitals_is_read(podlaw, tmp_path, command, name):
+    (tmp_path / "new.jsonl").write_bytes(RIGHT)
+    (tmp_path / name).write_bytes(gzip.compress(WRONG) if name.endswith("GZ") else WRONG)
+    assert podlaw(*command, tmp_path).status == 1

@@ -40,7 +40,7 @@ def _may_be_values(file: Path) -> bool:
     if file.name.startswith("."):
         return False
     data = Files.data(file)
-    looks_like_data = file.suffix == ".json" or len(data) > MAX_GUESSED_BYTES
+    looks_like_data = file.suffix.lower() == ".json" or len(data) > MAX_GUESSED_BYTES
     if looks_like_data and "values" not in file.name:
         return False
     return not _MANIFEST.search(data)

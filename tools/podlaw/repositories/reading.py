@@ -36,6 +36,7 @@ def read_sources(given: Iterable[Source], namespace: str = "", settings: Setting
     """Read the content of files, or of a cluster, as one unit and without rendering."""
     reader = Reader(namespace, kinds=settings.kinds if settings else None)
     sources = list(given)
+    reader.expect(sources)
     patches = set(patch_files(sources))
     for source in sources:
         if patches and full_path(Path(source.label)) in patches:

@@ -31,6 +31,7 @@ from podlaw.engine.syntax.yaml_reader import (
     events,
     mark_at,
 )
+from podlaw.manifests.decoding.least_counts import check_counts
 from podlaw.manifests.decoding.scalars import Scalar, json_value, key_text, number, plain, tagged
 from podlaw.manifests.files.compressed_files import compression_of
 from podlaw.manifests.files.dumps import advise_on_size, without_logs
@@ -131,7 +132,10 @@ def _require_one_object(documents: list[Document]) -> dict[str, Any]:
 def decode_all(data: bytes, limits: Limits = REQUEST) -> Iterator[Document]:
     """Yield the documents in a file, except empty ones; raise :class:`ManifestError`."""
     with manifest_errors():
-        yield from _decode_text(text_of(data, limits), limits, is_strict=False)
+        text = text_of(data, limits)
+        if len(text) > REQUEST.size:  # a smaller one is parsed quickly, and its error gets a line
+            check_counts(text, limits)
+        yield from _decode_text(text, limits, is_strict=False)
 
 
 def _decode_text(text: str, limits: Limits, *, is_strict: bool) -> Iterator[Document]:

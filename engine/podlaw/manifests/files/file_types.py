@@ -63,16 +63,21 @@ class UnreadableFile:
 
     def __init__(self, data: bytes, kinds: Kinds) -> None:
         self._text = file_text(data).replace("\0", "")
+        self._kinds = kinds
+
+    @property
+    def has_known_kind(self) -> bool:
+        """Whether it mentions containers, or a kind that podlaw evaluates."""
         mentioned_kinds = set(_KIND.findall(self._text))
-        self.has_known_kind = "containers:" in self._text or any(
+        return "containers:" in self._text or any(
             name in mentioned_kinds and (kind.is_built_in or group in self._text)
-            for (group, name), kind in kinds.by_group.items()
+            for (group, name), kind in self._kinds.by_group.items()
         )
 
     @property
     def is_manifest(self) -> bool:
         """Whether it is meant to have Kubernetes objects."""
-        return self.has_known_kind or _API_VERSION.search(self._text) is not None
+        return _API_VERSION.search(self._text) is not None or self.has_known_kind
 
     @property
     def is_markdown(self) -> bool:
@@ -84,7 +89,7 @@ class UnreadableFile:
         for document in self._text.split("\n---"):
             if not any(kind in LIMITING for kind in _KIND.findall(document)):
                 continue
-            if file.endswith(_PROGRAM_SUFFIXES):  # a program can set the namespace anywhere
+            if file.lower().endswith(_PROGRAM_SUFFIXES):  # a program can set the namespace anywhere
                 yield EVERYWHERE
             elif names := _NAMESPACE.findall(document):
                 yield from (name or EVERYWHERE for name in names)

@@ -45,13 +45,13 @@ class Unpacker:
         self._kinds = kinds
         self._namespace = namespace
         self._max_objects = max_objects
-        self._object_count = 0
+        self.object_count = 0
         self._templates = Templates()
 
     @property
     def is_over_limit(self) -> bool:
         """Whether there are too many objects. No further ones are unpacked then."""
-        return self._object_count > self._max_objects
+        return self.object_count > self._max_objects
 
     def start_file(self) -> None:
         """Forget the Templates of the previous file."""
@@ -63,7 +63,7 @@ class Unpacker:
             yield from self._describe_non_object(value, place)
             return
 
-        self._object_count += 1
+        self.object_count += 1
         if self.is_over_limit:
             return
 
@@ -84,8 +84,8 @@ class Unpacker:
             yield ReadResult(error=place.make_error("items is not a list"))
             return
 
-        if self._object_count + len(content.items) > self._max_objects:
-            self._object_count += len(content.items)  # known without reading them
+        if self.object_count + len(content.items) > self._max_objects:
+            self.object_count += len(content.items)  # known without reading them
             return
 
         old_revisions = set() if place.source.is_live else find_old_revisions(content.items)

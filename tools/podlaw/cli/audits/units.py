@@ -52,7 +52,7 @@ class Repository(NamedTuple):
 def read_repository(options: argparse.Namespace) -> Repository:
     """Read the paths of ``-f`` as a repository, unless it makes no difference to read them as one export."""
     named = [Path(name) for name in options.filename or ()]
-    paths = [path for path in named if path.is_dir() or path.suffix in SUFFIXES]
+    paths = [path for path in named if path.is_dir() or path.suffix.lower() in SUFFIXES]
     listings = {path: _list_files(path) for path in paths}
     files = [file for file in chain.from_iterable(listings.values()) if file.is_file()]
     if not files:

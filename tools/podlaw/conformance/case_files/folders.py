@@ -14,8 +14,8 @@ from podlaw.manifests.files.compressed_files import COMPRESSIONS, decompressed, 
 _ROTATION: Final = r"([-._]\d[-\dT.:_]*)?(\.(gz|zst|bz2|xz|lz4|zip))?"
 """What rotation adds to a name, as in ``decisions.jsonl.1`` and ``decisions.jsonl-20270105.gz``."""
 
-_JSON_LINES: Final = re.compile(rf".*\.(jsonl|ndjson){_ROTATION}")
-_ANY_LOG: Final = re.compile(rf".*\.(log|json|jsonl|ndjson)(\.old)?{_ROTATION}")
+_JSON_LINES: Final = re.compile(rf".*\.(jsonl|ndjson){_ROTATION}", re.IGNORECASE)
+_ANY_LOG: Final = re.compile(rf".*\.(log|json|jsonl|ndjson)(\.old)?{_ROTATION}", re.IGNORECASE)
 _FIRST_LINES: Final = 100
 """A server writes its own log lines before the first decision."""
 
@@ -68,7 +68,7 @@ def with_rotated_target(file: Path) -> Iterator[Path]:
 def _is_compressed_copy(file: Path) -> bool:
     """Whether ``gzip --keep`` has made a file. Without that option, the plain file is a new log of the same name."""
     plain = file.with_suffix("")
-    if file.suffix not in [compression.suffix for compression in COMPRESSIONS] or not has_cases(plain):
+    if file.suffix.lower() not in [compression.suffix for compression in COMPRESSIONS] or not has_cases(plain):
         return False
     with suppress(OSError), file.open("rb") as packed, decompressed(packed) as copy, plain.open("rb") as original:
         return all(chunk == original.read(len(chunk)) for chunk in iter(lambda: copy.read(_CHUNK_BYTES), b""))

@@ -250,7 +250,8 @@ def _kustomization_file(folder: Path) -> Path | None:
 
 def _list_flux_resources(folder: Path, excludes: Callable[[Path], bool]) -> list[str]:
     """Return the YAML files and the outermost kustomizations below a plain folder."""
-    files = inside(folder, {".yaml", ".yml", *KUSTOMIZATIONS}, excludes)
+    found = inside(folder, {".yaml", ".yml", *KUSTOMIZATIONS}, excludes)
+    files = [file for file in found if file.suffix == file.suffix.lower()]  # Flux skips `.YAML`
     kustomized = {file.parent for file in files if file.name in KUSTOMIZATIONS}
     paths = (next((above for above in reversed(file.parents) if above in kustomized), file) for file in files)
     return [f"./{path.relative_to(folder)}" for path in dict.fromkeys(paths)]

@@ -1,0 +1,96 @@
+"""Input that is past a limit is rejected before it is parsed, and a folder's files are found in any case."""
+
+import json
+from dataclasses import replace
+
+import pytest
+import yaml
+
+from podlaw.manifests import documents
+from podlaw.manifests.decoding import decoder
+from podlaw.manifests.decoding.decoder import ManifestError, decode_all
+from tests.builders import container, limit_range, pod
+
+LIMITS = replace(documents.FILE, nodes=100, documents=100)
+PADDING = "\n" * (decoder.REQUEST.size + 1)
+"""Only a large file is counted in advance."""
+PODS = [pod() | {"metadata": {"name": f"pod-{number}"}} for number in range(3)]
+LIST = {"apiVersion": "v1", "kind": "List", "items": PODS[:2]}
+
+
+@pytest.fixture
+def nothing_is_parsed(monkeypatch):
+    monkeypatch.setattr(decoder, "_decode_text", lambda text, *_, **__: pytest.fail("it is parsed") if text else ())
+
+
+@pytest.mark.usefixtures("nothing_is_parsed")
+@pytest.mark.parametrize(
+    ("text", "message"),
+    [
+        pytest.param("- 1\n" * 101, "100 values", id="list"),
+        pytest.param("-\r\n" * 101, "100 values", id="empty items"),
+        pytest.param("".join(f"k{number}: 1\n" for number in range(51)), "100 values", id="mapping"),
+        pytest.param("a: [" + "1," * 100 + "1]", "100 values", id="flow"),
+        pytest.param(json.dumps({"a": [[1]] * 50}), "100 values", id="JSON"),
+        pytest.param("---\n" * 101, "100 documents", id="documents"),
+    ],
+)
+def test_a_file_past_a_limit(text, message):
+    with pytest.raises(ManifestError, match=f"holds more than {message}"):
+        list(decode_all((text + PADDING).encode(), LIMITS))
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    "text",
+    [
+        pytest.param("- 1\n" * 99, id="list"),
+        pytest.param(json.dumps({f"k{number}": 1 for number in range(99)}), id="JSON"),
+        pytest.param("a: |\n" + "  - b: [1, 2]\n\n  ---\n" * 200, id="block text"),
+        pytest.param("a: >- # folded\r\n" + "  - b: [1, 2]\r\n\r\n" * 200, id="folded text"),
+        pytest.param("a: 1\n" + "# - b: [1, 2]\n" * 200, id="comments"),
+        pytest.param(json.dumps({"a": json.dumps([{"b": 1}] * 200)}), id="double quotes"),
+        pytest.param("a: '" + "- b: [1, 2]\n  " * 200 + "'", id="single quotes"),
+        pytest.param("---\n" * 99 + "--- 1", id="documents"),
+    ],
+)
+def test_a_file_within_the_limits(text):
+    assert len(list(decode_all((text + PADDING).encode(), LIMITS))) == 1
+
+
+each_form = pytest.mark.parametrize(
+    "text",
+    [
+        pytest.param(yaml.safe_dump_all(json.loads(json.dumps(PODS))), id="YAML"),
+        pytest.param("\n---\n".join(map(json.dumps, PODS)), id="JSON documents"),
+        pytest.param("\n".join(json.dumps(value, indent=2) for value in PODS), id="JSON stream"),
+        pytest.param(yaml.safe_dump(json.loads(json.dumps(LIST))), id="YAML list"),
+        pytest.param(json.dumps(LIST, indent=2), id="JSON list"),
+    ],
+)
+
+
+@each_form
+@pytest.mark.usefixtures("nothing_is_parsed")
+def test_too_many_objects_in_several_files(podlaw, tmp_path, monkeypatch, text):
+    monkeypatch.setattr(documents, "MAX_OBJECTS", 8)
+    for name in "abc":
+        (tmp_path / f"{name}.yaml").write_text(text)
+    ran = podlaw("evaluate", "-f", tmp_path)
+    assert ran.status == 2
+    assert "c.yaml:1: takes the input above 8 objects" in ran.err
+
+
+@each_form
+def test_as_many_objects_as_the_limit(podlaw, tmp_path, monkeypatch, text):
+    monkeypatch.setattr(documents, "MAX_OBJECTS", 3)
+    (tmp_path / "a.yaml").write_text(text)
+    assert podlaw("evaluate", "-f", tmp_path).status == 0
+
+
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
+@pytest.mark.parametrize("name", ["POD.YAML", "pod.Yml", "pod.JSON"])
+def test_an_extension_in_capitals(podlaw, tmp_path, command, name):
+    (tmp_path / "limits.yaml").write_text(json.dumps(limit_range(max={"cpu": "1"})))
+    (tmp_path / name).write_text(json.dumps(pod(container(limits={"cpu": "2"}))))
+    assert podlaw(command, "-f", tmp_path).status == 1
