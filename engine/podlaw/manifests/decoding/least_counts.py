@@ -13,18 +13,18 @@ from podlaw.engine.syntax.yaml_reader import Limits, TooLarge
 
 _PROSE: Final = re.compile(
     r"""
-      " (?: [^"\\]++ | \\. )*+ "?
+      " (?> (?: [^"\\]++ | \\. ){1,1000} )* "?
     | ' (?<!\w') [^']*+ '?
     | \# (?<!\S\#) [^\n]*+
-    | [|>] [-+\d]*+ (?: [ ]++ \# [^\n]*+ )? \s*? \n ([ ]++) [^\n]*+ (?: \n\1 [^\n]*+ | \n[ \r]*+(?=\n) )*+
+    | [|>] [-+\d]*+ (?: [ ]++ \# [^\n]*+ )? \s*? \n ([ ]++) [^\n]*+ (?> (?: \n\1 [^\n]*+ | \n[ \r]*+(?=\n) ){1,1000} )*
     """,
     re.VERBOSE | re.DOTALL,
 )
-"""A text in quotes, a comment, or a block of text after ``|`` or ``>``."""
+"""A text in quotes, a comment, or a block of text after ``|`` or ``>``. The bounds on repetitions save memory."""
 
 _OBJECT: Final = re.compile(rb'\n(?:kind:|\{.{0,100}?\bkind"?:)', re.DOTALL)
 _LIST_KIND: Final = re.compile(rb'kind"?: ?"?\w*List\b')
-_YAML_ITEMS: Final = re.compile(rb"\nitems:\r?(?=(\n *- ))(?:\n[- ].*)++")
+_YAML_ITEMS: Final = re.compile(rb"\nitems:\r?(?=(\n *- ))(?>(?:\n[- ].*){1,1000})+")
 """The items of a list. The group is what each of them begins with."""
 
 
