@@ -1,4 +1,4 @@
-module example.com/requests
+module example.com/limitrange
 
 go 1.25.0
 

@@ -1,23 +1,18 @@
-"""The profile ``requests``: right programs conform, the report names the fault of others, and the Go example works."""
+"""The profile ``requests``: right programs conform, and the report names the fault of others."""
 
 import json
 import re
 import shlex
-import shutil
-import subprocess
 import sys
 from pathlib import Path
 
 import pytest
 
 from podlaw.conformance.case_files.profiles import PROFILES
-from tests.places import CASES, ROOT
+from tests.places import CASES
 from tests.versions import MINORS
 
 PROGRAM = Path(__file__).with_name("requests_program.py")
-EXAMPLE = ROOT / "examples" / "go-test"
-GO_TEST = (EXAMPLE / "requests_test.go").read_text("utf-8")
-PAGE = (ROOT / "docs" / "conformance.md").read_text("utf-8")
 FILES = CASES / "profiles.jsonl", CASES / "realistic-profiles.jsonl"
 
 
@@ -125,46 +120,3 @@ def test_all_keeps_its_four_profiles():
     prefixes = {f"profile/{name}/" for name in ("limit-range", "qos", "local-storage", "eviction")}
     assert PROFILES["all"].facets_by_prefix.keys() == prefixes
     assert [name for name, profile in PROFILES.items() if profile.by_value] == ["requests"]
-
-
-def follow_the_page(folder, source, cases=CASES):
-    """Run the commands of the page in a folder that is laid out like the repository."""
-    if not shutil.which("go"):
-        pytest.skip("needs Go")
-    shutil.copytree(EXAMPLE, folder / "examples" / "go-test")
-    (folder / "examples" / "go-test" / "requests_test.go").write_text(source, "utf-8")
-    (folder / "tests").mkdir()
-    (folder / "tests" / "cases").symlink_to(cases)
-    commands = re.search(r"(?m)^    grep .*\n    go test .*", PAGE)[0]
-    return subprocess.run(["/bin/sh", "-c", commands], cwd=folder, capture_output=True, text=True, check=False)
-
-
-@pytest.mark.long
-@pytest.mark.parametrize("options", ["", "UseStatusResources: true"], ids=["as shown", "the status changes no sum"])
-def test_the_helper_of_kubernetes_passes_the_go_test(tmp_path, options):
-    ran = follow_the_page(tmp_path, GO_TEST.replace("Options{}", f"Options{{{options}}}"))
-    assert ran.returncode == 0, ran.stdout + ran.stderr
-    assert ran.stdout.startswith("PASS\n")
-    assert (tmp_path / "examples/go-test/requests.jsonl").read_text("utf-8").splitlines() == lines_of("requests")
-
-
-@pytest.mark.long
-@pytest.mark.parametrize(
-    ("right", "wrong", "failure"),
-    [
-        ("Options{}", "Options{ExcludeOverhead: true}", "overhead/without-requests@1.35: cpu is 0, want 250m"),
-        ("// your code", '; answer["pods"] = answer["cpu"]', "containers/one@1.35: pods is 100m, want 0"),
-    ],
-    ids=["no overhead", "one resource too many"],
-)
-def test_a_planted_fault_fails_the_go_test(tmp_path, right, wrong, failure):
-    ran = follow_the_page(tmp_path, GO_TEST.replace(right, wrong))
-    assert ran.returncode == 1
-    assert f"profile/requests/{failure}" in ran.stdout, ran.stderr
-
-
-@pytest.mark.long
-def test_the_go_test_fails_without_cases(tmp_path):
-    ran = follow_the_page(tmp_path, GO_TEST, cases=tmp_path)
-    assert ran.returncode == 1
-    assert "--- FAIL: TestRequests" in ran.stdout, ran.stderr
