@@ -1,6 +1,6 @@
 // A program for `podlaw cases replay --program`: the profiles limit-range and qos, as docs/profiles.md specifies them.
 const DECIMAL = {T: 1e15, G: 1e12, M: 1e9, k: 1e6, "": 1e3, m: 1}; // in thousandths
-const BINARY = {Ti: 1e3 * 2 ** 40, Gi: 1e3 * 2 ** 30, Mi: 1e3 * 2 ** 20, Ki: 1e3 * 2 ** 10, "": 1e3};
+const BINARY = {Ti: 1e3 * 2 ** 40, Gi: 1e3 * 2 ** 30, Mi: 1e3 * 2 ** 20, Ki: 1e3 * 2 ** 10, "": 1e3, m: 1};
 const map = (object, f) => Object.fromEntries(Object.entries(object ?? {}).map(([key, value]) => [key, f(value)]));
 const parse = (text, [, digits, unit] = text.match(/^([\d.]+)(\w*)$/), units = unit in DECIMAL ? DECIMAL : BINARY) =>
   ({n: Math.round(digits * units[unit]), units});
@@ -35,7 +35,7 @@ function violations(item, {requests, limits}, kubernetes) {
 }
 function admission({pod, persistentVolumeClaim: claim, limitRanges}, kubernetes) {
   const ranges = limitRanges.map(range => range.spec.limits.map(i => ({type: i.type, min: map(i.min, parse), max: map(i.max, parse),
-    ratio: map(i.maxLimitRequestRatio, parse), limits: map({...i.max, ...i.default}, parse),
+    ratio: map(claim ? {} : i.maxLimitRequestRatio, parse), limits: map({...i.max, ...i.default}, parse),
     requests: map({...i.min, ...i.max, ...i.default, ...i.defaultRequest}, parse)})));
   const all = pod ? containers(pod.spec) : [], whole = pod?.spec.resources && lists(pod.spec.resources);
   let annotation = "";
@@ -51,7 +51,7 @@ function admission({pod, persistentVolumeClaim: claim, limitRanges}, kubernetes)
     field: `${c.path}.resources.requests`, detail: `must be less than or equal to ${r} limit of ${print(c.limits[r])}`})));
   const totals = side => Object.fromEntries(all.flatMap(c => Object.keys(c[side])).map(r => [r, total(all, side, r)]));
   const ofPod = side => ({...totals(side), ...whole?.[side]});
-  const checked = claim ? {PersistentVolumeClaim: [lists(claim.spec.resources)]}
+  const checked = claim ? {PersistentVolumeClaim: [lists({requests: claim.spec.resources.requests})]}
     : {Container: all, Pod: [{requests: ofPod("requests"), limits: ofPod("limits")}]};
   const byRange = ranges.map(items => items.flatMap(item => (checked[item.type] ?? []).flatMap(one => violations(item, one, kubernetes))));
   const errors = invalid.length ? invalid : byRange.find(some => some.length) ?? [];

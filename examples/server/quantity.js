@@ -19,7 +19,7 @@ const BINARY_UNITS = new Map([
   ['', ONE],
   ['m', 1n],
 ])
-const SYNTAX = /^(?<whole>\d+)(\.(?<fraction>\d+))?(?<suffix>[mkMGT]|[KMGT]i)?$/
+const SYNTAX = /^(?=\.?\d)(?<whole>\d*)(\.(?<fraction>\d+))?(?<suffix>[mkMGT]|[KMGT]i)?$/
 
 class Quantity {
   /** `units` are the decimal or the binary ones, and only affect printing. */

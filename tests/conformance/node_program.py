@@ -5,8 +5,8 @@ import sys
 from decimal import Decimal
 
 STORAGE = "ephemeral-storage"
-DECIMAL = {"T": 10**12, "G": 10**9, "M": 10**6, "k": 10**3, "": 1}
-BINARY = {"Ti": 2**40, "Gi": 2**30, "Mi": 2**20, "Ki": 2**10, "": 1}
+DECIMAL = {"T": 10**12, "G": 10**9, "M": 10**6, "k": 10**3, "": 1, "m": Decimal("0.001")}
+BINARY = {"Ti": 2**40, "Gi": 2**30, "Mi": 2**20, "Ki": 2**10, "": 1, "m": Decimal("0.001")}
 
 
 def at(value, *path):
@@ -21,7 +21,7 @@ def figure(value, *path):
 
 def size(terms):
     """An amount is the list of the quantities that add up to it, and is empty if it is absent."""
-    return sum(int(Decimal(one.rstrip("kKMGTi")) * (DECIMAL | BINARY)[one.lstrip("0123456789.")]) for one in terms)
+    return sum(Decimal(one.rstrip("kKMGTi")) * (DECIMAL | BINARY)[one.lstrip("0123456789.")] for one in terms)
 
 
 def amount(value, *path):

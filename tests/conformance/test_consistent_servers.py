@@ -624,7 +624,7 @@ def test_a_common_mistake_in_reading_the_request_fails(policy, change_request):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("name", [name for name in PROFILES if name != "all"])
+@pytest.mark.parametrize("name", [name for name in PROFILES if name not in ("all", "quantities")])
 def test_no_profile_rests_on_podlaw_alone(policy, name):
     def differs_in_what_no_case_records(_, response):
         response.verdict.code += 1

@@ -25,7 +25,7 @@ from tests.versions import MINORS
 FILE = CASES / "profiles.jsonl"
 EXAMPLE = ROOT / "examples" / "profiles.js"
 PAGE = (ROOT / "docs" / "profiles.md").read_text("utf-8")
-SINGLE = [name for name in PROFILES if name != "all"]
+SINGLE = [name for name in PROFILES if name not in ("all", "quantities")]
 ALWAYS_BURSTABLE = """
 import json, sys
 for line in sys.stdin:
@@ -47,6 +47,12 @@ def with_realistic(cases):
     return {name: [*cases[name], *filter(profile.facets_of, found)] for name, profile in PROFILES.items()}
 
 
+@pytest.fixture(scope="module")
+def counts(with_realistic):
+    others = recorded([CASES / "profile-table.jsonl", CASES / "quantities.jsonl"], 1)
+    return {name: len([*with_realistic[name], *filter(one.facets_of, others)]) for name, one in PROFILES.items()}
+
+
 @pytest.fixture
 def replay(podlaw, monkeypatch):
     """Replay a corpus that has only the plain cases of the profiles: reading all files takes seconds."""
@@ -60,9 +66,9 @@ def heading(ran):
 
 @pytest.mark.long
 @pytest.mark.slowest
-def test_the_report_starts_with_what_it_proves(podlaw, with_realistic, tmp_path):
+def test_the_report_starts_with_what_it_proves(podlaw, counts, tmp_path):
     ran = podlaw("cases", "replay", "shipped", "--profile", "qos", "--junit", tmp_path / "report.xml")
-    count = len(with_realistic["qos"])
+    count = counts["qos"]
     expected = {
         "corpus": f"podlaw {installed_version()}",
         "digest": f"sha256:{hashlib.sha256((CASES / 'SHA256SUMS').read_bytes()).hexdigest()}",
@@ -196,9 +202,9 @@ def test_names_and_quantities_are_ordinary(with_realistic, name):
 
 
 @pytest.mark.long
-@pytest.mark.parametrize("name", SINGLE)
-def test_the_page_has_the_counts_and_the_rule_files(with_realistic, name):
-    assert re.search(rf"^\| \[?`{name}`.* \| {len(with_realistic[name]):,} \|", PAGE, re.MULTILINE)
+@pytest.mark.parametrize("name", [*SINGLE, "quantities"])
+def test_the_page_has_the_counts_and_the_rule_files(counts, name):
+    assert re.search(rf"^\| \[?`{name}`.* \| {counts[name]:,} \|", PAGE, re.MULTILINE)
     section = PAGE.partition(f"\n## {name}\n")[2].partition("\n## ")[0]
     assert set(re.findall(r"\]\(\.\./rules/(.+?)\)", section)) == {file for file, _ in PROFILES[name].rules}
 

@@ -13,7 +13,7 @@ from typing import Final
 
 from podlaw.conformance.case_files.profiles import PROFILES
 from recorder.chain import Kubernetes, ask
-from recorder.corpus.profiles import eviction, limit_range, local_storage, qos, requests
+from recorder.corpus.profiles import eviction, limit_range, local_storage, qos, quantities, requests, shared_table
 from recorder.corpus.profiles.arithmetic import admission, kubelet
 from recorder.corpus.profiles.pods import Named
 from recorder.corpus.profiles.realistic import combinations
@@ -87,6 +87,24 @@ def realistic_cases(minor: str, kubernetes: Kubernetes) -> Iterator[Object]:
         for name, plain in _list_unfilled(profile, kubernetes):
             _, given = _fill(profile, (name, plain), kubernetes, minor, first_attempts[name])
             yield _case(profile, f"realistic/{name}", given, kubernetes, minor)
+
+
+def table_cases(minor: str, kubernetes: Kubernetes) -> Iterator[Object]:
+    """Yield the cases of one version from the table that the profiles share.
+
+    :raises RecorderError: if an input needs more than its profile specifies.
+    """
+    for profile, (name, given) in shared_table.inputs(kubernetes):
+        # A cluster would store the quantities of a Pod in another spelling, which is what these cases are about.
+        if profile != "requests" and not _INPUTS[profile].is_ordinary(kubernetes, given):
+            raise RecorderError(f"{profile}/table/{name} is outside its profile in {minor}")
+        yield _case(profile, f"table/{name}", given, kubernetes, minor)
+
+
+def quantity_cases(minor: str, kubernetes: Kubernetes) -> Iterator[Object]:
+    """Yield the cases of the profile ``quantities`` for one version."""
+    for name, given in quantities.written():
+        yield _case("quantities", name, given, kubernetes, minor)
 
 
 def _case(profile: str, name: str, given: Object, kubernetes: Kubernetes, minor: str) -> Object:

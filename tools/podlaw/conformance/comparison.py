@@ -47,7 +47,7 @@ def differences(
     try:
         normalize = _NORMALIZERS.get(facet, _keep_unchanged)
         return list(differing_paths(facet, *normalize(recorded, answered, expect)))
-    except (AttributeError, LookupError, StopIteration, TypeError, ValueError):  # an answer of another shape
+    except (ArithmeticError, AttributeError, LookupError, StopIteration, TypeError, ValueError):  # of another shape
         return [Difference(facet, _text(recorded), _text(answered))]
 
 
@@ -165,6 +165,12 @@ def _normalize_validation(recorded: Any, answered: Any, _: Mapping[str, Any]) ->
     return [_sort_as_json(errors) for errors in recorded], [_sort_as_json(errors) for errors in answered]
 
 
+def _normalize_quantity(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
+    """Let ``"1.50"`` and ``1.5`` match a ``value`` of ``"1.5"``, but not ``"1500m"``, which is yet to be parsed."""
+    is_equal = "value" in recorded and Decimal(recorded["value"]) == Decimal(str(answered["value"]))
+    return recorded, answered | {"value": recorded["value"]} if is_equal else answered
+
+
 def _tie_names(expect: Mapping[str, Any]) -> dict[str, str]:
     """Map Pods that rank equally to a shared label, such as ``one of a, b``, if their order is undefined."""
     if len(expect.get("ranking", ())) <= _MAX_STABLY_SORTED:
@@ -172,8 +178,15 @@ def _tie_names(expect: Mapping[str, Any]) -> dict[str, str]:
     return {pod: f"one of {', '.join(sorted(tie))}" for tie in expect.get("rankingTies", ()) for pod in tie}
 
 
+def _name_as_recorded(answered: str, ranking: list[str]) -> str:
+    """Turn ``shop/db`` into ``db`` if the recorded ranking has that name twice. The service tells such Pods apart."""
+    _, _, name = answered.rpartition("/")
+    return name if ranking.count(name) > 1 else answered
+
+
 def _normalize_ranking(recorded: Any, answered: Any, expect: Mapping[str, Any]) -> Pair:
     """Turn ``["b", "a", "c", ...]`` into ``["one of a, b", "one of a, b", "c", ...]`` if a and b tie."""
+    answered = [_name_as_recorded(pod, recorded) for pod in answered]
     ties = _tie_names({**expect, "ranking": recorded})
     if not ties or sorted(recorded) != sorted(answered):
         return recorded, answered
@@ -182,6 +195,7 @@ def _normalize_ranking(recorded: Any, answered: Any, expect: Mapping[str, Any]) 
 
 def _normalize_evicted(recorded: Any, answered: Any, expect: Mapping[str, Any]) -> Pair:
     """Turn ``"a"`` into ``"one of a, b"`` if a and b tie."""
+    answered = _name_as_recorded(answered, expect.get("ranking", []))
     ties = _tie_names(expect)
     return ties.get(recorded, recorded), ties.get(answered, answered)
 
@@ -271,6 +285,7 @@ _NORMALIZERS: Final[dict[str, Normal]] = {
     "limitRangerCheck": _ignore_order,
     "limitRangeValidation": _normalize_validation,
     "resourceQuotaValidation": _normalize_validation,
+    "quantity": _normalize_quantity,
     "ranking": _normalize_ranking,
     "evicted": _normalize_evicted,
     "rankingTies": _normalize_ties,

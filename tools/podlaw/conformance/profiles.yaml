@@ -85,6 +85,12 @@ requests:
     pod/containers.yaml: [sidecar]
     node/pods.yaml: [gate, podLevelBlock]
 
+quantities:
+  prefix: profile/quantities/
+  facets: [quantity]
+  fields: [verdict.conclusions.pod_requests]
+  rules: {}
+
 # It gets no further profiles, so that a program that conforms to it still does.
 all:
   includes: [limit-range, qos, local-storage, eviction]

@@ -65,7 +65,7 @@ def eviction() -> Iterator[Named]:
         excesses = (1, 2, GI, 3 * GI, 4 * GI, 5 * GI, LARGEST - 1, LARGEST)
         within = [_measured(f"{resource}={request}", used=1) for request in reversed(excesses)]
         above = [_measured(f"{resource}=1", used=1 + excess) for excess in excesses]
-        yield f"differences/{signal}", _on_node(signal, *within, *above)
+        yield f"differences/{signal}", on_node(signal, *within, *above)
 
     for signal in ("memory.available", "nodefs.available"):
         resource = _RESOURCES[signal]
@@ -73,30 +73,30 @@ def eviction() -> Iterator[Named]:
         variants["sum-beyond-32-bits"] = (["2047Mi", "2047Mi", str(LARGEST // 2 + 1)], 4094 * MI + LARGEST // 2 + 1)
         for name, (amounts, request) in variants.items():
             containers = [f"{resource}={amount}" for amount in amounts]
-            yield f"request-{name}/{signal}", _on_node(signal, *_around_request(containers, request))
+            yield f"request-{name}/{signal}", on_node(signal, *around_request(containers, request))
 
-        with_overhead = _around_request([f"{resource}=1Gi"], 5 * GI + 1, overhead={resource: str(4 * GI + 1)})
-        yield f"request-with-overhead/{signal}", _on_node(signal, *with_overhead)
+        with_overhead = around_request([f"{resource}=1Gi"], 5 * GI + 1, overhead={resource: str(4 * GI + 1)})
+        yield f"request-with-overhead/{signal}", on_node(signal, *with_overhead)
 
     # Each Pod uses one byte more above its request than the one before it.
     units = [_measured(f"memory={unit}", used=size + rank) for rank, (unit, size) in enumerate(UNITS.items(), 2)]
     ends = _measured(used=1), _measured(used=len(units) + 2)
-    yield "request-in-every-unit", _on_node("memory.available", ends[0], *units, ends[1])
+    yield "request-in-every-unit", on_node("memory.available", ends[0], *units, ends[1])
 
     # A missing statistic counts as exactly 0, which is not above a missing request.
     unmeasured, _ = _measured(used=0)
-    yield "missing-statistic", _on_node("memory.available", (unmeasured, {}), _measured(used=1, priority=1))
+    yield "missing-statistic", on_node("memory.available", (unmeasured, {}), _measured(used=1, priority=1))
 
     for signal in ("memory.available", "pid.available"):
         # Usage alone would give the opposite order, and by much.
         step = 1 if signal == "pid.available" else 256 * GI
         pods = [_measured(used=(8 - rank) * step, priority=priority) for rank, priority in enumerate(_PRIORITIES)]
-        yield f"priorities/{signal}", _on_node(signal, *pods)
+        yield f"priorities/{signal}", on_node(signal, *pods)
     counts = (9, 10, 65_535, 65_536, 4_194_303, 4_194_304)
-    yield "process-counts", _on_node("pid.available", *(_measured(used=count) for count in counts))
+    yield "process-counts", on_node("pid.available", *(_measured(used=count) for count in counts))
 
 
-def _around_request(containers: list[str], request: int, **spec: Any) -> list[_Measured]:
+def around_request(containers: list[str], request: int, **spec: Any) -> list[_Measured]:
     """Return Pods whose order changes if a program is one byte off about the request of some containers."""
     return [
         _measured(*containers, used=request, **spec),
@@ -124,7 +124,8 @@ def _measured(*containers: str, used: int, **spec: Any) -> _Measured:
     return pod_of(*containers, volumes=[{"name": "scratch", "emptyDir": {}}], **spec), statistics
 
 
-def _on_node(signal: str, *measured: _Measured) -> Object:
+def on_node(signal: str, *measured: _Measured) -> Object:
+    """Return the input for some Pods with their statistics. The Pods are named in this order."""
     pods, entries = [], []
     for number, (pod, statistics) in enumerate(measured, 1):
         identity = {"name": f"web-{number:02}", "namespace": "shop", "uid": f"uid-web-{number:02}"}

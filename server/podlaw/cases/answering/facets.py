@@ -8,19 +8,24 @@ server.
 """
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
+from decimal import Decimal
 from functools import partial
 from typing import Any, Final
+
+from google.rpc import code_pb2
 
 from podlaw.cases.answering.messages import Answered
 from podlaw.cases.answering.node_facets import NODE_FACETS, POD_TOTAL_FACETS, SURROUNDINGS, is_stored, totals
 from podlaw.cases.answering.own_facets import DEFAULTS, OUTCOME, defaults, outcome
 from podlaw.cases.answering.request_messages import CheckAsNewRequest
 from podlaw.cases.answering.whole_call import CALL_FACETS, POD_FACETS, Call, message_for
-from podlaw.engine import Request, UnsupportedRequest, Verdict
+from podlaw.engine import Request, RequestError, UnsupportedRequest, Verdict
+from podlaw.engine.values.quantity import parse
 from podlaw.engine.verdict import Finding, Outcome
 from podlaw.manifests.units.state import NOT_CHECKED
 from podlaw.messages.requests.facets import ON_NODE
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import RefusedQuestion
 
 
 class CaseError(Exception):
@@ -209,6 +214,22 @@ def _requests_and_limits(resources: Mapping[str, Any]) -> dict[str, Any]:
     return {name: dict(resources.get(name) or {}) for name in ("requests", "limits")}
 
 
+def _quantity(evaluator: CaseEvaluator) -> dict[str, Any]:
+    """The service has no call for a quantity alone, so ask for the total of a Pod that requests it."""
+    if "quantity" not in evaluator.given:
+        raise CaseError("this facet needs a `quantity`")
+    container = {"name": "app", "resources": {"requests": {"memory": evaluator.given["quantity"]}}}
+    try:
+        verdict = evaluator.answer_to({"pod": {"spec": {"containers": [container]}}}, "totals")
+    except (RefusedQuestion, RequestError) as error:
+        if isinstance(error, RefusedQuestion) and error.status.code != code_pb2.INVALID_ARGUMENT:
+            raise
+        return {"valid": False}
+    canonical = verdict.conclusions["podRequests"].get("memory", "0")
+    nanos = parse(canonical).exact * 10**9  # a quantity has no smaller part
+    return {"valid": True, "value": f"{Decimal(f'{nanos}e-9'):f}", "canonical": canonical}
+
+
 def _call_facet(facet: str, evaluator: CaseEvaluator) -> Any:
     """Read a facet from the response to a whole call."""
     if (answered := CALL_FACETS[facet](evaluator.whole_response(facet))) is None:
@@ -241,6 +262,7 @@ FACETS: Final[dict[str, Callable[[CaseEvaluator], Any]]] = {
     "resourceQuotaValidation": partial(_validation, "resourceQuotas"),
     "limitRangerInject": _inject,
     "limitRangerCheck": _check,
+    "quantity": _quantity,
     **{name: partial(_conclusion, name) for name in _CONCLUSIONS},
     **NODE_FACETS,
     **{facet: partial(_call_facet, facet) for facet in CALL_FACETS},

@@ -30,7 +30,7 @@ def _add_selection_options(parser: argparse.ArgumentParser) -> None:
         "--profile",
         metavar="NAME",
         type=options.text,
-        help="a profile: requests, limit-range, qos, local-storage, eviction, or all for the last four",
+        help="a profile: quantities, requests, limit-range, qos, local-storage, eviction, or all for the last four",
     )
     parser.add_argument(
         "--kubernetes",
