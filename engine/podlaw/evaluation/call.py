@@ -1,7 +1,6 @@
 """The call ``Evaluate``. The service, the library, the commands, replays and audits all enter here."""
 
 from collections.abc import Iterator
-from functools import partial
 
 from podlaw.analysis.handover import IsCancelled
 from podlaw.engine import Policy, RequestError
@@ -35,7 +34,10 @@ def evaluate(
 
     # Each state of a node is new, so only its objects are cached. The call borrows them.
     node_objects = NodeObjects(cache) if message.HasField("node") else None
-    evaluate_another = partial(evaluate, policy=policy, is_cancelled=is_cancelled, cache=cache)
+
+    def evaluate_another(other: pb.EvaluateRequest) -> pb.EvaluateResponse:
+        return evaluate(other, policy, is_cancelled, cache)
+
     call = Call(message, policy, is_cancelled, silenced_rules, node_objects, evaluate_another)
     try:
         response = answer_question(call, cache) if message.question else take_steps(call, cache)

@@ -17,7 +17,7 @@ from podlaw.v1 import policy_pb2 as pb
 
 def answer_question(call: Call, cache: ResponseCache | None) -> pb.EvaluateResponse:
     """Return the response to a call that names a question."""
-    call = read_request(call)
+    read_request(call)
     response = run_or_recall(call, _run_rules, cache)
     name_objects(response, call.request.inputs)
     apply_doubts(checks.ABOUT_CLUSTER, call, response)
@@ -47,6 +47,6 @@ def _run_rules(call: Call) -> pb.EvaluateResponse:
         verdict_message(replace(verdict, findings=(*verdict.findings, *placed.rejections)), message, response.verdict)
 
     if placed.admission is not None:
-        call = call._replace(admission=Admission(admission, placed.admission))
+        call.admission = Admission(admission, placed.admission)
     apply_doubts(checks.ABOUT_ANSWER, call, response)
     return response

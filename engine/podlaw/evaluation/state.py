@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 from dataclasses import dataclass, field
-from typing import Any, NamedTuple
+from typing import Any, Final, NamedTuple
 
 from podlaw.analysis.handover import IsCancelled, PlacedPod
 from podlaw.engine import Policy, Request
@@ -11,6 +11,8 @@ from podlaw.messages.requests.cluster_versions import DEFAULT_VERSIONS, ClusterV
 from podlaw.messages.requests.node_objects import NodeObjects
 from podlaw.messages.requests.snake_case import UnreadField
 from podlaw.v1 import policy_pb2 as pb
+
+_EMPTY: Final = Request({})
 
 
 @dataclass(slots=True)
@@ -39,8 +41,9 @@ class Admission(NamedTuple):
     verdict: Verdict
 
 
-class Call(NamedTuple):
-    """One call, as far as the steps have got."""
+@dataclass(slots=True)
+class Call:
+    """One call, as far as the steps have got. Each step adds its results; copying them would slow small calls down."""
 
     message: pb.EvaluateRequest
     policy: Policy
@@ -51,13 +54,13 @@ class Call(NamedTuple):
     """Answers another request with the same rules and the same cache."""
 
     # From step 1:
-    request: Request = Request({})
+    request: Request = _EMPTY
     """While the rules run, it may lack the fields that no rule reads."""
     versions: ClusterVersions = DEFAULT_VERSIONS
     injector_signs: InjectorSigns | None = None
     unread: UnreadInput | None = None
 
-    # While the rules run:
+    # Only while the rules run; step 5 may follow an answer from the cache:
     run_rules: "Callable[[Call], pb.EvaluateResponse] | None" = None
     """Asks them about a variant of this call."""
     admission: Admission | None = None

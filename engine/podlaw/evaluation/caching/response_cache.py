@@ -8,7 +8,7 @@ from dataclasses import replace
 from operator import itemgetter
 from typing import Any, Final
 
-from podlaw.engine import Request, RequestError
+from podlaw.engine import RequestError
 from podlaw.engine.cache_key.relevance import encode_key
 from podlaw.engine.runtime.kept import CachedObject
 from podlaw.evaluation.caching.response_key import reduce_request
@@ -61,7 +61,7 @@ class ResponseCache:
         with self._lock:
             self._add({(key,): (value, size) for key, value, size in objects}, is_of_node=True)
 
-    def response(self, call: Call, evaluate: Callable[[Request], pb.EvaluateResponse]) -> pb.EvaluateResponse:
+    def response(self, call: Call, evaluate: Callable[[Call], pb.EvaluateResponse]) -> pb.EvaluateResponse:
         """Return the response to a call, without the names of objects.
 
         ``evaluate`` is called if the response is not known, with a request that contains only what the key covers.
@@ -74,7 +74,9 @@ class ResponseCache:
         digest = hashlib.sha256(key).digest()
         serialized = self._find_response(digest)
         if serialized is None:
-            serialized = evaluate(replace(request, inputs=reduced.build_inputs())).SerializeToString()
+            call.request = replace(request, inputs=reduced.build_inputs())
+            serialized = evaluate(call).SerializeToString()
+            call.request = request
             self._keep_response(digest, serialized)
         return reduced.restore(serialized, request)
 
@@ -119,7 +121,7 @@ class AdaptiveResponseCache(ResponseCache):
     """How many more misses are accepted before only samples are looked up."""
     _requests_since_sample = 0
 
-    def response(self, call: Call, evaluate: Callable[[Request], pb.EvaluateResponse]) -> pb.EvaluateResponse:
+    def response(self, call: Call, evaluate: Callable[[Call], pb.EvaluateResponse]) -> pb.EvaluateResponse:
         """Return the response; requests that take many evaluations are always looked up."""
         if self._credit:
             self._credit -= 1
@@ -127,7 +129,7 @@ class AdaptiveResponseCache(ResponseCache):
             self._requests_since_sample += 1
         is_between_samples = 0 < self._requests_since_sample < _SAMPLE
         if is_between_samples and not (call.message.advice or call.message.orders):
-            response = evaluate(call.request)
+            response = evaluate(call)
             self._misses += 1
             return response
 
@@ -144,11 +146,12 @@ def run_or_recall(
 ) -> pb.EvaluateResponse:
     """Return the result of ``run_rules``, from the cache if its key has all that decides the answer."""
 
-    def run(request: Request) -> pb.EvaluateResponse:
+    def run(asked: Call) -> pb.EvaluateResponse:
         try:
-            return run_rules(call._replace(request=request, run_rules=run_rules))
+            return run_rules(asked)
         except RequestError as error:
             raise to_proto_fields(error) from None
 
+    call.run_rules = run_rules
     lacks_key = call.node_objects or call.unread or "objects" in call.request.inputs or call.request.has_variables
-    return run(call.request) if cache is None or lacks_key else cache.response(call, run)
+    return run(call) if cache is None or lacks_key else cache.response(call, run)

@@ -55,7 +55,7 @@ def check_named_version(call: Call, response: pb.EvaluateResponse) -> Iterator[D
     versions = call.versions._replace(kubelet=own)
     own_request = replace(request, kubernetes=versions.leading(request, call.policy).minor)
     try:
-        by_own = call.run_rules(call._replace(request=own_request, versions=versions))
+        by_own = call.run_rules(replace(call, request=own_request, versions=versions))
     except RequestError:  # the named version has answered, so this must not become an error
         return
 

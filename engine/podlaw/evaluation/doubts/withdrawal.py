@@ -47,26 +47,34 @@ class Doubt(NamedTuple):
 Check = Callable[[Call, pb.EvaluateResponse], Iterable[Doubt]]
 
 
-def apply_doubts(checks: Iterable[Check], call: Call, response: pb.EvaluateResponse) -> None:
-    """Run checks in their order, withdraw the claim of each doubt from the response, and show its finding."""
+def apply_doubts(checks: Iterable[Check], call: Call, response: pb.EvaluateResponse) -> bool:
+    """Run checks in their order, and apply their doubts to a response. Return whether there were any."""
+    has_doubts = False
     for check in checks:
-        against_admission = []
-        for doubt in list(check(call, response)):
-            match doubt.withdraws:
-                case Claim.ADMISSION:
-                    against_admission.append(doubt.finding)
-                case Claim.DECISION | Claim.AMOUNTS:
-                    _withdraw_decision(response, with_amounts=doubt.withdraws is Claim.AMOUNTS)
-                    _show(doubt, response.verdict)
-                case Claim.ASSURANCES:
-                    for pod in (response.verdict.on_node, *response.node_report.pods):
-                        _withdraw_assurances(pod, doubt.finding.field, doubt.finding.summary)
-                case Claim.NODE_FINDINGS:
-                    _withdraw_node_findings(response, doubt.finding.name)
-                case Claim.THRESHOLD | Claim.NOTHING:
-                    _show(doubt, response.verdict)
-        if against_admission and not is_rejected(response.verdict):
-            _withdraw_admission(response.verdict, against_admission, call.policy)
+        if doubts := [*check(call, response)]:
+            _withdraw_claims(doubts, response, call.policy)
+            has_doubts = True
+    return has_doubts
+
+
+def _withdraw_claims(doubts: Sequence[Doubt], response: pb.EvaluateResponse, policy: Policy) -> None:
+    against_admission = []
+    for doubt in doubts:
+        match doubt.withdraws:
+            case Claim.ADMISSION:
+                against_admission.append(doubt.finding)
+            case Claim.DECISION | Claim.AMOUNTS:
+                _withdraw_decision(response, with_amounts=doubt.withdraws is Claim.AMOUNTS)
+                _show(doubt, response.verdict)
+            case Claim.ASSURANCES:
+                for pod in (response.verdict.on_node, *response.node_report.pods):
+                    _withdraw_assurances(pod, doubt.finding.field, doubt.finding.summary)
+            case Claim.NODE_FINDINGS:
+                _withdraw_node_findings(response, doubt.finding.name)
+            case Claim.THRESHOLD | Claim.NOTHING:
+                _show(doubt, response.verdict)
+    if against_admission and not is_rejected(response.verdict):
+        _withdraw_admission(response.verdict, against_admission, policy)
 
 
 def _show(doubt: Doubt, verdict: pb.Verdict) -> None:

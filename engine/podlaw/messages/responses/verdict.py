@@ -34,8 +34,16 @@ _CONCLUSIONS = {field.json_name: field for field in pb.Conclusions.DESCRIPTOR.fi
 
 def verdict_message(verdict: Verdict, asked_message: pb.EvaluateRequest, into: pb.Verdict | None = None) -> pb.Verdict:
     """Return the message with the parts of the verdict that the request asks for; ``into`` is an empty one to fill."""
+    message = pb.Verdict() if into is None else into
+    fill_verdict(message, verdict, asked_message)
+    add_digest(message, verdict)
+    return message
+
+
+def fill_verdict(message: pb.Verdict, verdict: Verdict, asked_message: pb.EvaluateRequest) -> None:
+    """Fill an empty message with the parts of a verdict that the request asks for, but not yet with its digest."""
     wants = wanted(asked_message.facets[:])
-    message = _decision_message(verdict, wants, into)
+    _add_decision(message, verdict, wants)
     if asked_message.objects:  # an object whose finding is left out would count as admitted
         message.findings.extend(map(finding_message, verdict.findings[MAX_FINDINGS:]))
         message.findings_left_out = 0
@@ -48,16 +56,15 @@ def verdict_message(verdict: Verdict, asked_message: pb.EvaluateRequest, into: p
     if verdict.trace and asked_message.trace == pb.TRACE_LEVEL_FIRINGS:
         message.trace.extend(map(_firing_message, verdict.trace))
     _add_objects(message, verdict, asked_message, wants)
-    return message
 
 
-def cover_added_findings(message: pb.Verdict, verdict: Verdict) -> None:
-    """If the message of a verdict has got further findings, make its digest and the limit of findings cover them."""
-    total = len(message.findings) + message.findings_left_out
-    if total > len(verdict.findings):
+def add_digest(message: pb.Verdict, verdict: Verdict, *, has_doubts: bool = False) -> None:
+    """Complete the message of a verdict. If doubts have added findings, these count too, also towards the limit."""
+    if has_doubts:
+        message.findings_left_out += len(message.findings[MAX_FINDINGS:])
         del message.findings[MAX_FINDINGS:]
-        message.findings_left_out = total - len(message.findings)
-        message.digest = "" if verdict.decision_only else digest(verdict, message)
+    if not verdict.decision_only:
+        message.digest = digest(verdict, message if has_doubts else None)
 
 
 def answer_message(answer: "QuestionResult", asked_message: pb.EvaluateRequest) -> pb.Answer:
@@ -65,13 +72,13 @@ def answer_message(answer: "QuestionResult", asked_message: pb.EvaluateRequest) 
     refused = str(to_proto_fields(RequestError(list(answer.refused)))) if answer.refused else ""
     message = pb.Answer(question=answer.question, about=answer.about, refused=refused)
     if answer.verdict is not None:
-        _decision_message(answer.verdict, wanted(asked_message.facets), message.verdict)
+        _add_decision(message.verdict, answer.verdict, wanted(asked_message.facets))
+        add_digest(message.verdict, answer.verdict)
     return message
 
 
-def _decision_message(verdict: Verdict, wants: Wanted, into: pb.Verdict | None = None) -> pb.Verdict:
-    """Return the message with findings and conclusions."""
-    message = pb.Verdict() if into is None else into
+def _add_decision(message: pb.Verdict, verdict: Verdict, wants: Wanted) -> None:
+    """Add the findings and conclusions."""
     message.allowed, message.stage, message.code = verdict.allowed, verdict.stage, verdict.code
     message.kubernetes, message.policy_version = verdict.kubernetes, verdict.policy_version
     message.policy_digest = verdict.policy_digest
@@ -81,9 +88,6 @@ def _decision_message(verdict: Verdict, wants: Wanted, into: pb.Verdict | None =
         message.findings_left_out = len(verdict.findings) - MAX_FINDINGS
     for name in filter(wants, verdict.conclusions):
         _set_conclusion(message.conclusions, name, verdict.conclusions[name])
-    if not verdict.decision_only:
-        message.digest = digest(verdict)
-    return message
 
 
 def _add_values(entries: "RepeatedCompositeFieldContainer[pb.Value]", values: Iterable[Value]) -> None:
