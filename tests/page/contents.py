@@ -1,5 +1,9 @@
 """Writes to the page, and reads what it shows."""
 
+import base64
+import json
+import zlib
+
 from tests.places import ROOT
 
 WIDTHS = (1400, 1000, 400)
@@ -88,3 +92,40 @@ def findings(tab):
     tab.evaluate("Promise.allSettled(document.getAnimations().map((animation) => animation.finished))")
     found = Axe().run(tab).response["violations"]
     return [(one["id"], [node["html"][:200] for node in one["nodes"]]) for one in found]
+
+
+def drop_file(tab, file):
+    """Drag a file of this machine onto the editor, through the browser's own handling of drags."""
+    box = tab.locator("#sheet").bounding_box()
+    data = {"items": [], "files": [str(file)], "dragOperationsMask": 1}
+    session = tab.context.new_cdp_session(tab)
+    for step in ("dragEnter", "dragOver", "drop"):
+        session.send("Input.dispatchDragEvent", {"type": step, "x": box["x"] + 99, "y": box["y"] + 30, "data": data})
+
+
+def recent_texts(tab):
+    """Open each text of the menu of recent texts, and return them."""
+    menu = tab.get_by_label("Recent texts")
+    texts = []
+    for key in menu.locator("option:not([value=''])").evaluate_all("all => all.map((option) => option.value)"):
+        menu.select_option(key)
+        texts.append(text_of(tab))
+    return texts
+
+
+def new_tab(context, url):
+    """Open the page in another tab, and wait for its first answer."""
+    tab = context.new_page()
+    tab.goto(url)
+    tab.locator("#answer[aria-busy=false]").wait_for()
+    return tab
+
+
+def stored_by(tab):
+    """Return all that the browser keeps for a tab, as one text."""
+    return tab.evaluate("JSON.stringify([{ ...localStorage }, { ...sessionStorage }, location.href])")
+
+
+def packed(state):
+    """A state as a link contains it."""
+    return base64.urlsafe_b64encode(zlib.compress(json.dumps(state).encode())).decode().rstrip("=")

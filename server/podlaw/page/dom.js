@@ -11,6 +11,10 @@ export function h(name, attributes, ...children) {
   return element;
 }
 
+export function byId(id) {
+  return document.getElementById(id);
+}
+
 const openedByKey = new Map();
 
 /** Returns a `details` element, opened or closed as a person has left the one that had its key. */

@@ -1,38 +1,39 @@
-// Keeps the state of the page in the browser: for this tab, and a person's own text also for new tabs.
+// The draft of this tab, which a reload finds: its state, and the steps of Undo and Redo.
+//
+// Only a tab itself can delete its draft. So each draft has a copy of a mark that all tabs share, and Clear deletes the
+// shared mark. The other tabs notice that at once, or when they next load the page.
 
-export const THIS_TAB = "sessionStorage";
-export const ALL_TABS = "localStorage";
-const TEXT = "podlaw.text"; // apart from the settings, because JSON could double its size
-const SETTINGS = "podlaw.settings";
+import { ALL_TABS, readState, readValue, removeAll, removeState, THIS_TAB, writeState, writeValue } from "./stores.js";
 
-/** Returns the state in a storage, or null if there is none. */
-export function loadDraft(storage) {
-  try {
-    const text = window[storage].getItem(TEXT);
-    return text === null ? null : { ...JSON.parse(window[storage].getItem(SETTINGS)), text };
-  } catch {
-    return null; // the browser forbids storage
-  }
+const MARK = "mark";
+const STEPS = "steps";
+
+/** Returns the `state` and the `steps` of this tab, or null if it has no draft. */
+export function loadDraft() {
+  dropClearedDraft();
+  const state = readState(THIS_TAB);
+  return state && { state, steps: readValue(THIS_TAB, STEPS) };
 }
 
-/** Stores a state, and returns whether a reload will find it. A state without a text removes the draft. */
-export function saveDraft(state) {
-  // An example or a link must not replace what the person wrote, until they edit it.
-  if (state.origin === "user") store(ALL_TABS, state);
-  return store(THIS_TAB, state) || !state.text;
+export function saveDraft(state, steps) {
+  if (!readValue(THIS_TAB, MARK)) {
+    if (!readValue(ALL_TABS, MARK)) writeValue(ALL_TABS, MARK, String(Math.random()));
+    writeValue(THIS_TAB, MARK, readValue(ALL_TABS, MARK));
+  }
+  writeValue(THIS_TAB, STEPS, steps);
+  if (!writeState(THIS_TAB, state)) removeState(THIS_TAB); // a reload must not show an earlier text instead
 }
 
-function store(storage, { text, ...settings }) {
-  try {
-    if (text) {
-      window[storage].setItem(TEXT, text);
-      window[storage].setItem(SETTINGS, JSON.stringify(settings));
-    } else {
-      window[storage].removeItem(TEXT);
-      window[storage].removeItem(SETTINGS);
-    }
-    return true;
-  } catch {
-    return false; // the storage is forbidden or full
-  }
+/** Deletes the draft of this tab if another tab has cleared the stored texts, and returns whether it has. */
+export function dropClearedDraft() {
+  const mark = readValue(THIS_TAB, MARK);
+  const isCleared = Boolean(mark) && mark !== readValue(ALL_TABS, MARK);
+  if (isCleared) removeAll(THIS_TAB);
+  return isCleared;
+}
+
+/** Deletes the recent texts, and the drafts of all tabs. */
+export function clearStoredTexts() {
+  removeAll(ALL_TABS);
+  removeAll(THIS_TAB);
 }

@@ -1,4 +1,4 @@
-// The editor: its line numbers, the links to its lines, and how much text it takes.
+// The editor: its line numbers, the links to its lines, how much text it takes, and the status below it.
 
 import { h } from "./dom.js";
 
@@ -11,6 +11,16 @@ const sheet = document.getElementById("sheet");
 /** Whether the editor can show a text. */
 export function fits(text) {
   return text.length <= MAX_TEXT && text.split("\n", MAX_LINES + 1).length <= MAX_LINES;
+}
+
+/** Returns a text as the editor would contain it. */
+export function withEditorLineBreaks(text) {
+  return text.replaceAll(/\r\n?/g, "\n");
+}
+
+/** Says what came of the latest action. */
+export function tell(...content) {
+  document.getElementById("status").replaceChildren(...content);
 }
 
 /** Numbers the lines of the editor, and makes it as high as its text. */

@@ -7,6 +7,7 @@ from typing import Final
 import msgspec
 
 from podlaw.cli.output.closing import limit_range_advice
+from podlaw.cli.output.data import yaml_text
 from podlaw.cli.output.page_data import page_data
 from podlaw.cli.page.fixing import fix_object
 from podlaw.cli.page.reading import is_choice_outdated, read_text
@@ -44,7 +45,16 @@ def answer_evaluate(job: Job, policies: Sequence[Policy], is_cancelled: IsCancel
     answers, message = answered.answers, answered.message(documents)
     advice = _ADD_LIMIT_RANGE if limit_range_advice(answers, documents) else ""
     data = page_data(message, answers, documents, advice) | {"namespace": request.namespace}
+    for card, answer in zip(data["objects"], message.objects, strict=True):
+        card["storedAsYaml"] = _write_stored(answer)
     return JobResult(json.dumps(data).encode())
+
+
+def _write_stored(answer: pb.ObjectAnswer) -> str:
+    """Return an object as Kubernetes stores it, in YAML; "" if it is rejected, or of a kind that gets no defaults."""
+    candidates = (answer.verdict.pod, answer.verdict.persistent_volume_claim, *answer.verdict.limit_ranges)
+    stored = next((candidate.text for candidate in candidates if candidate.text), "")
+    return yaml_text(json.loads(stored)) if stored and answer.outcome != pb.ADMISSION_REJECTED else ""
 
 
 def answer_fix(job: Job, policies: Sequence[Policy], is_cancelled: IsCancelled, _: object) -> JobResult:
