@@ -102,10 +102,18 @@ def test_a_fix_that_the_command_leaves_needs_a_decision(tab, tmp_path):
 def test_a_fix_that_would_change_another_field_is_not_written(tab):
     text = pod("p", "{requests: {cpu: &cpu 50m}}, env: [{name: CPU, value: *cpu}]") + MINIMUM
     write_rejected(tab, text)
-    tab.get_by_role("button", name="Apply the fix").click()
-    tab.locator(".fix", has_text="through a YAML alias").wait_for()
+    assert "through a YAML alias" in tab.locator(".fix").inner_text()
     assert tab.locator(".fix button").count() == 0
-    assert text_of(tab) == text
+
+
+@pytest.mark.parametrize("request_of_both", ["50m", "100m"], ids=["risky", "safe"])
+def test_a_fix_for_one_of_two_containers_that_share_an_anchor_has_no_button(tab, request_of_both):
+    minimum = limit_range("min: {cpu: 300m}").replace("Container", "Pod")
+    writable = pod("writable", LOW, "{requests: {cpu: 200m}}")
+    write_rejected(tab, SHARED.format(f"      requests: {{cpu: {request_of_both}}}") + writable + minimum)
+    shared, other = (tab.locator(f"[data-title='Pod shop/{name}'] .fix") for name in ("p", "writable"))
+    assert "Make this change by hand" in shared.inner_text()
+    assert [shared.locator("button").count(), other.locator("button").count()] == [0, 1]
 
 
 def test_a_fix_without_a_server_says_so(unwatched_tab):

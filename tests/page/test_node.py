@@ -1,5 +1,6 @@
 """The node on the page and in its report: eviction order, cgroup values and local storage."""
 
+import json
 import re
 import subprocess
 import sys
@@ -153,3 +154,64 @@ def test_the_order_names_its_rules(tab):
 def test_a_warning_is_not_quoted_as_if_kubernetes_said_it(tab):
     write(tab, POTATO.read_text())
     assert tab.locator("[data-finding='storage/volume-above-budget']").inner_text().count("can never reach") == 1
+
+
+def storing(name, limit, kind="Pod"):
+    resources = {"requests": {"memory": "64Mi", "ephemeral-storage": "1Mi"}, "limits": limit}
+    spec = {"containers": [{"name": name, "image": "a:1", "resources": resources}]}
+    if kind != "Pod":
+        spec = {"template": {"spec": spec | {"restartPolicy": "Never"}}}
+    api_version = "v1" if kind == "Pod" else "batch/v1"
+    return json.dumps({"apiVersion": api_version, "kind": kind, "metadata": {"name": "p"}, "spec": spec})
+
+
+def enter_disk_usage(tab, usage):
+    tab.get_by_role("button", name="Eviction order").click()
+    tab.get_by_label("Signal").select_option("nodefs.available")
+    tab.get_by_label(re.compile("Usage of .* container")).fill(usage)
+    heading(tab, "Kubernetes admits")
+
+
+def test_a_slider_reaches_beyond_the_limit(tab):
+    write(tab, storing("a", {"memory": "8Gi", "ephemeral-storage": "40Gi"}))
+    heading(tab, "Pod default/p")
+    tab.get_by_role("button", name="Eviction order").click()
+    tab.get_by_label("Slider for default/p memory").press("End")
+    heading(tab, "Pod default/p")
+    assert "OOMKilled" in tab.locator("#order").inner_text()
+    tab.get_by_label("Signal").select_option("nodefs.available")
+    tab.get_by_label("Slider for default/p container a").press("End")
+    heading(tab, "but evicts it")
+
+
+def test_a_usage_is_shown_in_every_view_and_ends_with_its_pod(tab):
+    write(tab, storing("a", {"ephemeral-storage": "6Gi"}))
+    heading(tab, "Pod default/p")
+    enter_disk_usage(tab, "7Gi")
+    tab.get_by_role("button", name="Step by step").click()
+    heading(tab, "but evicts it")
+    assert "default/p container a 7Gi" in tab.locator("#notes").inner_text()
+    write(tab, storing("a", {"ephemeral-storage": "5Gi"}))
+    heading(tab, "Pod default/p")
+    assert tab.locator("#summary").inner_text() == "Kubernetes admits Pod default/p"
+    assert "7Gi" not in tab.locator("#notes").inner_text()
+
+
+def test_rounding_does_not_hide_that_a_usage_is_above_its_limit(tab):
+    write(tab, storing("a", {"ephemeral-storage": "6Gi"}, kind="Job"))
+    heading(tab, "Job default/p")
+    enter_disk_usage(tab, "6145Mi")
+    assert tab.locator(".key li").all_inner_texts() == ["request 1Mi", "usage 6145Mi", "limit 6Gi"]
+    assert tab.locator("#summary").inner_text() == "Kubernetes admits the Pods of Job default/p, but evicts them"
+    tab.get_by_role("button", name="Local storage").click()
+    assert "✗ 6145Mi of 6Gi" in tab.locator(".storage").inner_text()
+
+
+def test_a_long_name_stays_in_its_card_on_a_phone(tab):
+    tab.set_viewport_size({"width": 390, "height": 800})
+    write(tab, storing("n" * 63, {"ephemeral-storage": "6Gi"}))
+    heading(tab, "Pod default/p")
+    for view in ("Step by step", "Local storage", "On the node"):
+        tab.get_by_role("button", name=view).click()
+        wider = "all => all.filter((one) => one.scrollWidth > one.clientWidth).map((one) => one.className)"
+        assert tab.locator("html, .card, .card .scroll").evaluate_all(wider) == [], view

@@ -3,39 +3,9 @@
 import pytest
 
 from tests.page.contents import heading, write
+from tests.page.manifests import deployment, limit_range
 
 pytestmark = pytest.mark.browser
-
-
-def deployment(namespace="", replicas=1):
-    return f"""\
-apiVersion: apps/v1
-kind: Deployment
-metadata: {{name: web, namespace: "{namespace}"}}
-spec:
-  replicas: {replicas}
-  selector: {{matchLabels: {{app: web}}}}
-  template:
-    metadata: {{labels: {{app: web}}}}
-    spec:
-      containers:
-      - {{name: app, image: "a:1", resources: {{limits: {{cpu: 350m, memory: 1Gi}}}}}}
-"""
-
-
-def limit_range(namespace, maximum):
-    return f"""\
----
-apiVersion: v1
-kind: LimitRange
-metadata: {{name: limits, namespace: "{namespace}"}}
-spec:
-  limits:
-  - type: Container
-    max: {{cpu: {maximum}}}
-    defaultRequest: {{cpu: 10m}}
-    default: {{cpu: 100m}}
-"""
 
 
 def quota(cpu):
@@ -44,6 +14,12 @@ def quota(cpu):
         f"---\n{{apiVersion: v1, kind: ResourceQuota, metadata: {metadata}, spec: {{hard: {{limits.cpu: {cpu}}}}}}}\n"
     )
 
+
+UNSETTLED = """\
+kind: Pod
+metadata: {name: unsettled, namespace: prod}
+spec: {containers: [{name: a, image: "a:1", resources: {limits: {cpu: 1}}}]}
+"""
 
 # The text, the headline, and the sign and the state of the Deployment.
 OUTCOMES = {
@@ -69,6 +45,11 @@ OUTCOMES = {
     ),
     "short quota": (
         deployment("shop", replicas=2) + quota("500m"),
+        "A quota is too small: some Pods of Deployment shop/web will be missing",
+        ["✗", "admitted, but short of quota"],
+    ),
+    "short quota beside a doubt": (
+        deployment("shop", replicas=2) + quota("500m") + "---\n" + UNSETTLED + limit_range("", "400m"),
         "A quota is too small: some Pods of Deployment shop/web will be missing",
         ["✗", "admitted, but short of quota"],
     ),
@@ -132,3 +113,11 @@ def test_a_bad_quantity_in_a_limit_range_links_to_its_line(tab, report):
     heading(tab, "Not checked")
     for page in (tab, report(text)):
         assert page.locator(".refusal").first.inner_text().split()[-4:] == ["or", "2Gi", "line", "19"]
+
+
+def test_a_workload_without_a_template_gets_its_card(tab, report):
+    text = "{apiVersion: batch/v1, kind: Job, metadata: {name: empty}}"
+    write(tab, text)
+    heading(tab, "Not checked")
+    for page in (tab, report(text)):
+        assert "spec.template is missing" in page.locator(".card").inner_text()

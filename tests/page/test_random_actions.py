@@ -27,7 +27,7 @@ class Person:
     """Uses the page at random, and remembers the texts that it must keep."""
 
     def __init__(self, tab, url, seed):
-        self.random = random.Random(seed)
+        self.random = random.Random(seed)  # noqa: S311 - a seed must repeat its actions
         self.context, self.url = tab.context, url
         self.tabs = [tab]
         self.log = []

@@ -25,7 +25,7 @@ from podlaw.manifests.units.subjects import LIMITING, QUOTA, Subject
 from podlaw.messages.responses.outcome import CAUSE
 from podlaw.workloads.answer import Answer
 
-_REPLACE_VARIABLE: Final = "replace it, and pipe the result to `-f -`"
+_REPLACE_VARIABLE: Final = "replace it, and check the result"
 
 
 class _Doubt(NamedTuple):

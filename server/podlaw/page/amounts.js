@@ -39,6 +39,13 @@ export function roundedBytes(count) {
   return `${Number((count / 1024 ** unit).toFixed(1))}${BINARY[unit]}`;
 }
 
+/** Returns a function that writes numbers of bytes: rounded, unless two different `counts` would then look alike. */
+export function bytesToCompare(counts) {
+  const different = new Set(counts.map(Number).filter(Number.isFinite));
+  const rounded = new Set([...different].map(roundedBytes));
+  return rounded.size < different.size ? bytes : roundedBytes;
+}
+
 /** Whether the amounts of a resource are bytes. */
 export function isInBytes(resource) {
   return /(memory|storage|hugepages-\w+)$/.test(resource);

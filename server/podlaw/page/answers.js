@@ -2,17 +2,25 @@
 
 /** The states of objects in words, those with trouble first. */
 export const STATES = {
-  failed: "not checked",
   refused: "rejected",
   short: "admitted, but short of quota",
+  failed: "not checked",
   warned: "admitted, with warnings",
   admitted: "admitted",
 };
 const ORDER = Object.keys(STATES);
 
+/** Returns the key in STATES for the server's outcome of an object. Only a short quota fails one that is admitted. */
+export function stateOf({ outcome, fails, ownFindings }) {
+  if (outcome === "ADMISSION_REJECTED") return "refused";
+  if (outcome !== "ADMISSION_ADMITTED") return "failed";
+  if (fails) return "short";
+  return ownFindings.length ? "warned" : "admitted";
+}
+
 /** Returns the objects to show, those with trouble first. */
 export function ordered(objects) {
-  return objects.filter(({ isShown }) => isShown).sort((one, other) => ORDER.indexOf(one.state) - ORDER.indexOf(other.state));
+  return objects.filter(({ isShown }) => isShown).sort((one, other) => ORDER.indexOf(stateOf(one)) - ORDER.indexOf(stateOf(other)));
 }
 
 /** Says what differs in another version of Kubernetes; values are shown in their table. */

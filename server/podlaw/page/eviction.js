@@ -1,6 +1,6 @@
 // The eviction order of a node: a bar for each Pod, and the reason for its place.
 
-import { roundedBytes } from "./amounts.js";
+import { bytesToCompare } from "./amounts.js";
 import { bar, h, sentence } from "./dom.js";
 
 /** Returns the name of a Pod on a node, with its namespace. */
@@ -60,7 +60,8 @@ function doubts(pods) {
 
 function rankedPod({ pod, rank, reason, resource, request, usage, limit, priority }, percent) {
   const isCount = ["inodes", "pids"].includes(resource);
-  const format = (amount) => (isCount ? `${amount} ${resource}` : roundedBytes(Number(amount)));
+  const size = bytesToCompare([request, usage, limit]);
+  const format = (amount) => (isCount ? `${amount} ${resource}` : size(Number(amount)));
   const within = isCount ? Number(usage ?? 0) : Math.min(usage ?? 0, request);
   const excess = (usage ?? 0) - within;
   const isKilled = resource === "memory" && Number(usage) > Number(limit);

@@ -7,12 +7,13 @@ import { tell } from "./editor.js";
 import { replaceText } from "./inputs.js";
 import { state } from "./state.js";
 
-/** Returns the button of an object's fix. Once the server has declined to write it, says why after `show()`. */
+/** Returns the button of an object's fix. If the server has declined to write it, says why; `show` draws that. */
 export function fixControls(object, { changes, isRisky }, answers, show) {
   const button = (kind, title, onclick) => h("button", { type: "button", class: kind, onclick }, title);
   const anyway = `${verbOf(changes)} it anyway`;
   const { declined } = object;
-  if (declined && !declined.text) return h("p", {}, `Make this change by hand: ${declined.objection}.`);
+  const obstacle = declined && !declined.text ? declined.objection : object.obstacle;
+  if (obstacle) return h("p", {}, `Make this change by hand: ${obstacle}.`);
   if (declined) {
     const reason = h("p", {}, `podlaw leaves this change to you: ${declined.objection}.`);
     return [reason, button("", anyway, () => writeFix(declined.text, answers))];

@@ -120,6 +120,7 @@ function watchEditor() {
   });
   editor.addEventListener("input", ({ inputType }) => {
     const returnsToKeptText = /^history/.test(inputType) && isKept(editor.value);
+    if (replacesMost) state.usage = ""; // it was entered for other Pods, even if they have the same names
     edit(replacesMost || returnsToKeptText);
     page.changed();
   });
@@ -127,6 +128,7 @@ function watchEditor() {
     const text = event.clipboardData.getData("text");
     if (fits(text)) {
       state.namespace = ""; // it was chosen for other manifests
+      if (/\bkind\b/.test(text)) state.usage = ""; // a whole object, and not just a value
     } else {
       event.preventDefault();
       page.fail(TOO_LARGE);

@@ -1,6 +1,6 @@
 // A Pod on a node: its QoS class, whether it fits, and the OOM scores and cgroup values of its containers.
 
-import { isInBytes, number, roundedBytes, shortSize } from "./amounts.js";
+import { bytesToCompare, isInBytes, number, roundedBytes, shortSize } from "./amounts.js";
 import { h, table } from "./dom.js";
 
 const optionalBytes = (count) => count && roundedBytes(Number(count));
@@ -50,7 +50,8 @@ function fitOf({ fits, reasons, resources, isNodeEmpty }, nodeName, title) {
 
 function amountOf(row, column) {
   const count = number(row[column]);
-  return isInBytes(row.resource) && count > 0 ? roundedBytes(count) : row[column];
+  const size = bytesToCompare([row.requested, row.free].map(number));
+  return isInBytes(row.resource) && count > 0 ? size(count) : row[column];
 }
 
 function namedRows(rows) {

@@ -1,6 +1,6 @@
 // A report: the answers are in the page itself.
 
-import { notes, ordered, STATES } from "./answers.js";
+import { notes, ordered, stateOf, STATES } from "./answers.js";
 import { counted, h } from "./dom.js";
 import { unpacked } from "./packing.js";
 import { card, offered, viewButtons } from "./views.js";
@@ -10,12 +10,12 @@ const report = await unpacked(find("data").textContent);
 const objects = ordered(report.objects);
 const chosen = { view: "steps", rules: "hidden", state: "", text: "" };
 const tools = (object) => ({
-  file: h("small", {}, `${object.place.file}:${object.place.line}`),
+  file: object.place && h("small", {}, `${object.place.file}:${object.place.line}`), // one without a template has no place
   memory: () => find("objects").dataset.node,
   place: (place) =>
     place &&
-    h("span", {}, `${place.file === object.place.file ? "line " : `${place.file.split("/").at(-1)}:`}${place.line}`),
-  isOpen: () => object.fails || ["failed", "short"].includes(object.state),
+    h("span", {}, `${place.file === object.place?.file ? "line " : `${place.file.split("/").at(-1)}:`}${place.line}`),
+  isOpen: () => object.fails || stateOf(object) === "failed",
 });
 
 function change(key, value) {
@@ -28,10 +28,10 @@ function change(key, value) {
 function isShown(object) {
   const text = JSON.stringify([
     object.title,
-    object.place.file,
+    object.place?.file,
     object.verdict?.findings.map((one) => [one.name, one.summary]),
   ]);
-  return (!chosen.state || object.state === chosen.state) && text.toLowerCase().includes(chosen.text.toLowerCase());
+  return (!chosen.state || stateOf(object) === chosen.state) && text.toLowerCase().includes(chosen.text.toLowerCase());
 }
 
 function render() {
@@ -43,9 +43,9 @@ function render() {
   find("objects").replaceChildren(...shown.map((one) => card(one, found.view, tools(one))));
 }
 
-const states = Object.keys(STATES).filter((state) => objects.some((one) => one.state === state));
+const states = Object.keys(STATES).filter((state) => objects.some((one) => stateOf(one) === state));
 const options = states.map((state) =>
-  h("option", { value: state }, `${STATES[state]} (${objects.filter((one) => one.state === state).length})`),
+  h("option", { value: state }, `${STATES[state]} (${objects.filter((one) => stateOf(one) === state).length})`),
 );
 find("filter").append(
   h("label", {}, "Find ", h("input", { type: "search", oninput: ({ target }) => change("text", target.value) })),

@@ -1,6 +1,6 @@
 // The local storage of a Pod: who pays for its budget, who can use it, and the checks of the kubelet.
 
-import { number, roundedBytes, shortSize } from "./amounts.js";
+import { bytesToCompare, number, shortSize } from "./amounts.js";
 import { bar, h, heading, table } from "./dom.js";
 
 /** Draws the local storage of a Pod on a node; returns null if nothing limits or requests any. */
@@ -78,6 +78,7 @@ function memoryVolumeRow({ part, limit }, size, nodeName) {
 function checkRow({ part, limit, used, isOver, toChange }, span) {
   const [most, usage] = [limit, used].map(number);
   const bars = [span("uses", 0, most), span("pays", 0, Math.min(usage, most)), span("above", most, usage)];
-  const amount = `${isOver ? "✗" : "✓"} ${roundedBytes(usage)} of ${shortSize(limit)}`;
+  const size = bytesToCompare([usage, most]);
+  const amount = `${isOver ? "✗" : "✓"} ${size(usage)} of ${size(most)}`;
   return storageRow(part, amount, [toChange && `needs ${toChange}`], bars);
 }

@@ -54,11 +54,20 @@ function statistics(pod, used) {
   };
 }
 
+/** Returns the entered amounts that belong to these Pods, such as "shop/a memory 1Gi". */
+export function usageOf(pods, usage) {
+  const names = pods.flatMap((pod) => partsOf(pod).map((part) => `${podName(pod)} ${part}`));
+  const entered = [...new URLSearchParams(usage)].filter(([name, amount]) => amount && names.includes(name));
+  return entered.map((entry) => entry.join(" "));
+}
+
 /** Returns the name and the range of each amount that one can enter for a signal. */
 export function usageFields(pods, signal) {
   const { resource, range } = SIGNALS.get(signal);
   return pods.flatMap((pod) => {
-    const max = Math.max(range, 2 * (byteCount(pod.requests[resource]) ?? 0));
+    const amounts = [pod, ...pod.containers].flatMap(({ requests, limits }) => [requests[resource], limits[resource]]);
+    const sizeLimits = resource === MEMORY ? [] : (pod.storage?.uses ?? []).map(({ limit }) => limit);
+    const max = Math.max(range, ...[...amounts, ...sizeLimits].map((amount) => 2 * (byteCount(amount) ?? 0)));
     return partsOf(pod)
       .filter((part) => (part === MEMORY) === (resource === MEMORY))
       .map((part) => ({ name: `${podName(pod)} ${part}`, max }));

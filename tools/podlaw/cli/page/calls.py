@@ -9,7 +9,7 @@ import msgspec
 from podlaw.cli.output.closing import limit_range_advice
 from podlaw.cli.output.data import yaml_text
 from podlaw.cli.output.page_data import page_data
-from podlaw.cli.page.fixing import fix_object
+from podlaw.cli.page.fixing import find_unwritable, fix_object
 from podlaw.cli.page.reading import is_choice_outdated, read_text
 from podlaw.engine import Policy, RequestError, UnsupportedRequest
 from podlaw.messages.encoding import decode
@@ -45,8 +45,10 @@ def answer_evaluate(job: Job, policies: Sequence[Policy], is_cancelled: IsCancel
     answers, message = answered.answers, answered.message(documents)
     advice = _ADD_LIMIT_RANGE if limit_range_advice(answers, documents) else ""
     data = page_data(message, answers, documents, advice) | {"namespace": request.namespace}
-    for card, answer in zip(data["objects"], message.objects, strict=True):
-        card["storedAsYaml"] = _write_stored(answer)
+    obstacles = find_unwritable("".join(file.text for file in request.files), answers, range(len(answers)))
+    for index, card in enumerate(data["objects"]):
+        card.update(storedAsYaml=_write_stored(message.objects[index]), obstacle=obstacles.get(index))
+        card.update(identity=answers[index].subject.identity, line=answers[index].subject.line)
     return JobResult(json.dumps(data).encode())
 
 

@@ -1,5 +1,6 @@
 """Runs ``--fix`` on the text of the page's editor, which stays in memory."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from pathlib import Path
 from typing import Final
@@ -35,8 +36,11 @@ class Fix:
 class _EditorText(WritableFiles):
     def __init__(self, text: str) -> None:
         super().__init__([str(_FILE)], Settings(), will_save=False)
-        self._originals[_FILE] = text.encode()
+        self._data = text.encode()
         self.label = lambda path: "the text"  # noqa: ARG005
+
+    def original(self, file: Path) -> bytes:  # noqa: ARG002 - whatever its name, the only file is the text
+        return self._data
 
 
 def fix_object(text: str, index: int, options: pb.EvaluateManifestsRequest, client: LocalClient) -> Fix:
@@ -60,14 +64,24 @@ def fix_object(text: str, index: int, options: pb.EvaluateManifestsRequest, clie
     reasons = [unfixed.reason for unfixed in plan.unfixed if unfixed.answer is plan.after.answers.get(key)]
     if not reasons or any(changed.old is answer for changed in plan.changed):
         return Fix(text=plan.draft.files[_FILE].decode())
-    return _follow_advice(answer, files, objection=reasons[0])
+    return _follow_advice([answer], files, objection=reasons[0])
 
 
-def _follow_advice(answer: Answer, files: WritableFiles, objection: str) -> Fix:
-    """Write the advice about one object, for a person who decides against the ``objection``."""
+def find_unwritable(text: str, answers: Sequence[Answer], indices: Sequence[int]) -> dict[int, str]:
+    """Return why the advice about some answers cannot be written, by their indices. Each try reads the whole text."""
+    fix = _follow_advice([answers[index] for index in indices], _EditorText(text), objection="")
+    if not fix.objection:
+        return {}
+    if len(indices) == 1:
+        return {indices[0]: fix.objection}
+    return find_unwritable(text, answers, indices[::2]) | find_unwritable(text, answers, indices[1::2])
+
+
+def _follow_advice(answers: Sequence[Answer], files: WritableFiles, objection: str) -> Fix:
+    """Write the advice about objects, for a person who decides against the ``objection``."""
     try:
-        proposal = proposal_for(answer, Draft(folder=None), files)
-        contents = with_proposals({}, [proposal], files)
+        proposals = [proposal_for(answer, Draft(folder=None), files) for answer in answers]
+        contents = with_proposals({}, proposals, files)
     except (NoProposal, RewriteError) as error:
         return Fix(objection=str(error))
-    return Fix(contents.get(_FILE, b"").decode(), objection)
+    return Fix(b"".join(contents.values()).decode(), objection)

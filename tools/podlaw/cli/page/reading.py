@@ -2,6 +2,7 @@
 
 from podlaw.engine import Policy
 from podlaw.manifests.problems.namespace_hints import list_named_namespaces
+from podlaw.manifests.reach.doubt_texts import FOR_REQUESTS
 from podlaw.manifests.reach.doubts import Reach
 from podlaw.manifests.units.contents import Documents
 from podlaw.v1 import policy_pb2 as pb
@@ -11,7 +12,7 @@ from podlaw.workloads.response import read_files
 def read_text(request: pb.EvaluateManifestsRequest, policy: Policy) -> Documents:
     """Return the objects in the files of a request, with the doubts about their constraints."""
     documents = read_files(request, policy)
-    Reach([documents]).note_doubts()
+    Reach([documents], FOR_REQUESTS).note_doubts()
     return documents
 
 
