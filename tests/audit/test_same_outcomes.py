@@ -12,9 +12,8 @@ from podlaw.manifests.json_path import changed
 from podlaw.workloads import local_client
 from tests.audit.objects import ANNOTATED_POD, BOUNDS, DEFAULTED, LARGE, NEEDS_300M, ORDERS, replica, save, stored
 from tests.builders import container, deployment, limit_range, node, pod, quota, within
-from tests.places import ROOT
+from tests.situations import SITUATIONS, list_situations
 
-SITUATIONS = ROOT / "tests/situations"
 SEED = 171
 _LISTS = ("pods", "persistentVolumeClaims", "limitRanges", "resourceQuotas", "others")
 
@@ -22,13 +21,6 @@ DIFFERENCES = {
     "namespaces/injection.yaml": {"default/orders": "an audit reports a missing sidecar as a warning about namespaces"},
 }
 """The objects of each situation whose outcome differs, with the reason. See also `test_an_intended_difference`."""
-
-
-def list_situations():
-    """Return each file of objects, and each folder that has several."""
-    files = [file for file in SITUATIONS.rglob("*") if file.suffix in (".yaml", ".json") and file.stem != "expected"]
-    folders = {file.parent for file in files} - {SITUATIONS / "namespaces", SITUATIONS / "advice"}
-    return sorted(str(path.relative_to(SITUATIONS)) for path in (*files, *folders))
 
 
 def name_of(title):

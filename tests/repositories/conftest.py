@@ -2,8 +2,12 @@
 
 import os
 import shutil
+from pathlib import Path
 
 import pytest
+import yaml
+
+from podlaw.repositories.inputs.programs import Runner
 
 
 @pytest.fixture(autouse=True)
@@ -28,3 +32,33 @@ def repository(podlaw, tmp_path, monkeypatch):
         return podlaw(*command.split(), *(() if "-f" in arguments else ("-f", ".")), *arguments)
 
     return run
+
+
+def built(folder, root):
+    """Yield the resources of a kustomization, each with its origin."""
+    for name in yaml.safe_load((folder / "kustomization.yaml").read_text())["resources"]:
+        path = (folder / name).resolve()
+        if path.is_dir():
+            yield from built(path, root)
+            continue
+        for value in yaml.safe_load_all(path.read_text()):
+            origin = f"  annotations:\n    config.kubernetes.io/origin: |\n      path: {os.path.relpath(path, root)}\n"
+            yield yaml.safe_dump(value).replace("\nmetadata:\n", f"\nmetadata:\n{origin}")
+
+
+@pytest.fixture
+def rendered(monkeypatch):
+    """Mocks of Helm and Kustomize. Returns what Helm prints for each Kubernetes version; by default, the template."""
+    texts = {}
+
+    def run(runner, command, _on_failure):
+        if command[0] == "kustomize":
+            return "---\n".join(built(runner.folder, runner.folder)).encode()
+        given = (text for version, text in texts.items() if version in " ".join(command[:-1]))
+        text = next(given, Path(command[-1], "templates/web.yaml").read_text())
+        return f"---\n# Source: web/templates/web.yaml\n{text}".encode() if text else b""
+
+    monkeypatch.setattr(Runner, "run", run)
+    for module in ("charts", "kustomizations"):
+        monkeypatch.setattr(f"podlaw.repositories.renderers.{module}.installed", lambda name: name)
+    return texts

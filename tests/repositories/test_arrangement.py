@@ -1,0 +1,86 @@
+"""A verdict depends on the objects alone: not on their order, their files, or an object of another namespace."""
+
+import json
+import os
+import random
+import shutil
+from pathlib import Path
+
+import pytest
+import yaml
+
+from tests.builders import container, deployment, limit_range, quota, within
+from tests.repetition import long_except
+from tests.repositories.manifests import CHART
+
+SEED = int(os.environ.get("SEED", "1"))
+
+pytestmark = pytest.mark.usefixtures("rendered")
+
+
+def budget(hard, name="budget"):
+    return {key: value for key, value in quota(hard, name=name).items() if key != "status"}
+
+
+def charts(*workloads):
+    """Return a chart for each workload."""
+    files = {}
+    for workload in workloads:
+        folder = workload["metadata"]["name"]
+        files |= {f"{folder}/Chart.yaml": CHART, f"{folder}/templates/web.yaml": yaml.safe_dump(workload)}
+    return files
+
+
+@pytest.fixture
+def verdict(repository):
+    """Return the status and outcome for some fixed files, and for further files with these lists of objects."""
+
+    def ask(fixed, *files):
+        shutil.rmtree(Path("plain"), ignore_errors=True)
+        plain = {f"plain/{number}.yaml": yaml.safe_dump_all(objects) for number, objects in enumerate(files)}
+        ran = repository(fixed | plain, "-o", "json")
+        return ran.status, json.loads(ran.out)["outcome"]
+
+    return ask
+
+
+@pytest.mark.parametrize("step", [1, -1], ids=["LimitRange first", "quota first"])
+@pytest.mark.parametrize(("pods", "expected"), [("1", (1, "not checked")), ("2", (0, "admitted"))])
+def test_two_charts_without_a_namespace_may_share_a_quota(verdict, step, pods, expected):
+    files = charts(within("", deployment(name="web")), within("", deployment(name="api")))
+    constraints = [limit_range(default={"memory": "256Mi"}), budget({"pods": pods})]
+    assert verdict(files, constraints[::step]) == expected
+
+
+def random_workload(dice, name):
+    resources = dice.choice([{}, {"limits": {"memory": "256Mi"}}, {"limits": {"memory": "768Mi"}}])
+    workload = deployment(container(**resources), name=name, replicas=dice.randrange(3))
+    return within(dice.choice(["shop", "shop", ""]), workload)
+
+
+def random_constraints(dice):
+    choices = [
+        limit_range("defaults", default={"memory": dice.choice(["128Mi", "512Mi"])}),
+        limit_range("bounds", max={"memory": dice.choice(["512Mi", "1Gi"])}),
+        budget({"pods": dice.choice(["2", "3", "9"])}, "pods"),
+        budget({"limits.memory": dice.choice(["1Gi", "2Gi", "8Gi"])}, "memory"),
+    ]
+    return [within(dice.choice(["shop", "shop", "shop", "blog"]), item) for item in dice.sample(choices, 3)]
+
+
+@pytest.mark.parametrize("number", long_except(range(24), [0]))
+def test_a_random_set_keeps_its_verdict(verdict, number):
+    dice = random.Random(f"{SEED}/{number}")  # noqa: S311 - it only picks inputs
+    workloads = [random_workload(dice, name) for name in ("web", "api", "db")]
+    in_charts = dice.randrange(4)
+    fixed, objects = charts(*workloads[:in_charts]), [*workloads[in_charts:], *random_constraints(dice)]
+    first = verdict(fixed, objects)
+
+    assert verdict(fixed, objects[::-1]) == first, objects
+    dice.shuffle(objects)
+    assert verdict(fixed, *([item] for item in objects)) == first, objects
+
+    strangers = [deployment(name="stranger", replicas=9)]
+    if all("namespace" in workload["metadata"] for workload in workloads):  # any other may go to that namespace
+        strangers = [limit_range(max={"memory": "1Mi"}), budget({"pods": "0"})]
+    assert verdict(fixed, objects[:2], [within("other", item) for item in strangers], objects[2:]) == first, objects

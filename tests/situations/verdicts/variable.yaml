@@ -1,0 +1,21 @@
+# A variable hides the limit that the LimitRange bounds.
+apiVersion: v1
+kind: LimitRange
+metadata: {name: bounds, namespace: shop}
+spec:
+  limits:
+  - {type: Container, max: {memory: 1Gi}}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata: {name: web, namespace: shop}
+spec:
+  replicas: 1
+  selector: {matchLabels: {app: web}}
+  template:
+    metadata: {labels: {app: web}}
+    spec:
+      containers:
+      - name: app
+        image: app:1
+        resources: {limits: {memory: "${MEMORY}"}}
