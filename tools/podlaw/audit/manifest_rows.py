@@ -197,7 +197,7 @@ def _find_represented(changes: Sequence[Change], owners: Container[str]) -> set[
         is_harmless = not changes[position].fails and not answer.has_error
         is_reported = makers & failing or (kind == CLAIM and answer.unit in with_failing_volumes)
         is_idle = subject.owner is not None and not subject.owner.wanted
-        if is_harmless or is_reported or (is_idle and makers & present):
+        if is_reported or (kind == CLAIM and is_harmless) or (makers & present and (is_harmless or is_idle)):
             represented.add(position)
     return represented
 
