@@ -73,5 +73,5 @@ def test_manifests_get_the_warning_once(policy):
     reader = Reader("")
     for manifest in (QUOTA, linkerd(pod(APP))):
         reader.source(Source("all.json", json.dumps(manifest).encode()))
-    found = answers(reader.documents, pb.EvaluateRequest(), LocalClient(policy).ask, has_house_rules=lambda: False)
+    found = answers(reader.documents, pb.EvaluateRequest(), LocalClient(policy))
     assert [finding.name for answer in found for finding in answer.findings] == [INJECTED]

@@ -1,6 +1,7 @@
 """Variables, misspellings, and files that are no manifests."""
 
 import json
+from types import SimpleNamespace
 
 import pytest
 
@@ -128,12 +129,10 @@ def test_audit(podlaw, tmp_path, text, status, message):
 def test_an_unknown_amount_is_not_a_missing_one():
     rejection = pb.Finding(severity=pb.SEVERITY_REFUSED, reported=True, summary="Set a cpu limit")
     documents = read(POD.replace("3Gi", "1Gi, cpu: ${CPU}"))
-    (answer,) = answers(
-        documents,
-        pb.EvaluateRequest(),
-        lambda _: pb.EvaluateResponse(verdict={"findings": [rejection]}),
-        has_house_rules=lambda: False,
+    client = SimpleNamespace(
+        ask=lambda _: pb.EvaluateResponse(verdict={"findings": [rejection]}), has_rejecting_house_rules=lambda: False
     )
+    (answer,) = answers(documents, pb.EvaluateRequest(), client)
     assert (answer.outcome, answer.findings) == ("not checked", [])
 
 

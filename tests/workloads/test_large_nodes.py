@@ -15,14 +15,15 @@ from tests.builders import GI, MI, container, deployment, node, pod, summary, us
 
 def evaluated(policy, *objects):
     """Return the answers, and how many Pods of nodes were sent in all."""
-    client, sent = LocalClient(policy), []
+    sent = []
 
-    def ask(request):
-        sent.append(len(request.node.pods))
-        return client.ask(request)
+    class CountingClient(LocalClient):
+        def ask(self, request):
+            sent.append(len(request.node.pods))
+            return super().ask(request)
 
     documents = read_sources([Source("all.yaml", "\n---\n".join(map(json.dumps, objects)).encode())])
-    return answers(documents, pb.EvaluateRequest(), ask, has_house_rules=lambda: False), sum(sent)
+    return answers(documents, pb.EvaluateRequest(), CountingClient(policy)), sum(sent)
 
 
 def crowd(count, cpu="900", sizes=1000):

@@ -20,6 +20,7 @@ from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import POD, Subject, containers
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask
+from podlaw.workloads.ignoring import drop_ignored
 from podlaw.workloads.namespace_request import AMOUNTS
 from podlaw.workloads.single_objects import single_answers
 
@@ -41,10 +42,7 @@ def without_sidecar_doubt(answer: Answer) -> Answer:
     returned = _find_returned_pod(answer.subject)
     if answer.verdict is None or len(containers(returned)) <= len(containers(answer.subject.value)):
         return answer
-    verdict = deepcopy(answer.verdict)
-    del verdict.findings[:]
-    verdict.findings.extend(finding for finding in answer.findings if finding.name != INJECTED)
-    return replace(answer, verdict=verdict)
+    return replace(answer, verdict=drop_ignored(deepcopy(answer.verdict), {INJECTED}))
 
 
 def _find_returned_pod(subject: Subject) -> dict[str, Any]:

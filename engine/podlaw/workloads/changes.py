@@ -113,8 +113,7 @@ def run_pipeline(documents: Documents, request: pb.EvaluateRequest, client: Clie
     """Evaluate a copy of some documents, because the pipeline adds to them. ``options`` are those of the pipeline."""
     copy = documents_as_applied(documents, lambda subject: subject)
     copy.skipped, copy.warnings, copy.remarks = copy.skipped.copy(), copy.warnings.copy(), copy.remarks.copy()
-    answers = pipeline.answers(copy, request, client.ask, has_house_rules=client.has_rejecting_house_rules, **options)
-    return Run(copy, answers)
+    return Run(copy, pipeline.answers(copy, request, client, **options))
 
 
 def compare_runs(old: Run, new: Run) -> Comparison:

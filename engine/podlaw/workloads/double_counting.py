@@ -11,11 +11,13 @@ If not even one Pod fits beside the reported usage, the Deployment is not checke
 import json
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
+from copy import deepcopy
 from dataclasses import replace
 from fractions import Fraction
 from typing import Final
 
 from podlaw.engine.values.quantity import QuantityError, parse
+from podlaw.evaluation.doubts.withdrawal import withdraw_rejection
 from podlaw.manifests.json_path import at
 from podlaw.manifests.objects.stored_pods import is_stored
 from podlaw.manifests.units.contents import Documents
@@ -69,11 +71,8 @@ def _withdraw_rejection(answer: Answer) -> Answer:
     if not exceeded or not all(key in in_use and amount <= hard.get(key, 0) for key, amount in exceeded.items()):
         return answer
 
-    verdict = pb.Verdict()
-    verdict.CopyFrom(answer.verdict)
-    for field in ("stage", "code", "findings"):
-        verdict.ClearField(field)
-    verdict.findings.extend(finding for finding in answer.findings if finding.severity != pb.SEVERITY_REFUSED)
+    verdict = deepcopy(answer.verdict)
+    withdraw_rejection(verdict)
     return replace(answer, verdict=verdict, why_not_checked=answer.refusals[0].summary, doubt=_MAY_BE_DEPLOYED)
 
 

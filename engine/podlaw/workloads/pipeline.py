@@ -19,7 +19,7 @@ from collections.abc import Callable, Iterable, Iterator, Sequence
 from podlaw.engine import FieldViolation, RequestError
 from podlaw.manifests.units.contents import Documents
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
+from podlaw.workloads.answer import Answer, Ask, Client, RefusedQuestion
 from podlaw.workloads.constraint_trials import with_constraint_trials
 from podlaw.workloads.double_counting import with_double_counting_notes
 from podlaw.workloads.failures import mark_failures
@@ -34,10 +34,9 @@ from podlaw.workloads.trimmed_pods import with_trimmed_pods_running
 def answers(  # noqa: PLR0913 - the options are named
     documents: Documents,
     wanted: pb.EvaluateRequest,
-    ask: Ask,
+    client: Client,
     later: Sequence[pb.EvaluateRequest] = (),
     *,
-    has_house_rules: Callable[[], bool],
     node: pb.NodeState | None = None,
     report: pb.NodeReport | None = None,
     observe: Callable[[Iterable[Answer]], Iterable[Answer]] = iter,
@@ -47,16 +46,15 @@ def answers(  # noqa: PLR0913 - the options are named
     """Return the answers for all subjects, in order; in each unit, those for other objects with findings follow.
 
     :param wanted: a request without objects, whose options apply to every subject.
-    :param ask: returns the response to a request, or raises :class:`RefusedQuestion`.
     :param later: follow-up questions about each admitted Pod, as the only Pod on the question's node. A rejected Pod
         is first changed as its findings propose; if they propose nothing, it is skipped.
-    :param has_house_rules: tells whether a house rule behind ``ask`` can reject a Pod or claim.
     :param node: the node to place the Pods on, unless there are Nodes among the objects.
     :param report: is filled with the report on ``node``.
     :param observe: sees the answers for single objects, and passes them on to the later steps.
     :param knows_cluster: whether the manifests were compared with the stored objects, so that none counts twice.
     :param places_pods: whether to check that Pods fit on the nodes. Otherwise, Nodes only give the version.
     """
+    ask = client.ask
     if node is not None and node.assumed_usage:
         _check_assumed_usage(node, wanted, ask)
 
@@ -78,7 +76,7 @@ def answers(  # noqa: PLR0913 - the options are named
         results = with_double_counting_notes(results, counted)
     results = with_constraint_trials(results, tools.applied, evaluate_alone, ask)
     reported = with_statuses(results, counted, ask, explains_deaths=not knows_cluster)
-    return mark_failures(reported, documents, has_house_rules)
+    return mark_failures(reported, documents, client.has_rejecting_house_rules)
 
 
 def _check_assumed_usage(node: pb.NodeState, wanted: pb.EvaluateRequest, ask: Ask) -> None:

@@ -68,7 +68,6 @@ def evaluate_manifests(
     ``control_plane`` is the version of the API server, for a request that names no version.
     """
     documents = read_files(request, policy)
-    Reach([documents], FOR_REQUESTS).note_doubts()
     answered = answer_files(request, documents, policy, is_cancelled, control_plane)
     response = answered.message(documents)
     _add_edits(answered.answers, response.objects)
@@ -102,11 +101,7 @@ def answer_files(
     report = pb.NodeReport()
     if request.compare_with:
         options.trace = max(options.trace, pb.TRACE_LEVEL_FIRINGS)  # the trace reveals the cause of a difference
-    has_house_rules = policy.has_rejecting_house_rules
-    results = answers(
-        documents, options, client.ask, questions, has_house_rules=has_house_rules, node=node, report=report
-    )
-
+    results = answers(documents, options, client, questions, node=node, report=report)
     comparisons = []
     if request.compare_with:
         other_options = comparable_request(minor_of(policy.outline, request.compare_with))
@@ -162,6 +157,7 @@ def read_files(request: pb.EvaluateManifestsRequest, policy: Policy) -> Document
     _check_count("files", len(reader.documents.subjects), MAX_OBJECTS, "objects to evaluate")
     _check_count("questions", len(request.questions), MAX_QUESTIONS, "questions")
     reader.documents.state.user = user_input(request.user)
+    Reach([reader.documents], FOR_REQUESTS).note_doubts()
     return reader.documents
 
 

@@ -10,15 +10,15 @@ from podlaw.cli.output.closing import limit_range_advice
 from podlaw.cli.output.data import yaml_text
 from podlaw.cli.output.page_data import page_data
 from podlaw.cli.page.fixing import find_unwritable, fix_object
-from podlaw.cli.page.reading import is_choice_outdated, read_text
 from podlaw.engine import Policy, RequestError, UnsupportedRequest
+from podlaw.manifests.problems.namespace_hints import list_named_namespaces
 from podlaw.messages.encoding import decode
 from podlaw.messages.requests.status import UnreadableError
 from podlaw.server.answering import IsCancelled
 from podlaw.server.jobs import Job, JobResult
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.local_client import LocalClient
-from podlaw.workloads.response import answer_files
+from podlaw.workloads.response import answer_files, read_files
 
 _ADD_LIMIT_RANGE: Final = (
     "No LimitRange was given for these objects: to check against those of your cluster, add them to the manifests."
@@ -37,9 +37,9 @@ def answer_evaluate(job: Job, policies: Sequence[Policy], is_cancelled: IsCancel
     """Answer an ``EvaluateManifestsRequest`` with what the page shows about its files."""
     policy = policies[0]
     request = decode(job.data, pb.EvaluateManifestsRequest())
-    if is_choice_outdated(request, policy):
+    if _is_choice_outdated(request, policy):
         request.namespace = ""
-    documents = read_text(request, policy)
+    documents = read_files(request, policy)
     answered = answer_files(request, documents, policy, is_cancelled)
 
     answers, message = answered.answers, answered.message(documents)
@@ -50,6 +50,15 @@ def answer_evaluate(job: Job, policies: Sequence[Policy], is_cancelled: IsCancel
         card.update(storedAsYaml=_write_stored(message.objects[index]), obstacle=obstacles.get(index))
         card.update(identity=answers[index].subject.identity, line=answers[index].subject.line)
     return JobResult(json.dumps(data).encode())
+
+
+def _is_choice_outdated(request: pb.EvaluateManifestsRequest, policy: Policy) -> bool:
+    """Whether the namespace of a request was chosen for other manifests: these name only other namespaces."""
+    if not request.namespace:
+        return False
+    documents = read_files(pb.EvaluateManifestsRequest(files=request.files), policy)
+    named = list_named_namespaces(documents.subjects)
+    return bool(named) and request.namespace not in named
 
 
 def _write_stored(answer: pb.ObjectAnswer) -> str:

@@ -7,7 +7,6 @@ from typing import Final
 
 from podlaw.analysis.fixes.preferences import FixRules
 from podlaw.cli.fixing import DraftEvaluator
-from podlaw.cli.page.reading import read_text
 from podlaw.fixing.files import WritableFiles
 from podlaw.fixing.plans import FixPlanner
 from podlaw.fixing.proposals import NoProposal, proposal_for, with_proposals
@@ -18,6 +17,7 @@ from podlaw.repositories.inputs.settings import Settings
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
 from podlaw.workloads.local_client import LocalClient
+from podlaw.workloads.response import read_files
 
 _FILE: Final = Path("/podlaw-ui/manifests")
 """The path of the text. It is in no real folder, whose other files would count as evidence about the text."""
@@ -51,7 +51,7 @@ def fix_object(text: str, index: int, options: pb.EvaluateManifestsRequest, clie
     def run_draft(draft: Draft) -> Run:
         data = draft.files.get(_FILE) or files.original(_FILE)
         file = pb.ManifestFile(name=str(_FILE), text=data.decode())
-        documents = read_text(pb.EvaluateManifestsRequest(files=[file], namespace=options.namespace), client.policy)
+        documents = read_files(pb.EvaluateManifestsRequest(files=[file], namespace=options.namespace), client.policy)
         documents.kubernetes = options.kubernetes
         return evaluator.run(documents)
 
