@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quota-keys
-version: 0.2.2
+version: 0.2.3
 about: Limits of a ResourceQuota that do not do what their author expects.
 for each: {quota: resourceQuotas, name: keys of quota.hard}
 explain:
@@ -52,6 +52,7 @@ rules:
   warn: "{cause}. {raiseQuota(short, restNeed)}"
   explain:
     topic: '"room"'
+    lacks: lackOf(short, restNeed)
     # For screens that show several keys as a table: see "Effects" in docs/rule-language.md.
     table: quotaTable(short, restNeed)
     besideTable: besideTable(short, cause + ". Raise ", "")

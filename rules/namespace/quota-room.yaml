@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quota-room
-version: 0.7.0
+version: 0.7.1
 about: Whether the ResourceQuotas allow all replicas, and all objects together.
 
 # For example, ResourceQuota q allows 5 cpu, and a new Deployment has 6 replicas of 1 cpu each. A rolling update adds 2 more Pods.
@@ -44,6 +44,7 @@ explain:
   inTable: raises(short, need)
   besideTable: besideTable(short, cause + ". " + setOrRaise(object, short), otherWay)
   keys: join(short, " ")
+  lacks: lackOf(short, need)
   forUpdates: peakAbove(short, need)
 
 rules:
@@ -260,6 +261,10 @@ define:
         any template in demand.object.created
         where template.kind = "PersistentVolumeClaim" and exceededBy(template.quotaUsage, usedAtRest) is not empty
     is: if isStoredStatefulSet and claimsLackRoom then ", if their claims do not exist yet" else ""
+  lackOf:
+    about: By how much each of some keys is too small, as in "q/cpu=500m q/pods=2". A comparison tells by it whether a shortage gets worse.
+    given: {short: list of text, total: quantities}
+    is: join(list of key + "=" + text(amountOf(total, key) - amountOf(hard, key)) for key in short, " ")
   shortage:
     about: What is needed of the first of some keys, and what is allowed.
     given: {short: list of text, total: quantities}

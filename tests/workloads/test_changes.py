@@ -9,7 +9,7 @@ from podlaw.manifests.json_path import changed
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.response import evaluate_manifests
 from tests.audit.objects import save
-from tests.builders import claim, container, deployment, limit_range, manifest, quota
+from tests.builders import claim, container, deployment, limit_range, manifest, pod, quota
 from tests.rule_folders import write
 
 
@@ -120,3 +120,27 @@ def test_a_preview_compares_shortages_by_amount(podlaw, tmp_path, workloads, cpu
     proposed = save(tmp_path / "new.yaml", limit_range(default={"cpu": cpu, "memory": memory}))
     ran = podlaw("audit", "-f", now, "--limit-ranges", proposed)
     assert (ran.status, "✗" in ran.out) == (status, bool(status)), ran.out
+
+
+@pytest.mark.parametrize("replicas", [1, 2], ids=["beside an update", "beside a shortage"])
+@pytest.mark.parametrize(("cpu", "status"), [("2500m", 1), ("1400m", 0)])
+def test_a_workload_does_not_hide_the_shortage_of_a_hook(podlaw, tmp_path, replicas, cpu, status):
+    """The hook runs before the Deployment exists, and each of them needs more than the quota at some time."""
+    web = deployment(container(limits={"cpu": "4" if replicas == 1 else "3"}), replicas=replicas)
+    template = {"spec": pod(restartPolicy="Never")["spec"]}
+    job = manifest("Job", "migrate", "batch/v1", spec={"parallelism": 3, "template": template})
+    hook = changed(job, ("metadata", "annotations"), {"helm.sh/hook": "pre-install"})
+    now = save(tmp_path / "all.yaml", limit_range(default={"cpu": "1500m"}), quota({"limits.cpu": "4"}), web, hook)
+    proposed = save(tmp_path / "new.yaml", limit_range(default={"cpu": cpu}))
+    ran = podlaw("audit", "-f", now, "--limit-ranges", proposed)
+    assert ran.status == status, ran.out
+
+
+def test_compare_with_gives_both_versions_the_same_options(policy):
+    """Only with advice does the answer warn of the order of the LimitRanges."""
+    orders = limit_range("a", default={"cpu": "500m"}, max={"cpu": "1"}), limit_range("b", default={"cpu": "900m"})
+    files = [{"text": json.dumps(value)} for value in (*orders, pod(container(requests={"cpu": "700m"})))]
+    request = pb.EvaluateManifestsRequest(files=files, advice=True, compare_with="1.34")
+    *_, answer = evaluate_manifests(request, policy).objects
+    assert "order/random" in [finding.name for finding in answer.verdict.findings]
+    assert not answer.comparison.differences

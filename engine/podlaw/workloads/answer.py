@@ -1,7 +1,7 @@
 """The answer about one object, and how it is asked for."""
 
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, Final, Protocol
 
@@ -78,7 +78,6 @@ class Answer:
     - ``doubt`` is the name of the finding behind ``why_not_checked``, if the user's own files hold its cause.
     - ``may_count_twice`` says that a quota may lack room only because its usage already includes the manifests.
     - ``shared_findings`` names the findings that come from the check of its namespace, not from its own admission.
-    - ``lacking_quota`` is what that namespace lacks of each QUOTA/RESOURCE, in thousandths, if there are such findings.
     - ``fails_for_doubt`` says that its doubt is a failure, because no setting ignores it.
     """
 
@@ -98,7 +97,6 @@ class Answer:
     doubt: str = field(default="", repr=False, kw_only=True)
     may_count_twice: bool = field(default=False, repr=False, kw_only=True)
     shared_findings: frozenset[str] = field(default=frozenset(), repr=False, kw_only=True)
-    lacking_quota: Mapping[str, int] = field(default_factory=dict, repr=False, kw_only=True)
     fails_for_doubt: bool = field(default=False, repr=False, kw_only=True)
 
     @property

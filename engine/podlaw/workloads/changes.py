@@ -11,7 +11,7 @@ the old run had the same failure:
     a doubt fails the run        another doubt does            fails
 """
 
-from collections import defaultdict, deque
+from collections import Counter, defaultdict, deque
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from functools import cached_property
@@ -25,7 +25,7 @@ from podlaw.manifests.units.subjects import KINDS
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads import pipeline
 from podlaw.workloads.answer import Answer, Client
-from podlaw.workloads.namespace_findings import is_shortage
+from podlaw.workloads.namespace_findings import is_shortage, measure_lacking_quota
 from podlaw.workloads.versions import compare_messages
 
 
@@ -118,12 +118,11 @@ def run_pipeline(documents: Documents, request: pb.EvaluateRequest, client: Clie
 
 def compare_runs(old: Run, new: Run) -> Comparison:
     """Return a change for each object: first for those of the old run in its order, then for the others."""
-    old_shortages = _measure_shortages(old.answers)
+    old_shortages, new_shortages = _measure_shortages(old.answers), _measure_shortages(new.answers)
     changes = []
     for before, after in _pair(old.answers, new.answers):
-        lacked = old_shortages.get((after.unit, after.subject.namespace))
-        lacks_more = lacked is None or any(amount > lacked.get(key, 0) for key, amount in after.lacking_quota.items())
-        changes.append(Change(before, after, lacks_more))
+        scope = after.unit, after.subject.namespace
+        changes.append(Change(before, after, lacks_more_quota=bool(new_shortages[scope] - old_shortages[scope])))
 
     failed_before = {(notice.label, notice.name) for notice in old.documents.unchecked if notice.fails}
     new.documents.unchecked = [
@@ -160,10 +159,11 @@ def _list_shortages(answer: Answer) -> list[pb.Finding]:
     return [] if answer.may_count_twice else list(filter(is_shortage, answer.warnings))
 
 
-def _measure_shortages(answers: Iterable[Answer]) -> dict[tuple[str, str], dict[str, int]]:
-    """Return what each unit lacks in each namespace. An eased shortage can be reported with other objects."""
-    lacking: dict[tuple[str, str], dict[str, int]] = defaultdict(dict)
+def _measure_shortages(answers: Iterable[Answer]) -> dict[tuple[str, str], Counter[str]]:
+    """Return the most that each unit lacks in each namespace. An eased shortage can be reported with other objects."""
+    lacking: dict[tuple[str, str], Counter[str]] = defaultdict(Counter)
     for answer in answers:
-        if _list_shortages(answer):
-            lacking[answer.unit, answer.subject.namespace].update(answer.lacking_quota)
+        if not answer.may_count_twice:
+            for warning in answer.warnings:
+                lacking[answer.unit, answer.subject.namespace] |= Counter(measure_lacking_quota(warning))
     return lacking

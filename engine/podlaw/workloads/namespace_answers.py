@@ -9,7 +9,7 @@ namespace, so the check runs once for each *scope*: the objects that are applied
 """
 
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
 from podlaw.manifests.units.contents import Documents
@@ -36,13 +36,12 @@ class _Draft:
         """The answer without those findings. An object can be in several scopes, and each starts from this."""
         self.answer = original
 
-    def add_findings(self, findings: Sequence[pb.Finding], lacking_quota: Mapping[str, int]) -> None:
+    def add_findings(self, findings: Sequence[pb.Finding]) -> None:
         """Add the findings that no earlier scope has added."""
         known = self.answer.findings
         self.answer = replace(
             self.answer.with_findings(finding for finding in findings if finding not in known),
             shared_findings=self.answer.shared_findings | {finding.name for finding in findings},
-            lacking_quota=Counter(self.answer.lacking_quota) | Counter(lacking_quota),
         )
 
     def leave_unchecked(self, reason: str, doubt: str) -> None:
@@ -132,7 +131,7 @@ def _add_results(member: Member, drafts: list[_Draft], scope: Scope, all_drafts:
     # The findings are shown once, preferably beside a rejection.
     target = next((draft for draft in drafts if draft.answer.refused), drafts[0])
     drop_repeated_need(target.answer.findings, member)
-    target.add_findings(findings, member.lacking_quota)
+    target.add_findings(findings)
     for draft in drafts:
         draft.leave_unchecked(member.why_not_checked, member.doubt)
 

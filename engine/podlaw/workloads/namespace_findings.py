@@ -1,7 +1,7 @@
 """Reads the findings of the rules about whole namespaces."""
 
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable
 from typing import Final, NamedTuple
 
 from podlaw.engine.values.quantity import parse
@@ -43,19 +43,8 @@ def shortages_among(findings: Iterable[pb.Finding]) -> list[str]:
     return [finding.explanation.more[_SHORTAGE] for finding in findings if _SHORTAGE in finding.explanation.more]
 
 
-def measure_lacking_quota(needs: Iterable[Mapping[str, str]], findings: Iterable[pb.Finding]) -> dict[str, int]:
-    """Return by how many thousandths the conclusion ``quotaNeeds`` exceeds each QUOTA/RESOURCE that is too small."""
-    shortages = list(filter(is_shortage, findings))
-    if not shortages:
-        return {}
-    reported_keys = {key for finding in shortages for key in finding.explanation.more.get("keys", "").split()}
-    lacking = {}
-    for need in needs:
-        if "hard" not in need:
-            continue
-        key, hard = f"{need['quota']}/{need['resource']}", parse(need["hard"]).milli
-        if (at_rest := parse(need["atRest"]).milli) > hard:
-            lacking[key] = at_rest - hard
-        elif key in reported_keys:  # a Helm hook needs nothing at rest
-            lacking[key] = parse(need["duringUpdates"]).milli - hard
-    return lacking
+def measure_lacking_quota(finding: pb.Finding) -> dict[str, int]:
+    """Return how many thousandths each QUOTA/RESOURCE lacks. A shortage that does not say is known by its text."""
+    entries = (entry.partition("=") for entry in finding.explanation.more.get("lacks", "").split())
+    lacking = {key: parse(amount).milli for key, _, amount in entries}
+    return {finding.summary: 1} if is_shortage(finding) and not lacking else lacking

@@ -37,8 +37,7 @@ class Member:
     findings: list[pb.Finding] = field(default_factory=list)
     why_not_checked: str = ""
     doubt: str = ""
-    lacking_quota: dict[str, int] = field(default_factory=dict)
-    """Both as in :class:`Answer`."""
+    """As in :class:`Answer`."""
     is_undecodable: bool = False
 
     @property

@@ -16,7 +16,6 @@ from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.state import EVERYWHERE
 from podlaw.manifests.units.subjects import CLAIM, QUOTA, Subject
 from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
-from podlaw.workloads.namespace_findings import measure_lacking_quota
 from podlaw.workloads.namespace_members import Member, MemberIndex
 from podlaw.workloads.namespace_question import NamespaceQuestion
 from podlaw.workloads.namespace_routing import report_finding, route_finding, set_aside_malformed
@@ -114,15 +113,12 @@ class Namespaces:
             _mark_all_unchecked(question.members, refused)
             return []
 
-        conclusions = verdict.conclusions.more
-        needs: list[dict[str, str]] = json.loads(conclusions[_NEEDS].json) if _NEEDS in conclusions else []
-        lacking_quota = measure_lacking_quota(needs, verdict.findings)
         for finding in verdict.findings:
             if member := route_finding(finding, question, self._members):
-                member.lacking_quota = lacking_quota
                 report_finding(finding, member, self._ignored)
         check_resizes(question, verdict)
-        return needs
+        conclusions = verdict.conclusions.more
+        return json.loads(conclusions[_NEEDS].json) if _NEEDS in conclusions else []
 
 
 def _note_sidecars(members: Iterable[Member]) -> None:
