@@ -1,7 +1,9 @@
 """Generates LimitRanges with bounds at, just above or just below the amounts of the request."""
 
+from collections.abc import Iterable
 from typing import Final
 
+from podlaw.manifests.json_path import text_at
 from recorder.differential import texts
 from recorder.differential.amounts import near, size, written
 from recorder.differential.draw import Draw, Object
@@ -85,3 +87,11 @@ def _bound(draw: Draw, amount: int, field: str) -> int:
     if draw.chance(0.5):
         return amount
     return amount * draw.choice((1, 2, 4)) if field in ("max", "default") else amount // draw.choice((1, 2, 4))
+
+
+def move_to_namespace(subject: Object, constraints: Iterable[Object]) -> None:
+    """Put LimitRanges or quotas into the namespace of a Pod or claim, because the recorder applies all that it gets."""
+    if namespace := text_at(subject, "metadata", "namespace"):
+        for constraint in constraints:
+            if text_at(constraint, "metadata", "namespace"):
+                constraint["metadata"]["namespace"] = namespace
