@@ -6,7 +6,7 @@ import pytest
 
 from bench.peers.fleets import distinct
 from bench.workloads import request_of, workload
-from podlaw.engine import RequestError
+from podlaw.engine import Policy, RequestError
 from podlaw.evaluation.caching.response_cache import ResponseCache
 from podlaw.evaluation.call import evaluate
 from podlaw.v1 import policy_pb2 as pb
@@ -65,16 +65,64 @@ def test_what_leads_to_a_denial_still_runs(tmp_path):
     assert evaluate(pb.EvaluateRequest(pod=POD, facets=["decision"]), policy).outcome == pb.ADMISSION_REJECTED
 
 
-def test_a_rule_declares_that_its_warning_comes_with_the_decision(tmp_path):
-    rules = [
-        {"name": "first", "note": {"remarks": {"text": "pod.name"}}},
-        {"name": "second", "when": "remarks is not empty", "warn": "kept", "with decision": True},
-        {"name": "third", "warn": "left out", "with decision": False},
-        {"name": "fourth", "first": [{"when": 'pod.name = "web"', "warn": "left out"}, {"deny": "no"}]},
-    ]
-    policy = load(tmp_path, FACTS % "result", f"rules: {json.dumps(rules)}")
-    verdict = evaluate(pb.EvaluateRequest(pod=POD, facets=["decision"]), policy).verdict
-    assert [finding.message for finding in verdict.findings] == ["kept"]
+HOUSE = {
+    "policy.yaml": """
+policy: house
+version: 1.0.0
+extends: kubernetes-resources
+stages: [{stage: houseRules, after: runtimeClassCheck, code: 403}]
+""",
+    "trial.yaml": """
+ruleset: trial
+version: 1.0.0
+stage: houseRules
+mode: warn
+rules:
+- {name: softened, when: 'pod.labels["team"] is absent', deny: softened}
+""",
+    "own.yaml": """
+ruleset: own
+version: 1.0.0
+stage: houseRules
+rules:
+- name: excepted
+  when: pod.labels["team"] is absent
+  deny: excepted
+  except:
+  - {when: 'pod.name = "web"', until: 2999-01-01, owner: shop, reason: it is new}
+- {name: plain, when: 'pod.labels["team"] is absent', warn: plain}
+- {name: stored, when: 'pod.labels["team"] is absent', warn: stored, with decision: false}
+""",
+}
+HOUSE_FINDINGS = {"trial/softened", "own/excepted", "own/plain", "own/stored"}
+
+
+@pytest.fixture(scope="module")
+def house(tmp_path_factory):
+    folder = tmp_path_factory.mktemp("house")
+    for name, text in HOUSE.items():
+        (folder / name).write_text(text)
+    return Policy.load(folder)
+
+
+@pytest.mark.parametrize("facets", [[], ["decision"], ["decision", "jsonPatch"], ["qosClass"], ["onNode"]], ids=str)
+@pytest.mark.parametrize(
+    ("metadata", "limit", "expected"),
+    [
+        pytest.param({}, "512m", HOUSE_FINDINGS, id="softened"),
+        pytest.param({"name": "db"}, "-1", HOUSE_FINDINGS, id="after another rejection"),
+        pytest.param({"labels": {"team": "shop"}}, "512m", set(), id="no violation"),
+    ],
+)
+def test_the_findings_of_house_rules_come_with_every_facet(house, facets, metadata, limit, expected):
+    sent = pod(container(limits={"memory": limit}))
+    sent["metadata"] |= {"name": "web"} | metadata
+    request = pb.EvaluateRequest(pod={"text": json.dumps(sent)}, facets=facets)
+    response = evaluate(request, house, None, ResponseCache(1 << 20))
+    assert response.outcome == (pb.ADMISSION_REJECTED if limit == "-1" else pb.ADMISSION_ADMITTED)
+    assert {finding.name for finding in response.verdict.findings if finding.rule.house} == expected
+    if "decision" in facets:  # the built-in warning about `512m` stays out
+        assert all(finding.rule.house or finding.reported for finding in response.verdict.findings)
 
 
 @pytest.mark.parametrize(("item_type", "is_valid"), [("", False), ("container", False), ("Container", True)])
