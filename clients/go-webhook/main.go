@@ -65,26 +65,22 @@ func (h webhook) get(ctx context.Context, into any, address *url.URL) error {
 
 // evaluate sends the Pod with its Namespace and LimitRanges: rules can read both.
 func (h webhook) evaluate(ctx context.Context, request *admissionv1.AdmissionRequest) (*podlaw.EvaluateResponse, error) {
-	var namespace json.RawMessage
+	var namespace, limitRanges json.RawMessage
 	address := h.apiServer.JoinPath("api/v1/namespaces", request.Namespace)
 	if err := h.get(ctx, &namespace, address); err != nil {
 		return nil, err
 	}
-	var limitRanges struct{ Items []json.RawMessage }
 	if err := h.get(ctx, &limitRanges, address.JoinPath("limitranges")); err != nil {
 		return nil, err
 	}
-	question := &podlaw.EvaluateRequest{
-		Pod:       object(request.Object.Raw),
-		Namespace: object(namespace),
-		User:      &podlaw.User{Username: request.UserInfo.Username, Groups: request.UserInfo.Groups},
-		Time:      time.Now().UTC().Format(time.RFC3339),
-		Facets:    []string{"qosClass"}, // a small answer that still has the warnings, unlike "decision"
-	}
-	for _, item := range limitRanges.Items {
-		question.LimitRanges = append(question.LimitRanges, object(item))
-	}
-	return h.ask(ctx, question)
+	return h.ask(ctx, &podlaw.EvaluateRequest{
+		Pod:         object(request.Object.Raw),
+		LimitRanges: []*podlaw.KubernetesObject{object(limitRanges)},
+		Namespace:   object(namespace),
+		User:        &podlaw.User{Username: request.UserInfo.Username, Groups: request.UserInfo.Groups},
+		Time:        time.Now().UTC().Format(time.RFC3339),
+		Facets:      []string{"podRequests"}, // a small answer that still has all warnings, unlike "decision"
+	})
 }
 
 // ask names the version of the API server, which can be upgraded at any time. The kubelet's version is in the Node.
@@ -112,16 +108,15 @@ func (h webhook) admit(ctx context.Context, request *admissionv1.AdmissionReques
 	if answer.Outcome == podlaw.Admission_ADMISSION_NOT_CHECKED {
 		return nil, fmt.Errorf("%s", answer.Reason)
 	}
-	var rejections []string
 	for _, finding := range answer.Verdict.Findings {
-		if finding.Severity == podlaw.Severity_SEVERITY_REFUSED {
-			rejections = append(rejections, finding.Summary)
-		} else {
+		if finding.Severity == podlaw.Severity_SEVERITY_WARNING {
 			response.Warnings = append(response.Warnings, finding.Summary)
 		}
 	}
+	requests := answer.Verdict.Conclusions.GetPodRequestNumbers()
+	response.AuditAnnotations = map[string]string{"requests": fmt.Sprintf("%g cores, %.0f bytes", requests["cpu"], requests["memory"])}
 	if response.Allowed = answer.Outcome == podlaw.Admission_ADMISSION_ADMITTED; !response.Allowed {
-		response.Result = &metav1.Status{Code: http.StatusForbidden, Message: strings.Join(rejections, "; ")}
+		response.Result = &metav1.Status{Code: http.StatusForbidden, Message: answer.Reason}
 	}
 	return response, nil
 }

@@ -6,7 +6,6 @@ import java.io.InputStreamReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import podlaw.v1.Admission;
 import podlaw.v1.EvaluateRequest;
 import podlaw.v1.KubernetesObject;
 import podlaw.v1.PolicyServiceGrpc;
@@ -29,14 +28,15 @@ class Example {
         .perRpcBufferLimit(5 << 20).retryBufferSize(1 << 30) // gRPC retries only calls that fit, each and together
         .build();
     var response = PolicyServiceGrpc.newBlockingStub(channel).evaluate(request.build());
-    System.out.println(response.getOutcome());
-    if (!response.getReason().isEmpty()) System.out.println(response.getReason());
+    System.out.println(response.getOutcome() + " " + response.getReason());
     var verdict = response.getVerdict();
     verdict.getFindingsList().forEach(finding -> System.out.println(finding.getName() + ": " + finding.getSummary()));
+    var totals = verdict.getConclusions();
+    System.out.printf("QoS class %s, requests %.3f cores and %.0f bytes%n", totals.getQosClass(),
+        totals.getPodRequestNumbersOrDefault("cpu", 0), totals.getPodRequestNumbersOrDefault("memory", 0));
     if (verdict.hasOnNode()) {
       var onNode = verdict.getOnNode();
       System.out.printf("fits: %s, evicted: %s%n", onNode.getFit().getFits(), onNode.getEviction().getEvicted());
-      System.out.printf("QoS class %s: %s%n", onNode.getQos().getQosClass(), onNode.getQos().getReason());
       for (var container : onNode.getContainersList()) {
         if (!container.hasOomScoreAdj()) continue;
         System.out.printf("container %s: oom_score_adj %d, memory.max %s%n",
@@ -45,8 +45,6 @@ class Example {
       for (var rank : onNode.getRanksList()) {
         System.out.printf("eviction rank %d of %d: %s%n", rank.getRank(), rank.getPodCount(), rank.getReason());
       }
-    } else if (response.getOutcome() == Admission.ADMISSION_ADMITTED) {
-      System.out.println("QoS class " + verdict.getConclusions().getQosClass());
     }
     System.out.println("digest: " + verdict.getDigest());
     channel.shutdown();

@@ -18,19 +18,17 @@ const client = new PolicyService(address, grpc.credentials.createInsecure(), {
 })
 client.evaluate(request, (error, response) => {
   if (error) throw error
-  console.log(response.outcome)
-  if (response.reason) console.log(response.reason)
+  console.log(response.outcome, response.reason)
   for (const finding of response.verdict.findings) console.log(`${finding.name}: ${finding.summary}`)
+  const { qosClass = '', podRequestNumbers: { cpu = 0, memory = 0 } = {} } = response.verdict.conclusions ?? {}
+  console.log(`QoS class ${qosClass}, requests ${cpu.toFixed(3)} cores and ${memory.toFixed(0)} bytes`)
   if (response.verdict.onNode) {
-    const { fit, eviction, qos, containers, ranks } = response.verdict.onNode
+    const { fit, eviction, containers, ranks } = response.verdict.onNode
     console.log(`fits: ${fit?.fits}, evicted: ${eviction?.evicted}`)
-    if (qos) console.log(`QoS class ${qos.qosClass}: ${qos.reason}`)
     for (const { name, oomScoreAdj, cgroup } of containers) {
       if (oomScoreAdj != null) console.log(`container ${name}: oom_score_adj ${oomScoreAdj}, memory.max ${cgroup?.memoryMax}`)
     }
     for (const { rank, podCount, reason } of ranks) console.log(`eviction rank ${rank} of ${podCount}: ${reason}`)
-  } else if (response.outcome === 'ADMISSION_ADMITTED') {
-    console.log('QoS class', response.verdict.conclusions.qosClass)
   }
   console.log('digest:', response.verdict.digest)
   client.close()

@@ -28,21 +28,18 @@ options = [
 with grpc.insecure_channel(address, options) as channel:
     response = policy_pb2_grpc.PolicyServiceStub(channel).Evaluate(request, timeout=10)
 verdict = response.verdict
-print(pb.Admission.Name(response.outcome))
-if response.reason:
-    print(response.reason)
+print(pb.Admission.Name(response.outcome), response.reason)
 for finding in verdict.findings:
     print(f"{finding.name}: {finding.summary}")
+qos_class, requests = verdict.conclusions.qos_class, verdict.conclusions.pod_request_numbers
+print(f"QoS class {qos_class}, requests {requests['cpu']:.3f} cores and {requests['memory']:.0f} bytes")
 if verdict.HasField("on_node"):
     fits, evicted = verdict.on_node.fit.fits, verdict.on_node.eviction.evicted
     print(f"fits: {pb.Decision.Name(fits)}, evicted: {pb.Decision.Name(evicted)}")
-    print(f"QoS class {verdict.on_node.qos.qos_class}: {verdict.on_node.qos.reason}")
     for container in verdict.on_node.containers:
         if container.HasField("oom_score_adj"):
             score, cgroup = container.oom_score_adj, container.cgroup
             print(f"container {container.name}: oom_score_adj {score}, memory.max {cgroup.memory_max}")
     for rank in verdict.on_node.ranks:
         print(f"eviction rank {rank.rank} of {rank.pod_count}: {rank.reason}")
-elif response.outcome == pb.ADMISSION_ADMITTED:
-    print("QoS class", verdict.conclusions.qos_class)
 print("digest:", verdict.digest)

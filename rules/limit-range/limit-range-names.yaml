@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: limit-range-names
-version: 0.3.0
+version: 0.3.1
 about: API validation of the names in a LimitRange, and of the lists that an item of each type may or must have.
 on: [CREATE, UPDATE, UPDATE/resize, UPDATE/status]
 
@@ -11,6 +11,7 @@ rules:
   when: subdomainErrors(range.name, "characters") is not empty
   deny: {field: metadata.name, type: FieldValueInvalid, detail: "{error}"}
   each: {error: 'subdomainErrors(range.name, "characters")'}
+  explain: {badValue: quoted(range.name)}
   examples:
   - given: {limitRange: {max: {cpu: 1}}, limitRanges.0.metadata: {name: Bad_Name}}
     denies:
@@ -29,6 +30,7 @@ rules:
     problem: if item.type is empty then "is required" else "cannot be " + quoted(item.type)
     hint: didYouMean(item.type, types) otherwise ("; use one of " + join(types, ", "))
   explain:
+    badValue: quoted(item.type)
     summary: item.path + ".type " + problem + hint
   first:
   - when: qualifiedNameErrors(item.type) is not empty
@@ -50,6 +52,7 @@ rules:
   for each: {range: limitRanges, item: range.items}
   when: any other in before(range.items, item) where other.type = item.type
   deny: {field: "{item.path}.type", type: FieldValueDuplicate, detail: ""}
+  explain: {badValue: quoted(item.type)}
   examples:
   - about: an error about a duplicate has no detail
     given: {"limitRanges.0.spec.limits": [{type: Container}, {type: Container}]}
@@ -67,6 +70,7 @@ rules:
   let:
     suggestions: if item.type = "PersistentVolumeClaim" then ["storage"] else containerResourceNames
   explain:
+    badValue: quoted(resource)
     resource: resource
     topic: '"resourceName"'
     # The summary names no list, because the API server copies the name from one list to the others.

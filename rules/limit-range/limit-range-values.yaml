@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: limit-range-values
-version: 0.2.1
+version: 0.2.2
 about: API validation of the amounts in a LimitRange, per resource. Comparisons are exact, and all errors are reported.
 on: [CREATE, UPDATE, UPDATE/resize, UPDATE/status]
 
@@ -92,6 +92,7 @@ rules:
 - name: min above default
   source: validation.ValidateLimitRange
   explain:
+    badValue: quoted(text(min))
     observed: default
     bound: min
     at: entry(item.path + ".default", resource)
@@ -110,6 +111,7 @@ rules:
 - name: default above max
   source: validation.ValidateLimitRange
   explain:
+    badValue: quoted(text(max))
     observed: default
     bound: max
     at: entry(item.path + ".default", resource)

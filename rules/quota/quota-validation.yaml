@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quota-validation
-version: 0.1.3
+version: 0.1.4
 about: API validation of the names, amounts and scopes in a ResourceQuota.
 on: [CREATE, UPDATE, UPDATE/resize, UPDATE/status]
 
@@ -14,6 +14,7 @@ rules:
   - when: quota.name is not empty and subdomainErrors(quota.name, "characters") is not empty
     deny: {field: metadata.name, type: FieldValueInvalid, detail: "{error}"}
     each: {error: 'subdomainErrors(quota.name, "characters")'}
+  explain: {badValue: quoted(quota.name)}
   examples:
   - given: {quotaSpec: {hard: {cpu: 1}}, resourceQuotas.0.metadata: {name: ""}}
     denies: [name or generateName is required]
@@ -37,6 +38,7 @@ rules:
   deny: {field: "spec.hard[{resource}]", type: FieldValueInvalid, detail: "{error}"}
   each: {error: quotaNameErrors(resource)}
   explain:
+    badValue: quoted(resource)
     # An empty summary leaves Kubernetes' own message.
     summary: >-
       if contains(resource, "/") then ""
@@ -55,7 +57,7 @@ rules:
   let: {limit: "quota.specified[resource]"}
   when: limit < 0
   deny: {field: "spec.hard[{resource}]", type: FieldValueInvalid, detail: must be greater than or equal to 0}
-  explain: {resource: resource}
+  explain: {resource: resource, badValue: quoted(text(limit))}
   examples:
   - given: {quotaSpec: {hard: {cpu: -1}}}
     denies: [must be greater than or equal to 0]
@@ -67,7 +69,7 @@ rules:
   for each: {quota: resourceQuotas, resource: keys of quota.specified}
   when: isInteger(resource) and milliValue(quota.specified[resource]) mod 1000 != 0
   deny: {field: "spec.hard[{resource}]", type: FieldValueInvalid, detail: must be an integer}
-  explain: {resource: resource}
+  explain: {resource: resource, badValue: 'quoted(text(quota.specified[resource]))'}
   examples:
   - given: {quotaSpec: {hard: {pods: 500m}}}
     denies: [must be an integer]
@@ -79,7 +81,7 @@ rules:
   for each: {quota: resourceQuotas, scope: quota.scopes}
   when: not isScope(scope)
   deny: {field: spec.scopes, type: FieldValueInvalid, detail: unsupported scope}
-  explain: {summary: 'message "ResourceQuota {quota.name} has the unsupported scope {scope}"'}
+  explain: {summary: 'message "ResourceQuota {quota.name} has the unsupported scope {scope}"', badValue: asJson(quota.scopes)}
   examples:
   - given: {quotaSpec: {scopes: [Foo]}}
     denies: [unsupported scope]
@@ -91,7 +93,9 @@ rules:
   for each: {quota: resourceQuotas, scope: quota.scopes, resource: keys of quota.specified}
   when: not isCountedIn(resource, scope)
   deny: {field: spec.scopes, type: FieldValueInvalid, detail: unsupported scope applied to resource}
-  explain: {summary: 'message "ResourceQuota {quota.name} cannot limit {resource} in scope {scope}"'}
+  explain:
+    summary: 'message "ResourceQuota {quota.name} cannot limit {resource} in scope {scope}"'
+    badValue: asJson(quota.scopes)
   examples:
   - given: {quotaSpec: {scopes: [BestEffort], hard: {cpu: 1, pods: 1}}}
     denies: [unsupported scope applied to resource]
@@ -105,6 +109,7 @@ rules:
   for each: {quota: resourceQuotas, scope: '["BestEffort", "Terminating"]'}
   when: scope in quota.scopes and "Not" + scope in quota.scopes
   deny: {field: spec.scopes, type: FieldValueInvalid, detail: conflicting scopes}
+  explain: {badValue: asJson(quota.scopes)}
   examples:
   - given: {quotaSpec: {scopes: [Terminating, NotTerminating]}}
     denies: [conflicting scopes]
@@ -117,7 +122,7 @@ rules:
   for each: {quota: resourceQuotas, one: quota.expressions}
   when: not isScope(one.scope)
   deny: {field: spec.scopeSelector.matchExpressions.scopeName, type: FieldValueInvalid, detail: unsupported scope}
-  explain: {summary: 'message "ResourceQuota {quota.name} has the unsupported scope {one.scope}"'}
+  explain: {summary: 'message "ResourceQuota {quota.name} has the unsupported scope {one.scope}"', badValue: quoted(one.scope)}
   examples:
   - given: {quotaSpec: {scopeSelector: {matchExpressions: [{scopeName: Foo, operator: Exists}]}}}
     denies: [unsupported scope]
@@ -151,6 +156,7 @@ rules:
     detail: >-
       must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating,
       ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity
+  explain: {badValue: quoted(one.operator)}
   examples:
   - given: {quotaSpec: {scopeSelector: {matchExpressions: [{scopeName: Terminating, operator: DoesNotExist}]}}}
     denies:
@@ -180,6 +186,7 @@ rules:
       type: FieldValueInvalid
       detail: not a valid selector operator
     explain: {summary: 'message "ResourceQuota {quota.name} has the unknown operator {one.operator}"'}
+  explain: {badValue: 'if one.operator in ["Exists", "DoesNotExist"] then asJson(one.values) else quoted(one.operator)'}
   examples:
   - given: {quotaSpec: {scopeSelector: {matchExpressions: [{scopeName: PriorityClass, operator: In}]}}}
     denies: [must be at least one value when `operator` is 'In' or 'NotIn' for scope selector]
@@ -195,6 +202,7 @@ rules:
   for each: {quota: resourceQuotas, scope: '["BestEffort", "Terminating"]'}
   when: (any one in quota.expressions where one.scope = scope) and (any one in quota.expressions where one.scope = "Not" + scope)
   deny: {field: spec.scopeSelector.matchExpressions, type: FieldValueInvalid, detail: conflicting scopes}
+  explain: {badValue: asJson(quota.scopes)}
   examples:
   - given:
       quotaSpec:
@@ -214,6 +222,10 @@ rules:
 
 internal: true
 define:
+  asJson:
+    about: A list of texts, as an error of the API server shows it.
+    given: {texts: list of text}
+    is: if texts is empty then "null" else "[" + join((list of quoted(one) for one in texts), ",") + "]"
   quotaNameErrors:
     about: The errors in the name of a resource that a ResourceQuota limits.
     given: {name: text}

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: resize-policies
-version: 0.1.1
+version: 0.1.2
 about: API validation of the resize policies of containers.
 on: [CREATE, UPDATE, UPDATE/resize]
 
@@ -9,7 +9,7 @@ rules:
 - name: resize policy of a resource twice
   source: validation.validateResizePolicy
   for each: {container: pod.everyContainer, policy: container.resizePolicies}
-  explain: {subject: container.name, resource: policy.resource}
+  explain: {subject: container.name, resource: policy.resource, badValue: quoted(policy.resource)}
   when: any other in before(container.resizePolicies, policy) where other.resource = policy.resource
   deny: {field: "{policy.path}", type: FieldValueDuplicate, detail: ""}
   examples:
@@ -29,7 +29,7 @@ rules:
 - name: resource of a resize policy
   source: validation.validateResizePolicy
   for each: {container: pod.everyContainer, policy: container.resizePolicies}
-  explain: {subject: container.name, resource: policy.resource}
+  explain: {subject: container.name, resource: policy.resource, badValue: quoted(policy.resource)}
   first:
   - when: policy.resource is empty
     deny: {field: "{container.path}.resizePolicy", type: FieldValueRequired, detail: ""}
@@ -46,7 +46,7 @@ rules:
 - name: restart policy of a resize
   source: validation.validateResizePolicy
   for each: {container: pod.everyContainer, policy: container.resizePolicies}
-  explain: {subject: container.name, resource: policy.resource}
+  explain: {subject: container.name, resource: policy.resource, badValue: quoted(policy.restartPolicy)}
   first:
   - when: policy.restartPolicy is empty
     deny: {field: "{container.path}.resizePolicy", type: FieldValueRequired, detail: ""}
@@ -66,7 +66,7 @@ rules:
 - name: restart for a resize of a Pod that never restarts
   source: validation.validateResizePolicy
   for each: {container: pod.everyContainer, policy: container.resizePolicies}
-  explain: {subject: container.name, resource: policy.resource}
+  explain: {subject: container.name, resource: policy.resource, badValue: quoted(policy.restartPolicy)}
   when: pod.restartPolicy = "Never" and policy.restartPolicy != "NotRequired"
   deny: {field: "{container.path}.resizePolicy", type: FieldValueInvalid, detail: "{neverRestarts}"}
   examples:
@@ -92,7 +92,7 @@ rules:
   since: "1.36"
   on: [CREATE]
   for each: {container: pod.initContainers, policy: container.resizePolicies}
-  explain: {subject: container.name, resource: policy.resource}
+  explain: {subject: container.name, resource: policy.resource, badValue: quoted(policy.restartPolicy)}
   when: not container.sidecar and policy.restartPolicy = "RestartContainer"
   deny:
     field: "{policy.path}.restartPolicy"
@@ -115,7 +115,7 @@ rules:
   since: "1.36"
   on: [UPDATE, UPDATE/resize]
   for each: {container: pod.initContainers, policy: container.resizePolicies}
-  explain: {subject: container.name, resource: policy.resource}
+  explain: {subject: container.name, resource: policy.resource, badValue: quoted(policy.restartPolicy)}
   when: not container.sidecar and policy.restartPolicy = "RestartContainer" and not oldPod.restartsInitContainers
   deny:
     field: "{policy.path}.restartPolicy"

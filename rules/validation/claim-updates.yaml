@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: claim-updates
-version: 0.3.2
+version: 0.3.3
 about: >-
   API validation of updates of a claim. Its spec is fixed, except that a claim can be bound and get a storage class once, and a bound
   one can change its size and its attributes class. An update of the status must have valid amounts.
@@ -57,6 +57,7 @@ rules:
   on: [UPDATE]
   when: persistentVolumeClaim.modeOfVolume != oldPersistentVolumeClaim.modeOfVolume
   deny: {field: volumeMode, type: FieldValueInvalid, detail: field is immutable}
+  explain: {badValue: quoted(persistentVolumeClaim.modeOfVolume)}
   examples:
   - given:
       claim: {requests: {storage: 1Gi}}
@@ -83,6 +84,7 @@ rules:
   for each: {resource: keys of persistentVolumeClaim.capacity}
   when: value(persistentVolumeClaim.capacity[resource]) < 0
   deny: {field: "status.capacity[{resource}]", type: FieldValueInvalid, detail: must be a valid resource quantity}
+  explain: {badValue: 'value(persistentVolumeClaim.capacity[resource])'}
   examples:
   - given: {claim: {}, oldClaim: {}, persistentVolumeClaim.status: {capacity: {storage: -1}}}
     denies: [must be a valid resource quantity]
@@ -101,6 +103,8 @@ rules:
     deny: {field: status.allocatedResources, type: FieldValueNotSupported, detail: 'supported values: "storage"'}
   - when: value(persistentVolumeClaim.allocated[resource]) < 0
     deny: {field: "status.allocatedResources[{resource}]", type: FieldValueInvalid, detail: must be a valid resource quantity}
+    explain: {badValue: 'value(persistentVolumeClaim.allocated[resource])'}
+  explain: {badValue: quoted(resource)}
   examples:
   - given: {claim: {}, oldClaim: {}, persistentVolumeClaim.status: {allocatedResources: {storage: -1}}}
     denies: [must be a valid resource quantity]

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: claims
-version: 0.5.1
+version: 0.5.2
 about: API validation of a claim's name, access modes and storage request.
 on: [CREATE, UPDATE]
 
@@ -17,6 +17,7 @@ rules:
       and subdomainErrors(persistentVolumeClaim.name, "characters") is not empty
     deny: {field: metadata.name, type: FieldValueInvalid, detail: "{error}"}
     each: {error: 'asOftenAsChecked(subdomainErrors(persistentVolumeClaim.name, "characters"))'}
+  explain: {badValue: 'message ''"{persistentVolumeClaim.name}"'''}
   examples:
   - given: {persistentVolumeClaim: {metadata: {}}}
     denies: [name or generateName is required]
@@ -52,6 +53,7 @@ rules:
     field: spec.accessModes
     type: FieldValueNotSupported
     detail: 'supported values: "ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"'
+  explain: {badValue: 'quoted((first mode in persistentVolumeClaim.accessModes where mode not in supported) otherwise "")'}
   examples:
   - given: {persistentVolumeClaim.spec: {accessModes: [ReadWriteOnce, RWX]}}
     denies: ['supported values: "ReadOnlyMany", "ReadWriteMany", "ReadWriteOnce", "ReadWriteOncePod"']

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: container-claims
-version: 0.3.1
+version: 0.3.2
 about: >-
   API validation of device claims. A container can claim a device as a whole or by its requests, but not both, and only devices that
   the Pod lists.
@@ -43,6 +43,7 @@ rules:
     type: FieldValueInvalid
     detail: "{error}"
   each: {error: labelErrors(claim.request)}
+  explain: {badValue: quoted(claim.request)}
   examples:
   - kubernetes: "1.34"
     given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu, request: A}]}}
@@ -66,6 +67,7 @@ rules:
   source: validation.validateResourceClaimNames
   when: claim.name is not empty and (isWholeClaimedBefore or isSameClaimedBefore)
   deny: {field: "{claim.path}", type: FieldValueDuplicate, detail: ""}
+  explain: {badValue: 'quoted(if isWholeClaimedBefore then claim.name else claim.name + "/" + claim.request)'}
   examples:
   - kubernetes: "1.34"
     given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu}, {name: gpu}]}}
@@ -89,6 +91,7 @@ rules:
   when: claim.name is not empty and claim.request is empty and not isWholeClaimedBefore
   deny: {field: "{claim.path}", type: FieldValueDuplicate, detail: ""}
   each: {request: distinct(earlierRequests)}  # one error for each, so none without such a request
+  explain: {badValue: quoted(claim.name)}
   examples:
   - kubernetes: "1.34"
     given: {pod.spec.resourceClaims: [{name: gpu}], container: {claims: [{name: gpu, request: a}, {name: gpu}]}}
@@ -111,6 +114,7 @@ rules:
       field: "{claim.path}"
       type: FieldValueNotFound
       detail: 'must be one of the names in pod.spec.resourceClaims: {join(sorted(listedNames), ", ")}'
+  explain: {badValue: quoted(claim.name)}
   examples:
   - kubernetes: "1.34"
     given: {container: {claims: [{name: gpu}]}}

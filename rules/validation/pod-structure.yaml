@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: pod-structure
-version: 0.5.0
+version: 0.5.1
 about: API validation of fields around the resources of a Pod, such as names and images.
 on: [CREATE, UPDATE, UPDATE/resize]
 
@@ -14,6 +14,7 @@ rules:
   - when: pod.name is not empty and subdomainErrors(pod.name, "characters") is not empty
     deny: {field: metadata.name, type: FieldValueInvalid, detail: "{error}"}
     each: {error: 'subdomainErrors(pod.name, "characters")'}
+  explain: {badValue: 'message ''"{pod.name}"'''}
   examples:
   - given: {pod: {metadata: {name: ""}}, container: {}}
     denies: [name or generateName is required]
@@ -33,7 +34,7 @@ rules:
 - name: name of a container
   source: validation.validateContainerCommon
   for each: {container: pod.everyContainer}
-  explain: {subject: container.name}
+  explain: {subject: container.name, badValue: quoted(container.name)}
   first:
   - when: container.name is empty
     deny: {field: "{container.path}.name", type: FieldValueRequired, detail: ""}
@@ -49,7 +50,7 @@ rules:
 - name: name used before
   source: validation.validateContainers, validateInitContainers, validateEphemeralContainers
   for each: {container: pod.everyContainer}
-  explain: {subject: container.name}
+  explain: {subject: container.name, badValue: quoted(container.name)}
   # Two init containers without a name do not count as duplicates.
   when: >-
     any other in before(pod.everyContainer, container) where other.name = container.name
@@ -169,6 +170,7 @@ rules:
   on: [CREATE]
   when: pod.restartPolicy not in ["", "Always", "OnFailure", "Never"]
   deny: {field: spec.restartPolicy, type: FieldValueNotSupported, detail: 'supported values: "Always", "OnFailure", "Never"'}
+  explain: {badValue: quoted(pod.restartPolicy)}
   examples:
   - given: {container: {}, pod.spec.restartPolicy: never}
     denies: ['supported values: "Always", "OnFailure", "Never"']
@@ -180,6 +182,7 @@ rules:
   on: [CREATE]
   when: pod.activeDeadline is present and (pod.activeDeadline < 1 or pod.activeDeadline > 2147483647)
   deny: {field: spec.activeDeadlineSeconds, type: FieldValueInvalid, detail: "must be between 1 and 2147483647, inclusive"}
+  explain: {badValue: pod.activeDeadline}
   examples:
   - given: {container: {}, pod.spec.activeDeadlineSeconds: 0}
     denies: ["must be between 1 and 2147483647, inclusive"]
@@ -192,7 +195,7 @@ rules:
   since: "1.38"
   when: pod.runtimeClassName is present and pod.runtimeClassName is empty
   deny: {field: spec.runtimeClassName, type: FieldValueInvalid, detail: "{subdomainRule}"}
-  explain: {summary: '"spec.runtimeClassName is empty; name a RuntimeClass, or leave the field out"'}
+  explain: {summary: '"spec.runtimeClassName is empty; name a RuntimeClass, or leave the field out"', badValue: 'quoted("")'}
   examples:
   - given: {container: {}, pod.spec: {runtimeClassName: ""}}
     denies:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: resource-requirements
-version: 0.4.0
+version: 0.4.1
 about: >-
   API validation of requests and limits of all containers, of the Pod, and of its overhead. All errors are reported.
 on: [CREATE, UPDATE, UPDATE/resize]
@@ -15,6 +15,7 @@ rules:
   source: validation.validateContainerResourceName, validatePodResourceName
   for each: {list: pod.amountLists, resource: keys of list.quantities}
   explain:
+    badValue: quoted(resource)
     subject: list.owner
     resource: resource
     at: entry(list.field, resource)

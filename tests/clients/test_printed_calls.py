@@ -72,6 +72,39 @@ def test_with_a_freshly_generated_client(server, tmp_path, language):
     assert run(f"{command} {server.address}").split() == ["INVALID_REQUEST", "kubernetes"]
 
 
+def copy_from_installation(folder):
+    """Follow the manual to get the folder `proto`."""
+    page = (ROOT / "docs" / "generate-a-client.md").read_text("utf-8")
+    (code,) = re.findall(r"(?s)## Get the .proto files\n.*?```python\n(.*?)```", page)
+    subprocess.run([sys.executable, "-c", code], cwd=folder, check=True, timeout=60)
+
+
+def test_an_installation_has_the_proto_files(tmp_path):
+    copy_from_installation(tmp_path)
+    copied, shipped = ({file.relative_to(top) for file in top.glob("proto/**/*.proto")} for top in (tmp_path, ROOT))
+    assert copied == shipped
+
+
+@pytest.mark.clients
+def test_with_a_strict_typescript_client(server, tmp_path):
+    page = (ROOT / "docs" / "generate-a-client.md").read_text("utf-8")
+    section = page.partition("## A strict client in TypeScript")[2].partition("\n## ")[0]
+    setup, command = re.findall(r"(?s)```sh\n(.*?)```", section)
+    ((code, output),) = examples("generate-a-client.md", "ts", server)
+    copy_from_installation(tmp_path)
+
+    def run(script):
+        shell = ["/bin/bash", "-e", "-c", script]
+        options = {"cwd": tmp_path, "env": ENVIRONMENT, "text": True, "timeout": 500}
+        return subprocess.run(shell, stdout=subprocess.PIPE, check=False, **options).stdout
+
+    run(setup)
+    (tmp_path / "main.ts").write_text(code)
+    assert run(command) == output
+    (tmp_path / "main.ts").write_text(code.replace("limitRanges", "limit_ranges"))
+    assert "'limit_ranges' does not exist" in run(command)
+
+
 @pytest.mark.clients
 def test_the_recipe_for_maven_hides_no_library(server, tmp_path):
     page = (ROOT / "docs" / "generate-a-client.md").read_text("utf-8")

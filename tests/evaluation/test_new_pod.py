@@ -78,7 +78,7 @@ def test_the_short_answer_about_an_evicted_pod_has_at_most_150_lines(policy, nam
 def test_the_short_answer_has_at_most_150_lines(policy, name, usage):
     response = evaluate(example_request(name, assumed_usage=usage), policy)
     assert lines_over_http(response) <= 150
-    assert {field.name for field, _ in response.ListFields()} == {"outcome", "verdict"}
+    assert {field.name for field, _ in response.ListFields()} - {"reason"} == {"outcome", "verdict"}
 
 
 def test_the_short_answer_says_what_the_long_one_does(policy):

@@ -171,8 +171,8 @@ def test_a_typed_node_can_be_cordoned(policy):
         pytest.param({"resourceQuotas": [quota({})]}, ADMITTED, [], id="empty quota"),
         pytest.param(
             {"limitRanges": [within("lab", SMALL_MAXIMUM)]},
-            REJECTED,
-            ["LimitRange bounds is in namespace lab"],
+            ADMITTED,
+            ["the object is in namespace shop"],
             id="LimitRange of another namespace",
         ),
         pytest.param({"limitRanges": [SMALL_MAXIMUM]}, REJECTED, [], id="LimitRange of the namespace"),

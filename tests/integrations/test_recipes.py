@@ -193,7 +193,9 @@ def test_an_api_server_rejects_with_the_message_of_podlaw(server, cluster, down,
 
     address = server.address if webhook is go_webhook else address_of(server)
     with webhook(tmp_path, cluster, address, "pods"):
-        wait_until(lambda: "denied the request: container app uses the latest image" in create("app:latest").stderr)
+        frame = 'pods "app" is forbidden: ' if webhook is go_webhook else ""
+        denial = f"denied the request: {frame}container app uses the latest image"
+        wait_until(lambda: denial in create("app:latest").stderr)
         assert create("app:1").returncode == 0
         if webhook is go_webhook:  # OPA has no kube-mgmt here
             assert create("app:1", "optional").returncode == 0

@@ -35,16 +35,14 @@ func main() {
 	if err != nil {
 		log.Fatal(err)
 	}
-	fmt.Println(response.Outcome)
-	if response.Reason != "" {
-		fmt.Println(response.Reason)
-	}
+	fmt.Println(response.Outcome, response.Reason)
 	for _, finding := range response.Verdict.Findings {
 		fmt.Printf("%s: %s\n", finding.Name, finding.Summary)
 	}
+	qosClass, requests := response.Verdict.Conclusions.GetQosClass(), response.Verdict.Conclusions.GetPodRequestNumbers()
+	fmt.Printf("QoS class %s, requests %.3f cores and %.0f bytes\n", qosClass, requests["cpu"], requests["memory"])
 	if onNode := response.Verdict.OnNode; onNode != nil {
 		fmt.Printf("fits: %s, evicted: %s\n", onNode.Fit.GetFits(), onNode.Eviction.GetEvicted())
-		fmt.Printf("QoS class %s: %s\n", onNode.Qos.GetQosClass(), onNode.Qos.GetReason())
 		for _, container := range onNode.Containers {
 			if container.OomScoreAdj != nil {
 				fmt.Printf("container %s: oom_score_adj %d, memory.max %s\n", container.Name, *container.OomScoreAdj, container.Cgroup.GetMemoryMax())
@@ -53,8 +51,6 @@ func main() {
 		for _, rank := range onNode.Ranks {
 			fmt.Printf("eviction rank %d of %d: %s\n", rank.Rank, rank.PodCount, rank.Reason)
 		}
-	} else if response.Outcome == podlaw.Admission_ADMISSION_ADMITTED {
-		fmt.Println("QoS class", response.Verdict.Conclusions.GetQosClass())
 	}
 	fmt.Println("digest:", response.Verdict.Digest)
 }

@@ -15,8 +15,9 @@
 //       }
 //     }
 //
-// Read `outcome` first, then `verdict.findings` and `verdict.on_node`. `verdict.json_patch` has the defaults that the
-// Pod gets. JSON can spell a field as `onNode` or `on_node`, depending on your client. This is a part of the response:
+// Read `outcome` and `reason` first, then `verdict.findings` and `verdict.on_node`. `verdict.json_patch` has the
+// defaults that the Pod gets. JSON can spell a field as `onNode` or `on_node`, depending on your client. This is a part
+// of the response:
 //
 //     {
 //       "outcome": "ADMISSION_ADMITTED",
@@ -186,7 +187,7 @@ const (
 	Admission_ADMISSION_UNSPECIFIED Admission = 0
 	// No rule rejects the object.
 	Admission_ADMISSION_ADMITTED Admission = 1
-	// Kubernetes or one of your own rules rejects the object.
+	// Kubernetes or one of your own rules rejects the object, and `reason` has the message.
 	Admission_ADMISSION_REJECTED Admission = 2
 	// The object could be rejected, and `reason` says why. Do not treat the object as admitted.
 	Admission_ADMISSION_NOT_CHECKED Admission = 3
@@ -411,17 +412,18 @@ type EvaluateRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The Pod, as a client would send it to the API server.
 	Pod *KubernetesObject `protobuf:"bytes,1,opt,name=pod,proto3" json:"pod,omitempty"`
-	// The LimitRanges of the object's namespace. An entry can be a whole List. podlaw applies them in this order.
-	// Kubernetes picks a random one, so the Pod is not checked if another order gets it rejected. The same goes for an
-	// item with an invalid type. A LimitRange that is otherwise invalid or belongs to another namespace still applies,
-	// with a warning. If you send only LimitRanges and quotas, podlaw validates them.
+	// The LimitRanges. An entry can be a whole List, even that of a whole cluster: podlaw skips those that name another
+	// namespace than the object does, and says so in the warning "inputs/other-namespace".
+	// podlaw applies the rest in this order. Kubernetes picks a random one, so the Pod is not checked if another order
+	// gets it rejected. The same goes for an item with an invalid type. A LimitRange that is otherwise invalid still
+	// applies, with a warning. If you send only LimitRanges and quotas, podlaw validates them.
 	LimitRanges []*KubernetesObject `protobuf:"bytes,2,rep,name=limit_ranges,json=limitRanges,proto3" json:"limit_ranges,omitempty"`
 	// The node on which the Pod is to run. The result is in Verdict.on_node.
 	Node *NodeState `protobuf:"bytes,15,opt,name=node,proto3" json:"node,omitempty"`
 	// The parts of the response that you want besides the outcome.
-	// "decision" is the fastest. It returns the rejections that Kubernetes reports, but no digest and few warnings: it
-	// does warn if a LimitRange or ResourceQuota is invalid, or if the order of the LimitRanges matters. You can combine
-	// it only with "jsonPatch" and "object".
+	// "decision" is the fastest. It returns the rejections that Kubernetes reports and all findings of your own rules, but
+	// no digest and few other warnings: it does warn if a LimitRange or ResourceQuota is invalid or skipped, or if the
+	// order of the LimitRanges matters. You can combine it only with "jsonPatch" and "object".
 	// "qosClass" returns all findings and Conclusions.qos_class.
 	// "onNode" returns all findings and Verdict.on_node, even without a node.
 	// "wholeVerdict" returns the whole verdict, and nothing about the other Pods on the node.
@@ -479,9 +481,9 @@ type EvaluateRequest struct {
 	RuntimeClass *KubernetesObject `protobuf:"bytes,21,opt,name=runtime_class,json=runtimeClass,proto3" json:"runtime_class,omitempty"`
 	// The default StorageClass, for a PVC that names no class. If the cluster has none, send the text `{}`.
 	DefaultStorageClass *KubernetesObject `protobuf:"bytes,50,opt,name=default_storage_class,json=defaultStorageClass,proto3" json:"default_storage_class,omitempty"`
-	// The ResourceQuotas of the namespace, in the order in which they apply. Include status.hard and status.used, because
-	// Kubernetes enforces those. Without them, an object that spec.hard would reject is not checked. An entry can be a
-	// whole List. podlaw validates quotas in the same way as LimitRanges.
+	// The ResourceQuotas, in the order in which they apply. Include status.hard and status.used, because Kubernetes
+	// enforces those. Without them, an object that spec.hard would reject is not checked. An entry can be a whole List.
+	// podlaw skips and validates quotas in the same way as LimitRanges.
 	ResourceQuotas []*KubernetesObject `protobuf:"bytes,22,rep,name=resource_quotas,json=resourceQuotas,proto3" json:"resource_quotas,omitempty"`
 	// Advanced. Evaluates only one step of the calculation, such as "oomScore". DescribePolicy lists the questions and
 	// the inputs that each needs; a missing input is an error. Questions about the kubelet use the Pod as it is after
@@ -1460,7 +1462,8 @@ type EvaluateResponse struct {
 	// Whether the object is admitted, rejected or not checked. Unspecified if the request asks a question, or sends only
 	// a node.
 	Outcome Admission `protobuf:"varint,5,opt,name=outcome,proto3,enum=podlaw.v1.Admission" json:"outcome,omitempty"`
-	// Why the object is not checked.
+	// Why the object is rejected or not checked. For a rejection, this is the API server's whole message, such as
+	// `pods "web" is forbidden: maximum cpu usage per Container is 1, but limit is 2`. Verdict.code has its HTTP status.
 	Reason string `protobuf:"bytes,6,opt,name=reason,proto3" json:"reason,omitempty"`
 	// The server's time, if a rule read the time and the request did not set it. Send this value to reproduce the answer.
 	Time string `protobuf:"bytes,9,opt,name=time,proto3" json:"time,omitempty"`
@@ -1598,7 +1601,8 @@ type BatchEvaluateRequest struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// The requests, at most 1000.
 	Requests []*EvaluateRequest `protobuf:"bytes,1,rep,name=requests,proto3" json:"requests,omitempty"`
-	// The LimitRanges for each request that has a Pod or PVC, but no LimitRanges of its own.
+	// The LimitRanges for each request that has a Pod or PVC, but no LimitRanges of its own. They can be from several
+	// namespaces, because each request skips those of the others.
 	LimitRanges []*KubernetesObject `protobuf:"bytes,2,rep,name=limit_ranges,json=limitRanges,proto3" json:"limit_ranges,omitempty"`
 	// The largest response that the client accepts, as in EvaluateRequest; the requests' own values have no effect.
 	MaxAnswerBytes uint32 `protobuf:"varint,3,opt,name=max_answer_bytes,json=maxAnswerBytes,proto3" json:"max_answer_bytes,omitempty"`
@@ -4764,7 +4768,7 @@ type Verdict struct {
 	// findings, values (by path), conclusions (by name, with numbers and booleans as strings), kubernetes and
 	// policyDigest. Each finding is the list [name, "refused" or "warning", field, message]. The findings order/random,
 	// kubernetes/*, inputs/typed-message, inputs/unknown-overhead, inputs/quota-without-status and
-	// inputs/limit-range-of-another-namespace are left out.
+	// inputs/other-namespace are left out, and so are the conclusions podRequestNumbers and podLimitNumbers.
 	Digest string `protobuf:"bytes,11,opt,name=digest,proto3" json:"digest,omitempty"`
 	// The names of the LimitRanges in the order of the request, which the verdict uses.
 	Order []string `protobuf:"bytes,18,rep,name=order,proto3" json:"order,omitempty"`
@@ -5976,6 +5980,11 @@ type Conclusions struct {
 	LimitRangerPodRequests map[string]string `protobuf:"bytes,5,rep,name=limit_ranger_pod_requests,json=limitRangerPodRequests,proto3" json:"limit_ranger_pod_requests,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	// The Pod's limits as LimitRanger computes them, without overhead.
 	LimitRangerPodLimits map[string]string `protobuf:"bytes,6,rep,name=limit_ranger_pod_limits,json=limitRangerPodLimits,proto3" json:"limit_ranger_pod_limits,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	// pod_requests as numbers: cpu in cores, memory and storage in bytes, and other resources in their own units. For
+	// example, "250m" is 0.25 and "1Gi" is 1073741824. Set whenever pod_requests is.
+	PodRequestNumbers map[string]float64 `protobuf:"bytes,7,rep,name=pod_request_numbers,json=podRequestNumbers,proto3" json:"pod_request_numbers,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"fixed64,2,opt,name=value"`
+	// pod_limits as numbers, in the same units. Set whenever pod_limits is.
+	PodLimitNumbers map[string]float64 `protobuf:"bytes,8,rep,name=pod_limit_numbers,json=podLimitNumbers,proto3" json:"pod_limit_numbers,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"fixed64,2,opt,name=value"`
 	// Other conclusions, by name.
 	More          map[string]*OtherConclusion `protobuf:"bytes,99,rep,name=more,proto3" json:"more,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	unknownFields protoimpl.UnknownFields
@@ -6050,6 +6059,20 @@ func (x *Conclusions) GetLimitRangerPodRequests() map[string]string {
 func (x *Conclusions) GetLimitRangerPodLimits() map[string]string {
 	if x != nil {
 		return x.LimitRangerPodLimits
+	}
+	return nil
+}
+
+func (x *Conclusions) GetPodRequestNumbers() map[string]float64 {
+	if x != nil {
+		return x.PodRequestNumbers
+	}
+	return nil
+}
+
+func (x *Conclusions) GetPodLimitNumbers() map[string]float64 {
+	if x != nil {
+		return x.PodLimitNumbers
 	}
 	return nil
 }
@@ -7522,7 +7545,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x04list\x18\x03 \x01(\tR\x04list\x12\x1a\n" +
 	"\bresource\x18\x04 \x01(\tR\bresource\x12\x14\n" +
 	"\x05value\x18\x05 \x01(\tR\x05value\x12)\n" +
-	"\x06origin\x18\x06 \x01(\v2\x11.podlaw.v1.OriginR\x06origin\"\xd1\x06\n" +
+	"\x06origin\x18\x06 \x01(\v2\x11.podlaw.v1.OriginR\x06origin\"\x93\t\n" +
 	"\vConclusions\x12\x1b\n" +
 	"\tqos_class\x18\x01 \x01(\tR\bqosClass\x12\x1e\n" +
 	"\n" +
@@ -7532,7 +7555,9 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\n" +
 	"pod_limits\x18\x04 \x03(\v2%.podlaw.v1.Conclusions.PodLimitsEntryR\tpodLimits\x12m\n" +
 	"\x19limit_ranger_pod_requests\x18\x05 \x03(\v22.podlaw.v1.Conclusions.LimitRangerPodRequestsEntryR\x16limitRangerPodRequests\x12g\n" +
-	"\x17limit_ranger_pod_limits\x18\x06 \x03(\v20.podlaw.v1.Conclusions.LimitRangerPodLimitsEntryR\x14limitRangerPodLimits\x124\n" +
+	"\x17limit_ranger_pod_limits\x18\x06 \x03(\v20.podlaw.v1.Conclusions.LimitRangerPodLimitsEntryR\x14limitRangerPodLimits\x12]\n" +
+	"\x13pod_request_numbers\x18\a \x03(\v2-.podlaw.v1.Conclusions.PodRequestNumbersEntryR\x11podRequestNumbers\x12W\n" +
+	"\x11pod_limit_numbers\x18\b \x03(\v2+.podlaw.v1.Conclusions.PodLimitNumbersEntryR\x0fpodLimitNumbers\x124\n" +
 	"\x04more\x18c \x03(\v2 .podlaw.v1.Conclusions.MoreEntryR\x04more\x1a>\n" +
 	"\x10PodRequestsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
@@ -7545,7 +7570,13 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1aG\n" +
 	"\x19LimitRangerPodLimitsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1aS\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\x1aD\n" +
+	"\x16PodRequestNumbersEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x01R\x05value:\x028\x01\x1aB\n" +
+	"\x14PodLimitNumbersEntry\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
+	"\x05value\x18\x02 \x01(\x01R\x05value:\x028\x01\x1aS\n" +
 	"\tMoreEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x120\n" +
 	"\x05value\x18\x02 \x01(\v2\x1a.podlaw.v1.OtherConclusionR\x05value:\x028\x01\"\xce\x01\n" +
@@ -7681,7 +7712,7 @@ func file_podlaw_v1_policy_proto_rawDescGZIP() []byte {
 }
 
 var file_podlaw_v1_policy_proto_enumTypes = make([]protoimpl.EnumInfo, 6)
-var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 87)
+var file_podlaw_v1_policy_proto_msgTypes = make([]protoimpl.MessageInfo, 89)
 var file_podlaw_v1_policy_proto_goTypes = []any{
 	(Operation)(0),                    // 0: podlaw.v1.Operation
 	(TraceLevel)(0),                   // 1: podlaw.v1.TraceLevel
@@ -7773,14 +7804,16 @@ var file_podlaw_v1_policy_proto_goTypes = []any{
 	nil,                               // 87: podlaw.v1.Conclusions.PodLimitsEntry
 	nil,                               // 88: podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
 	nil,                               // 89: podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	nil,                               // 90: podlaw.v1.Conclusions.MoreEntry
-	nil,                               // 91: podlaw.v1.OtherConclusion.EntriesEntry
-	nil,                               // 92: podlaw.v1.Firing.BindingsEntry
-	(*v1.Pod)(nil),                    // 93: podlaw.core.v1.Pod
-	(*v1.PersistentVolumeClaim)(nil),  // 94: podlaw.core.v1.PersistentVolumeClaim
-	(*v1.LimitRange)(nil),             // 95: podlaw.core.v1.LimitRange
-	(*v1.Node)(nil),                   // 96: podlaw.core.v1.Node
-	(*status.Status)(nil),             // 97: google.rpc.Status
+	nil,                               // 90: podlaw.v1.Conclusions.PodRequestNumbersEntry
+	nil,                               // 91: podlaw.v1.Conclusions.PodLimitNumbersEntry
+	nil,                               // 92: podlaw.v1.Conclusions.MoreEntry
+	nil,                               // 93: podlaw.v1.OtherConclusion.EntriesEntry
+	nil,                               // 94: podlaw.v1.Firing.BindingsEntry
+	(*v1.Pod)(nil),                    // 95: podlaw.core.v1.Pod
+	(*v1.PersistentVolumeClaim)(nil),  // 96: podlaw.core.v1.PersistentVolumeClaim
+	(*v1.LimitRange)(nil),             // 97: podlaw.core.v1.LimitRange
+	(*v1.Node)(nil),                   // 98: podlaw.core.v1.Node
+	(*status.Status)(nil),             // 99: google.rpc.Status
 }
 var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	11,  // 0: podlaw.v1.EvaluateRequest.pod:type_name -> podlaw.v1.KubernetesObject
@@ -7809,10 +7842,10 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	75,  // 23: podlaw.v1.EvaluatedTemplate.quota_usage:type_name -> podlaw.v1.EvaluatedTemplate.QuotaUsageEntry
 	52,  // 24: podlaw.v1.EvaluatedTemplate.errors:type_name -> podlaw.v1.Finding
 	58,  // 25: podlaw.v1.EvaluatedTemplate.defaults:type_name -> podlaw.v1.Value
-	93,  // 26: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
-	94,  // 27: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
-	95,  // 28: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
-	96,  // 29: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
+	95,  // 26: podlaw.v1.KubernetesObject.pod:type_name -> podlaw.core.v1.Pod
+	96,  // 27: podlaw.v1.KubernetesObject.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaim
+	97,  // 28: podlaw.v1.KubernetesObject.limit_range:type_name -> podlaw.core.v1.LimitRange
+	98,  // 29: podlaw.v1.KubernetesObject.node:type_name -> podlaw.core.v1.Node
 	11,  // 30: podlaw.v1.NodeState.node:type_name -> podlaw.v1.KubernetesObject
 	11,  // 31: podlaw.v1.NodeState.pods:type_name -> podlaw.v1.KubernetesObject
 	76,  // 32: podlaw.v1.NodeState.assumed_usage:type_name -> podlaw.v1.NodeState.AssumedUsageEntry
@@ -7829,7 +7862,7 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	11,  // 43: podlaw.v1.BatchEvaluateRequest.limit_ranges:type_name -> podlaw.v1.KubernetesObject
 	17,  // 44: podlaw.v1.BatchEvaluateResponse.results:type_name -> podlaw.v1.BatchResult
 	14,  // 45: podlaw.v1.BatchResult.response:type_name -> podlaw.v1.EvaluateResponse
-	97,  // 46: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
+	99,  // 46: podlaw.v1.BatchResult.error:type_name -> google.rpc.Status
 	19,  // 47: podlaw.v1.EvaluateManifestsRequest.files:type_name -> podlaw.v1.ManifestFile
 	1,   // 48: podlaw.v1.EvaluateManifestsRequest.trace:type_name -> podlaw.v1.TraceLevel
 	12,  // 49: podlaw.v1.EvaluateManifestsRequest.node:type_name -> podlaw.v1.NodeState
@@ -7923,35 +7956,37 @@ var file_podlaw_v1_policy_proto_depIdxs = []int32{
 	87,  // 137: podlaw.v1.Conclusions.pod_limits:type_name -> podlaw.v1.Conclusions.PodLimitsEntry
 	88,  // 138: podlaw.v1.Conclusions.limit_ranger_pod_requests:type_name -> podlaw.v1.Conclusions.LimitRangerPodRequestsEntry
 	89,  // 139: podlaw.v1.Conclusions.limit_ranger_pod_limits:type_name -> podlaw.v1.Conclusions.LimitRangerPodLimitsEntry
-	90,  // 140: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
-	91,  // 141: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
-	49,  // 142: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
-	92,  // 143: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
-	50,  // 144: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
-	49,  // 145: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
-	51,  // 146: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
-	50,  // 147: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
-	65,  // 148: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
-	69,  // 149: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
-	70,  // 150: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
-	71,  // 151: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
-	66,  // 152: podlaw.v1.PolicyDescription.field_reads:type_name -> podlaw.v1.FieldReads
-	67,  // 153: podlaw.v1.FieldReads.fields:type_name -> podlaw.v1.FieldRead
-	68,  // 154: podlaw.v1.FieldRead.uses:type_name -> podlaw.v1.FieldUse
-	60,  // 155: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
-	6,   // 156: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
-	15,  // 157: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
-	18,  // 158: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
-	63,  // 159: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
-	14,  // 160: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
-	16,  // 161: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
-	20,  // 162: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
-	64,  // 163: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
-	160, // [160:164] is the sub-list for method output_type
-	156, // [156:160] is the sub-list for method input_type
-	156, // [156:156] is the sub-list for extension type_name
-	156, // [156:156] is the sub-list for extension extendee
-	0,   // [0:156] is the sub-list for field type_name
+	90,  // 140: podlaw.v1.Conclusions.pod_request_numbers:type_name -> podlaw.v1.Conclusions.PodRequestNumbersEntry
+	91,  // 141: podlaw.v1.Conclusions.pod_limit_numbers:type_name -> podlaw.v1.Conclusions.PodLimitNumbersEntry
+	92,  // 142: podlaw.v1.Conclusions.more:type_name -> podlaw.v1.Conclusions.MoreEntry
+	93,  // 143: podlaw.v1.OtherConclusion.entries:type_name -> podlaw.v1.OtherConclusion.EntriesEntry
+	49,  // 144: podlaw.v1.Firing.rule:type_name -> podlaw.v1.RuleReference
+	94,  // 145: podlaw.v1.Firing.bindings:type_name -> podlaw.v1.Firing.BindingsEntry
+	50,  // 146: podlaw.v1.Firing.comparisons:type_name -> podlaw.v1.Comparison
+	49,  // 147: podlaw.v1.Check.rule:type_name -> podlaw.v1.RuleReference
+	51,  // 148: podlaw.v1.Check.explanation:type_name -> podlaw.v1.Explanation
+	50,  // 149: podlaw.v1.Check.comparisons:type_name -> podlaw.v1.Comparison
+	65,  // 150: podlaw.v1.DescribePolicyResponse.policy:type_name -> podlaw.v1.PolicyDescription
+	69,  // 151: podlaw.v1.PolicyDescription.minors:type_name -> podlaw.v1.MinorDescription
+	70,  // 152: podlaw.v1.PolicyDescription.questions:type_name -> podlaw.v1.QuestionDescription
+	71,  // 153: podlaw.v1.PolicyDescription.rule_sets:type_name -> podlaw.v1.RuleSetDescription
+	66,  // 154: podlaw.v1.PolicyDescription.field_reads:type_name -> podlaw.v1.FieldReads
+	67,  // 155: podlaw.v1.FieldReads.fields:type_name -> podlaw.v1.FieldRead
+	68,  // 156: podlaw.v1.FieldRead.uses:type_name -> podlaw.v1.FieldUse
+	60,  // 157: podlaw.v1.Conclusions.MoreEntry.value:type_name -> podlaw.v1.OtherConclusion
+	6,   // 158: podlaw.v1.PolicyService.Evaluate:input_type -> podlaw.v1.EvaluateRequest
+	15,  // 159: podlaw.v1.PolicyService.BatchEvaluate:input_type -> podlaw.v1.BatchEvaluateRequest
+	18,  // 160: podlaw.v1.PolicyService.EvaluateManifests:input_type -> podlaw.v1.EvaluateManifestsRequest
+	63,  // 161: podlaw.v1.PolicyService.DescribePolicy:input_type -> podlaw.v1.DescribePolicyRequest
+	14,  // 162: podlaw.v1.PolicyService.Evaluate:output_type -> podlaw.v1.EvaluateResponse
+	16,  // 163: podlaw.v1.PolicyService.BatchEvaluate:output_type -> podlaw.v1.BatchEvaluateResponse
+	20,  // 164: podlaw.v1.PolicyService.EvaluateManifests:output_type -> podlaw.v1.EvaluateManifestsResponse
+	64,  // 165: podlaw.v1.PolicyService.DescribePolicy:output_type -> podlaw.v1.DescribePolicyResponse
+	162, // [162:166] is the sub-list for method output_type
+	158, // [158:162] is the sub-list for method input_type
+	158, // [158:158] is the sub-list for extension type_name
+	158, // [158:158] is the sub-list for extension extendee
+	0,   // [0:158] is the sub-list for field type_name
 }
 
 func init() { file_podlaw_v1_policy_proto_init() }
@@ -7985,7 +8020,7 @@ func file_podlaw_v1_policy_proto_init() {
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_podlaw_v1_policy_proto_rawDesc), len(file_podlaw_v1_policy_proto_rawDesc)),
 			NumEnums:      6,
-			NumMessages:   87,
+			NumMessages:   89,
 			NumExtensions: 0,
 			NumServices:   1,
 		},

@@ -15,8 +15,9 @@
 //       }
 //     }
 //
-// Read `outcome` first, then `verdict.findings` and `verdict.on_node`. `verdict.json_patch` has the defaults that the
-// Pod gets. JSON can spell a field as `onNode` or `on_node`, depending on your client. This is a part of the response:
+// Read `outcome` and `reason` first, then `verdict.findings` and `verdict.on_node`. `verdict.json_patch` has the
+// defaults that the Pod gets. JSON can spell a field as `onNode` or `on_node`, depending on your client. This is a part
+// of the response:
 //
 //     {
 //       "outcome": "ADMISSION_ADMITTED",

@@ -43,5 +43,9 @@ ABOUT_REQUEST: Final = (
 ABOUT_ANSWER: Final = (unknown_requests.check_overhead, older_kubelet.check_named_version)
 """For a single question, instead of the lists above. They are cached."""
 
-ABOUT_CLUSTER: Final = (unread_input.check_node_state, older_kubelet.check_covered_versions)
+ABOUT_CLUSTER: Final = (
+    suspect_constraints.check_skipped,
+    unread_input.check_node_state,
+    older_kubelet.check_covered_versions,
+)
 """Last, for every response. The outcome is settled by then, so they must leave admission alone."""

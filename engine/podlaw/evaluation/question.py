@@ -19,7 +19,7 @@ def answer_question(call: Call, cache: ResponseCache | None) -> pb.EvaluateRespo
     """Return the response to a call that names a question."""
     read_request(call)
     response = run_or_recall(call, _run_rules, cache)
-    name_objects(response, call.request.inputs)
+    name_objects(response, call.request.inputs, call.skipped)
     apply_doubts(checks.ABOUT_CLUSTER, call, response)
     return response
 

@@ -8,6 +8,7 @@ from podlaw.analysis.handover import IsCancelled, PlacedPod
 from podlaw.engine import Policy, Request
 from podlaw.engine.verdict import Verdict
 from podlaw.messages.requests.cluster_versions import DEFAULT_VERSIONS, ClusterVersions
+from podlaw.messages.requests.constraints import Skipped
 from podlaw.messages.requests.node_objects import NodeObjects
 from podlaw.messages.requests.snake_case import UnreadField
 from podlaw.v1 import policy_pb2 as pb
@@ -56,6 +57,7 @@ class Call:
     # From step 1:
     request: Request = _EMPTY
     """While the rules run, it may lack the fields that no rule reads."""
+    skipped: list[Skipped] = field(default_factory=list)
     versions: ClusterVersions = DEFAULT_VERSIONS
     injector_signs: InjectorSigns | None = None
     unread: UnreadInput | None = None

@@ -18,7 +18,7 @@ from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import POD, Subject
 from podlaw.messages.requests.cluster_versions import ClusterVersions, Origin, Version
 from podlaw.messages.requests.request_builder import request_for
-from podlaw.messages.responses.outcome import is_rejected, rejections_among
+from podlaw.messages.responses.outcome import is_rejected, rejections_among, why_not_checked
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import AFTER_ERROR, Answer, Ask, RefusedQuestion
 from podlaw.workloads.ignoring import drop_ignored
@@ -108,6 +108,7 @@ def _answer_unit(
             continue
 
         drop_doubts(response, {INJECTED, *documents.ignored})
+        response.reason = why_not_checked(response.verdict)  # not the message of a rejection, which may be withdrawn
         _leave_placeholder_unchecked(response)
         sidecar_warnings = [finding for finding in response.verdict.findings if finding.name == INJECTED]
         drop_ignored(response.verdict, {INJECTED})  # `with_namespaces` adds it, and also knows the autoscalers

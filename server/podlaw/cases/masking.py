@@ -13,6 +13,7 @@ from podlaw.analysis.node_aliases import HOST_NODE, SELECTION_ALIASES
 from podlaw.engine import Policy
 from podlaw.engine.syntax.types import TEXT, Type
 from podlaw.manifests.json_path import at, changed, text_at
+from podlaw.messages.requests.constraints import CONSTRAINT_KINDS
 
 ANY_VALUE: Final = "masked 0"
 """A mask that does not even show which other values are equal."""
@@ -41,6 +42,9 @@ class _Field(NamedTuple):
 
 _TYPE_OF_OBJECT: Final = (_Field(0, ("apiVersion",), TEXT), _Field(0, ("kind",), TEXT))
 """These fields are never masked, whatever the policy declares."""
+
+_NAMESPACE: Final = _Field(0, ("metadata", "namespace"), TEXT)
+"""Nor is this one of a LimitRange or quota, because it decides whether that applies."""
 
 
 class _TrieNode:
@@ -135,7 +139,7 @@ class Masking:
             names = [name, new_input_name(name)]  # an update compares its objects, so both need the same masks
             if has_node and names[-1] in SELECTION_ALIASES:
                 names.append(SELECTION_ALIASES[names[-1]])
-            fields = set(_TYPE_OF_OBJECT)
+            fields = {*_TYPE_OF_OBJECT, _NAMESPACE} if name in CONSTRAINT_KINDS else set(_TYPE_OF_OBJECT)
             for schema_index, schema in enumerate(self._schemas):
                 for input_name in names:
                     if declared := schema.inputs.get(input_name):

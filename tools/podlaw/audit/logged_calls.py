@@ -26,7 +26,7 @@ from podlaw.manifests.json_path import items_at, text_at
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import Subject
 from podlaw.messages.responses.field_reads import field_reads_by_rule
-from podlaw.messages.responses.outcome import rejections_among
+from podlaw.messages.responses.outcome import rejections_among, why_not_checked
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
 from podlaw.workloads.failures import mark_failures
@@ -68,6 +68,7 @@ class LoggedCalls:
 
             response = evaluate(request, policy, silenced_rules=blind.names if blind else ())
             drop_doubts(response, namespace.ignored)
+            response.reason = why_not_checked(response.verdict)  # not the message of a rejection
             if blind:
                 reads.keep_certain(response, blind, inputs)
                 doubt = doubt or blind.reason

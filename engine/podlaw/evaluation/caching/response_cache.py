@@ -150,7 +150,7 @@ def run_or_recall(
         try:
             return run_rules(asked)
         except RequestError as error:
-            raise to_proto_fields(error) from None
+            raise to_proto_fields(error, asked.skipped) from None
 
     call.run_rules = run_rules
     lacks_key = call.node_objects or call.unread or "objects" in call.request.inputs or call.request.has_variables

@@ -1,4 +1,4 @@
-"""Warns about the LimitRanges and ResourceQuotas of a request that were probably sent by mistake.
+"""Warns about the LimitRanges and ResourceQuotas of a request that limit nothing.
 
 These are remarks on the request, not on the object, so they come with every facet and under any rules.
 """
@@ -10,42 +10,47 @@ from podlaw.evaluation.doubts.withdrawal import Doubt
 from podlaw.evaluation.state import Call
 from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.objects.names import object_name
+from podlaw.messages.requests.constraints import CONSTRAINT_KINDS, namespace_of, path_as_sent
 from podlaw.messages.responses.outcome import warning_message
 from podlaw.v1 import policy_pb2 as pb
 
-OTHER_NAMESPACE: Final = "inputs/limit-range-of-another-namespace"
+OTHER_NAMESPACE: Final = "inputs/other-namespace"
 WITHOUT_STATUS: Final = "inputs/quota-without-status"
+
+_MAX_NAMED: Final = 5
 
 
 def check_constraints(call: Call, _: pb.EvaluateResponse) -> Iterator[Doubt]:
-    """For a Pod or claim, warn of each LimitRange of another namespace, and each ResourceQuota without a status."""
+    """For a Pod or claim, warn of each ResourceQuota without a status."""
     inputs = call.request.inputs
-    subject = inputs.get("pod") or inputs.get("persistentVolumeClaim")
-    if not subject:
+    if "pod" not in inputs and "persistentVolumeClaim" not in inputs:
         return
-
-    namespace = text_at(subject, "metadata", "namespace") or text_at(inputs, "namespace", "metadata", "name")
-    if namespace:
-        for index, limit_range in enumerate(inputs.get("limitRanges", ())):
-            range_namespace = text_at(limit_range, "metadata", "namespace")
-            if range_namespace not in ("", namespace):
-                text = (
-                    f"is in namespace {range_namespace}, but was applied to an object in {namespace}: "
-                    f"send the LimitRanges of {namespace}"
-                )
-                yield _warning(OTHER_NAMESPACE, f"limitRanges[{index}]", "LimitRange", limit_range, text)
-
     for index, quota in enumerate(inputs.get("resourceQuotas", ())):
         if lacks_status(quota):
+            root = path_as_sent(f"resourceQuotas[{index}]", call.skipped)
+            name = object_name(quota, "ResourceQuota")
             text = "has no status.hard, so it limits nothing: send it as the cluster has it, with its status"
-            yield _warning(WITHOUT_STATUS, f"resourceQuotas[{index}]", "ResourceQuota", quota, text)
+            text = f"ResourceQuota {name.name or root} {text}"
+            yield Doubt(warning_message(WITHOUT_STATUS, text, root=root, object=name._asdict()))
+
+
+def check_skipped(call: Call, _: pb.EvaluateResponse) -> Iterator[Doubt]:
+    """Say in one warning which constraints were skipped, because they are in other namespaces."""
+    if not call.skipped:
+        return
+    titles = []
+    for name, _position, value in call.skipped[:_MAX_NAMED]:
+        metadata = value["metadata"]
+        titles.append(f"{CONSTRAINT_KINDS[name]} {metadata['namespace']}/{text_at(metadata, 'name')}")
+    rest = f" and {len(call.skipped) - _MAX_NAMED} more" if len(call.skipped) > _MAX_NAMED else ""
+    namespace = namespace_of(call.request.inputs)
+    text = f"the object is in namespace {namespace}, so podlaw skipped {', '.join(titles)}{rest}"
+
+    name, position, value = call.skipped[0]
+    first = object_name(value, CONSTRAINT_KINDS[name])._asdict()
+    yield Doubt(warning_message(OTHER_NAMESPACE, text, root=f"{name}[{position}]", object=first))
 
 
 def lacks_status(quota: Any) -> bool:
     """Whether Kubernetes does not enforce a ResourceQuota yet."""
     return not at(quota, ("status", "hard")) and bool(at(quota, ("spec", "hard")))
-
-
-def _warning(name: str, root: str, kind: str, value: Any, problem: str) -> Doubt:
-    text = f"{kind} {text_at(value, 'metadata', 'name') or root} {problem}"
-    return Doubt(warning_message(name, text, root=root, object=object_name(value, kind)._asdict()))

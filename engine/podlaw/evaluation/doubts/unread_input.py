@@ -3,7 +3,7 @@
 One example is ``init_containers`` for ``initContainers``, as Kubernetes' Python client names the field.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from functools import partial
 from itertools import islice
 from typing import Any, Final
@@ -21,7 +21,7 @@ from podlaw.manifests.objects.kinds import shipped_kinds
 from podlaw.manifests.problems.missing_constraints import misspelt_constraint
 from podlaw.manifests.problems.misspellings import misspellings
 from podlaw.manifests.problems.node_spelling import find_misspelt_field
-from podlaw.manifests.units.subjects import LIMIT_RANGE, QUOTA
+from podlaw.messages.requests.constraints import CONSTRAINT_KINDS, Skipped
 from podlaw.messages.requests.request import admission_inputs, proto_path
 from podlaw.messages.requests.snake_case import (
     ADVICE,
@@ -37,7 +37,6 @@ from podlaw.v1 import policy_pb2 as pb
 
 NOT_READ: Final = "node-state/not-read"
 
-_INPUTS: Final = (("limitRanges", LIMIT_RANGE), ("resourceQuotas", QUOTA))
 _MAX_CACHED: Final = 256
 _MAX_CACHED_BYTES: Final = 4096
 _known_correct: dict[int, Any] = {}
@@ -47,7 +46,7 @@ Holding each object keeps Python from reusing its ``id``.
 """
 
 
-def find_unread_input(request: Request, policy: Policy) -> UnreadInput | None:
+def find_unread_input(request: Request, policy: Policy, skipped: Sequence[Skipped] = ()) -> UnreadInput | None:
     """Return what the rules of admission overlook in a request, if anything."""
     if request.question:
         return None
@@ -55,8 +54,8 @@ def find_unread_input(request: Request, policy: Policy) -> UnreadInput | None:
     is_on_node = "nodePods" in inputs
     objects = admission_inputs(inputs) if is_on_node else inputs
     if field := snake_case_field(objects, policy, is_on_node=is_on_node):
-        return UnreadInput(f"{proto_path(field.path)} {field.reason}", field)
-    for name, kind in _INPUTS:
+        return UnreadInput(f"{proto_path(field.path, skipped)} {field.reason}", field)
+    for name, kind in CONSTRAINT_KINDS.items():
         for value in inputs.get(name, ()):
             if id(value) not in _known_correct and (reason := _find_misspelling(kind, value)):
                 return UnreadInput(reason)

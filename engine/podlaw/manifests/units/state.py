@@ -249,10 +249,10 @@ class ClusterState:
 
     def _limit_inputs(self, subject: Subject) -> dict[str, Any]:
         limit_ranges = self.constraints_of(subject, LIMIT_RANGE)
-        quotas = [quota.value for quota in self.constraints_of(subject, QUOTA)]
+        quotas = [_placed_with(subject, quota) for quota in self.constraints_of(subject, QUOTA)]
         if subject.may_exist and subject.kind != QUOTA:  # the usage may include it, so it needs no room again
             quotas = list(map(without_usage, quotas))
-        inputs = {"limitRanges": [limit_range.value for limit_range in limit_ranges], "resourceQuotas": quotas}
+        inputs = {"limitRanges": [_placed_with(subject, item) for item in limit_ranges], "resourceQuotas": quotas}
 
         # A resource whose amount is a variable must not cause a rejection.
         unknown = subject.unknown_resources.union(*(limit_range.unknown_resources for limit_range in limit_ranges))
@@ -377,6 +377,17 @@ def is_of(value: Mapping[str, Any], groups: tuple[str, ...]) -> bool:
     if not isinstance(version, str):
         return bool(groups)
     return group_of(version) in groups
+
+
+def _placed_with(subject: Subject, constraint: Subject) -> Any:
+    """Return a constraint with the namespace of a subject that it applies to, so that the call does not skip it.
+
+    The two manifests can name different ones if one is a variable, or if a trial has brought them together.
+    """
+    namespace = text_at(subject.value, "metadata", "namespace") or subject.namespace
+    if not subject.namespace or text_at(constraint.value, "metadata", "namespace") in ("", namespace):
+        return constraint.value
+    return changed(constraint.value, ("metadata", "namespace"), namespace)
 
 
 def _takes_default(subject: Subject, kind: str) -> bool:

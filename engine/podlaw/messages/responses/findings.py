@@ -10,6 +10,7 @@ from typing import TYPE_CHECKING, Any, Final
 
 from podlaw.engine.verdict import HOUSE_CAUSES, REFUSED, WARNING, Comparison, Finding, RuleReference
 from podlaw.manifests.objects.names import ObjectName, object_name
+from podlaw.messages.requests.constraints import CONSTRAINT_KINDS, Skipped, restore_positions
 from podlaw.messages.responses.fix_notes import CONTRADICTION, add_notes
 from podlaw.messages.responses.outcome import rejections_among
 from podlaw.messages.responses.readable_amounts import readable_sizes
@@ -19,12 +20,7 @@ from podlaw.v1 import policy_pb2 as pb
 if TYPE_CHECKING:
     from podlaw.analysis.fixes import Fix
 
-_KIND_BY_INPUT: Final = {
-    "pod": "Pod",
-    "persistentVolumeClaim": "PersistentVolumeClaim",
-    "limitRanges": "LimitRange",
-    "resourceQuotas": "ResourceQuota",
-}
+_KIND_BY_INPUT: Final = {"pod": "Pod", "persistentVolumeClaim": "PersistentVolumeClaim", **CONSTRAINT_KINDS}
 _FIELD_BY_ROLE: Final = {
     field.json_name: field.name for field in pb.Explanation.DESCRIPTOR.fields if field.name != "more"
 }
@@ -68,8 +64,8 @@ def contradiction(finding: pb.Finding) -> str:
     return finding.explanation.more.get(CONTRADICTION, "")
 
 
-def name_objects(response: pb.EvaluateResponse, inputs: Mapping[str, Any]) -> None:
-    """Add to each finding the name of the object that it is about."""
+def name_objects(response: pb.EvaluateResponse, inputs: Mapping[str, Any], skipped: Sequence[Skipped] = ()) -> None:
+    """Add to each finding the name of the object that it is about, and point to that object in the request."""
     findings = response.verdict.findings[:]  # a slice is faster to loop over
     for answer in response.answers[:]:
         findings += answer.verdict.findings
@@ -81,9 +77,12 @@ def name_objects(response: pb.EvaluateResponse, inputs: Mapping[str, Any]) -> No
     for finding in findings:
         root = finding.root
         if root not in names:
-            names[root] = _name_object_at(root, inputs)
+            kind, value = object_at(root, inputs)
+            names[root] = object_name(value, kind, inputs.get("owner") if kind == "Pod" else None)
         reference = finding.object
         reference.kind, reference.namespace, reference.name = names[root]
+    if skipped:
+        restore_positions(response, skipped)
 
 
 def add_changes(findings: Sequence[pb.Finding], fix: "Fix") -> None:
@@ -123,15 +122,14 @@ def _owner_path(path: str) -> str:
     return path.partition(".resources.")[0]
 
 
-def _name_object_at(root: str, inputs: Mapping[str, Any]) -> ObjectName:
-    """Return the name of the object at ``root``; without ``root``, of the object that the request is about."""
+def object_at(root: str, inputs: Mapping[str, Any]) -> tuple[str, Any]:
+    """Return the kind and the value of the object at ``root``; without ``root``, of the one that a request is about."""
     root = root or next((name for name in _KIND_BY_INPUT if name in inputs), "")
     name, _, number = root.removesuffix("]").partition("[")
     value = inputs.get(name)
     if number and isinstance(value, list | tuple):
         value = value[int(number)]
-    owner = inputs.get("owner") if name == "pod" else None
-    return object_name(value, _KIND_BY_INPUT.get(name, ""), owner)
+    return _KIND_BY_INPUT.get(name, ""), value
 
 
 @lru_cache(1024)

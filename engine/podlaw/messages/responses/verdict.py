@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Any
 from podlaw.analysis.orders import OrderResult, Orders
 from podlaw.engine import RequestError
 from podlaw.engine.runtime.json_patch import uncopied
+from podlaw.engine.values.quantity import to_float
 from podlaw.engine.verdict import Check, Firing, Origin, Value, Verdict
 from podlaw.manifests.decoding import plain_json
 from podlaw.messages.requests.facets import Wanted, wanted
@@ -28,7 +29,13 @@ MAX_COUNT = 2**63 - 1
 _NESTED = (dict, list, tuple)
 
 _ORIGINS: dict[str, Any] = {name.removeprefix("ORIGIN_KIND_").lower(): number for name, number in pb.OriginKind.items()}
-_CONCLUSIONS = {field.json_name: field for field in pb.Conclusions.DESCRIPTOR.fields if field.name != "more"}
+_NUMBER_FIELDS = {"podRequests": "pod_request_numbers", "podLimits": "pod_limit_numbers"}
+"""The fields that repeat a conclusion as numbers."""
+_CONCLUSIONS = {
+    field.json_name: field
+    for field in pb.Conclusions.DESCRIPTOR.fields
+    if field.name not in ("more", *_NUMBER_FIELDS.values())
+}
 """The conclusions that have a field of their own, by their names in the rules."""
 
 
@@ -156,7 +163,7 @@ def conclusions_json(message: pb.Conclusions) -> dict[str, Any]:
     for field, value in message.ListFields():
         if isinstance(value, str):
             conclusions[field.json_name] = value
-        elif field.name != "more":
+        elif field.json_name in _CONCLUSIONS:
             conclusions[field.json_name] = dict(sorted(value.items()))
     for name in sorted(message.more):
         conclusions[name] = json.loads(message.more[name].json)
@@ -175,6 +182,10 @@ def _set_conclusion(message: pb.Conclusions, name: str, value: Any) -> None:
         entries = getattr(message, field.name)
         for key, text in value.items():
             entries[key] = text
+        if name in _NUMBER_FIELDS:
+            numbers = getattr(message, _NUMBER_FIELDS[name])
+            for key, text in value.items():
+                numbers[key] = to_float(text)
 
 
 def _set_other_conclusion(entry: pb.OtherConclusion, value: Any) -> None:

@@ -16,7 +16,7 @@ from jsonschema import Draft7Validator
 from podlaw.conformance.case_files.corpus import SHIPPED, shipped_files
 from podlaw.conformance.case_files.folders import find_case_files
 from podlaw.conformance.case_files.log_lines import Line, describe_missing, entries_and_gaps
-from podlaw.conformance.case_files.mask_repairs import repair_logged
+from podlaw.conformance.case_files.mask_repairs import repair_logged, with_quota_namespaces
 from podlaw.conformance.case_files.tags import tags_of
 from podlaw.engine.cache import no_garbage
 from podlaw.engine.syntax.yaml_reader import Limits
@@ -314,7 +314,7 @@ def build_case(fields: dict[str, Any], file: str, number: int) -> Case:
     if problem:
         raise InvalidCaseError(problem)
 
-    inputs = fields["input"]
+    inputs = with_quota_namespaces(fields["input"])
     is_from_decision_log = "time" in fields
     if is_from_decision_log:
         inputs = repair_logged(inputs, fields["expect"], fields.get("requestId", ""))

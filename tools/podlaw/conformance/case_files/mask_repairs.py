@@ -8,6 +8,7 @@ from typing import Any, Final
 from podlaw.cases.masking import ANY_VALUE, has_mask, mask_flags, new_input_name
 from podlaw.manifests.json_path import at, changed, items_at, text_at
 from podlaw.manifests.objects.stored_pods import is_stored
+from podlaw.messages.requests.constraints import namespace_of
 from podlaw.messages.requests.typed import UNKNOWN
 
 _INJECTION_SWITCHES: Final = ("sidecar.istio.io/inject", "sidecar.opentelemetry.io/inject")
@@ -39,6 +40,14 @@ def repair_logged(inputs: Mapping[str, Any], expect: Mapping[str, Any], request_
     repaired = _without_masked_values(repaired)
     repaired = _without_lost_labels(repaired, expect)
     return _with_webhook_defaults(repaired, request_id)
+
+
+def with_quota_namespaces(inputs: dict[str, Any]) -> dict[str, Any]:
+    """Give the object's namespace to each quota whose own is masked, as in logs and audit cases before 0.17.0."""
+    for index, quota in enumerate(items_at(inputs, "resourceQuotas")):
+        if has_mask(text_at(quota, "metadata", "namespace")):
+            inputs = changed(inputs, ("resourceQuotas", index, "metadata", "namespace"), namespace_of(inputs) or None)
+    return inputs
 
 
 def _evenly_masked(inputs: Mapping[str, Any]) -> dict[str, Any]:
