@@ -35,11 +35,6 @@ def lacks_house_values(request: Request) -> bool:
     return isinstance(metadata, dict) and bool(metadata.get("uid"))
 
 
-def created_again(request: Request) -> Request:
-    """Return a request that asks what happens if its object is created again, and so passes the mutating webhooks."""
-    return replace(request, without_house_values=False)
-
-
 def assumed_defaults(rules: Sequence[RuleReference], rejection: Finding) -> Finding:
     """Return the warning. ``rules`` have set the values, and ``rejection`` is what happens without them."""
     names = ", ".join(dict.fromkeys(rule.finding for rule in rules))

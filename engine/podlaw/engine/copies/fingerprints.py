@@ -4,15 +4,14 @@ A folder can hold the copy of a file from an earlier release. podlaw no longer h
 fingerprints of every released rule set to tell the author's edits from its own later changes.
 """
 
-import json
 from collections.abc import Sequence, Set
 from dataclasses import replace
-from functools import cache
 from pathlib import Path
 from typing import Final
 
 from podlaw.engine.loading.declarations import list_definitions
 from podlaw.engine.loading.digest_format import published_digest
+from podlaw.engine.loading.released_copies import load_fingerprints
 from podlaw.engine.loading.replacing import group_by_name
 from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet
 from podlaw.engine.syntax.tables import Table
@@ -73,7 +72,7 @@ def find_source(copy: RuleSet, original: RuleSet, minors: Sequence[str]) -> set[
     """Return the fingerprints of the file from which a copy was made: today's original, or a released one."""
     by_version = {original.version: list_fingerprints(original, minors)}
     if copy.version != original.version:
-        for version, fingerprints in _load_released().get(copy.name, {}).items():
+        for version, fingerprints in load_fingerprints(RELEASED).get(copy.name, {}).items():
             by_version.setdefault(version, set(fingerprints))
     if copy.version in by_version:
         return by_version[copy.version]
@@ -81,9 +80,3 @@ def find_source(copy: RuleSet, original: RuleSet, minors: Sequence[str]) -> set[
     # The author has changed the version, so take the most similar file. Today's comes first, and wins a tie.
     copied = list_fingerprints(copy, minors)
     return max(by_version.values(), key=lambda fingerprints: len(fingerprints & copied))
-
-
-@cache
-def _load_released() -> dict[str, dict[str, list[str]]]:
-    fingerprints: dict[str, dict[str, list[str]]] = json.loads(RELEASED.read_bytes())
-    return fingerprints

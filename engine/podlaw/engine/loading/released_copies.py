@@ -66,18 +66,19 @@ def fingerprint(rule_set: RuleSet, declared: Definition | Table) -> str:
 
 def is_released(rule_set: RuleSet, declared: Definition | Table) -> bool:
     """Whether a release had this very definition or table."""
-    known = [digest for by_name in _load_released().values() for digest in by_name.get(declared.name, ())]
+    known = [digest for by_name in load_fingerprints(RELEASED).values() for digest in by_name.get(declared.name, ())]
     return bool(known) and fingerprint(rule_set, declared) in known
 
 
 def is_released_name(name: str) -> bool:
     """Whether a release had a definition or table of this name."""
-    return any(name in by_name for by_name in _load_released().values())
+    return any(name in by_name for by_name in load_fingerprints(RELEASED).values())
 
 
 @cache
-def _load_released() -> dict[str, dict[str, list[str]]]:
-    fingerprints: dict[str, dict[str, list[str]]] = json.loads(RELEASED.read_bytes())
+def load_fingerprints(file: Path) -> dict[str, dict[str, list[str]]]:
+    """Return the fingerprints of all releases that a file lists."""
+    fingerprints: dict[str, dict[str, list[str]]] = json.loads(file.read_bytes())
     return fingerprints
 
 
@@ -97,7 +98,7 @@ def classify_copies(
     """
     declarations = [declared for _, declared in list_definitions(written)]
     names = {declared.name for declared in declarations}
-    past_fingerprints = _load_released().get(policy, {})
+    past_fingerprints = load_fingerprints(RELEASED).get(policy, {})
     todays_fingerprints = {fingerprint(rule_set, declared) for rule_set, declared in shipped if declared.name in names}
 
     # A definition is declared once for each range of Kubernetes versions, and all of those must be unchanged.
