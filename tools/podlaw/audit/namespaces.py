@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from podlaw.audit.manifest_rows import count_manifests, input_rows
-from podlaw.audit.namespace_files import Objects, load_objects, read_objects
+from podlaw.audit.namespace_files import Objects, file_of, load_objects, read_objects
 from podlaw.audit.namespace_sorting import SortedObjects, is_running_pod
 from podlaw.audit.objects import is_existing_pod
 from podlaw.audit.question import NamespaceKey, Question
@@ -46,6 +46,10 @@ def _count_namespaces(question: Question, files: Sequence[tuple[NamespaceKey, Pa
         cluster, namespace = key
         if len(question.sides) == 1:  # they are evidence about events
             documents.state.objects += [Subject(POD, pod, "", namespace) for pod in running_pods]
+        if any(entry.kind == "DaemonSet" for entry in manifests):  # it needs quota on each Node
+            others = load_objects(file_of((cluster, "default"), file.parent))  # objects without a namespace are there
+            nodes = ({"metadata": entry.value.get("metadata")} for entry in others if entry.kind == "Node")
+            documents.state.objects += [Subject("Node", node, "", "") for node in nodes]
 
         # An error leaves the other objects unchecked only if it may hide a constraint, which the survey has noted.
         tally.update(input_rows(Documents(errors=documents.errors), cluster))
