@@ -84,3 +84,10 @@ def test_a_random_set_keeps_its_verdict(verdict, number):
     if all("namespace" in workload["metadata"] for workload in workloads):  # any other may go to that namespace
         strangers = [limit_range(max={"memory": "1Mi"}), budget({"pods": "0"})]
     assert verdict(fixed, objects[:2], [within("other", item) for item in strangers], objects[2:]) == first, objects
+
+
+@pytest.mark.parametrize("step", [1, -1], ids=["lower default first", "higher default first"])
+@pytest.mark.parametrize(("memory", "status"), [("1Gi", 1), ("1536Mi", 0)])
+def test_a_quota_needs_room_in_every_order_of_the_limit_ranges(verdict, step, memory, status):
+    ranges = [limit_range("a", default={"memory": "128Mi"}), limit_range("b", default={"memory": "512Mi"})]
+    assert verdict({}, [deployment(replicas=3), budget({"limits.memory": memory}), *ranges[::step]])[0] == status

@@ -11,7 +11,7 @@ from podlaw.server.jobs import Job
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.v1 import policy_pb2_grpc
 from tests.audit.objects import save, stored
-from tests.builders import container, deployment, limit_range, namespace, pod, quota, within
+from tests.builders import container, deployment, limit_range, namespace, node, pod, quota, within
 from tests.cluster.fake_cluster import fake_cluster
 from tests.repetition import long_except
 from tests.situations import SITUATIONS, list_files, list_situations
@@ -36,6 +36,10 @@ EXPECTED = {
     "verdicts/no-namespace-control.yaml": ADMITTED,
     "verdicts/order.yaml": DOUBTED,
     "verdicts/order-control.yaml": ADMITTED,
+    "verdicts/order-quota.yaml": DOUBTED,
+    "verdicts/order-quota-control.yaml": ADMITTED,
+    "verdicts/daemon-set.yaml": REJECTED,
+    "verdicts/daemon-set-control.yaml": ADMITTED,
     "verdicts/variable.yaml": DOUBTED,
     "verdicts/variable-control.yaml": OPEN,
     "verdicts/variable-replicas.yaml": DOUBTED,
@@ -116,6 +120,15 @@ def test_the_response_lists_the_failures_of_the_command(podlaw, policy):
     assert (failure.name, failure.title) == ("quota-room/replicas", "Deployment shop/web")
     assert "allows 2 of 3 replicas" in failure.text
     assert (failure.text, failure.place.line) == (printed["text"], printed["line"])
+
+
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
+@pytest.mark.parametrize(("pods", "status"), [("2", 1), ("3", 0)])
+def test_a_daemon_set_needs_quota_on_each_node(podlaw, tmp_path, command, pods, status):
+    agent = deployment() | {"kind": "DaemonSet"}
+    del agent["spec"]["replicas"]
+    file = save(tmp_path / "all.yaml", agent, quota({"pods": pods}), *map(node, "abc"))
+    assert podlaw(command, "-f", file).status == status
 
 
 # `why -f` beside the objects of a cluster

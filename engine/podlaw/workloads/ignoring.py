@@ -12,7 +12,7 @@ from podlaw.engine.values.finding_names import NOT_CHECKED
 from podlaw.engine.verdict import Finding, Value, is_undecided_check
 from podlaw.v1 import policy_pb2 as pb
 
-_ORDER_OF_DEFAULTS: Final = "default-limits/order-of-the-limitranges-decides"
+ORDER_OF_DEFAULTS: Final = "default-limits/order-of-the-limitranges-decides"
 
 _Values = Iterable[Value | pb.Value]
 
@@ -31,7 +31,7 @@ def is_ignored(
     if warning.name in ignored:
         explanation = warning.explanation.more if isinstance(warning, pb.Finding) else warning.explanation
         return not (warning.name == NOT_CHECKED and is_undecided_check(explanation))  # that is an error
-    if warning.name != _ORDER_OF_DEFAULTS or RANDOM_ORDER.finding not in ignored:
+    if warning.name != ORDER_OF_DEFAULTS or RANDOM_ORDER.finding not in ignored:
         return False
     # In 0.10.0, the rule left these two situations to `order/random`.
     return is_resize or _is_request_under_limit(warning, values)
