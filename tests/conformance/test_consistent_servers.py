@@ -4,7 +4,7 @@ import json
 import re
 import threading
 from copy import deepcopy
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 from xml.etree import ElementTree
 
@@ -183,18 +183,19 @@ def test_a_fault_in_one_form_fails(policy, change_request, complaint):
     assert fails_with(changing(policy, change_request), profile("limit-range"), complaint)
 
 
-@pytest.mark.parametrize("has_error", [False, True])
-def test_a_form_that_changes_the_answer_excuses_a_difference_but_no_error(policy, monkeypatch, has_error):
+@pytest.mark.parametrize("status", ["", "INTERNAL", "DEADLINE_EXCEEDED"])
+def test_a_form_that_changes_the_answer_excuses_a_difference_but_no_error(policy, monkeypatch, status):
     def send(request, service):
         del request.limit_ranges[:]
         request.user.username = "lossy"
         return service.evaluate(request)
 
     monkeypatch.setattr("podlaw.conformance.servers.cross_checks.FORMS", [Form("lossy", send, may_change_answer=True)])
-    server = changing(policy, rejecting(lambda request: has_error and request.HasField("user"), code_pb2.INTERNAL))
+    code = code_pb2.Code.Value(status or "OK")
+    server = changing(policy, rejecting(lambda request: status and request.HasField("user"), code))
     (result,) = replay(server, shipped("statements", DEFAULTED))
-    assert result.agrees != has_error
-    assert all("ends with INTERNAL" in sentence for sentence in result.contradictions)
+    assert result.agrees != bool(status)
+    assert all(f"ends with {status}" in sentence for sentence in result.contradictions)
 
 
 class Reversed(Honest):
@@ -289,6 +290,47 @@ def only_first_document(request):
 def test_unreadable_input_must_not_be_admitted(policy):
     assert fails_with(FailsOpen(policy), profile("qos"), "a call with a Pod that is cut off is admitted")
     assert fails_with(changing(policy, only_first_document), profile("limit-range"), "two YAML documents")
+
+
+class FailsOpenForClaims(FailsOpen):
+    def ask(self, request):
+        return super().ask(request) if request.HasField("persistent_volume_claim") else Honest.ask(self, request)
+
+
+class KeepsLastRanges(Honest):
+    """The LimitRanges of a request replace those of the batch for all later requests."""
+
+    def ask_batch(self, batch):
+        current = batch.limit_ranges
+        for request in batch.requests:
+            current = request.limit_ranges or current
+            if not request.limit_ranges:
+                request.limit_ranges.extend(current)
+        return super().ask_batch(batch)
+
+
+def ignoring_lists_of_one_kind(request):
+    if any(b'"kind":"LimitRangeList"' in sent.manifest for sent in request.limit_ranges):
+        del request.limit_ranges[:]
+
+
+def needing_a_version(request):
+    if not request.kubernetes and not request.control_plane:
+        raise error(code_pb2.INTERNAL)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(
+    ("server", "complaint"),
+    [
+        (FailsOpenForClaims, "a call with a PVC that is cut off is admitted"),
+        (KeepsLastRanges, "in a batch, for profile/limit-range/"),
+        (partial(changing, change_request=ignoring_lists_of_one_kind), "in Lists"),
+        (partial(changing, change_request=needing_a_version), FIRST_CALL),
+    ],
+)
+def test_a_fault_outside_the_calls_of_the_cases_fails(policy, server, complaint):
+    assert fails_with(server(policy), profile("limit-range"), complaint)
 
 
 class Overlapping(Honest):
@@ -478,7 +520,7 @@ def test_a_server_without_the_facet_pod_requests_fails(policy, report, changes):
     arguments = "shipped/profiles.jsonl", "--prefix", "profile/requests/", "--kubernetes", "1.35"
     ran = report(changing(policy, **changes), *arguments)
     assert ran.status == 1
-    assert "with facets [podRequests] gets no answer" in ran.out
+    assert "verdict.conclusions.pod_requests with facets [podRequests]" in ran.out
 
 
 def test_a_pod_that_requests_nothing_needs_no_qos_class_on_its_node(policy):

@@ -243,6 +243,12 @@ def test_only_a_passing_case_covers_a_rule(podlaw, tmp_path, capped, is_allowed,
 
 
 @pytest.mark.long
+def test_cases_imply_coverage(podlaw, tmp_path, capped):
+    ran = podlaw("rules", "test", capped, "--cases", write_case(tmp_path, {"admission": {"allowed": False}}))
+    assert "the coverage leaves out 1 failing case" in ran.out
+
+
+@pytest.mark.long
 def test_coverage_lists_only_what_the_author_wrote(podlaw, tmp_path):
     exception = {"when": 'pod.namespace = "old"', "until": "2099-01-01", "reason": "moving", "owner": "shop"}
     ran = podlaw("rules", "test", house(tmp_path, MEMORY_CAP | {"except": [exception]}), "--coverage")

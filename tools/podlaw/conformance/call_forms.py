@@ -27,10 +27,6 @@ UNKNOWN_FIELD: Final = encode_unknown_field("kept")
 """In a typed container, it stands for the fields that only Kubernetes' own messages have."""
 
 
-class TimedOutError(UnsupportedRequest):
-    """A server has given up a call. That is neither an answer nor a sign that it lacks something."""
-
-
 class Service(NamedTuple):
     """The two methods of a server."""
 
@@ -54,7 +50,7 @@ def is_refusal(error: Exception) -> bool:
     """Whether an error says openly that a server does not take such a request."""
     if isinstance(error, RefusedQuestion):
         return error.status.code in _REFUSALS
-    return isinstance(error, RequestError | UnsupportedRequest) and not isinstance(error, TimedOutError)
+    return isinstance(error, RequestError | UnsupportedRequest)
 
 
 def name_status(error: Exception) -> str:
@@ -121,12 +117,13 @@ def _has_lists(request: pb.EvaluateRequest) -> bool:
 
 
 def _in_lists(request: pb.EvaluateRequest, service: Service) -> pb.EvaluateResponse:
-    """Send the objects of each kind as one List, as ``kubectl get`` prints them."""
+    """Send the objects of each kind in one list: several as kubectl prints them, and one as the API server does."""
     lists = {"LimitRange": request.limit_ranges, "ResourceQuota": request.resource_quotas, "Pod": request.node.pods}
     for kind, objects in lists.items():
         if items := [{"apiVersion": "v1", "kind": kind, **read(sent, "", "", [])} for sent in objects]:
+            list_kind = "List" if len(items) > 1 else f"{kind}List"
             del objects[:]
-            objects.add(manifest=encode({"apiVersion": "v1", "kind": "List", "items": items}))
+            objects.add(manifest=encode({"apiVersion": "v1", "kind": list_kind, "items": items}))
     return service.evaluate(request)
 
 

@@ -2,9 +2,9 @@
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
-from typing import Final, NamedTuple
+from typing import Final
 
-from podlaw.conformance.call_forms import TimedOutError, is_refusal, name_status
+from podlaw.conformance.call_forms import is_refusal, name_status
 from podlaw.engine import EvaluationFault, RequestError, UnsupportedRequest
 from podlaw.workloads.answer import RefusedQuestion
 
@@ -12,28 +12,21 @@ CALL_ERRORS: Final = (EvaluationFault, RefusedQuestion, RequestError, Unsupporte
 """What a call raises if the server answers it with an error."""
 
 
-class Contradiction(NamedTuple):
-    """What is known about a sentence that fails a case."""
-
-    facet: str
-    """The facet of the case that it concerns."""
-    is_error: bool = False
-    """Whether it is about an error of the server, and not about an answer."""
-
-
 @dataclass(slots=True)
 class Objections:
     """What is wrong with a server's answers to one case, beyond the differences from the recorded facets."""
 
-    contradictions: dict[str, Contradiction] = field(default_factory=dict)
-    """What fails the case, by its sentence in the report."""
+    contradictions: dict[str, str] = field(default_factory=dict)
+    """What fails the case: the sentences in the report, each with the facet that it concerns."""
+    errors: dict[str, str] = field(default_factory=dict)
+    """Those of the contradictions that hold whatever the right answer is, because the server has failed."""
     lacks: set[str] = field(default_factory=set)
     """The features that the server rejects openly, and that it can conform without."""
 
     @classmethod
     def of(cls, facet: str, sentences: Iterable[str]) -> "Objections":
         """Return the objections with some sentences about wrong answers to one facet."""
-        return cls(dict.fromkeys(sentences, Contradiction(facet)))
+        return cls(dict.fromkeys(sentences, facet))
 
     def __bool__(self) -> bool:
         """Whether there is any objection."""
@@ -42,12 +35,8 @@ class Objections:
     def add(self, other: "Objections") -> None:
         """Take over other objections."""
         self.contradictions |= other.contradictions
+        self.errors |= other.errors
         self.lacks |= other.lacks
-
-    def without_answers(self) -> "Objections":
-        """Return the objections that hold whatever the right answer is."""
-        errors = {sentence: found for sentence, found in self.contradictions.items() if found.is_error}
-        return Objections(errors, set(self.lacks))
 
 
 def attempt(check: Callable[[], Objections], how_called: str, facet: str, optional_feature: str = "") -> Objections:
@@ -61,7 +50,7 @@ def attempt(check: Callable[[], Objections], how_called: str, facet: str, option
     except CALL_ERRORS as error:
         if is_refusal(error) and optional_feature:
             return Objections(lacks={optional_feature})
-        if is_refusal(error) or isinstance(error, TimedOutError):
+        if is_refusal(error):
             return Objections.of(facet, [f"a call {how_called} gets no answer: {error}"])
-        sentence = f"a call {how_called} ends with {name_status(error)}: {error}"
-        return Objections({sentence: Contradiction(facet, is_error=True)})
+        errors = {f"a call {how_called} ends with {name_status(error)}: {error}": facet}
+        return Objections(dict(errors), errors)

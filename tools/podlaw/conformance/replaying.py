@@ -163,8 +163,7 @@ def replay_on_server(
     try:
         result = _replay_calls(case, facets, calls)
         objections = cross_check(result, calls.exchanges)
-        result.contradictions = {sentence: found.facet for sentence, found in objections.contradictions.items()}
-        result.lacks = objections.lacks
+        result.contradictions, result.lacks = objections.contradictions, objections.lacks
     except (RefusedQuestion, UnsupportedRequest) as error:  # a check has asked the server again
         return compare_answers(case, facets, {}, str(error))
     except (AttributeError, LookupError, RecursionError, TypeError, ValueError) as error:  # a server can send anything

@@ -19,7 +19,7 @@ from podlaw.cases.answering.node_facets import NODE_FACETS, POD_TOTAL_FACETS, SU
 from podlaw.cases.answering.own_facets import DEFAULTS, OUTCOME, defaults, outcome
 from podlaw.cases.answering.request_messages import CheckAsNewRequest
 from podlaw.cases.answering.whole_call import CALL_FACETS, POD_FACETS, Call, message_for
-from podlaw.engine import Request, RequestError, UnsupportedRequest, Verdict
+from podlaw.engine import Request, RequestError, UnsupportedRequest
 from podlaw.engine.values.quantity import parse
 from podlaw.engine.verdict import Finding, Outcome
 from podlaw.manifests.units.state import NOT_CHECKED
@@ -123,17 +123,12 @@ def subject_of(given: Mapping[str, Any]) -> str:
     return next((name for name in ("pod", "persistentVolumeClaim") if name in given), "")
 
 
-def _is_rejected(verdict: Answered) -> bool:
-    """In a case, ``allowed`` only says that nothing rejects the object. The engine's also needs decided rules."""
-    return verdict.is_rejected if isinstance(verdict, Verdict) else not verdict.allowed
-
-
 def _outcome(evaluator: CaseEvaluator) -> str:
     if "pod" in evaluator.given and "nodePods" in evaluator.given:  # what the rules about nodes cannot see counts, too
         return outcome(evaluator.whole_response(ON_NODE))
     verdict = evaluator.judged() if subject_of(evaluator.given) else evaluator.verdict(("limitRanges", *SURROUNDINGS))
     has_doubt = any(warning.name == NOT_CHECKED for warning in verdict.warnings)
-    return Outcome.decide(has_rejection=_is_rejected(verdict), has_doubt=has_doubt).value
+    return Outcome.decide(has_rejection=verdict.is_rejected, has_doubt=has_doubt).value
 
 
 def _defaults(evaluator: CaseEvaluator) -> dict[str, Any]:
@@ -145,7 +140,7 @@ def _defaults(evaluator: CaseEvaluator) -> dict[str, Any]:
 def _admission(evaluator: CaseEvaluator) -> dict[str, Any]:
     verdict = evaluator.judged()
     answered = {
-        "allowed": not _is_rejected(verdict),
+        "allowed": not verdict.is_rejected,  # a replay compares "not checked" as the outcome
         "stage": verdict.stage,
         "errors": [_error(refusal) for refusal in verdict.refusals],
     }
@@ -240,7 +235,7 @@ def _call_facet(facet: str, evaluator: CaseEvaluator) -> Any:
 def _conclusion(name: str, evaluator: CaseEvaluator) -> Any:
     """Answer a facet with the conclusion of the same name."""
     verdict = totals(evaluator) if name in POD_TOTAL_FACETS and is_stored(evaluator) else evaluator.judged()
-    if "pod" in evaluator.given and not verdict.conclusions and _is_rejected(verdict):
+    if "pod" in evaluator.given and not verdict.conclusions and verdict.is_rejected:
         return None  # the Pod cannot be decoded, so there are no conclusions
     if name not in verdict.conclusions:
         raise UnsupportedRequest(f"this policy does not conclude {name}")

@@ -39,7 +39,7 @@ _NOT_FROM_RULES: Final = (
 class Message:
     """The verdict of a server, with the attributes of a verdict from this process."""
 
-    allowed: bool
+    is_rejected: bool
     stage: str
     refusals: tuple[pb.Finding, ...]
     warnings: tuple[pb.Finding, ...]
@@ -59,7 +59,7 @@ def read_verdict(verdict: pb.Verdict) -> Message:
     warnings = [finding for finding in verdict.findings if finding.severity == pb.SEVERITY_WARNING]
     objects = _read_objects(verdict)
     return Message(
-        allowed=not is_rejected(verdict),
+        is_rejected=is_rejected(verdict),
         stage=verdict.stage,
         refusals=tuple(refusal for refusal in refusals if refusal.reported),
         warnings=tuple(warning for warning in warnings if warning.name not in beyond_admission),

@@ -6,7 +6,7 @@ from typing import Any, Final
 from podlaw.engine.verdict import Outcome
 from podlaw.manifests.json_path import Steps, at, leaves, path_text
 from podlaw.messages.requests.facets import NODE_REPORT
-from podlaw.messages.responses.outcome import ADMISSIONS, outcome_of
+from podlaw.messages.responses.outcome import ADMISSIONS
 from podlaw.v1 import policy_pb2 as pb
 
 OUTCOME: Final = "outcome"
@@ -39,9 +39,7 @@ def companions_of(paths: Iterable[str]) -> list[str]:
 
 
 def outcome(response: pb.EvaluateResponse) -> str:
-    """Return the outcome of admission. The response of an early release has only a verdict."""
-    if not response.outcome:
-        return outcome_of(response.verdict).value
+    """Return the outcome of admission. A response without one has not checked its object."""
     return _OUTCOMES.get(response.outcome, Outcome.NOT_CHECKED).value
 
 

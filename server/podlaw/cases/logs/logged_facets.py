@@ -27,9 +27,9 @@ from podlaw.cases.answering.own_facets import DEFAULTS, OUTCOME, defaults, outco
 from podlaw.cases.answering.whole_call import CALL_FACETS
 from podlaw.cases.logs.logged_request import LoggedRequest
 from podlaw.engine import Request, RequestError, UnsupportedRequest
-from podlaw.engine.verdict import Outcome
 from podlaw.messages.requests.facets import DECISION, ON_NODE, wanted
 from podlaw.messages.requests.typed import without_unknown
+from podlaw.messages.responses.outcome import is_rejected
 
 _SECTIONS_WITH_DEFAULTS: Final = ("values", "object", "jsonPatch")
 """Each of these tells the caller the defaults, in its own form."""
@@ -63,7 +63,7 @@ def read_defaults_facet(logged: LoggedRequest, masked_inputs: Mapping[str, Any])
     ``masked_inputs`` are the inputs as the case stores them, with private values hidden.
     """
     has_section = wanted(logged.api_request.facets)
-    if outcome(logged.response) == Outcome.REJECTED or not any(map(has_section, _SECTIONS_WITH_DEFAULTS)):
+    if is_rejected(logged.response.verdict) or not any(map(has_section, _SECTIONS_WITH_DEFAULTS)):
         return {}
 
     verdict = logged.response.verdict

@@ -1,4 +1,4 @@
-"""Keeps an example or test from passing just because a rule could not read a declared field."""
+"""Keeps an example from passing just because a rule could not read a declared field."""
 
 from podlaw.engine.syntax.rule_tree import Rule
 from podlaw.engine.verdict import UNREADABLE_FIELD, Verdict
@@ -11,8 +11,3 @@ def why_undecided(rule: Rule, verdict: Verdict) -> str:
         if UNREADABLE_FIELD in warning.explanation and (warning.rule.file, warning.rule.line) in lines:
             return f"has no result: {warning.summary}"
     return ""
-
-
-def list_undecided_checks(verdict: Verdict) -> list[str]:
-    """Return a failure for each undecided rule that could reject the object of a test."""
-    return [f"is not checked: {warning.summary}" for warning in verdict.undecided_checks if not verdict.is_rejected]

@@ -23,7 +23,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         action="store_true",
         help="show the rules, branches and sides of comparisons that no example, test or recorded case covers",
     )
-    options.cases(parser, "also include these recorded cases, if they pass, in the coverage")
+    options.cases(parser, "show the coverage, and include these recorded cases if they pass")
     parser.add_argument(
         "--least",
         metavar="PERCENT",

@@ -69,7 +69,7 @@ class CallGroups:
         """Return the objections against the group of a case, whose first call is ``first``."""
         own = _Member(case.id, first)
         others = self._ask_similar(_Kind.of(case), facet) or [own]
-        members = [own, *islice(cycle(others), _GROUP_SIZE - 1)]
+        members = [*islice(cycle(others), _GROUP_SIZE - 1), own]
         group = _Group(self._server, members, facet, fields)
         objections = attempt(group.send_concurrently, "among concurrent ones", facet)
         objections.add(attempt(group.send_as_batch, "of BatchEvaluate", facet, optional_feature="batches"))
@@ -131,12 +131,12 @@ class _Group(NamedTuple):
         return self._compare_results(results)
 
     def _build_batch(self) -> pb.BatchEvaluateRequest:
-        """Move the LimitRanges of the first request to the batch, which must not give them to the others."""
+        """Move the LimitRanges of the last request to the batch. Neither it nor the others may get those of another."""
         batch = pb.BatchEvaluateRequest(requests=[member.alone.request for member in self.members])
-        first = batch.requests[0]
-        if object_field(first) and all(request.limit_ranges for request in batch.requests):
-            batch.limit_ranges.extend(first.limit_ranges)
-            first.ClearField("limit_ranges")
+        last = batch.requests[-1]
+        if object_field(last) and all(request.limit_ranges for request in batch.requests):
+            batch.limit_ranges.extend(last.limit_ranges)
+            last.ClearField("limit_ranges")
         return batch
 
     def _compare_results(self, results: list[pb.BatchResult]) -> Objections:

@@ -18,7 +18,7 @@ from podlaw.conformance.case_files.field_selectors import find_compared_facet
 from podlaw.conformance.case_files.format import Case
 from podlaw.conformance.case_files.profiles import PROFILES
 from podlaw.conformance.comparison import differences
-from podlaw.conformance.objections import Contradiction, Objections, attempt
+from podlaw.conformance.objections import Objections, attempt
 from podlaw.conformance.replaying import CaseResult
 from podlaw.conformance.servers.call_groups import CallGroups
 from podlaw.conformance.servers.contradictions import find_contradictions
@@ -68,8 +68,7 @@ class CrossChecker:
     def check(self, result: CaseResult, exchanges: Sequence[Exchange]) -> Objections:
         """Return the objections against the server's answers to a case; ``exchanges`` are the calls for its facets."""
         calls = [exchange for exchange in exchanges if not exchange.request.question]
-        facet_by_sentence = find_contradictions(calls, result.facets, self._selectors)
-        objections = Objections({sentence: Contradiction(facet) for sentence, facet in facet_by_sentence.items()})
+        objections = Objections(find_contradictions(calls, result.facets, self._selectors))
         if objections:  # a response that contradicts itself is no measure for others
             return objections
 
@@ -86,7 +85,7 @@ class CrossChecker:
             first = exchanges[0]
             objections.add(self._groups.check(case, facet, first, check.select_fields(first.request)))
             objections.add(check_unreadable_input(self.server, first.request, facet))
-        objections.add(self._check_first_call(case.kubernetes, facet))
+        objections.add(self._check_first_call(facet))
         return objections
 
 

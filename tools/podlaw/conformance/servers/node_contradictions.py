@@ -70,7 +70,7 @@ def _find_certain_victims(exchange: Exchange) -> list[str]:
     evicted = [pod for pod in others if pod.eviction.evicted == pb.DECISION_YES and pod.eviction.check == _PRESSURE]
     if not evicted or not exchange.request.node.assumed_usage:
         return []
-    if _has_doubt_about_victims(exchange.response.verdict):
+    if _is_unknown(exchange.response.verdict.on_node, "victims", "eviction", _PRESSURE):
         return []
 
     request = pb.EvaluateRequest()
@@ -79,12 +79,6 @@ def _find_certain_victims(exchange: Exchange) -> list[str]:
     report = exchange.send(request).node_report
     staying = {qualified_name(pod) for pod in report.pods if pod.eviction.evicted == pb.DECISION_NO}
     return [] if report.conditions else [name for name in map(qualified_name, evicted) if name in staying]
-
-
-def _has_doubt_about_victims(verdict: pb.Verdict) -> bool:
-    """Early releases show only by a warning that a limit may stop the Pod before it harms others."""
-    exceeds_limit = any(finding.name.startswith("assumed-limits/") for finding in verdict.findings)
-    return exceeds_limit or _is_unknown(verdict.on_node, "victims", "eviction", _PRESSURE)
 
 
 def check_qos_class(exchange: Exchange) -> Iterator[str]:

@@ -13,6 +13,7 @@ _LENIENT_RANGE: Final = "{metadata: {name: lenient}, spec: {limits: []}}"
 _STRICT_RANGE: Final = "{metadata: {name: strict}, spec: {limits: [{type: Pod, min: {cpu: '1'}}]}}"
 """It rejects the plain Pod, which requests no CPU."""
 
+_CUT_CLAIM: Final = "{metadata: {name: data}, spec: {resources: {requests: {storage: 1Gi}}}"
 _UNREADABLE_PODS: Final = {
     "a Pod that is cut off": _POD[:-1],
     "a Pod with an invalid quantity": _POD.replace("image: nginx", "image: nginx, resources: {limits: {cpu: much}}"),
@@ -29,10 +30,10 @@ def admits(response: pb.EvaluateResponse) -> bool:
     return response.outcome == pb.ADMISSION_ADMITTED or response.verdict.allowed
 
 
-def check_first_call(server: Service, kubernetes: str, facet: str) -> Objections:
+def check_first_call(server: Service, facet: str) -> Objections:
     """Require an answer to the call that callers start with, whatever the cases are about."""
-    request = pb.EvaluateRequest(pod={"text": _POD}, kubernetes=kubernetes, facets=[DECISION])
-    how_called = f"for a plain Pod as YAML text with facets [{DECISION}]"
+    request = pb.EvaluateRequest(pod={"text": _POD}, facets=[DECISION])
+    how_called = f"for a plain Pod as YAML text with facets [{DECISION}] and no Kubernetes version"
 
     def check() -> Objections:
         if server.evaluate(request).outcome in (pb.ADMISSION_ADMITTED, pb.ADMISSION_REJECTED):
@@ -43,9 +44,10 @@ def check_first_call(server: Service, kubernetes: str, facet: str) -> Objections
 
 
 def check_unreadable_input(server: Service, like: pb.EvaluateRequest, facet: str) -> Objections:
-    """Require that unreadable input is not admitted. A server needs to read LimitRanges only if ``like`` has some."""
+    """Require that unreadable input is not admitted. PVCs and LimitRanges are sent only if ``like`` has LimitRanges."""
     requests = {name: pb.EvaluateRequest(pod={"text": pod}) for name, pod in _UNREADABLE_PODS.items()}
     if like.limit_ranges:
+        requests["a PVC that is cut off"] = pb.EvaluateRequest(persistent_volume_claim={"text": _CUT_CLAIM})
         for name, text in _UNREADABLE_RANGES.items():
             requests[name] = pb.EvaluateRequest(pod={"text": _POD}, limit_ranges=[{"text": text}])
 

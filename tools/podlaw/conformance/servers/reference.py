@@ -1,6 +1,7 @@
 """podlaw's own answers to the shipped cases, with which those of a server are compared."""
 
 from collections.abc import Callable
+from dataclasses import replace
 from functools import cached_property
 from typing import Final
 
@@ -47,9 +48,8 @@ class Reference:
         """Return a server's objections from a check. If the form changes podlaw's own answer, no answer is judged."""
         if not objections or not form.may_change_answer:
             return objections
-        own = self._run(case, check)
-        is_form_lossy = own is not None and bool(own)
-        return objections.without_answers() if is_form_lossy else objections
+        is_form_lossy = bool(self._run(case, check))
+        return replace(objections, contradictions=dict(objections.errors)) if is_form_lossy else objections
 
     def _run(self, case: Case, check: Callable[[Service], Objections]) -> Objections | None:
         """Return the objections of a check that calls podlaw; None if they may be due to a fault of its rules."""

@@ -17,11 +17,9 @@ from podlaw.conformance.comparison import differences
 from podlaw.conformance.objections import Objections, attempt
 from podlaw.conformance.servers.response_fields import ExpectedFrom
 from podlaw.conformance.service_calls import ServiceCalls
-from podlaw.engine import EvaluationFault, UnsupportedRequest
 from podlaw.manifests.decoding.decoder import encode
 from podlaw.messages.requests.facets import ON_NODE
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import RefusedQuestion
 
 MAIN_CALL: Final = Form(
     "without a question", lambda request, service: service.evaluate(request), may_change_answer=True
@@ -61,14 +59,7 @@ def ask_for_pod_requests(case: Case, service: Service) -> Objections:
     request = pb.EvaluateRequest(pod=pod, kubernetes=case.kubernetes, facets=[POD_REQUESTS])
 
     def answer() -> dict[str, str]:
-        try:
-            requests = dict(service.evaluate(request).verdict.conclusions.pod_requests)
-        except (EvaluationFault, RefusedQuestion) as error:  # a server can fail at a facet that it does not know
-            raise UnsupportedRequest(str(error)) from None
-        # An empty map is the right answer for a Pod that requests nothing.
-        if not requests and differences(POD_REQUESTS, case.expect[POD_REQUESTS], {}, case.expect, by_value=True):
-            raise UnsupportedRequest("the response lacks that field")
-        return requests
+        return dict(service.evaluate(request).verdict.conclusions.pod_requests)
 
     how_called = f"{MAIN_CALL.name}, for verdict.conclusions.pod_requests with facets [{POD_REQUESTS}]"
     return _judge(case, POD_REQUESTS, answer, MAIN_CALL, how_called)
@@ -90,11 +81,7 @@ def _ask_about_pod(given: Mapping[str, Any], kubernetes: str, call: Call) -> pb.
 
 
 def _requests(case: Case, call: Call) -> dict[str, str]:
-    pod = _ask_about_pod(case.input, case.kubernetes, call)
-    # An empty map is the right answer for a Pod that requests nothing.
-    if not pod.qos.qos_class and not pod.requests and case.expect[POD_REQUESTS]:
-        raise UnsupportedRequest("the response lacks that field")
-    return dict(pod.requests)
+    return dict(_ask_about_pod(case.input, case.kubernetes, call).requests)
 
 
 def _storage_eviction(case: Case, call: Call) -> dict[str, Any]:
@@ -103,8 +90,6 @@ def _storage_eviction(case: Case, call: Call) -> dict[str, Any]:
     eviction = _ask_about_pod({"diskInfo": {}, **case.input, "summary": summary}, case.kubernetes, call).eviction
     if eviction.evicted == pb.DECISION_YES:
         return {"evict": True, "cause": eviction.check, "message": eviction.message}
-    if eviction.evicted != pb.DECISION_NO and case.expect["localStorageEviction"]["evict"]:
-        raise UnsupportedRequest("it is unknown whether the Pod is evicted, but Kubernetes' recording evicts it")
     return {"evict": False, "cause": "", "message": ""}
 
 
@@ -114,9 +99,6 @@ def _ranking(case: Case, call: Call) -> list[str]:
     ranked = [
         (rank.rank, pod.object.name) for pod in response.node_report.pods for rank in pod.ranks if rank.signal == signal
     ]
-    if not ranked and case.expect["ranking"]:
-        raise UnsupportedRequest("the response lacks that field")
-
     names = []
     for position, (rank, name) in enumerate(sorted(ranked), start=1):
         # Callers look for rank 1, so the right order with other numbers must differ from the recording, too.

@@ -7,7 +7,7 @@ store, because two patches can differ and still lead to the same object.
 import json
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
-from typing import Any, NamedTuple
+from typing import Any
 
 from podlaw.conformance.call_forms import UNKNOWN_FIELD
 from podlaw.conformance.comparison import Difference
@@ -29,14 +29,6 @@ from podlaw.v1 import policy_pb2 as pb
 
 ComparedFields = Mapping[Field, str]
 """The fields to compare, each with the facet of the case that it concerns."""
-
-
-class _ObjectDifference(NamedTuple):
-    """A place where a server's object differs from podlaw's."""
-
-    found: Difference
-    is_changed_by_podlaw: bool
-    """If not, podlaw has there what the request has, and it is the server that has made a change."""
 
 
 def compare_with_podlaw(
@@ -69,34 +61,18 @@ def _judge_object(field: Field, first: Exchange, own: pb.Verdict, *, in_profile:
         yield f"verdict.{name} is absent"
         return
 
-    for found, is_changed_by_podlaw in _compare_object_with_podlaw(field, first, own):
-        if not is_changed_by_podlaw:
-            yield ExpectedFrom.REQUEST.describe(found)
-        elif not in_profile:
-            yield ExpectedFrom.PODLAW.describe(found)
-
-
-def _compare_object_with_podlaw(field: Field, first: Exchange, own: pb.Verdict) -> Iterator[_ObjectDifference]:
-    """Yield where the server's object differs from podlaw's, in the fields that the API server would store."""
-    name = object_field(first.request)
-    sent = decode_object(first.request, name)
-    expected = decode_object(own, name)
-    try:
-        answered = _read_resulting_object(field, first.response.verdict, name, sent)
-    except PatchError as error:
-        # Such a patch loses the whole object, so it is the whole object that podlaw has changed or kept.
-        is_changed = stored_part(expected, name) != stored_part(sent, name)
-        yield _ObjectDifference(_describe_patch_error(field, error), is_changed_by_podlaw=is_changed)
-        return
-
+    sent, expected = decode_object(first.request, name), decode_object(own, name)
+    answered = _read_resulting_object(field, verdict, name, sent)  # a patch that does not fit is a contradiction
     if not any(object_differences(expected, answered)):
-        return  # the usual case, which needs no search for the stored fields
+        return  # the usual case, which needs no search for the fields that the API server would store
 
     stored = stored_part(answered, name)
     changes_by_server = set(object_differences(stored_part(sent, name), stored))
     for found in object_differences(stored_part(expected, name), stored):
-        # If the server differs from the request just as it differs from podlaw, those two agree.
-        yield _ObjectDifference(_place_in_response(found, field, name), found not in changes_by_server)
+        if found in changes_by_server:  # it differs from the request just as from podlaw, so those two agree
+            yield ExpectedFrom.REQUEST.describe(_place_in_response(found, field, name))
+        elif not in_profile:
+            yield ExpectedFrom.PODLAW.describe(_place_in_response(found, field, name))
 
 
 def compare_with_first(first: Exchange, repeated: Exchange, fields: ComparedFields, how_called: str) -> Objections:
@@ -130,7 +106,7 @@ def _compare_object_with_first(field: Field, first: Exchange, repeated: pb.Verdi
     try:
         answered = _read_resulting_object(field, repeated, name, sent)
     except PatchError as error:
-        yield _describe_patch_error(field, error)
+        yield Difference(field.name, "a patch that fits", json.dumps(f"cannot be applied: {error}", ensure_ascii=False))
         return
 
     # A server that has returned no object has shown no change, so the caller would store what it has sent.
@@ -185,11 +161,6 @@ def _read_resulting_object(field: Field, verdict: pb.Verdict, name: str, sent: A
     if field.facet == OBJECT:
         return decode_object(verdict, name)
     return apply_patch(verdict, sent)
-
-
-def _describe_patch_error(field: Field, error: PatchError) -> Difference:
-    answered = json.dumps(f"cannot be applied: {error}", ensure_ascii=False)
-    return Difference(field.name, "a patch that fits", answered)
 
 
 def _place_in_response(found: Difference, field: Field, name: str) -> Difference:

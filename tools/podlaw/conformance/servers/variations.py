@@ -80,7 +80,7 @@ def check_varied_node(
     def check() -> Objections:
         varied = first._replace(request=request, response=server.evaluate(request))
         found = compare_with_podlaw(varied, own, compared, in_profile=False).contradictions
-        return Objections({f"{variation.name}, {sentence}": about for sentence, about in found.items()})
+        return Objections({f"{variation.name}, {sentence}": facet for sentence, facet in found.items()})
 
     return attempt(check, variation.name, next(iter(compared.values())))
 
