@@ -439,7 +439,7 @@ def answering_manifests(_, response):
         ("qos", {"change_response": never_admits}, FIRST_CALL),
         ("eviction", {"change_request": rejecting(lambda request: "decision" in request.facets)}, FIRST_CALL),
         ("requests", {"change_request": rejecting(lambda sent: "onNode" in sent.facets)}, "a call without a question"),
-        ("local-storage", {"change_response": never_sure}, "a call without a question"),
+        ("local-storage", {"change_response": never_sure}, "without a question, for verdict.on_node.eviction"),
     ],
 )
 def test_an_answer_that_callers_cannot_use_fails(policy, name, changes, complaint):

@@ -6466,8 +6466,7 @@ type PolicyDescription struct {
 	HouseInputs []string `protobuf:"bytes,10,rep,name=house_inputs,json=houseInputs,proto3" json:"house_inputs,omitempty"`
 	// Advanced. Set only if the request has `field_reads_for`.
 	FieldReads *FieldReads `protobuf:"bytes,11,opt,name=field_reads,json=fieldReads,proto3" json:"field_reads,omitempty"`
-	// Internal. The digests that the same house rules had in podlaw 0.10.0 and earlier, by which `podlaw cases replay`
-	// recognizes their decision logs. Set only if the request has `field_reads_for`.
+	// Internal. Never set.
 	EarlierDigests []string `protobuf:"bytes,12,rep,name=earlier_digests,json=earlierDigests,proto3" json:"earlier_digests,omitempty"`
 	unknownFields  protoimpl.UnknownFields
 	sizeCache      protoimpl.SizeCache
