@@ -96,7 +96,7 @@ def replay_against(
     """Yield the result of each case; equal cases, which decision logs have many of, are answered once."""
     known: dict[bytes, CaseResult] = {}
     for case, facets in chosen:
-        identity = [case.kubernetes, case.policy, list(case.typed), case.input, case.expect, facets]
+        identity: list[object] = [case.kubernetes, case.policy, list(case.typed), case.input, case.expect, facets]
         identity.append(MAY_BE_UNCHECKED in case.tags)
         identity.append(case.id if case.is_shipped else "")  # the id says whether a profile has the case
         key = hashlib.sha256(encode(identity)).digest()
