@@ -109,3 +109,10 @@ def test_a_log_keeps_the_namespace_of_a_quota_and_earlier_logs_replay(policy, po
     from_audit_log = {key: case[key] for key in ("kubernetes", "input", "expect")} | {"id": "audit"}
     (tmp_path / "log.jsonl").write_text(f"{json.dumps(case)}\n{json.dumps(from_audit_log)}\n")
     assert podlaw("cases", "replay", tmp_path / "log.jsonl").out.endswith("2 passed, 0 failed\n")
+
+
+@pytest.mark.parametrize(("limit", "status"), [("4Gi", 1), ("1Gi", 0)])
+def test_a_namespace_that_is_a_variable_may_be_the_same(podlaw, tmp_path, limit, status):
+    objects = [within("${TEAM}", CAP), pod(container(limits={"memory": limit}))]
+    (tmp_path / "app.yaml").write_text("\n---\n".join(map(json.dumps, objects)))
+    assert podlaw("evaluate", "-f", tmp_path / "app.yaml").status == status
