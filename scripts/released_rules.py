@@ -62,11 +62,11 @@ def main() -> None:
             # 44580e0 could not be extended, and 13b3c2b only in its main policy.
             if path.parent.name != "44580e0" and (path.parent.name != "13b3c2b" or subpolicy is tree):
                 words.setdefault(tree.policy.name, set()).update(offered(subpolicy))
-    simulations.RELEASED.write_text(wrapped(digests), "ascii")
-    house_rules.RELEASED.write_text(wrapped(sorted(fingerprints)), "ascii")
-    released_copies.RELEASED.write_text(wrapped(definitions), "ascii")
-    copy_fingerprints.RELEASED.write_text(wrapped(by_rule_set), "ascii")
-    internal_words.RELEASED.write_text(wrapped({name: sorted(each) for name, each in words.items()}), "ascii")
+    simulations.RELEASED.path.write_text(wrapped(digests), "ascii")
+    house_rules.RELEASED.path.write_text(wrapped(sorted(fingerprints)), "ascii")
+    released_copies.RELEASED.path.write_text(wrapped(definitions), "ascii")
+    copy_fingerprints.RELEASED.path.write_text(wrapped(by_rule_set), "ascii")
+    internal_words.RELEASED.path.write_text(wrapped({name: sorted(each) for name, each in words.items()}), "ascii")
 
 
 if __name__ == "__main__":

@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from podlaw.engine import Policy
-from podlaw.engine.paths.schema import read_built_in_kinds
+from podlaw.engine.paths.schema import BUILT_IN_KINDS
 from podlaw.engine.syntax.api_fields import fields_of
 from podlaw.engine.syntax.api_types import find_api_types, list_steps
 from podlaw.engine.syntax.rule_files import rule_files
@@ -55,7 +55,7 @@ def test_later_built_in_declarations_change_no_path(tmp_path):
 
 
 def test_the_built_in_fields_that_paths_mean_are_still_at_their_paths(policy):
-    for kind, built_in in read_built_in_kinds().items():
+    for kind, built_in in BUILT_IN_KINDS.content.items():
         fields = policy.rules.tree.fact_schema.kinds[kind].fields
         assert [".".join(fields[name].path) for name in built_in["fields"].values()] == list(built_in["fields"])
 
@@ -69,7 +69,7 @@ def list_members(tree, kind):
 
 def test_no_path_hides_a_built_in_word(policy):
     """If this fails for a new word, rename it. For a new field of Kubernetes, the released word must keep winning."""
-    for kind, built_in in read_built_in_kinds().items():
+    for kind, built_in in BUILT_IN_KINDS.content.items():
         shared = list_members(policy.rules.tree, kind).keys() & fields_of(built_in["type"])
         assert shared <= built_in["fields"].keys()
 

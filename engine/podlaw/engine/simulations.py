@@ -7,9 +7,7 @@ Such a change is a simulation: the answers no longer say what Kubernetes does. E
     is the shipped folder, edited      edits_in_place, which compares it with ``shipped_record.py``
 """
 
-import json
 from collections.abc import Iterable, Iterator, Mapping
-from pathlib import Path
 from typing import Final, NamedTuple
 
 from podlaw.engine.codegen.digest import summary
@@ -20,22 +18,23 @@ from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.replacing import rules_of_kubernetes
 from podlaw.engine.shipped_record import ShippedFile, affects_answers, checksum, read_release_record
 from podlaw.engine.syntax import rule_files
+from podlaw.engine.syntax.records import Record
 from podlaw.engine.syntax.rule_files import RuleFile, RuleFiles
 from podlaw.engine.syntax.rule_tree import Rule, RuleSet
 from podlaw.engine.values.minors import covers, number
 from podlaw.engine.values.own_names import unqualified
 from podlaw.engine.values.versions import version_number
 
-RELEASED: Final = Path(__file__).parent / "syntax" / "schema" / "released_rule_sets.json"
-"""The :func:`rule_set_digests` of each release; ``python -m scripts.released_rules`` writes them."""
-
 Digests = dict[str, str]
+
+RELEASED: Final = Record[list[Digests]]("released_rule_sets.json")
+"""The :func:`rule_set_digests` of each release; ``python -m scripts.released_rules`` writes them."""
 
 
 class Provenance(NamedTuple):
     """Whether a folder is a copy, even of the current release, and which rule sets it changes or removes.
 
-    A rule set that only warns never counts as changed.
+    A folder that only extends a copy is never ``is_current``. A rule set that only warns never counts as changed.
     """
 
     is_copy: bool = False
@@ -135,24 +134,21 @@ def origin_of(tree: PolicyTree) -> Provenance:
     if tree.extends and tree.extends not in tree.folders:  # it extends the shipped policy, not a copy
         return Provenance()
     digests = rule_set_digests(tree)
-    releases: list[Digests] = json.loads(RELEASED.read_bytes())
-    if not any(_is_copy_of(release, digests) for release in releases):
+    if not any(_is_copy_of(release, digests) for release in RELEASED.content):
         return Provenance()
 
     current = _recorded_digests()
-    nearest = max((current, *releases), key=lambda release: len(digests.items() & release.items()))
+    nearest = max((current, *RELEASED.content), key=lambda release: len(digests.items() & release.items()))
     changed = sorted(name for name, digest in nearest.items() if digests.get(name) != digest)
     # Two releases can differ only in warnings. Then they have the same digests, and only the versions tell them apart.
-    is_current = nearest is current and not _has_earlier_version(tree)
+    is_current = not tree.extends and nearest is current and not _has_earlier_version(tree)
     return Provenance(is_copy=True, is_current=is_current, changed=tuple(changed))
 
 
 def _has_earlier_version(tree: PolicyTree) -> bool:
     """Whether a copy has its policy, or one of its rule sets, in an earlier version than the shipped rules."""
     shipped = scan_versions(rule_files.rule_files(rule_files.shipped_folder()))
-
-    # A folder that extends a copy has a policy of its own, whose version says nothing about the copy.
-    if not tree.extends and version_number(tree.policy.version) < version_number(shipped.policy_version):
+    if version_number(tree.policy.version) < version_number(shipped.policy_version):
         return True
 
     in_copy = {unqualified(rule_set.name): rule_set.version for rule_set in _list_rule_sets(tree)}

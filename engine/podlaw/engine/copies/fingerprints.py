@@ -6,18 +6,17 @@ fingerprints of every released rule set to tell the author's edits from its own 
 
 from collections.abc import Sequence, Set
 from dataclasses import replace
-from pathlib import Path
 from typing import Final
 
 from podlaw.engine.loading.declarations import list_definitions
 from podlaw.engine.loading.digest_format import published_digest
-from podlaw.engine.loading.released_copies import load_fingerprints
 from podlaw.engine.loading.replacing import group_by_name
+from podlaw.engine.syntax.records import Record
 from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet
 from podlaw.engine.syntax.tables import Table
 from podlaw.engine.values.minors import covers
 
-RELEASED: Final = Path(__file__).parents[1] / "syntax" / "schema" / "released_parts.json"
+RELEASED: Final = Record[dict[str, dict[str, list[str]]]]("released_parts.json")
 """The fingerprints of all releases, by rule set and version; ``python -m scripts.released_rules`` writes them."""
 
 Declaration = Rule | Definition | Table
@@ -72,7 +71,7 @@ def find_source(copy: RuleSet, original: RuleSet, minors: Sequence[str]) -> set[
     """Return the fingerprints of the file from which a copy was made: today's original, or a released one."""
     by_version = {original.version: list_fingerprints(original, minors)}
     if copy.version != original.version:
-        for version, fingerprints in load_fingerprints(RELEASED).get(copy.name, {}).items():
+        for version, fingerprints in RELEASED.content.get(copy.name, {}).items():
             by_version.setdefault(version, set(fingerprints))
     if copy.version in by_version:
         return by_version[copy.version]

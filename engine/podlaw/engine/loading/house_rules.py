@@ -4,21 +4,20 @@ Such a folder is usually a full copy of the rules of some release, with edits. A
 *fingerprint*, a digest of what it does, is that of a rule of this release or an earlier one.
 """
 
-import json
 import re
 from collections.abc import Collection, Iterator
 from contextlib import suppress
 from functools import lru_cache
-from pathlib import Path
 from typing import Final
 
 from podlaw.engine.errors import Place, PolicyError
 from podlaw.engine.loading.digest_format import published_digest
 from podlaw.engine.loading.parsed_files import Parse
+from podlaw.engine.syntax.records import Record
 from podlaw.engine.syntax.rule_files import RuleFiles, rule_files, shipped_folder
 from podlaw.engine.syntax.rule_tree import Rule, RuleSet
 
-RELEASED: Final = Path(__file__).parents[1] / "syntax" / "schema" / "released_rules.json"
+RELEASED: Final = Record[list[str]]("released_rules.json")
 """The fingerprints of the rules of all releases; ``python -m scripts.released_rules`` writes them."""
 
 _RULE_SET: Final = re.compile(rb"^ruleset: (\S+)", re.MULTILINE)
@@ -59,5 +58,5 @@ def unshipped_rules(rule_sets: Collection[RuleSet], originals: Collection[RuleSe
     copy_ids = set(map(id, rule_sets)) & set(map(id, originals))
     edited = [rule_set for rule_set in rule_sets if id(rule_set) not in copy_ids]
     known = {fingerprint(rule) for original in originals if id(original) not in copy_ids for rule in original.rules}
-    known.update(json.loads(RELEASED.read_bytes()))
+    known.update(RELEASED.content)
     return frozenset(rule.place for rule_set in edited for rule in rule_set.rules if fingerprint(rule) not in known)

@@ -4,12 +4,12 @@ They are older than any folder, so an author repeats one only on purpose. Any ot
 folder, which can then have the same name by accident.
 """
 
-import json
 from collections.abc import Collection
 from dataclasses import dataclass
-from pathlib import Path
 
-_ORIGINAL_NAMES = Path(__file__).parents[1] / "syntax" / "schema" / "original_names.json"
+from podlaw.engine.syntax.records import Record
+
+_ORIGINAL_NAMES = Record[dict[str, dict[str, list[str]]]]("original_names.json")
 """The content of :class:`OriginalNames` for each policy. Never add a name to it."""
 
 
@@ -33,4 +33,4 @@ class OriginalNames:
 
 def read_original_names(policy: str) -> OriginalNames:
     """Return the original names of a policy or subpolicy. One that is not shipped has none."""
-    return OriginalNames(**json.loads(_ORIGINAL_NAMES.read_bytes()).get(policy, {}))
+    return OriginalNames(**_ORIGINAL_NAMES.content.get(policy, {}))

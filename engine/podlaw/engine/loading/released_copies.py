@@ -13,12 +13,9 @@ For example, a copied file may have these four definitions:
     `fits`, using `limit`   is either      is the same  edited, because `limit` is
 """
 
-import json
 from collections.abc import Iterable, Iterator, Set
 from dataclasses import replace
 from enum import Enum, auto
-from functools import cache
-from pathlib import Path
 from typing import Final, NamedTuple, TypeVar
 
 from podlaw.engine.loading.declarations import list_definitions
@@ -26,11 +23,12 @@ from podlaw.engine.loading.digest_format import published_digest
 from podlaw.engine.loading.parsed_files import Files
 from podlaw.engine.loading.shadowing import Shadows
 from podlaw.engine.loading.word_usage import find_dependents
+from podlaw.engine.syntax.records import Record
 from podlaw.engine.syntax.rule_tree import Definition, RuleSet
 from podlaw.engine.syntax.tables import Table
 from podlaw.engine.values.own_names import unqualified
 
-RELEASED: Final = Path(__file__).parents[1] / "syntax" / "schema" / "released_definitions.json"
+RELEASED: Final = Record[dict[str, dict[str, list[str]]]]("released_definitions.json")
 """The fingerprints of all releases, by policy and name; ``python -m scripts.released_rules`` writes them."""
 
 _DROPPED_ALTHOUGH_INTERNAL: Final = frozenset(("countedLimits", "limitOfMemory", "memoryCap", "memoryLimit"))
@@ -66,20 +64,13 @@ def fingerprint(rule_set: RuleSet, declared: Definition | Table) -> str:
 
 def is_released(rule_set: RuleSet, declared: Definition | Table) -> bool:
     """Whether a release had this very definition or table."""
-    known = [digest for by_name in load_fingerprints(RELEASED).values() for digest in by_name.get(declared.name, ())]
+    known = [digest for by_name in RELEASED.content.values() for digest in by_name.get(declared.name, ())]
     return bool(known) and fingerprint(rule_set, declared) in known
 
 
 def is_released_name(name: str) -> bool:
     """Whether a release had a definition or table of this name."""
-    return any(name in by_name for by_name in load_fingerprints(RELEASED).values())
-
-
-@cache
-def load_fingerprints(file: Path) -> dict[str, dict[str, list[str]]]:
-    """Return the fingerprints of all releases that a file lists."""
-    fingerprints: dict[str, dict[str, list[str]]] = json.loads(file.read_bytes())
-    return fingerprints
+    return any(name in by_name for by_name in RELEASED.content.values())
 
 
 def classify_copies(
@@ -98,7 +89,7 @@ def classify_copies(
     """
     declarations = [declared for _, declared in list_definitions(written)]
     names = {declared.name for declared in declarations}
-    past_fingerprints = load_fingerprints(RELEASED).get(policy, {})
+    past_fingerprints = RELEASED.content.get(policy, {})
     todays_fingerprints = {fingerprint(rule_set, declared) for rule_set, declared in shipped if declared.name in names}
 
     # A definition is declared once for each range of Kubernetes versions, and all of those must be unchanged.

@@ -12,7 +12,7 @@ from podlaw.engine.loading.gained_fields import added_fields, fill_gained_fields
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.qualifying import rewritten
 from podlaw.engine.paths.finder import Findings, PathFinder
-from podlaw.engine.paths.schema import PathSchema, read_built_in_kinds
+from podlaw.engine.paths.schema import BUILT_IN_KINDS, PathSchema
 from podlaw.engine.syntax import types
 from podlaw.engine.syntax.api_fields import fields_of, list_entries
 from podlaw.engine.syntax.facts import FactSchema
@@ -64,7 +64,7 @@ def _resolve_parameters(rule_set: RuleSet, tree: PolicyTree, paths: PathSchema) 
 
 def _resolve_type(words: str, place: Place, paths: PathSchema) -> str:
     name = words.rpartition(" ")[2]  # as in `list of Toleration`
-    if name not in list_entries() or name in read_built_in_kinds():
+    if name not in list_entries() or name in BUILT_IN_KINDS.content:
         return words
     declared = paths.schema.kinds.get(name)
     if declared and not declared.is_generated and paths.takes_precedence(declared.place, place):

@@ -5,10 +5,7 @@ field, kind or definition cannot change a user's rule. Add a path to it only if 
 and only for a field with the type that the path has had so far.
 """
 
-import json
 from dataclasses import replace
-from functools import cache
-from pathlib import Path
 from typing import Final, TypedDict
 
 from podlaw.engine.errors import Place
@@ -16,10 +13,9 @@ from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax import types
 from podlaw.engine.syntax.api_fields import ApiField, fields_of, type_at
 from podlaw.engine.syntax.facts import Field, Kind
-from podlaw.engine.syntax.internal_words import folder_of
+from podlaw.engine.syntax.records import Record
 from podlaw.engine.values.own_names import is_generated, name_for_path, qualified
 
-_RELEASED: Final = Path(__file__).parents[1] / "syntax" / "schema" / "released_paths.json"
 _ABOUT: Final = "As in Kubernetes."
 
 
@@ -30,10 +26,8 @@ class BuiltInKind(TypedDict):
     fields: dict[str, str]
 
 
-@cache
-def read_built_in_kinds() -> dict[str, BuiltInKind]:
-    """Return the built-in kinds at which a path can start."""
-    return dict(json.loads(_RELEASED.read_bytes()))
+BUILT_IN_KINDS: Final = Record[dict[str, BuiltInKind]]("released_paths.json")
+"""The built-in kinds at which a path can start."""
 
 
 class PathSchema:
@@ -47,7 +41,7 @@ class PathSchema:
 
     def _find_api_types(self) -> dict[str, str]:
         kinds = self.schema.kinds
-        built_in = {name: kind["type"] for name, kind in read_built_in_kinds().items() if name in kinds}
+        built_in = {name: kind["type"] for name, kind in BUILT_IN_KINDS.content.items() if name in kinds}
         api_types = dict(built_in)
 
         # The other kinds get their type from the fields that hold them.
@@ -73,18 +67,13 @@ class PathSchema:
 
     def takes_precedence(self, declared_at: Place, used_at: Place) -> bool:
         """Whether a declaration wins over a path. A folder cannot change a path in a folder that it extends."""
-        return self.is_by_author(declared_at) and self._depth(declared_at) <= self._depth(used_at)
-
-    def _depth(self, place: Place) -> int:
-        extended = (self._tree.extends, *self._tree.folders) if self._tree.extends else ()
-        folder = folder_of(place.file)
-        return extended.index(folder) if folder in extended else len(extended)
+        return self.is_by_author(declared_at) and self._tree.depth_of(declared_at) <= self._tree.depth_of(used_at)
 
     def find_built_in(self, kind: str, path: tuple[str, ...]) -> Field | None:
         """Return the built-in field that a path means, if there is one."""
-        if kind not in read_built_in_kinds():
+        if kind not in BUILT_IN_KINDS.content:
             return None
-        name = read_built_in_kinds()[kind]["fields"].get(".".join(path), "")
+        name = BUILT_IN_KINDS.content[kind]["fields"].get(".".join(path), "")
         field = self.schema.kinds[kind].fields.get(name)
         return field if field and field.path == path else None  # a full copy of the rules can differ
 
@@ -107,7 +96,7 @@ class PathSchema:
             return types.list_of(self.declare_type(api_type.of, place))
         if not api_type.kind:
             return api_type
-        for name, built_in in read_built_in_kinds().items():
+        for name, built_in in BUILT_IN_KINDS.content.items():
             if built_in["type"] == api_type.name and name in self.schema.kinds:
                 return types.kind(name)
 

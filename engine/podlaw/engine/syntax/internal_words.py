@@ -3,18 +3,16 @@
 Each declaration has ``internal_to``, the name of that folder; it is empty for a public word.
 """
 
-import json
 from collections.abc import Mapping as ByName
-from functools import cache
-from pathlib import Path
 from typing import Final, Protocol
 
 from podlaw.engine.errors import Place, Problem
 from podlaw.engine.syntax.reader import Reader
+from podlaw.engine.syntax.records import Record
 from podlaw.engine.syntax.yaml_nodes import Mapping
 from podlaw.engine.values.own_names import unqualified
 
-RELEASED: Final = Path(__file__).parent / "schema" / "released_words.json"
+RELEASED: Final = Record[dict[str, list[str]]]("released_words.json")
 """The words that releases of a policy offered; ``python -m scripts.released_rules`` writes them."""
 VISIBILITY: Final = frozenset({"internal_to", "is_offered", "Table.written"})
 """The fields that are ignored in deciding whether one declaration is a copy of another."""
@@ -61,14 +59,9 @@ def misuse(word: str, internal_to: str, place: Place) -> Problem | None:
     """Return the problem with using a word at a place, if any. A field is `Kind.name`, a stage `stage NAME`."""
     if is_shown(internal_to, place.file):
         return None
-    if word in _load_released_words().get(internal_to, ()):
+    if word in RELEASED.content.get(internal_to, ()):
         return None  # it was public in a release, whose folders must keep working
 
     name = unqualified(word.rpartition(".")[2].removeprefix("stage "))
     hint = "it can change in any version: use a word of `podlaw rules vocabulary`, or declare your own"
     return place.problem(f"`{name}` is internal to {internal_to}", hint, written=name)
-
-
-@cache
-def _load_released_words() -> dict[str, frozenset[str]]:
-    return {policy: frozenset(words) for policy, words in json.loads(RELEASED.read_bytes()).items()}
