@@ -1,6 +1,9 @@
 """The layout of tables and sync cycles about a node."""
 
-from podlaw.cli.nodes.text import steps_text, table
+import msgspec
+
+from podlaw.cli.nodes.conclusions import SyncCycle
+from podlaw.cli.nodes.text import cycle_lines, table
 from podlaw.cli.output.style import Style
 
 
@@ -17,7 +20,7 @@ def test_each_event_of_a_sync_cycle_gets_a_line():
         "localStorageMessage": {"logs": "above its limit"},
         "evictions": [eviction | {"pod": "a"}, eviction | {"pod": "b"}],
     }
-    assert steps_text([{"at": "10s"}], [cycle], Style()).splitlines() == [
+    assert list(cycle_lines("10s", msgspec.convert(cycle, SyncCycle))) == [
         "10s: conditions: none",
         "  nodefs.available: containers, images",
         "  evicted: logs: above its limit",

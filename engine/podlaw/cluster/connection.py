@@ -28,6 +28,7 @@ from podlaw.cluster.resources import PODS, Resource
 from podlaw.installation import missing_extra
 from podlaw.manifests.decoding.deep_json import split_deep
 from podlaw.manifests.json_path import text_at
+from podlaw.manifests.objects.names import namespace_and_name
 
 _TIMEOUT_SECONDS: Final = 30
 _PAGE_SIZE: Final = 500
@@ -125,12 +126,12 @@ class Connection:
 
             # After an expiry, objects can come a second time.
             if expiries or page["items"] is None:
-                page["items"] = [item for item in page["items"] or () if _identity(item) not in seen]
+                page["items"] = [item for item in page["items"] or () if namespace_and_name(item) not in seen]
                 data = json.dumps(page).encode()
             yield page, data
             if not next_token:
                 return
-            seen.update(map(_identity, page["items"]))
+            seen.update(map(namespace_and_name, page["items"]))
             token = next_token
 
     def try_to_create(
@@ -284,10 +285,6 @@ def _retry_after(response: Any) -> int | None:
     is_busy = response.status == HTTPStatus.TOO_MANY_REQUESTS or response.status >= HTTPStatus.INTERNAL_SERVER_ERROR
     seconds = response.headers.get("Retry-After", "")
     return int(seconds) if is_busy and re.fullmatch("[0-9]{1,9}", seconds) else None
-
-
-def _identity(item: Any) -> tuple[str, str]:
-    return text_at(item, "metadata", "namespace"), text_at(item, "metadata", "name")
 
 
 def _in_namespace(what: str, namespace: str) -> str:

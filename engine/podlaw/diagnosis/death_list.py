@@ -11,18 +11,10 @@ from typing import Any, Final, NamedTuple
 from podlaw.cluster.resources import PODS
 from podlaw.diagnosis.inventory import Inventory, Listing, created_at, name_of, uid_of
 from podlaw.diagnosis.questions import death_sign
-from podlaw.diagnosis.symptoms import (
-    Symptom,
-    Topic,
-    condition,
-    container_statuses,
-    container_symptom,
-    last_run,
-    rejection_time,
-)
+from podlaw.diagnosis.symptoms import Symptom, Topic, container_statuses, container_symptom, last_run, rejection_time
 from podlaw.manifests.json_path import at, changed, items_at, text_at
 from podlaw.manifests.objects.events import last_seen
-from podlaw.manifests.objects.pod_groups import has_ended
+from podlaw.manifests.objects.pod_groups import condition, has_ended
 from podlaw.manifests.units.subjects import POD, RANDOM, generated_name
 
 _EVICTED: Final = "Evicted"

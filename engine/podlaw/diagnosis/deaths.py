@@ -35,7 +35,6 @@ from podlaw.diagnosis.questions import death_of, patch_target
 from podlaw.diagnosis.room import is_of_daemon_set
 from podlaw.diagnosis.symptoms import (
     Symptom,
-    condition,
     container_statuses,
     has_succeeded,
     is_active,
@@ -46,6 +45,7 @@ from podlaw.diagnosis.trials import PodSource, WorkloadTrials, top_object_of
 from podlaw.engine import RequestError
 from podlaw.manifests.json_path import at, changed, text_at
 from podlaw.manifests.objects.kinds import Kinds
+from podlaw.manifests.objects.pod_groups import condition
 from podlaw.manifests.objects.workloads import subjects_of
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import POD, Subject, container_names

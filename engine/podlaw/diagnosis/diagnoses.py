@@ -18,10 +18,11 @@ from podlaw.diagnosis.observation import Observation
 from podlaw.diagnosis.owners import ownership
 from podlaw.diagnosis.questions import patch_target, retries_by_restart, update_advice
 from podlaw.diagnosis.raised_requests import warn_about_room
-from podlaw.diagnosis.symptoms import Symptom, Topic, condition
+from podlaw.diagnosis.symptoms import Symptom, Topic
 from podlaw.diagnosis.updates import as_update
 from podlaw.manifests.json_path import at
 from podlaw.manifests.objects.kinds import shipped_kinds
+from podlaw.manifests.objects.pod_groups import condition
 from podlaw.manifests.objects.rollouts import update_progress
 from podlaw.manifests.units.subjects import CLAIM, EXCEEDED_QUOTA, POD, Subject
 from podlaw.workloads.answer import Answer, Ask, RefusedQuestion

@@ -101,6 +101,11 @@ class Inventory:
             self._listings[key] = self._read(*key)
         return self._listings[key]
 
+    def node(self, name: str) -> Any:
+        """Return the Node of this name; None if it is gone or cannot be read."""
+        nodes = self.listing(NODES).where(("metadata", "name"), name)
+        return nodes[0] if nodes else None
+
     def warning_events(self, namespace: str) -> Listing:
         """Return the events of type Warning."""
         return self.listing(_EVENTS, namespace, "type=Warning")

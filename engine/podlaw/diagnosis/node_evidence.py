@@ -6,12 +6,13 @@ from typing import Any, Final
 from podlaw.cluster.resources import NODES, PODS
 from podlaw.diagnosis.inventory import Inventory, name_of, uid_of
 from podlaw.diagnosis.observation import Observation
-from podlaw.diagnosis.symptoms import Symptom, Topic, condition
+from podlaw.diagnosis.symptoms import Symptom, Topic
 from podlaw.diagnosis.usage import largest_users, workload_of
-from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.files.kubelet_files import configuration
 from podlaw.manifests.json_path import at, items_at, text_at
+from podlaw.manifests.objects.pod_groups import condition
 from podlaw.messages.requests.cluster_versions import ClusterVersions
+from podlaw.messages.requests.request_builder import state_with
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Ask, RefusedQuestion
 from podlaw.workloads.node_overview import name_of as full_name
@@ -35,7 +36,7 @@ class NodeEvidence:
 
     def gather(self, death: Symptom) -> dict[str, Any]:
         """Return the sizes of the nodes, plus the settings for an eviction, or the events and usage for a kill."""
-        node = self._node_of(death)
+        node = self._inventory.node(death.node)
         evidence = {
             "host": at(node, ("status",)),
             "nodes": [other.get("status") for other in self._inventory.listing(NODES).items],
@@ -69,11 +70,12 @@ class NodeEvidence:
             if user.name == workload_of(death.value):
                 replicas += user.parts
 
+        node = self._inventory.node(death.node)
         return {
             "available": pressure.available,
             "users": [{"name": user.name, "usage": user.usage, "pods": len(user.parts)} for user in users],
             "replicas": [{"usage": replica.usage} for replica in replicas],
-            "containers": self._container_statistics(self._node_of(death), [replica.pod for replica in replicas]),
+            "containers": self._container_statistics(node, [replica.pod for replica in replicas]),
             "outside": _usage_outside_pods(pressure, pods),
         }
 
@@ -90,12 +92,8 @@ class NodeEvidence:
         for group in Observation(workload, self._inventory).symptoms:
             for death in group.alike:
                 if death.topic is Topic.EVICTION and death.meaning.short_signal:
-                    host = at(self._node_of(death), ("status",))
+                    host = at(self._inventory.node(death.node), ("status",))
                     yield {"pod": full_name(death.value), "message": death.message, "time": death.moment, "host": host}
-
-    def _node_of(self, death: Symptom) -> Any:
-        nodes = self._inventory.listing(NODES).where(("metadata", "name"), death.node)
-        return nodes[0] if nodes else None
 
     def _restricted_namespace(self, death: Symptom) -> str:
         """Return the namespace of the Pod if the Pods of all namespaces cannot be listed, else ""."""
@@ -128,13 +126,12 @@ class NodeEvidence:
         return self._reports[key]
 
     def _evaluate_node(self, signal: str, death: Symptom) -> pb.NodeReport:
-        node = self._node_of(death)
+        node = self._inventory.node(death.node)
         summary = self._summary_of(node)
         if not summary:
             return pb.NodeReport()
 
-        state = pb.NodeState(summary=encode(summary).decode(), signal=signal, node={"manifest": encode(node)})
-        state.pods.extend(pb.KubernetesObject(manifest=encode(pod)) for pod in self._pods_on_node(death))
+        state = state_with({"node": node, "nodePods": self._pods_on_node(death), "summary": summary, "signal": signal})
         request = self._versions.as_request()
         request.node.CopyFrom(state)
         try:

@@ -7,14 +7,12 @@ from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any, Final
 
-from podlaw.cluster.resources import NODES
 from podlaw.diagnosis.death_list import DeathList
 from podlaw.diagnosis.inventory import BUILT_IN, Inventory, Listing, name_of, uid_of
 from podlaw.diagnosis.questions import death_sign, failure_topic
 from podlaw.diagnosis.symptoms import (
     Symptom,
     Topic,
-    condition,
     condition_symptoms,
     container_statuses,
     has_failed,
@@ -26,7 +24,7 @@ from podlaw.diagnosis.symptoms import (
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.objects.events import happened_before, has_created_since
 from podlaw.manifests.objects.kinds import shipped_kinds
-from podlaw.manifests.objects.pod_groups import is_stopped
+from podlaw.manifests.objects.pod_groups import condition, is_stopped
 from podlaw.manifests.objects.rollouts import has_expired_without_pods, may_be_creating, update_progress
 from podlaw.manifests.objects.workloads import subjects_of
 from podlaw.manifests.units.subjects import CLAIM, POD, Owner, Subject
@@ -128,10 +126,8 @@ class Observation:
     def _check_node(self, pod: Any) -> Symptom | None:
         """Return a symptom if the node of a Pod is not ready. The status of the Pod is then out of date."""
         name = text_at(pod, "spec", "nodeName")
-        if not name:
-            return None
-        nodes = self._inventory.listing(NODES).where(("metadata", "name"), name)
-        return _lost_node_symptom(pod, nodes[0]) if nodes else None
+        node = self._inventory.node(name) if name else None
+        return _lost_node_symptom(pod, node) if node else None
 
     def _examine_complete_job(self, job: Any) -> list[Symptom]:
         """Return the deaths that a complete Job took for successes. It has retried those that it saw as failures."""

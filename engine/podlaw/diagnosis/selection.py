@@ -9,9 +9,10 @@ from podlaw.diagnosis.death_list import DeathList
 from podlaw.diagnosis.inventory import BUILT_IN, Inventory, controller_of, name_of, uid_of
 from podlaw.diagnosis.observation import Observation
 from podlaw.diagnosis.owners import owners_of
-from podlaw.diagnosis.symptoms import Symptom, condition
+from podlaw.diagnosis.symptoms import Symptom
 from podlaw.manifests.json_path import at, steps_of, text_at
 from podlaw.manifests.objects.kinds import Kinds
+from podlaw.manifests.objects.pod_groups import condition
 from podlaw.manifests.units.subjects import CLAIM, POD, Subject
 
 

@@ -12,7 +12,7 @@ from podlaw.diagnosis.conclusions import ReportMeaning
 from podlaw.diagnosis.inventory import created_at, name_of
 from podlaw.diagnosis.questions import failure_topic, meaning_of
 from podlaw.manifests.json_path import at, items_at, text_at
-from podlaw.manifests.objects.pod_groups import has_ended
+from podlaw.manifests.objects.pod_groups import condition, has_ended
 
 
 class Topic(StrEnum):
@@ -92,14 +92,6 @@ def symptom_from(report: Any, value: Any, topic: Topic = Topic.OTHER, *, is_fail
     message = text_at(report, "message").strip()
     topic = Topic(meaning_of(reason, message).report_topic or topic)
     return Symptom(topic, reason, message, value, is_failure=is_failure)
-
-
-def condition(value: Any, name: str, status: str = "True") -> Any:
-    """Return the condition of an object with this type and status, or None."""
-    for report in items_at(value, "status", "conditions"):
-        if text_at(report, "type") == name and text_at(report, "status") == status:
-            return report
-    return None
 
 
 def condition_symptoms(value: Any) -> Iterator[Symptom]:

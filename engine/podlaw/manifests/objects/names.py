@@ -26,6 +26,11 @@ class ObjectName(NamedTuple):
     name: str
 
 
+def namespace_and_name(value: Any) -> tuple[str, str]:
+    """Return the namespace and the name of an object, "" where one is missing or not a text."""
+    return text_at(value, "metadata", "namespace"), text_at(value, "metadata", "name")
+
+
 def controller_references(value: Any) -> list[dict[str, Any]]:
     """Return the ``ownerReferences`` that name the controller of an object. A valid object has at most one."""
     references = items_at(value, "metadata", "ownerReferences")

@@ -166,12 +166,12 @@ def is_stopped(entry: Mapping[str, Any], value: Any) -> bool:
 
 def has_end_condition(entry: Mapping[str, Any], value: Any) -> bool:
     """Whether a workload, or a group of its Pods, has completed or failed for good."""
-    return any(true_condition(value, name) for name in entry.get("endConditions", ()))
+    return any(condition(value, name) for name in entry.get("endConditions", ()))
 
 
 def replica_failure(workload: Any) -> str:
     """Return why the controller of a workload cannot create a Pod, according to its status."""
-    return text_at(true_condition(workload, "ReplicaFailure"), "message")
+    return text_at(condition(workload, "ReplicaFailure"), "message")
 
 
 def has_ended(pod: Any) -> bool:
@@ -179,11 +179,11 @@ def has_ended(pod: Any) -> bool:
     return text_at(pod, "status", "phase") in shipped_kinds().built_in[POD].entry["endPhases"]
 
 
-def true_condition(workload: Any, name: str) -> Any:
-    """Return the condition of this type if it holds, else None."""
-    for condition in items_at(workload, "status", "conditions"):
-        if text_at(condition, "type") == name and text_at(condition, "status") == "True":
-            return condition
+def condition(value: Any, name: str, status: str | None = "True") -> Any:
+    """Return the condition of an object with this type and status, or None. For a ``status`` of None, any will do."""
+    for report in items_at(value, "status", "conditions"):
+        if text_at(report, "type") == name and status in (None, text_at(report, "status")):
+            return report
     return None
 
 

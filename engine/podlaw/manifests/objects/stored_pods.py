@@ -9,7 +9,7 @@ from typing import Any, Final
 
 from podlaw.manifests.json_path import at, changed, items_at, text_at
 from podlaw.manifests.objects.names import controller_references
-from podlaw.manifests.objects.pod_groups import has_ended, true_condition
+from podlaw.manifests.objects.pod_groups import condition, has_ended
 from podlaw.manifests.units.subjects import POD, Subject
 
 LAST_APPLIED: Final = "kubectl.kubernetes.io/last-applied-configuration"
@@ -100,7 +100,7 @@ def reports_trouble(pod: Any) -> bool:
     status = pod.get("status")
     if not isinstance(status, dict):
         return False
-    if status.get("reason") or true_condition(pod, "DisruptionTarget"):
+    if status.get("reason") or condition(pod, "DisruptionTarget"):
         return True
     for container in items_at(status, "initContainerStatuses") + items_at(status, "containerStatuses"):
         ending = at(container, ("state", "terminated")) or at(container, ("lastState", "terminated"))

@@ -96,6 +96,22 @@ def has_room(pod: pb.PodOnNode) -> bool:
     return pod.fit.fits == pb.DECISION_YES
 
 
+def lacks_statistics(pod: pb.PodOnNode) -> bool:
+    """Whether the summary of a node does not list a Pod."""
+    return any(unknown.input == "node.summary.pods" for unknown in pod.unknown)
+
+
+def eviction_orders(report: pb.NodeReport, name_of: Callable[[pb.PodOnNode], str]) -> dict[str, list[str]]:
+    """Return the names of the Pods that the kubelet can evict, in order, by signal."""
+    ranked: dict[str, list[tuple[int, str]]] = {}
+    for pod in report.pods:
+        for rank in pod.ranks:
+            ranked.setdefault(rank.signal, [])  # a signal is listed even if all Pods are protected
+            if not pod.eviction.is_protected:
+                ranked[rank.signal].append((rank.rank, name_of(pod)))
+    return {signal: [name for _, name in sorted(pods)] for signal, pods in ranked.items()}
+
+
 def unknown_to_report(pod: pb.PodOnNode, *, has_assumed_usage: bool) -> pb.Unknown | None:
     """Return why it is unknown whether a Pod fits, or whether its assumed usage gets it evicted; None if known."""
     if pod.fit.fits == pb.DECISION_NO or pod.eviction.evicted == pb.DECISION_YES:

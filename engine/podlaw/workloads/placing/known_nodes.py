@@ -7,7 +7,7 @@ first kind first. The others follow, and ``state.unbound_pods`` counts them.
 from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, Final
+from typing import Any
 
 from podlaw.manifests.decoding.decoder import decode, encode
 from podlaw.manifests.json_path import at, changed, steps_of, text_at
@@ -17,6 +17,7 @@ from podlaw.manifests.units.subjects import POD, Subject
 from podlaw.messages.requests.facets import NODE_REPORT
 from podlaw.messages.requests.objects import read
 from podlaw.messages.requests.request_builder import request_for
+from podlaw.messages.responses.outcome import lacks_statistics
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
 from podlaw.workloads.placing.large_nodes import MAX_SINGLY, Residents
@@ -24,9 +25,6 @@ from podlaw.workloads.placing.node_files import NodeManifests, first_node
 from podlaw.workloads.placing.pod_identity import PodKey, PodNames, bound_node, pod_key
 from podlaw.workloads.placing.shortcuts import shortcuts_for
 from podlaw.workloads.placing.stored_templates import StoredTemplates
-
-_STATISTICS: Final = "node.summary.pods"
-"""The input that ``unknown`` names for a Pod without statistics."""
 
 
 @dataclass(slots=True)
@@ -137,7 +135,7 @@ class NodeCollector:
         if report is None:
             return None
 
-        measured = {pod.about for pod in report.pods if _has_statistics(pod)}
+        measured = {pod.about for pod in report.pods if not lacks_statistics(pod)}
         for index, pod in enumerate(pods, start=len(state.pods)):
             if f"nodePods[{index}]" in measured:
                 state.pods.append(pod)
@@ -209,10 +207,6 @@ def _undo_house_rules(pod: Any, written: Subject, verdict: pb.Verdict) -> Any:
             steps = steps_of(amount.path)
             pod = changed(pod, steps, at(written.value, steps))
     return pod
-
-
-def _has_statistics(pod: pb.PodOnNode) -> bool:
-    return all(unknown.input != _STATISTICS for unknown in pod.unknown)
 
 
 def _is_stored(subject: Subject) -> bool:

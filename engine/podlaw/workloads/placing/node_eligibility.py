@@ -15,11 +15,6 @@ def selection_of(pod: Any) -> dict[str, Any] | None:
     return {"spec": {"nodeSelector": selector, "affinity": {"nodeAffinity": affinity}}}
 
 
-def has_labels(node: Any) -> bool:
-    """Whether a Node has labels. One without them was written by hand, so nothing shows which Pods select it."""
-    return bool(at(node, ("metadata", "labels")))
-
-
 def selects(pod: Any, node: Any) -> bool:
     """Whether the selector and the required node affinity of a Pod match a Node. A malformed one rules out none."""
     return _ask("isSelectedNode", pod, node, if_unknown=True)

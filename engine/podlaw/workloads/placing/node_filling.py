@@ -11,13 +11,14 @@ from fractions import Fraction
 from typing import Any, Final
 
 from podlaw.evaluation.doubts.withdrawal import leave_fit_open
+from podlaw.manifests.json_path import at
 from podlaw.manifests.units.subjects import Subject
 from podlaw.messages.responses.outcome import has_room, not_checked_finding
 from podlaw.messages.responses.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.placing.full_nodes import FullNodes
 from podlaw.workloads.placing.known_nodes import KnownNodes, Node
-from podlaw.workloads.placing.node_eligibility import has_labels, is_kept_off_by_taint, may_use, selection_of, selects
+from podlaw.workloads.placing.node_eligibility import is_kept_off_by_taint, may_use, selection_of, selects
 from podlaw.workloads.placing.node_room import PINNED, SharedRoom, requested_in
 from podlaw.workloads.placing.node_trials import NodeTrials, make_unknown
 from podlaw.workloads.placing.pod_identity import bound_node, is_daemon
@@ -192,7 +193,7 @@ def _lacks_resources(result: pb.PodOnNode) -> bool:
 
 def _select(pod: Any, nodes: list[Node]) -> list[Node]:
     selected = [node for node in nodes if selects(pod, node.manifest)]
-    have_labels = any(has_labels(node.manifest) for node in nodes)
+    have_labels = any(at(node.manifest, ("metadata", "labels")) for node in nodes)
     return selected if selected or have_labels else nodes  # Nodes without labels were written by hand
 
 

@@ -25,8 +25,8 @@ def with_nodes(  # noqa: PLR0913 - the options are named
     ask: Ask,
     state: pb.NodeState | None = None,
     *,
+    wanted: pb.EvaluateRequest,
     report: pb.NodeReport | None = None,
-    wanted: pb.EvaluateRequest | None = None,
     on_placed: Callable[[Answer], None] = lambda _: None,
 ) -> Iterator[Answer]:
     """Yield the answers of ``singles`` in order. If there is a node, each Pod gets ``on_node`` and its findings.
@@ -35,7 +35,6 @@ def with_nodes(  # noqa: PLR0913 - the options are named
     filled in for the first node that has a summary. ``on_placed`` gets each Pod right after the requests about it.
     """
     remaining = iter(list(singles))
-    wanted = wanted or pb.EvaluateRequest()
     shared_nodes: KnownNodes | None = None
 
     for unit, versions in zip(documents.units, versions_of_units(documents, wanted, state), strict=True):

@@ -15,10 +15,11 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from podlaw.manifests.units.subjects import Owner, Subject
+from podlaw.messages.responses.outcome import has_room
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.placing.known_nodes import Node
 from podlaw.workloads.placing.node_filling import NodeFiller, NodeSearch
-from podlaw.workloads.placing.node_room import SharedRoom
+from podlaw.workloads.placing.node_room import SharedRoom, requested_in
 from podlaw.workloads.placing.node_trials import NodeTrials, as_further_replica
 from podlaw.workloads.placing.rolling_update import Ending, RollingUpdate
 from podlaw.workloads.placing.running_replicas import Replica
@@ -122,8 +123,11 @@ class RolloutSimulator:
         stops_all_at_once = find_strategy(rollout.owner).max_unavailable >= rollout.owner.wanted
         if not rollout.to_stop or stops_all_at_once or not rollout.is_complete:
             return None
-        planner = UpdatePlanner.for_new_pod(search, nodes, self._trials, self._room)
-        return planner.plan(rollout.owner, rollout.to_stop, rollout.kept) if planner else None
+        with_room = next(filter(has_room, search.on_its_own(nodes)), None)
+        if with_room is None:
+            return None
+        planner = UpdatePlanner(search, nodes, self._trials, self._room, requested_in(with_room))
+        return planner.plan(rollout.owner, rollout.to_stop, rollout.kept)
 
     def _fill_nodes(
         self, new_pod: Subject, search: NodeSearch, nodes: Sequence[Node], rollout: Rollout

@@ -12,7 +12,7 @@ from typing import Any, NamedTuple
 
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.objects.names import workload_name
-from podlaw.manifests.objects.pod_groups import has_ended
+from podlaw.manifests.objects.pod_groups import condition, has_ended
 from podlaw.manifests.objects.stored_pods import is_stored
 from podlaw.manifests.units.subjects import POD, Owner, Subject
 from podlaw.workloads.placing.admitted_template import AdmittedTemplate, admit_like, find_added_containers
@@ -141,8 +141,7 @@ def _is_bound_but_unready(pod: Any) -> bool:
     if not bound_node(pod) or has_ended(pod) or at(pod, ("metadata", "deletionTimestamp")):
         return False
     # If an export lacks the condition, its running Pods may be the ready ones.
-    conditions = {text_at(one, "type"): text_at(one, "status") for one in items_at(pod, "status", "conditions")}
-    return conditions.get("Ready") == "False" or text_at(pod, "status", "phase") == "Pending"
+    return bool(condition(pod, "Ready", "False")) or text_at(pod, "status", "phase") == "Pending"
 
 
 def find_workloads(pod: Any) -> Iterator[_WorkloadKey]:

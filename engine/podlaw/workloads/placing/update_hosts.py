@@ -21,7 +21,7 @@ from podlaw.messages.responses.outcome import has_room
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.placing.known_nodes import Node
 from podlaw.workloads.placing.node_filling import NodeSearch
-from podlaw.workloads.placing.node_room import SharedRoom, requested_in, to_numbers
+from podlaw.workloads.placing.node_room import SharedRoom, to_numbers
 from podlaw.workloads.placing.node_trials import NodeTrials
 from podlaw.workloads.placing.rolling_update import Amounts, Host, OldPod, RollingUpdate, count_slots
 from podlaw.workloads.placing.running_replicas import Replica
@@ -39,14 +39,6 @@ class UpdatePlanner(NamedTuple):
     room: SharedRoom
     requests: Mapping[str, Fraction]
     """What a new Pod requests. All ``Amounts`` list these resources, in this order."""
-
-    @classmethod
-    def for_new_pod(
-        cls, search: NodeSearch, nodes: Sequence[Node], trials: NodeTrials, room: SharedRoom
-    ) -> "UpdatePlanner | None":
-        """Return a planner for the Pod of a search; None if that Pod has room nowhere."""
-        first = next(filter(has_room, search.on_its_own(nodes)), None)
-        return None if first is None else cls(search, nodes, trials, room, requested_in(first))
 
     def plan(self, owner: Owner, old: Sequence[Replica], kept: Sequence[Replica]) -> RollingUpdate:
         """Return the update that replaces the ``old`` Pods."""

@@ -99,12 +99,11 @@ class CaseEvaluator:
 
     def judged(self, question: str = "") -> Answered:
         """Return the verdict on the object of the case, with its LimitRanges and RuntimeClass."""
-        objects = [name for name in ("pod", "persistentVolumeClaim") if name in self.given]
-        if not objects:
+        if not subject_of(self.given):
             raise CaseError("a case has a `pod` or a `persistentVolumeClaim`")
-        stored = [name for name in ("oldPod", "oldPersistentVolumeClaim") if name in self.given]
+        objects = "pod", "persistentVolumeClaim", "oldPod", "oldPersistentVolumeClaim"
         host = ("node",) if self.given.get("subresource") == "resize" and not question else ()
-        return self.verdict((*objects, *stored, *host, "limitRanges", *SURROUNDINGS), question)
+        return self.verdict((*objects, *host, "limitRanges", *SURROUNDINGS), question)
 
     def whole_response(self, facet: str) -> pb.EvaluateResponse:
         """Return the response to a whole call that has a facet. The last one serves again if it has enough."""

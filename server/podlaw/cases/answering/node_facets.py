@@ -10,6 +10,7 @@ from typing import Any, Final, Protocol
 from podlaw.cases.answering.messages import Answered
 from podlaw.cases.answering.sync_cycles import looks, step_of, thresholds_of
 from podlaw.engine import FieldViolation, RequestError
+from podlaw.manifests.json_path import text_at
 
 
 class Case(Protocol):
@@ -84,12 +85,12 @@ def _storage_eviction(case: Case) -> dict[str, Any]:
     if "pod" not in case.given:
         raise RequestError([FieldViolation("pod", "is required")])
     causes, messages = _storage(case)
-    return _storage_verdict(_pod_name(case.given["pod"]), causes, messages)
+    return _storage_verdict(text_at(case.given["pod"], "metadata", "name"), causes, messages)
 
 
 def _storage_evictions(case: Case) -> dict[str, Any]:
     causes, messages = _storage(case)
-    names = [_pod_name(pod) for pod in case.given.get("nodePods", [])]
+    names = [text_at(pod, "metadata", "name") for pod in case.given.get("nodePods", [])]
     return {name: _storage_verdict(name, causes, messages) for name in names}
 
 
@@ -106,11 +107,6 @@ def _ranking(name: str, default: Any, case: Case) -> Any:
 
 def _ties(case: Case) -> list[Any]:
     return list(_ranking("rankingTies", {}, case).values())
-
-
-def _pod_name(pod: Mapping[str, Any]) -> str:
-    """Return the name of a Pod, "" if it has none."""
-    return str((pod.get("metadata") or {}).get("name") or "")
 
 
 def _config(name: str, default: Any, case: Case) -> Any:

@@ -21,7 +21,7 @@ from podlaw.evaluation.call import evaluate
 from podlaw.messages.requests.facets import NODE_REPORT, ON_NODE, WHOLE_VERDICT
 from podlaw.messages.requests.nearest_version import with_kubelet_version
 from podlaw.messages.requests.request import admission_inputs
-from podlaw.messages.responses.outcome import has_room, is_rejected
+from podlaw.messages.responses.outcome import eviction_orders, has_room, is_rejected
 from podlaw.v1 import policy_pb2 as pb
 
 Call = Callable[[pb.EvaluateRequest], pb.EvaluateResponse]
@@ -155,18 +155,7 @@ def _cgroup_files(cgroup: pb.Cgroup) -> dict[str, str] | None:
 
 def eviction_order(response: pb.EvaluateResponse) -> dict[str, list[str]]:
     """Return the Pods that the kubelet can evict, in order, by signal."""
-    ranked: dict[str, list[tuple[int, str]]] = {}
-    for pod in response.node_report.pods:
-        name = qualified_name(pod)
-        for rank in pod.ranks:
-            ranked.setdefault(rank.signal, [])  # a signal is listed even if all Pods are protected
-            if not pod.eviction.is_protected:
-                ranked[rank.signal].append((rank.rank, name))
-
-    order = {}
-    for signal, pods in ranked.items():
-        order[signal] = [name for _, name in sorted(pods)]
-    return order
+    return eviction_orders(response.node_report, qualified_name)
 
 
 def node_report(response: pb.EvaluateResponse) -> dict[str, Any] | None:

@@ -77,8 +77,8 @@ class NodeFiles:
         if documents.skipped and not self.errors:
             write_errors([f"skipped: {documents.skipped_kinds}"])
 
-        if limit_range_files := getattr(options, "limit_ranges", None):
-            _add_limit_ranges(documents, self.objects(limit_range_files, LIMIT_RANGE))
+        if options.limit_ranges:
+            _add_limit_ranges(documents, self.objects(options.limit_ranges, LIMIT_RANGE))
         return documents
 
     def document(self, name: Name, kind: str = SUMMARY) -> Any:

@@ -54,7 +54,7 @@ def read_inputs(options: argparse.Namespace) -> NodeInputs:
 
     # A file takes precedence over the cluster.
     for option in _FILE_OPTIONS:
-        if file := getattr(options, option, None):
+        if file := getattr(options, option):
             sources[option] = file
 
     state = _read_state(sources, files, options)
@@ -63,8 +63,7 @@ def read_inputs(options: argparse.Namespace) -> NodeInputs:
     files.done()
 
     pod_places = [files.places[id(pod)] for pod in state["nodePods"]]
-    assumed_usage = getattr(options, "assumed_usage", None) or {}
-    return NodeInputs(state, pod_places, workloads, assumed_usage, steps)
+    return NodeInputs(state, pod_places, workloads, options.assumed_usage or {}, steps)
 
 
 def _read_state(sources: NodeSources, files: NodeFiles, options: argparse.Namespace) -> dict[str, Any]:
@@ -92,9 +91,9 @@ def _check_options(options: argparse.Namespace, *, has_node: bool) -> Iterator[s
     """Yield an error for each option that lacks another one, or would play no part."""
     if options.pod and not has_node:
         yield "--pod asks whether a new Pod fits on a node: it needs --node"
-    if getattr(options, "limit_ranges", None) and not options.pod:
+    if options.limit_ranges and not options.pod:
         yield "--limit-ranges apply only to new Pods: name these with --pod"
-    if getattr(options, "assumed_usage", None) and not options.pod:
+    if options.assumed_usage and not options.pod:
         yield "--assumed-usage is that of new Pods: name these with --pod"
 
     if options.what != "simulate":

@@ -37,7 +37,7 @@ class NewPod:
         }
 
 
-def new_pod(answer: Answer, names: InputNames, *, has_assumed_usage: bool = False) -> NewPod:
+def new_pod(answer: Answer, names: InputNames, *, has_assumed_usage: bool) -> NewPod:
     """Summarize the answer about a new Pod."""
     pod = (answer.verdict or pb.Verdict()).on_node
     unknown = unknown_to_report(pod, has_assumed_usage=has_assumed_usage)

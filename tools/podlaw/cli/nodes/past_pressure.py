@@ -5,7 +5,8 @@ from datetime import datetime, timedelta
 from typing import Any, Final, NamedTuple
 
 from podlaw.diagnosis.questions import meaning_of
-from podlaw.manifests.json_path import items_at, text_at
+from podlaw.manifests.json_path import text_at
+from podlaw.manifests.objects.pod_groups import condition
 from podlaw.workloads.node_overview import name_of
 
 _CONDITIONS: Final = {
@@ -39,17 +40,14 @@ def find_pressure_evictions(node: Any, pods: Iterable[Any]) -> Iterator[Pressure
         signal = meaning_of(text_at(pod, "status", "reason"), message).short_signal if message else ""
         if not signal:
             continue
-        condition = condition_of(signal)
-        if not _is_long_before(_time_of(pod, "DisruptionTarget"), _time_of(node, condition)):
-            yield PressureEviction(name_of(pod), condition)
+        pressure = condition_of(signal)
+        if not _is_long_before(_time_of(pod, "DisruptionTarget"), _time_of(node, pressure)):
+            yield PressureEviction(name_of(pod), pressure)
 
 
-def _time_of(manifest: Any, condition: str) -> str:
+def _time_of(manifest: Any, name: str) -> str:
     """Return when a condition of a Pod or Node last changed; "" if that is unknown."""
-    for listed in items_at(manifest, "status", "conditions"):
-        if text_at(listed, "type") == condition:
-            return text_at(listed, "lastTransitionTime")
-    return ""
+    return text_at(condition(manifest, name, status=None), "lastTransitionTime")
 
 
 def _is_long_before(eviction_time: str, condition_time: str) -> bool:

@@ -22,7 +22,7 @@ from podlaw.cli.output.on_node import DEFAULTS_UNDER_CONFIGURATION
 from podlaw.cli.output.style import Style
 from podlaw.manifests.objects.names import amounts, counted
 from podlaw.messages.responses.findings import labelled
-from podlaw.messages.responses.outcome import UNUSABLE
+from podlaw.messages.responses.outcome import UNUSABLE, lacks_statistics
 from podlaw.messages.responses.topics import FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
 
@@ -42,7 +42,7 @@ _Paragraph = Iterable[str]
 
 
 def report_text(
-    details: Details, report: pb.NodeReport, new_pods: Sequence[NewPod], style: Style, *, is_verbose: bool = True
+    details: Details, report: pb.NodeReport, new_pods: Sequence[NewPod], style: Style, *, is_verbose: bool
 ) -> str:
     """Return the report as paragraphs: the cause first, and the next step last.
 
@@ -174,7 +174,7 @@ def _brief_notes(details: Details, report: pb.NodeReport, cause_text: CauseText)
         yield DEFAULTS_UNDER_CONFIGURATION
     elif has_assumed_thresholds:
         yield "Assumed: the kubelet's thresholds. --kubelet-config sets the real ones."
-    if unmeasured_count := sum(map(_lacks_statistics, report.pods)):
+    if unmeasured_count := sum(map(lacks_statistics, report.pods)):
         yield f"Without statistics, and so first in the order: {counted(unmeasured_count, 'Pod')}."
 
     yield from (f"warning: {labelled(finding)}" for finding in report.findings if finding.rule.house)
@@ -192,9 +192,9 @@ def _other_warnings(details: Details, report: pb.NodeReport, cause_text: CauseTe
     yield from details.unanswered
 
     fields = ["nodePressure", "swap"]
-    if cause_text.is_calm and not any(map(_lacks_statistics, report.pods)):
+    if cause_text.is_calm and not any(map(lacks_statistics, report.pods)):
         fields.append("eviction")
-    if not cause_text.has_order and not all(map(_lacks_statistics, report.pods)):
+    if not cause_text.has_order and not all(map(lacks_statistics, report.pods)):
         fields.append("ranks")
     yield from _unknown_lines(details, report, fields)
 
@@ -204,10 +204,6 @@ def _other_warnings(details: Details, report: pb.NodeReport, cause_text: CauseTe
         if details.lacks_pods and finding.name == _WITHOUT_POD:  # the next step asks for the Pods
             continue
         yield f"warning: {details.names.summary(finding)}"
-
-
-def _lacks_statistics(pod: pb.PodOnNode) -> bool:
-    return any(unknown.input == "node.summary.pods" for unknown in pod.unknown)
 
 
 def _house_warnings_about_pods(report: pb.NodeReport) -> Iterator[str]:

@@ -6,7 +6,7 @@ from typing import Any, NamedTuple
 import msgspec
 
 from podlaw.cases.answering.sync_cycles import Conclusions, looks
-from podlaw.cli.nodes.conclusions import Measurements, SyncCycle
+from podlaw.cli.nodes.conclusions import SyncCycle
 from podlaw.engine import Policy
 from podlaw.evaluation.call import evaluate
 from podlaw.manifests.json_path import changed
@@ -38,7 +38,7 @@ def simulate(
 
     def pods_measured_in(step: Mapping[str, Any]) -> set[str]:
         conclusions = ask({"summary": step.get("summary") or {}}, "usage")
-        return {entry.pod for entry in msgspec.convert(conclusions, Measurements).usage}
+        return {entry["pod"] for entry in conclusions.get("usage", ())}
 
     # `looks` evaluates one cycle for each step. It is lazy, so `ask` sees `pods` as the previous cycle left them.
     next_steps = [*steps[1:], {}]

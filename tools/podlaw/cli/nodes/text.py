@@ -1,10 +1,8 @@
 """Formats the sync cycles of a node, tables and amounts as text."""
 
 import re
-from collections.abc import Iterable, Iterator, Mapping, Sequence
-from typing import Any, Final
-
-import msgspec
+from collections.abc import Iterable, Iterator, Sequence
+from typing import Final
 
 from podlaw.cli.nodes.conclusions import PossibleEviction, SyncCycle
 from podlaw.cli.output.style import Style
@@ -38,14 +36,6 @@ def size(amount: str | int) -> str:
     return in_bytes(count) if count else str(amount)
 
 
-def steps_text(steps: Sequence[Mapping[str, Any]], conclusions: Sequence[Mapping[str, Any]], style: Style) -> str:
-    """Return the events of each sync cycle as lines."""
-    lines: list[str] = []
-    for step, of_step in zip(steps, conclusions, strict=True):
-        lines += _cycle_lines(step["at"], msgspec.convert(of_step, SyncCycle))
-    return wrap(lines, style)
-
-
 def wrap(lines: Iterable[str], style: Style) -> str:
     """Join lines into a text that fits the width; the rest of a long line is indented further."""
     wrapped: list[str] = []
@@ -60,7 +50,8 @@ def wrap(lines: Iterable[str], style: Style) -> str:
     return "".join(f"{line}\n" for line in wrapped)
 
 
-def _cycle_lines(time: str, cycle: SyncCycle) -> Iterator[str]:
+def cycle_lines(time: str, cycle: SyncCycle) -> Iterator[str]:
+    """Yield the events of a sync cycle."""
     conditions = ", ".join(cycle.node_conditions) or "none"
     yield f"{time}: conditions: {conditions}"
     if cycle.observed:
