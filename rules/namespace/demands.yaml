@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: demands
-version: 0.3.1
+version: 0.3.2
 about: What each object needs of the ResourceQuotas, with all that its controller creates.
 
 # The first four rules note autoscalers and claims. The last one uses these notes to work out the demand of each object.
@@ -285,14 +285,15 @@ define:
   # How many Pods a workload has
   autoscaler:
     internal: false
-    about: What scales a workload. A HorizontalPodAutoscaler leaves one with 0 replicas alone.
+    about: What scales a workload; of several, the one with the highest minimum. A HorizontalPodAutoscaler leaves one with 0 replicas alone.
     given: {object: Object}
     let:
       canScale: object.kind not in ["Job", "CronJob", "DaemonSet"]
       hasReplicas: any template in object.templates where template.copies > 0
-    is: >-
-      last scaler in autoscalers
-      where scaler.kind = object.kind and scaler.name = object.name and canScale and (scaler.object.keda is present or hasReplicas)
+      scalers: >-
+        list of scaler for scaler in autoscalers
+        where scaler.kind = object.kind and scaler.name = object.name and canScale and (scaler.object.keda is present or hasReplicas)
+    is: last scaler in scalers where (every other in scalers where other.least <= scaler.least)
   podsPerJob:
     about: How many Pods each Job of a ScaledJob runs at once.
     given: {object: Object}

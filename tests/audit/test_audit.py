@@ -136,7 +136,8 @@ def test_what_is_not_asked_about(audit):
     """Finished Pods are not created again, and what a workload owns is asked about there."""
     owned = {"apiVersion": "apps/v1", "kind": "ReplicaSet", "metadata": {"name": "web-5d9c", "ownerReferences": [WEB]}}
     owned["spec"] = builders.deployment()["spec"]
-    facts = audit([pod("aaaaa", phase="Succeeded"), owned, {"kind": "Secret", "apiVersion": "v1"}])
+    owner = builders.deployment() | {"metadata": {"name": "web"}}
+    facts = audit([pod("aaaaa", phase="Succeeded"), owner, owned, {"kind": "Secret", "apiVersion": "v1"}])
     assert of(facts, "left") == [
         {"reason": "ReplicaSet of a workload", "count": 1},
         {"reason": "Secret", "count": 1},

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 import yaml
 
-from tests.builders import container, deployment, limit_range, quota, within
+from tests.builders import container, deployment, limit_range, manifest, quota, within
 from tests.repetition import long_except
 from tests.repositories.manifests import CHART
 
@@ -91,3 +91,23 @@ def test_a_random_set_keeps_its_verdict(verdict, number):
 def test_a_quota_needs_room_in_every_order_of_the_limit_ranges(verdict, step, memory, status):
     ranges = [limit_range("a", default={"memory": "128Mi"}), limit_range("b", default={"memory": "512Mi"})]
     assert verdict({}, [deployment(replicas=3), budget({"limits.memory": memory}), *ranges[::step]])[0] == status
+
+
+@pytest.mark.parametrize("step", [1, -1], ids=["lower default first", "higher default first"])
+@pytest.mark.parametrize(("cpu", "expected"), [("300m", (1, "rejected")), ("100m", (0, "admitted"))])
+def test_a_pod_that_one_order_of_the_limit_ranges_rejects(verdict, step, cpu, expected):
+    ranges = [limit_range("a", default={"cpu": "200m"}), limit_range("b", default={"cpu": "500m"})]
+    assert verdict({}, [deployment(container(requests={"cpu": cpu})), *ranges[::step]]) == expected
+
+
+def autoscaler(name, least):
+    target = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}
+    spec = {"scaleTargetRef": target, "minReplicas": least, "maxReplicas": 9}
+    return manifest("HorizontalPodAutoscaler", name, "autoscaling/v2", spec=spec)
+
+
+@pytest.mark.parametrize("step", [1, -1], ids=["lower minimum first", "higher minimum first"])
+@pytest.mark.parametrize(("pods", "status"), [("3", 1), ("4", 0)])
+def test_a_quota_needs_room_for_the_minimum_of_each_autoscaler(verdict, step, pods, status):
+    scalers = [autoscaler("a", 1), autoscaler("b", 4)]
+    assert verdict({}, [deployment(), budget({"pods": pods}), *scalers[::step]])[0] == status

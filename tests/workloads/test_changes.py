@@ -9,7 +9,7 @@ from podlaw.manifests.json_path import changed
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.response import evaluate_manifests
 from tests.audit.objects import save
-from tests.builders import claim, container, deployment, limit_range, manifest, pod, quota
+from tests.builders import claim, container, deployment, limit_range, manifest, pod, quota, within
 from tests.rule_folders import write
 
 
@@ -144,3 +144,11 @@ def test_compare_with_gives_both_versions_the_same_options(policy):
     *_, answer = evaluate_manifests(request, policy).objects
     assert "order/random" in [finding.name for finding in answer.verdict.findings]
     assert not answer.comparison.differences
+
+
+@pytest.mark.parametrize(("namespace", "status"), [("${TEAM}", 1), ("blog-${STAGE}", 0)])
+def test_a_preview_doubts_a_variable_that_can_become_the_namespace(podlaw, tmp_path, namespace, status):
+    now = save(tmp_path / "web.yaml", within(namespace, deployment(container(limits={"memory": "4Gi"}))))
+    proposed = save(tmp_path / "new.yaml", limit_range(max={"memory": "1Gi"}))
+    assert podlaw("evaluate", "-f", now, "-f", proposed).status == status
+    assert podlaw("audit", "-f", now, "--limit-ranges", proposed).status == status

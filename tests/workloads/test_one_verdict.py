@@ -15,6 +15,7 @@ from tests.builders import container, deployment, limit_range, namespace, node, 
 from tests.cluster.fake_cluster import fake_cluster
 from tests.repetition import long_except
 from tests.situations import SITUATIONS, list_files, list_situations
+from tests.workloads.stored import replica
 
 
 class Verdict(NamedTuple):
@@ -34,9 +35,9 @@ EXPECTED = {
     "verdicts/no-replicas-control.yaml": ADMITTED,
     "verdicts/no-namespace.yaml": DOUBTED,
     "verdicts/no-namespace-control.yaml": ADMITTED,
-    "verdicts/order.yaml": DOUBTED,
+    "verdicts/order.yaml": REJECTED,
     "verdicts/order-control.yaml": ADMITTED,
-    "verdicts/order-quota.yaml": DOUBTED,
+    "verdicts/order-quota.yaml": REJECTED,
     "verdicts/order-quota-control.yaml": ADMITTED,
     "verdicts/daemon-set.yaml": REJECTED,
     "verdicts/daemon-set-control.yaml": ADMITTED,
@@ -128,6 +129,15 @@ def test_a_daemon_set_needs_quota_on_each_node(podlaw, tmp_path, command, pods, 
     agent = deployment() | {"kind": "DaemonSet"}
     del agent["spec"]["replicas"]
     file = save(tmp_path / "all.yaml", agent, quota({"pods": pods}), *map(node, "abc"))
+    assert podlaw(command, "-f", file).status == status
+
+
+@pytest.mark.parametrize("command", ["evaluate", "audit"])
+@pytest.mark.parametrize(("name", "status"), [("api", 1), ("web", 0)], ids=["of another workload", "its own"])
+def test_the_running_pods_show_whether_a_manifest_counts_twice(podlaw, tmp_path, command, name, status):
+    running = [replica(suffix, {"phase": "Running"}) for suffix in "ab"]
+    budget = stored(quota({"pods": "3"}, {"pods": "2"}))
+    file = save(tmp_path / "all.yaml", *running, budget, deployment(name=name, replicas=2))
     assert podlaw(command, "-f", file).status == status
 
 

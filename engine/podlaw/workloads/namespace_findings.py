@@ -15,6 +15,7 @@ SHOWN_AS: Final = "shownAs"
 """The key in the explanation of a warning that is minor, or only an open question."""
 
 _PATH: Final = re.compile(r"(objects|resourceQuotas|limitRanges)\[(\d+)\]\.?(.*)", re.DOTALL)
+_ABOUT_ROOM: Final = FindingTopic.REPLICAS, FindingTopic.ROOM
 _SHORTAGE: Final = "shortage"
 
 
@@ -35,7 +36,7 @@ def parse_request_path(text: str) -> RequestPath | None:
 def is_shortage(finding: pb.Finding) -> bool:
     """Whether a warning says that a quota has no room for what is applied, even before any update or scaling."""
     more = finding.explanation.more
-    return more.get(TOPIC) in (FindingTopic.REPLICAS, FindingTopic.ROOM) and SHOWN_AS not in more
+    return more.get(TOPIC) in _ABOUT_ROOM and SHOWN_AS not in more
 
 
 def shortages_among(findings: Iterable[pb.Finding]) -> list[str]:
@@ -45,6 +46,8 @@ def shortages_among(findings: Iterable[pb.Finding]) -> list[str]:
 
 def measure_lacking_quota(finding: pb.Finding) -> dict[str, int]:
     """Return how many thousandths each QUOTA/RESOURCE lacks. A shortage that does not say is known by its text."""
-    entries = (entry.partition("=") for entry in finding.explanation.more.get("lacks", "").split())
-    lacking = {key: parse(amount).milli for key, _, amount in entries}
-    return {finding.summary: 1} if is_shortage(finding) and not lacking else lacking
+    more = finding.explanation.more
+    if more.get(TOPIC) in _ABOUT_ROOM and "lacks" in more:
+        entries = (entry.partition("=") for entry in more["lacks"].split())
+        return {key: parse(amount).milli for key, _, amount in entries}
+    return {finding.summary: 1} if is_shortage(finding) else {}

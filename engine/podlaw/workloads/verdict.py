@@ -7,12 +7,13 @@ admits such a Pod. But the shortage is a failure, so the set is rejected.
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from podlaw.analysis.orders import RANDOM_ORDER
 from podlaw.engine.verdict import Outcome
 from podlaw.manifests.problems.notices import Notice
 from podlaw.manifests.units.contents import Documents
 from podlaw.workloads.answer import Answer
 from podlaw.workloads.outcomes import as_reported
-from podlaw.workloads.results import Level, answer_results, input_results
+from podlaw.workloads.results import Level, Result, answer_results, input_results
 
 
 class SetVerdict(NamedTuple):
@@ -31,7 +32,12 @@ def judge(answers: Sequence[Answer], documents: Documents) -> SetVerdict:
 
     is_all_checked = {as_reported(answer).outcome for answer in answers} == {Outcome.ADMITTED}
     outcome = Outcome.decide(
-        has_rejection=any(failure.level in (Level.REJECTION, Level.WARNING) for failure in failures),
+        has_rejection=any(map(_is_rejection, failures)),
         has_doubt=has_error or bool(failures or documents.unchecked) or not is_all_checked,
     )
     return SetVerdict(outcome, [failure.notice for failure in failures], has_error)
+
+
+def _is_rejection(failure: Result) -> bool:
+    """Whether Kubernetes rejects some Pod or claim. It uses every order of the LimitRanges sooner or later."""
+    return failure.level in (Level.REJECTION, Level.WARNING) or failure.notice.name == RANDOM_ORDER.finding

@@ -9,7 +9,9 @@ from typing import Final
 
 from podlaw.audit.question import Side
 from podlaw.audit.sides import apply_proposal, list_lacking
+from podlaw.manifests.problems.missing_constraints import may_be_same
 from podlaw.manifests.problems.notices import OTHER_UNIT, UNKNOWN_NAMESPACE
+from podlaw.manifests.problems.variables import HAS_VARIABLES, VARIABLE
 from podlaw.manifests.reach.positions import lacks_namespace
 from podlaw.manifests.units.contents import Documents, DoubtfulConstraints
 from podlaw.manifests.units.state import EVERYWHERE, ClusterState
@@ -17,6 +19,7 @@ from podlaw.manifests.units.subjects import LIMITING, QUOTA, Subject
 
 _SITUATION: Final = "the LimitRanges and quotas of namespace {} may apply to it, and would reject it"
 _NO_NAMESPACE: Final = "The workload names no namespace: set metadata.namespace"
+_REPLACE_VARIABLE: Final = "Replace the variable in its namespace"
 _BESIDE_EXPORT: Final = (
     "If it is deployed to the cluster of the export, correct that. Otherwise, audit the two separately"
 )
@@ -38,8 +41,12 @@ def list_doubts(unit: Documents, side: Side, cluster: ClusterState) -> Iterator[
             groups[subject.namespace, is_guess].append(subject)
 
     for (assumed, is_guess), workloads in groups.items():
-        others = {*cluster.limit_ranges, *cluster.quotas, *side.limit_ranges} - {EVERYWHERE} if is_guess else ()
-        name, advice = (UNKNOWN_NAMESPACE, _NO_NAMESPACE) if is_guess else (OTHER_UNIT, _BESIDE_EXPORT)
+        others: set[str] = set()
+        name, advice = OTHER_UNIT, _BESIDE_EXPORT
+        if is_guess or VARIABLE.search(assumed):
+            limited = {*cluster.limit_ranges, *cluster.quotas, *side.limit_ranges} - {EVERYWHERE}
+            others = {other for other in limited if is_guess or may_be_same(assumed, other)}
+            name, advice = (UNKNOWN_NAMESPACE, _NO_NAMESPACE) if is_guess else (HAS_VARIABLES, _REPLACE_VARIABLE)
         places = {workload.place for workload in workloads}
         for namespace in sorted({assumed, *others}):
             own = unit.state.all_constraints_in(namespace)

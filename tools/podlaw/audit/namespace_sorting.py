@@ -4,7 +4,7 @@ The objects of a namespace can be anywhere in the input, which may not fit into 
 """
 
 from collections import Counter
-from collections.abc import Container, Iterator, Sequence
+from collections.abc import Collection, Container, Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
@@ -15,8 +15,9 @@ from podlaw.audit.objects import is_logged_call, namespace_of
 from podlaw.audit.question import NamespaceKey
 from podlaw.audit.rows import RowKind, Tally
 from podlaw.audit.secret_data import without_data
-from podlaw.manifests.objects.stored_pods import is_exported_pod
-from podlaw.manifests.units.subjects import POD
+from podlaw.manifests.json_path import at
+from podlaw.manifests.objects.stored_pods import is_exported_pod, is_stored
+from podlaw.manifests.units.subjects import LIMITING, POD, QUOTA
 from podlaw.workloads.saved_failures import is_rejection_event
 
 
@@ -47,21 +48,34 @@ def sort_objects(
         if part.file not in unit_files:
             result.files[namespace] = file_of(namespace, folder)
 
-    with_events = set()
+    with_events, with_usage, with_manifests = set(), set(), set()
     for part in parts:
         for entry in _read_entries(part, with_running=with_running):
             write(part, entry)
+            namespace = part.cluster, namespace_of(entry.value)
             if is_rejection_event(entry.value, entry.kind):
-                with_events.add((part.cluster, namespace_of(entry.value)))
+                with_events.add(namespace)
+            if entry.kind == QUOTA and at(entry.value, ("status", "used")):
+                with_usage.add(namespace)
+            if entry.kind not in LIMITING and not is_stored(entry.value):
+                with_manifests.add(namespace)
 
-    # Only the running Pods show whether such an event is out of date.
-    for part in parts if with_events and not with_running else ():
-        for entry in _read_entries(part, with_running=True):
-            if is_running_pod(entry) and (part.cluster, namespace_of(entry.value)) in with_events:
-                write(part, entry)
+    # Only the running Pods show whether such an event is out of date, and whether that usage is the manifests' own.
+    lacking_pods = set() if with_running else with_events | (with_usage & with_manifests)
+    for part, entry in _read_running_pods(parts, lacking_pods):
+        write(part, entry)
 
     writer.flush()
     return result
+
+
+def _read_running_pods(parts: Sequence[Part], namespaces: Collection[NamespaceKey]) -> Iterator[tuple[Part, Entry]]:
+    if not namespaces:
+        return
+    for part in parts:
+        for entry in _read_entries(part, with_running=True):
+            if is_running_pod(entry) and (part.cluster, namespace_of(entry.value)) in namespaces:
+                yield part, entry
 
 
 def _read_entries(part: Part, *, with_running: bool) -> Iterator[Entry]:

@@ -21,6 +21,7 @@ from podlaw.manifests.problems.notices import UNAPPLIED_CONSTRAINTS
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import LIMITING, POD, Subject
 from podlaw.processes import ProcessPool
+from podlaw.workloads.double_counting import namespaces_at_risk
 from podlaw.workloads.trimmed_pods import find_running_trimmed_pods
 
 
@@ -41,12 +42,15 @@ def _count_namespaces(question: Question, files: Sequence[tuple[NamespaceKey, Pa
     sides = Sides(question)
     tally: Tally = Counter()
     for key, file in files:
-        running_pods, manifests = _split_off_running_pods(sides, load_objects(file), key)
+        objects = load_objects(file)
+        running_pods, manifests = _split_off_running_pods(sides, objects, key)
         documents = _read_namespace(sides, manifests, key)
+        if running_pods and namespaces_at_risk(documents):  # they show whether a manifest counts twice
+            running_pods, documents = [], _read_namespace(sides, objects, key)
         cluster, namespace = key
         if len(question.sides) == 1:  # they are evidence about events
             documents.state.objects += [Subject(POD, pod, "", namespace) for pod in running_pods]
-        if any(entry.kind == "DaemonSet" for entry in manifests):  # it needs quota on each Node
+        if documents.state.quotas and any(entry.kind == "DaemonSet" for entry in manifests):  # it runs on each Node
             others = load_objects(file_of((cluster, "default"), file.parent))  # objects without a namespace are there
             nodes = ({"metadata": entry.value.get("metadata")} for entry in others if entry.kind == "Node")
             documents.state.objects += [Subject("Node", node, "", "") for node in nodes]

@@ -81,14 +81,15 @@ def _write_headline(message: pb.EvaluateManifestsResponse, cards: Sequence[Answe
     total = len(cards) + len(message.not_checked)
     if message.outcome == pb.ADMISSION_ADMITTED:
         return _describe_admitted(cards)
+    failing = [answer for answer in cards if answer.fails]
     if message.outcome == pb.ADMISSION_REJECTED:
         if rejected := [answer for answer in cards if answer.outcome is Outcome.REJECTED]:
             return f"Kubernetes rejects {_name_some(rejected, total)}"
-        return _describe_shortage([answer for answer in cards if answer.fails_for_quota])
+        short = [answer for answer in cards if answer.fails_for_quota]
+        return _describe_shortage(short) if short else f"Kubernetes sometimes rejects {_name_some(failing, total)}"
     if message.errors:
         return "Not checked: part of the input cannot be read"
 
-    failing = [answer for answer in cards if answer.fails]
     if left_out := sum(notice.fails for notice in documents.unchecked):
         return f"Not checked: Kubernetes may reject {len(failing) + left_out} of {counted(total, 'object')}"
     if failing:
