@@ -5,7 +5,7 @@ import tracemalloc
 
 import pytest
 
-from podlaw.manifests.decoding.decoder import JSON_STRING
+from podlaw.manifests.decoding.least_counts import JSON_STRING
 from tests.sources import FILES
 
 POSSESSIVE_GROUP = re.compile(r"(?<!\\)\)(?:[*+?]|\{+[\d,]+\}+)\+")

@@ -27,7 +27,10 @@ def nothing_is_parsed(monkeypatch):
 @pytest.mark.parametrize(
     ("text", "message"),
     [
-        pytest.param("- 1\n" * 101, "100 values", id="list"),
+        pytest.param("- 1\n" * 100, "100 values", id="list"),
+        pytest.param("- [1, 2]\n" * 34, "100 values", id="lists in a list"),
+        pytest.param("- {a: 1, b: ['c', d]}\n" * 15, "100 values", id="flow mappings"),
+        pytest.param(json.dumps({"a": [["b"]] * 50}), "100 values", id="JSON with texts"),
         pytest.param("-\r\n" * 101, "100 values", id="empty items"),
         pytest.param("".join(f"k{number}: 1\n" for number in range(51)), "100 values", id="mapping"),
         pytest.param("a: [" + "1," * 100 + "1]", "100 values", id="flow"),
@@ -51,6 +54,15 @@ def test_a_file_past_a_limit(text, message):
         pytest.param("a: 1\n" + "# - b: [1, 2]\n" * 200, id="comments"),
         pytest.param(json.dumps({"a": json.dumps([{"b": 1}] * 200)}), id="double quotes"),
         pytest.param("a: '" + "- b: [1, 2]\n  " * 200 + "'", id="single quotes"),
+        pytest.param("a: " + "1," * 200, id="plain text with commas"),
+        pytest.param("- --a - b[1],{2}\n" * 99, id="plain items"),
+        pytest.param("a: " + "word " * 15 + "\n  b, c - d" * 200, id="plain text on several lines"),
+        pytest.param('a: 5" disk\nb: "' + "1, " * 200 + '"', id="quote in plain text"),
+        pytest.param("a: |2\n    b\n" + "  - c: [1, 2]\n" * 200, id="block text that begins with blanks"),
+        pytest.param('- k:{"name":"a","port":1}: {}\n' * 33, id="keys of managed fields"),
+        pytest.param("- [\n    a,\n  ]\n" * 49, id="commas at the end"),
+        pytest.param("- {a: 'b', c: [], d: 1}\n" * 14, id="flow mappings"),
+        pytest.param('{"a" : [' + "{ }, " * 97 + "[ ]]}", id="JSON with blanks"),
         pytest.param("---\n" * 99 + "--- 1", id="documents"),
     ],
 )
@@ -65,7 +77,10 @@ each_form = pytest.mark.parametrize(
         pytest.param("\n---\n".join(map(json.dumps, PODS)), id="JSON documents"),
         pytest.param("\n".join(json.dumps(value, indent=2) for value in PODS), id="JSON stream"),
         pytest.param(yaml.safe_dump(json.loads(json.dumps(LIST))), id="YAML list"),
+        pytest.param(yaml.safe_dump(json.loads(json.dumps(LIST))).replace("\n- ", "\n\n# a\n- "), id="comments"),
         pytest.param(json.dumps(LIST, indent=2), id="JSON list"),
+        pytest.param(yaml.safe_dump_all(json.loads(json.dumps(PODS)), default_style='"'), id="quoted keys"),
+        pytest.param("".join(f"--- {json.dumps(value)}\n" for value in PODS), id="on the line of the marker"),
     ],
 )
 

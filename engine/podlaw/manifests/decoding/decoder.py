@@ -31,7 +31,7 @@ from podlaw.engine.syntax.yaml_reader import (
     events,
     mark_at,
 )
-from podlaw.manifests.decoding.least_counts import check_counts
+from podlaw.manifests.decoding.least_counts import JSON_STRING, check_counts
 from podlaw.manifests.decoding.scalars import Scalar, json_value, key_text, number, plain, tagged
 from podlaw.manifests.files.compressed_files import compression_of
 from podlaw.manifests.files.dumps import advise_on_size, without_logs
@@ -41,11 +41,6 @@ from podlaw.manifests.problems.reasons import MALFORMED, TOO_DEEP, TOO_LARGE
 REQUEST: Final = Limits(size=3 * 1024 * 1024, nodes=200_000)
 """The limits of a manifest in a request."""
 
-JSON_STRING: Final = r'"(?>(?:[^"\\]++|\\.){1,1000})*"?'
-"""The pattern of a string. An unterminated one matches up to the end of the text, without backtracking.
-
-Python remembers each repetition until an atomic group ends, so the bound saves memory in a string with many escapes.
-"""
 _BRACKETS = re.compile(JSON_STRING + r"|[\[{]|[\]}]", re.DOTALL)
 _SURROGATE = re.compile(r"\\u[dD][89abAB]|\\u[dD][c-fC-F]")
 _VARIABLE = re.compile(r"\$\{([\w:=./+-]+)\}")

@@ -8,7 +8,8 @@ from typing import Any, Final
 
 import msgspec
 
-from podlaw.manifests.decoding.decoder import JSON_STRING, REQUEST
+from podlaw.manifests.decoding.decoder import REQUEST
+from podlaw.manifests.decoding.least_counts import JSON_STRING
 from podlaw.manifests.decoding.plain_json import decode, is_within
 
 _BRACKETS: Final = re.compile(JSON_STRING.encode() + rb"|([\[{])|([\]}])", re.DOTALL)

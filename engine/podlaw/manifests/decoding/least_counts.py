@@ -11,20 +11,33 @@ import msgspec
 
 from podlaw.engine.syntax.yaml_reader import Limits, TooLarge
 
-_PROSE: Final = re.compile(
-    r"""
-      " (?> (?: [^"\\]++ | \\. ){1,1000} )* "?
+JSON_STRING: Final = r'"(?>(?:[^"\\]++|\\.){1,1000})*"?'
+"""The pattern of a string. An unterminated one matches up to the end of the text, without backtracking.
+
+Python remembers each repetition until an atomic group ends, so the bound saves memory in a string with many escapes.
+"""
+
+_YAML_TEXT: Final = (
+    JSON_STRING
+    + r"""
     | ' (?<!\w') [^']*+ '?
     | \# (?<!\S\#) [^\n]*+
-    | [|>] [-+\d]*+ (?: [ ]++ \# [^\n]*+ )? \s*? \n ([ ]++) [^\n]*+ (?> (?: \n\1 [^\n]*+ | \n[ \r]*+(?=\n) ){1,1000} )*
-    """,
-    re.VERBOSE | re.DOTALL,
+    # A block of text. If it states its indentation, its first line can be indented more than the others.
+    | [|>] [-+]?+ (\d)? [-+]?+ (?: [ ]++ \# [^\n]*+ )? \s*? \n ((?(1) [ ] | [ ]++ )) [^\n]*+
+      (?> (?: \n\2 [^\n]*+ | \n[ \r]*+(?=\n) ){1,1000} )*
+    # A text without quotes that is long or has punctuation, up to the next colon of a key, item or comment.
+    | (?<=[:-][ ]) (?! [\s"'\[{\#|>&!*] | -\s ) (?= [^\n]{60} | [^-,\[{"'|>\n]*+ [^\n] )
+      (?> (?: [^:\#\n]++ | :(?!\s) | \#(?<!\s\#) | \n(?![ ]*+[-"']) ){1,1000} )*
+    """
 )
-"""A text in quotes, a comment, or a block of text after ``|`` or ``>``. The bounds on repetitions save memory."""
+_JSON_START: Final = re.compile(r'\s*\{\s*"')
+_NO_ENTRY: Final = re.compile(r"[\[{,]\s*+[\]}]")
+_NO_ITEM: Final = re.compile(r"[\[,](?:\s*+[\]}]|[^,\[\]{}:]*+:)")
+"""A bracket or comma that the end of a collection follows, or a key."""
 
-_OBJECT: Final = re.compile(rb'\n(?:kind:|\{.{0,100}?\bkind"?:)', re.DOTALL)
-_LIST_KIND: Final = re.compile(rb'kind"?: ?"?\w*List\b')
-_YAML_ITEMS: Final = re.compile(rb"\nitems:\r?(?=(\n *- ))(?>(?:\n[- ].*){1,1000})+")
+_OBJECT: Final = re.compile(rb"""\n(?:--- +)?(?:["']?|\{.{0,100}?\b)kind["']? ?:""", re.DOTALL)
+_LIST_KIND: Final = re.compile(rb'kind"? ?: ?"?\w*List\b')
+_YAML_ITEMS: Final = re.compile(rb"\nitems:\r?(?=(?:\n[#\r].*+|\n){0,99}?(\n *- ))(?>(?:\n[- #\r].*|\n){1,1000})+")
 """The items of a list. The group is what each of them begins with."""
 
 
@@ -34,18 +47,27 @@ class _JsonList(msgspec.Struct):
 
 def check_counts(text: str, limits: Limits) -> None:
     """Raise :class:`TooLarge` if a text has too many documents or values. In YAML, keys count as values."""
-    if len(re.findall(r"\n---(?=\s)", f"\n{text}")) > limits.documents:
+    documents = len(re.findall(r"\n---(?=\s)", f"\n{text}"))
+    if documents > limits.documents:
         raise TooLarge(f"holds more than {limits.documents} documents: split it into several files")
-    if _count_values(_PROSE.sub("", text)) > limits.nodes:
+
+    is_json = not documents and _JSON_START.match(text)
+    structure = re.sub(JSON_STRING if is_json else _YAML_TEXT, "x", text, flags=re.VERBOSE | re.DOTALL)
+    nested = max(_count_entries(structure), 0 if is_json else _count_yaml_nodes(structure))
+    if max(documents, 1) + nested > limits.nodes:
         raise TooLarge(f"holds more than {limits.nodes} values: split it into several files")
 
 
-def _count_values(text: str) -> int:
-    pairs = sum(text.count(f":{blank}") for blank in " \r\n")
-    items = sum(text.count(f"-{blank}") - text.count(f"--{blank}") for blank in " \r\n")
-    filled_brackets = text.count("[") + text.count("{") - text.count("[]") - text.count("{}")
-    is_json = text.lstrip().startswith("{") and "\n---" not in text
-    return max(text.count(",") + filled_brackets, 0 if is_json else 2 * pairs + items)
+def _count_entries(structure: str) -> int:
+    """Count the values between brackets and braces."""
+    return sum(map(structure.count, "[{,")) - len(_NO_ENTRY.findall(structure))
+
+
+def _count_yaml_nodes(structure: str) -> int:
+    pairs = sum(structure.count(f":{blank}") for blank in " \r\n")
+    items = sum(structure.count(f"-{blank}") - structure.count(f"--{blank}") for blank in " \r\n")
+    items_in_brackets = sum(map(structure.count, "[,")) - len(_NO_ITEM.findall(structure))
+    return 2 * pairs + items + items_in_brackets
 
 
 def count_objects(data: bytes) -> int:
