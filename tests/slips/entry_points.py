@@ -89,8 +89,8 @@ class _Cluster:
     async def stored(self, *_):
         return {}
 
-    async def answer(self, method, _caller, _id, _seconds, receive):
-        return _handle(self._policy, method, await receive())
+    async def answer(self, method, _caller, _id, _seconds, data):
+        return _handle(self._policy, method, data)
 
     label = mode
     require_namespace = stored

@@ -120,11 +120,7 @@ def _make_handler(name: str, calls: Calls) -> Callable[[bytes, _Context], Awaita
         context.response_headers[REQUEST_ID_KEY] = request_id
         caller = Caller(peer_name(context.client_address or ""), (), headers.get("authorization", ""))
         seconds = None if context.timeout_ms is None else context.timeout_ms / 1000
-
-        async def receive() -> bytes:
-            return request
-
-        answer = await calls.answer(name, caller, request_id, seconds, receive)
+        answer = await calls.answer(name, caller, request_id, seconds, request)
         if answer.status:
             raise _connect_error(status_pb2.Status.FromString(answer.status))
         return answer.data

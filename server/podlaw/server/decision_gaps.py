@@ -5,10 +5,12 @@ A server reports each loss twice: in its own log, and in the decision log as soo
 """
 
 import json
+import logging
 from collections.abc import Iterable
 from dataclasses import dataclass
-from datetime import UTC, datetime
 from typing import Final
+
+from podlaw.server.log import format_line
 
 LOSS_EVENT: Final = "decisions not logged"
 """Reports a gap in the server's own log."""
@@ -29,9 +31,7 @@ class Gap:
 
 def format_gap(gap: Gap) -> bytes:
     """Return the line for a decision log. It has the form of the server's log lines, which earlier releases skip."""
-    now = datetime.now(UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
-    heading = {"time": now, "level": "warning", "event": GAP_EVENT}
-    return json.dumps({**heading, "count": gap.count, "total": gap.total, "serverId": gap.server_id}).encode() + b"\n"
+    return format_line(GAP_EVENT, logging.WARNING, {"count": gap.count, "total": gap.total, "serverId": gap.server_id})
 
 
 def parse_gap(log_line: bytes) -> Gap | None:

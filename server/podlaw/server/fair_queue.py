@@ -63,8 +63,8 @@ class FairQueue(Generic[Item]):
         self._waiting[caller].appendleft(item)
         self._size += 1
 
-    def take(self) -> tuple[str, Item] | None:
-        """Return the caller whose turn it is, and its first item. The item is in use until :meth:`done`."""
+    def take(self) -> Item | None:
+        """Return the first item of the caller whose turn it is. The item is in use until :meth:`done`."""
         for caller, items in self._waiting.items():
             in_use = self._taken.get(caller, 0)
             if in_use >= self._share:
@@ -78,7 +78,7 @@ class FairQueue(Generic[Item]):
             del self._waiting[caller]
             if items:
                 self._waiting[caller] = items
-            return caller, item
+            return item
         return None
 
     def done(self, caller: str) -> None:

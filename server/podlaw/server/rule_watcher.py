@@ -134,21 +134,14 @@ def look_again(last: Look) -> Look:
 class RuleWatcher:
     """Compares folders with the states that it knows."""
 
-    def __init__(self, states: Sequence[FolderState] = ()) -> None:
-        self.note_load(states)
+    def __init__(self) -> None:
+        self.note_load(())
         self._look_requested = asyncio.Event()
 
     def note_load(self, states: Sequence[FolderState]) -> None:
         """Compare the folders from now on with what a load has read, whether or not that load succeeds."""
         self._known = list(states)
         self._last_looks = [Look(state, {}) for state in states]
-
-    def has_changed(self) -> bool:
-        """Look at the folders, and return True once for each change.
-
-        A change counts when the files have stayed the same since the look before: then it is complete.
-        """
-        return self._compare(self._look())
 
     def look_now(self) -> None:
         """Make :meth:`wait_for_change` take its next look at once."""
@@ -170,6 +163,7 @@ class RuleWatcher:
         return [look_again(last) for last in self._last_looks]
 
     def _compare(self, looks: list[Look]) -> bool:
+        """Return True once for each change, when it is complete: the files are the same as at the look before."""
         states = [look.state for look in looks]
         is_complete = states == [look.state for look in self._last_looks]
         self._last_looks = looks
