@@ -36,6 +36,7 @@ def nothing_is_parsed(monkeypatch):
         pytest.param("a: [" + "1," * 100 + "1]", "100 values", id="flow"),
         pytest.param(json.dumps({"a": [[1]] * 50}), "100 values", id="JSON"),
         pytest.param("---\n" * 101, "100 documents", id="documents"),
+        pytest.param("# a\nb\n" + "---\n" * 100, "100 documents", id="first document without a marker"),
     ],
 )
 def test_a_file_past_a_limit(text, message):
@@ -63,7 +64,7 @@ def test_a_file_past_a_limit(text, message):
         pytest.param("- [\n    a,\n  ]\n" * 49, id="commas at the end"),
         pytest.param("- {a: 'b', c: [], d: 1}\n" * 14, id="flow mappings"),
         pytest.param('{"a" : [' + "{ }, " * 97 + "[ ]]}", id="JSON with blanks"),
-        pytest.param("---\n" * 99 + "--- 1", id="documents"),
+        pytest.param("# a\n" + "---\n" * 99 + "--- 1", id="documents"),
     ],
 )
 def test_a_file_within_the_limits(text):

@@ -30,6 +30,7 @@ _YAML_TEXT: Final = (
       (?> (?: [^:\#\n]++ | :(?!\s) | \#(?<!\s\#) | \n(?![ ]*+[-"']) ){1,1000} )*
     """
 )
+_MARKER: Final = re.compile(r"\n---(?=\s)")
 _JSON_START: Final = re.compile(r'\s*\{\s*"')
 _NO_ENTRY: Final = re.compile(r"[\[{,]\s*+[\]}]")
 _NO_ITEM: Final = re.compile(r"[\[,](?:\s*+[\]}]|[^,\[\]{}:]*+:)")
@@ -47,14 +48,15 @@ class _JsonList(msgspec.Struct):
 
 def check_counts(text: str, limits: Limits) -> None:
     """Raise :class:`TooLarge` if a text has too many documents or values. In YAML, keys count as values."""
-    documents = len(re.findall(r"\n---(?=\s)", f"\n{text}"))
+    first_line = re.search(r"(?m)^[^\s#%]", text)  # it begins a document, with or without `---`
+    documents = 1 + len(_MARKER.findall(text, first_line.end() if first_line else 0))
     if documents > limits.documents:
         raise TooLarge(f"holds more than {limits.documents} documents: split it into several files")
 
-    is_json = not documents and _JSON_START.match(text)
+    is_json = documents == 1 and _JSON_START.match(text)
     structure = re.sub(JSON_STRING if is_json else _YAML_TEXT, "x", text, flags=re.VERBOSE | re.DOTALL)
     nested = max(_count_entries(structure), 0 if is_json else _count_yaml_nodes(structure))
-    if max(documents, 1) + nested > limits.nodes:
+    if documents + nested > limits.nodes:
         raise TooLarge(f"holds more than {limits.nodes} values: split it into several files")
 
 
