@@ -47,3 +47,13 @@ def test_the_page_of_an_audit_counts_its_rows_and_can_be_read_on_a_phone(browser
         counts = warnings.locator("[data-head=Count]").all_inner_texts()
         assert warnings.locator("h2").inner_text().startswith(f"{sum(map(int, counts))} warnings")
         assert tab.locator(".refused [data-head=Reason]").first.bounding_box()["width"] > 300
+
+
+def test_the_arrow_of_a_card_is_never_alone_on_its_line(tab):
+    room_after_state = """summary => {
+      const [whole, state] = [summary, summary.querySelector(".state")].map((one) => one.getBoundingClientRect());
+      return whole.right - state.right;
+    }"""
+    for width in range(360, 680, 20):
+        tab.set_viewport_size({"width": width, "height": 900})
+        assert tab.locator(".card > summary").first.evaluate(room_after_state) > 5, width
