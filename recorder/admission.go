@@ -90,7 +90,7 @@ func (e *evaluation) admitObject(t resourceType, body, oldBody json.RawMessage) 
 		result.verdict = denied("validation", fieldErrors(invalid))
 	} else if messages := check(attributes, ranges); len(messages) > 0 {
 		result.verdict = denied("limitRanger", messages)
-	} else if messages := checkClaimResize(attributes); len(messages) > 0 {
+	} else if messages := e.checkClaimResize(attributes); len(messages) > 0 {
 		result.verdict = denied("claimResize", messages)
 	} else if messages := classes.check(attributes); len(messages) > 0 {
 		result.verdict = denied("runtimeClassCheck", messages)

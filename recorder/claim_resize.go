@@ -8,6 +8,6 @@ import (
 )
 
 // checkClaimResize returns what the admission plugin PersistentVolumeClaimResize has against a request.
-func checkClaimResize(attributes admission.Attributes) []string {
-	return reasons(resize.NewOffline().Validate(context.Background(), attributes, nil))
+func (e *evaluation) checkClaimResize(attributes admission.Attributes) []string {
+	return reasons(resize.NewOffline(e.StorageClass).Validate(context.Background(), attributes, nil))
 }

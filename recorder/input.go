@@ -5,6 +5,7 @@ import (
 	"errors"
 
 	v1 "k8s.io/api/core/v1"
+	storagev1 "k8s.io/api/storage/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
@@ -33,6 +34,8 @@ type input struct {
 	ResourceQuotas []json.RawMessage `json:"resourceQuotas"`
 	Node           json.RawMessage   `json:"node"`
 	NodePods       []json.RawMessage `json:"nodePods"`
+
+	StorageClass *storagev1.StorageClass `json:"defaultStorageClass"`
 
 	KubeletConfig json.RawMessage    `json:"kubeletConfig"`
 	FillIn        bool               `json:"fillIn"`

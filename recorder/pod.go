@@ -14,6 +14,7 @@ import (
 	"k8s.io/kubernetes/pkg/features"
 	"k8s.io/kubernetes/pkg/scheduler/framework"
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/nodeaffinity"
+	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/nodeports"
 	"k8s.io/kubernetes/pkg/volume/emptydir"
 	"k8s.io/kubernetes/plugin/pkg/admission/limitranger"
 )
@@ -88,6 +89,9 @@ func (e *evaluation) scheduling() (any, error) {
 	status := new(nodeaffinity.NodeAffinity).Filter(context.Background(), framework.NewCycleState(), e.pod, info)
 	if !status.IsSuccess() && len(node.Labels) > 0 { // every real Node has labels
 		reasons = append(reasons, status.Reasons()...)
+	}
+	if !nodeports.Fits(e.pod, info) {
+		reasons = append(reasons, nodeports.ErrReason)
 	}
 	for _, insufficient := range fits(e.pod.DeepCopy(), info) {
 		reasons = append(reasons, insufficient.Reason)
