@@ -479,7 +479,8 @@ type EvaluateRequest struct {
 	// The RuntimeClass that the Pod names, whose overhead is added to the Pod's requests. If it does not exist in the
 	// cluster, send the text `{}`.
 	RuntimeClass *KubernetesObject `protobuf:"bytes,21,opt,name=runtime_class,json=runtimeClass,proto3" json:"runtime_class,omitempty"`
-	// The default StorageClass, for a PVC that names no class. If the cluster has none, send the text `{}`.
+	// The default StorageClass, for a PVC that names no class. If the cluster has none, send the text `{}`. For an
+	// update of a PVC, send its own class, which decides whether it can grow.
 	DefaultStorageClass *KubernetesObject `protobuf:"bytes,50,opt,name=default_storage_class,json=defaultStorageClass,proto3" json:"default_storage_class,omitempty"`
 	// The ResourceQuotas, in the order in which they apply. Include status.hard and status.used, because Kubernetes
 	// enforces those. Without them, an object that spec.hard would reject is not checked. An entry can be a whole List.
@@ -1251,7 +1252,8 @@ type NodeState struct {
 	// The kubelet's configuration: a KubeletConfiguration as JSON or YAML, or the output of /configz. Fields that no rule
 	// reads are ignored. If you write thresholds in another form, such as the kubelet's flags, you get a warning.
 	KubeletConfig string `protobuf:"bytes,4,opt,name=kubelet_config,json=kubeletConfig,proto3" json:"kubelet_config,omitempty"`
-	// Advanced. Which file systems are separate. Default: those with different capacities in the summary.
+	// Advanced. Which file systems are separate. Default: those whose capacities in the summary differ, or whose free
+	// space is far apart.
 	DiskInfo *DiskInfo `protobuf:"bytes,5,opt,name=disk_info,json=diskInfo,proto3" json:"disk_info,omitempty"`
 	// Advanced. The time since the first cycle of the eviction manager, such as "30s". Default: no cycle is evaluated.
 	At string `protobuf:"bytes,7,opt,name=at,proto3" json:"at,omitempty"`
@@ -1259,7 +1261,8 @@ type NodeState struct {
 	// the assumed usage. If nothing can be deleted, send a copy of `summary`. By default, podlaw treats the freed space
 	// as unknown, or as zero when it evaluates a single cycle.
 	SummaryAfterReclaim string `protobuf:"bytes,8,opt,name=summary_after_reclaim,json=summaryAfterReclaim,proto3" json:"summary_after_reclaim,omitempty"`
-	// Advanced. Whether to add the kubelet's default eviction settings to kubelet_config. Without one, they always apply.
+	// Advanced. Whether to add the kubelet's default eviction settings to kubelet_config. The questions `thresholds` and
+	// `nodePressure` always get them.
 	FillIn bool `protobuf:"varint,9,opt,name=fill_in,json=fillIn,proto3" json:"fill_in,omitempty"`
 	// Advanced. The state of the previous cycle: the JSON of its conclusions "history", "conditionsSeen" and
 	// "observationsSeen", by name. The server stores nothing between cycles.
@@ -6468,8 +6471,10 @@ type PolicyDescription struct {
 	FieldReads *FieldReads `protobuf:"bytes,11,opt,name=field_reads,json=fieldReads,proto3" json:"field_reads,omitempty"`
 	// Internal. Never set.
 	EarlierDigests []string `protobuf:"bytes,12,rep,name=earlier_digests,json=earlierDigests,proto3" json:"earlier_digests,omitempty"`
-	unknownFields  protoimpl.UnknownFields
-	sizeCache      protoimpl.SizeCache
+	// How these rules change what Kubernetes does. If there is any entry, the answers are a simulation.
+	Simulations   []string `protobuf:"bytes,13,rep,name=simulations,proto3" json:"simulations,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
 }
 
 func (x *PolicyDescription) Reset() {
@@ -6582,6 +6587,13 @@ func (x *PolicyDescription) GetFieldReads() *FieldReads {
 func (x *PolicyDescription) GetEarlierDigests() []string {
 	if x != nil {
 		return x.EarlierDigests
+	}
+	return nil
+}
+
+func (x *PolicyDescription) GetSimulations() []string {
+	if x != nil {
+		return x.Simulations
 	}
 	return nil
 }
@@ -7608,7 +7620,7 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	"\x0ffield_reads_for\x18\x02 \x01(\tR\rfieldReadsFor\"j\n" +
 	"\x16DescribePolicyResponse\x124\n" +
 	"\x06policy\x18\x01 \x01(\v2\x1c.podlaw.v1.PolicyDescriptionR\x06policy\x12\x1a\n" +
-	"\bversions\x18\x02 \x03(\tR\bversions\"\x88\x04\n" +
+	"\bversions\x18\x02 \x03(\tR\bversions\"\xaa\x04\n" +
 	"\x11PolicyDescription\x12\x18\n" +
 	"\aversion\x18\x01 \x01(\tR\aversion\x12\x16\n" +
 	"\x06digest\x18\x02 \x01(\tR\x06digest\x123\n" +
@@ -7625,7 +7637,8 @@ const file_podlaw_v1_policy_proto_rawDesc = "" +
 	" \x03(\tR\vhouseInputs\x126\n" +
 	"\vfield_reads\x18\v \x01(\v2\x15.podlaw.v1.FieldReadsR\n" +
 	"fieldReads\x12'\n" +
-	"\x0fearlier_digests\x18\f \x03(\tR\x0eearlierDigests\":\n" +
+	"\x0fearlier_digests\x18\f \x03(\tR\x0eearlierDigests\x12 \n" +
+	"\vsimulations\x18\r \x03(\tR\vsimulations\":\n" +
 	"\n" +
 	"FieldReads\x12,\n" +
 	"\x06fields\x18\x01 \x03(\v2\x14.podlaw.v1.FieldReadR\x06fields\"\x9e\x01\n" +

@@ -28,6 +28,7 @@ def policy_message(policy: Policy) -> pb.PolicyDescription:
         facets=known_facets(policy),
         internal_facets=internal_facets(policy),
         house_inputs=house_inputs(policy),
+        simulations=policy.rules.described_simulations(),
         rule_sets=[
             pb.RuleSetDescription(
                 name=rule_set.name, version=rule_set.version, about=rule_set.about, rules=rule_set.rules

@@ -431,6 +431,8 @@ type PodSpec struct {
 	NodeSelector map[string]string `protobuf:"bytes,7,rep,name=node_selector,json=nodeSelector,proto3" json:"node_selector,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
 	// The name of its node.
 	NodeName string `protobuf:"bytes,10,opt,name=node_name,json=nodeName,proto3" json:"node_name,omitempty"`
+	// Whether it uses the network of its node, so that each port of a container is a host port.
+	HostNetwork bool `protobuf:"varint,11,opt,name=host_network,json=hostNetwork,proto3" json:"host_network,omitempty"`
 	// The affinity to other Pods.
 	Affinity *Affinity `protobuf:"bytes,18,opt,name=affinity,proto3" json:"affinity,omitempty"`
 	// The init containers, including sidecars.
@@ -536,6 +538,13 @@ func (x *PodSpec) GetNodeName() string {
 		return x.NodeName
 	}
 	return ""
+}
+
+func (x *PodSpec) GetHostNetwork() bool {
+	if x != nil {
+		return x.HostNetwork
+	}
+	return false
 }
 
 func (x *PodSpec) GetAffinity() *Affinity {
@@ -836,10 +845,16 @@ func (x *WeightedPodAffinityTerm) GetPodAffinityTerm() *PodAffinityTerm {
 // v1.PodAffinityTerm.
 type PodAffinityTerm struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
+	// The labels of the Pods. An empty message is present, and selects all.
+	LabelSelector *LabelSelector `protobuf:"bytes,1,opt,name=label_selector,json=labelSelector,proto3" json:"label_selector,omitempty"`
 	// The namespaces of the Pods.
 	Namespaces []string `protobuf:"bytes,2,rep,name=namespaces,proto3" json:"namespaces,omitempty"`
 	// The labels of their namespaces. An empty message is present, and selects all.
 	NamespaceSelector *LabelSelector `protobuf:"bytes,4,opt,name=namespace_selector,json=namespaceSelector,proto3" json:"namespace_selector,omitempty"`
+	// The labels that they share with the Pod of this term.
+	MatchLabelKeys []string `protobuf:"bytes,5,rep,name=match_label_keys,json=matchLabelKeys,proto3" json:"match_label_keys,omitempty"`
+	// The labels in which they differ from it.
+	MismatchLabelKeys []string `protobuf:"bytes,6,rep,name=mismatch_label_keys,json=mismatchLabelKeys,proto3" json:"mismatch_label_keys,omitempty"`
 	unknownFields     protoimpl.UnknownFields
 	sizeCache         protoimpl.SizeCache
 }
@@ -874,6 +889,13 @@ func (*PodAffinityTerm) Descriptor() ([]byte, []int) {
 	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{10}
 }
 
+func (x *PodAffinityTerm) GetLabelSelector() *LabelSelector {
+	if x != nil {
+		return x.LabelSelector
+	}
+	return nil
+}
+
 func (x *PodAffinityTerm) GetNamespaces() []string {
 	if x != nil {
 		return x.Namespaces
@@ -888,13 +910,29 @@ func (x *PodAffinityTerm) GetNamespaceSelector() *LabelSelector {
 	return nil
 }
 
+func (x *PodAffinityTerm) GetMatchLabelKeys() []string {
+	if x != nil {
+		return x.MatchLabelKeys
+	}
+	return nil
+}
+
+func (x *PodAffinityTerm) GetMismatchLabelKeys() []string {
+	if x != nil {
+		return x.MismatchLabelKeys
+	}
+	return nil
+}
+
 // meta.v1.LabelSelector.
 type LabelSelector struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
 	// Labels that must have these values.
-	MatchLabels   map[string]string `protobuf:"bytes,1,rep,name=match_labels,json=matchLabels,proto3" json:"match_labels,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	MatchLabels map[string]string `protobuf:"bytes,1,rep,name=match_labels,json=matchLabels,proto3" json:"match_labels,omitempty" protobuf_key:"bytes,1,opt,name=key" protobuf_val:"bytes,2,opt,name=value"`
+	// Further requirements that must all hold.
+	MatchExpressions []*LabelSelectorRequirement `protobuf:"bytes,2,rep,name=match_expressions,json=matchExpressions,proto3" json:"match_expressions,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *LabelSelector) Reset() {
@@ -934,6 +972,77 @@ func (x *LabelSelector) GetMatchLabels() map[string]string {
 	return nil
 }
 
+func (x *LabelSelector) GetMatchExpressions() []*LabelSelectorRequirement {
+	if x != nil {
+		return x.MatchExpressions
+	}
+	return nil
+}
+
+// meta.v1.LabelSelectorRequirement.
+type LabelSelectorRequirement struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// The label.
+	Key string `protobuf:"bytes,1,opt,name=key,proto3" json:"key,omitempty"`
+	// In, NotIn, Exists or DoesNotExist.
+	Operator string `protobuf:"bytes,2,opt,name=operator,proto3" json:"operator,omitempty"`
+	// The values for In and NotIn.
+	Values        []string `protobuf:"bytes,3,rep,name=values,proto3" json:"values,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *LabelSelectorRequirement) Reset() {
+	*x = LabelSelectorRequirement{}
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[12]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *LabelSelectorRequirement) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*LabelSelectorRequirement) ProtoMessage() {}
+
+func (x *LabelSelectorRequirement) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[12]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use LabelSelectorRequirement.ProtoReflect.Descriptor instead.
+func (*LabelSelectorRequirement) Descriptor() ([]byte, []int) {
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{12}
+}
+
+func (x *LabelSelectorRequirement) GetKey() string {
+	if x != nil {
+		return x.Key
+	}
+	return ""
+}
+
+func (x *LabelSelectorRequirement) GetOperator() string {
+	if x != nil {
+		return x.Operator
+	}
+	return ""
+}
+
+func (x *LabelSelectorRequirement) GetValues() []string {
+	if x != nil {
+		return x.Values
+	}
+	return nil
+}
+
 // v1.Container: a regular or init container.
 type Container struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -941,6 +1050,8 @@ type Container struct {
 	Name string `protobuf:"bytes,1,opt,name=name,proto3" json:"name,omitempty"`
 	// Its image.
 	Image string `protobuf:"bytes,2,opt,name=image,proto3" json:"image,omitempty"`
+	// Its ports.
+	Ports []*ContainerPort `protobuf:"bytes,6,rep,name=ports,proto3" json:"ports,omitempty"`
 	// Its environment.
 	Env []*EnvVar `protobuf:"bytes,7,rep,name=env,proto3" json:"env,omitempty"`
 	// Its resources.
@@ -959,7 +1070,7 @@ type Container struct {
 
 func (x *Container) Reset() {
 	*x = Container{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[12]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[13]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -971,7 +1082,7 @@ func (x *Container) String() string {
 func (*Container) ProtoMessage() {}
 
 func (x *Container) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[12]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[13]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -984,7 +1095,7 @@ func (x *Container) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Container.ProtoReflect.Descriptor instead.
 func (*Container) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{12}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{13}
 }
 
 func (x *Container) GetName() string {
@@ -999,6 +1110,13 @@ func (x *Container) GetImage() string {
 		return x.Image
 	}
 	return ""
+}
+
+func (x *Container) GetPorts() []*ContainerPort {
+	if x != nil {
+		return x.Ports
+	}
+	return nil
 }
 
 func (x *Container) GetEnv() []*EnvVar {
@@ -1043,6 +1161,79 @@ func (x *Container) GetVolumeMounts() []*VolumeMount {
 	return nil
 }
 
+// v1.ContainerPort.
+type ContainerPort struct {
+	state protoimpl.MessageState `protogen:"open.v1"`
+	// Its number on the node, or 0.
+	HostPort int32 `protobuf:"varint,2,opt,name=host_port,json=hostPort,proto3" json:"host_port,omitempty"`
+	// Its number in the container.
+	ContainerPort int32 `protobuf:"varint,3,opt,name=container_port,json=containerPort,proto3" json:"container_port,omitempty"`
+	// Its protocol. Empty means TCP.
+	Protocol string `protobuf:"bytes,4,opt,name=protocol,proto3" json:"protocol,omitempty"`
+	// Its address on the node. Empty for all.
+	HostIp        string `protobuf:"bytes,5,opt,name=host_ip,json=hostIP,proto3" json:"host_ip,omitempty"`
+	unknownFields protoimpl.UnknownFields
+	sizeCache     protoimpl.SizeCache
+}
+
+func (x *ContainerPort) Reset() {
+	*x = ContainerPort{}
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[14]
+	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+	ms.StoreMessageInfo(mi)
+}
+
+func (x *ContainerPort) String() string {
+	return protoimpl.X.MessageStringOf(x)
+}
+
+func (*ContainerPort) ProtoMessage() {}
+
+func (x *ContainerPort) ProtoReflect() protoreflect.Message {
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[14]
+	if x != nil {
+		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
+		if ms.LoadMessageInfo() == nil {
+			ms.StoreMessageInfo(mi)
+		}
+		return ms
+	}
+	return mi.MessageOf(x)
+}
+
+// Deprecated: Use ContainerPort.ProtoReflect.Descriptor instead.
+func (*ContainerPort) Descriptor() ([]byte, []int) {
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{14}
+}
+
+func (x *ContainerPort) GetHostPort() int32 {
+	if x != nil {
+		return x.HostPort
+	}
+	return 0
+}
+
+func (x *ContainerPort) GetContainerPort() int32 {
+	if x != nil {
+		return x.ContainerPort
+	}
+	return 0
+}
+
+func (x *ContainerPort) GetProtocol() string {
+	if x != nil {
+		return x.Protocol
+	}
+	return ""
+}
+
+func (x *ContainerPort) GetHostIp() string {
+	if x != nil {
+		return x.HostIp
+	}
+	return ""
+}
+
 // v1.VolumeMount.
 type VolumeMount struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -1058,7 +1249,7 @@ type VolumeMount struct {
 
 func (x *VolumeMount) Reset() {
 	*x = VolumeMount{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[13]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[15]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1070,7 +1261,7 @@ func (x *VolumeMount) String() string {
 func (*VolumeMount) ProtoMessage() {}
 
 func (x *VolumeMount) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[13]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[15]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1083,7 +1274,7 @@ func (x *VolumeMount) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeMount.ProtoReflect.Descriptor instead.
 func (*VolumeMount) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{13}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{15}
 }
 
 func (x *VolumeMount) GetName() string {
@@ -1120,7 +1311,7 @@ type EphemeralContainer struct {
 
 func (x *EphemeralContainer) Reset() {
 	*x = EphemeralContainer{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[14]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[16]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1132,7 +1323,7 @@ func (x *EphemeralContainer) String() string {
 func (*EphemeralContainer) ProtoMessage() {}
 
 func (x *EphemeralContainer) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[14]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[16]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1145,7 +1336,7 @@ func (x *EphemeralContainer) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EphemeralContainer.ProtoReflect.Descriptor instead.
 func (*EphemeralContainer) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{14}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{16}
 }
 
 func (x *EphemeralContainer) GetEphemeralContainerCommon() *EphemeralContainerCommon {
@@ -1187,7 +1378,7 @@ type EphemeralContainerCommon struct {
 
 func (x *EphemeralContainerCommon) Reset() {
 	*x = EphemeralContainerCommon{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[15]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[17]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1199,7 +1390,7 @@ func (x *EphemeralContainerCommon) String() string {
 func (*EphemeralContainerCommon) ProtoMessage() {}
 
 func (x *EphemeralContainerCommon) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[15]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[17]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1212,7 +1403,7 @@ func (x *EphemeralContainerCommon) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EphemeralContainerCommon.ProtoReflect.Descriptor instead.
 func (*EphemeralContainerCommon) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{15}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{17}
 }
 
 func (x *EphemeralContainerCommon) GetName() string {
@@ -1286,7 +1477,7 @@ type EnvVar struct {
 
 func (x *EnvVar) Reset() {
 	*x = EnvVar{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[16]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[18]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1298,7 +1489,7 @@ func (x *EnvVar) String() string {
 func (*EnvVar) ProtoMessage() {}
 
 func (x *EnvVar) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[16]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[18]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1311,7 +1502,7 @@ func (x *EnvVar) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EnvVar.ProtoReflect.Descriptor instead.
 func (*EnvVar) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{16}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{18}
 }
 
 func (x *EnvVar) GetName() string {
@@ -1346,7 +1537,7 @@ type EnvVarSource struct {
 
 func (x *EnvVarSource) Reset() {
 	*x = EnvVarSource{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[17]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[19]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1358,7 +1549,7 @@ func (x *EnvVarSource) String() string {
 func (*EnvVarSource) ProtoMessage() {}
 
 func (x *EnvVarSource) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[17]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[19]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1371,7 +1562,7 @@ func (x *EnvVarSource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EnvVarSource.ProtoReflect.Descriptor instead.
 func (*EnvVarSource) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{17}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{19}
 }
 
 func (x *EnvVarSource) GetResourceFieldRef() *ResourceFieldSelector {
@@ -1396,7 +1587,7 @@ type ResourceFieldSelector struct {
 
 func (x *ResourceFieldSelector) Reset() {
 	*x = ResourceFieldSelector{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[18]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[20]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1408,7 +1599,7 @@ func (x *ResourceFieldSelector) String() string {
 func (*ResourceFieldSelector) ProtoMessage() {}
 
 func (x *ResourceFieldSelector) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[18]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[20]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1421,7 +1612,7 @@ func (x *ResourceFieldSelector) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResourceFieldSelector.ProtoReflect.Descriptor instead.
 func (*ResourceFieldSelector) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{18}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{20}
 }
 
 func (x *ResourceFieldSelector) GetContainerName() string {
@@ -1460,7 +1651,7 @@ type ResourceRequirements struct {
 
 func (x *ResourceRequirements) Reset() {
 	*x = ResourceRequirements{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[19]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[21]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1472,7 +1663,7 @@ func (x *ResourceRequirements) String() string {
 func (*ResourceRequirements) ProtoMessage() {}
 
 func (x *ResourceRequirements) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[19]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[21]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1485,7 +1676,7 @@ func (x *ResourceRequirements) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResourceRequirements.ProtoReflect.Descriptor instead.
 func (*ResourceRequirements) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{19}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{21}
 }
 
 func (x *ResourceRequirements) GetLimits() map[string]*Quantity {
@@ -1522,7 +1713,7 @@ type ResourceClaim struct {
 
 func (x *ResourceClaim) Reset() {
 	*x = ResourceClaim{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[20]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[22]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1534,7 +1725,7 @@ func (x *ResourceClaim) String() string {
 func (*ResourceClaim) ProtoMessage() {}
 
 func (x *ResourceClaim) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[20]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[22]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1547,7 +1738,7 @@ func (x *ResourceClaim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ResourceClaim.ProtoReflect.Descriptor instead.
 func (*ResourceClaim) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{20}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{22}
 }
 
 func (x *ResourceClaim) GetName() string {
@@ -1577,7 +1768,7 @@ type ContainerResizePolicy struct {
 
 func (x *ContainerResizePolicy) Reset() {
 	*x = ContainerResizePolicy{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[21]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[23]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1589,7 +1780,7 @@ func (x *ContainerResizePolicy) String() string {
 func (*ContainerResizePolicy) ProtoMessage() {}
 
 func (x *ContainerResizePolicy) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[21]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[23]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1602,7 +1793,7 @@ func (x *ContainerResizePolicy) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContainerResizePolicy.ProtoReflect.Descriptor instead.
 func (*ContainerResizePolicy) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{21}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{23}
 }
 
 func (x *ContainerResizePolicy) GetResourceName() string {
@@ -1632,7 +1823,7 @@ type Volume struct {
 
 func (x *Volume) Reset() {
 	*x = Volume{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[22]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[24]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1644,7 +1835,7 @@ func (x *Volume) String() string {
 func (*Volume) ProtoMessage() {}
 
 func (x *Volume) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[22]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[24]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1657,7 +1848,7 @@ func (x *Volume) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Volume.ProtoReflect.Descriptor instead.
 func (*Volume) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{22}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{24}
 }
 
 func (x *Volume) GetName() string {
@@ -1699,7 +1890,7 @@ type VolumeSource struct {
 
 func (x *VolumeSource) Reset() {
 	*x = VolumeSource{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[23]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[25]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1711,7 +1902,7 @@ func (x *VolumeSource) String() string {
 func (*VolumeSource) ProtoMessage() {}
 
 func (x *VolumeSource) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[23]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[25]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1724,7 +1915,7 @@ func (x *VolumeSource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeSource.ProtoReflect.Descriptor instead.
 func (*VolumeSource) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{23}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{25}
 }
 
 func (x *VolumeSource) GetEmptyDir() *EmptyDirVolumeSource {
@@ -1794,7 +1985,7 @@ type HostPathVolumeSource struct {
 
 func (x *HostPathVolumeSource) Reset() {
 	*x = HostPathVolumeSource{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[24]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[26]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1806,7 +1997,7 @@ func (x *HostPathVolumeSource) String() string {
 func (*HostPathVolumeSource) ProtoMessage() {}
 
 func (x *HostPathVolumeSource) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[24]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[26]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1819,7 +2010,7 @@ func (x *HostPathVolumeSource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use HostPathVolumeSource.ProtoReflect.Descriptor instead.
 func (*HostPathVolumeSource) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{24}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{26}
 }
 
 func (x *HostPathVolumeSource) GetPath() string {
@@ -1838,7 +2029,7 @@ type GitRepoVolumeSource struct {
 
 func (x *GitRepoVolumeSource) Reset() {
 	*x = GitRepoVolumeSource{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[25]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[27]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1850,7 +2041,7 @@ func (x *GitRepoVolumeSource) String() string {
 func (*GitRepoVolumeSource) ProtoMessage() {}
 
 func (x *GitRepoVolumeSource) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[25]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[27]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1863,7 +2054,7 @@ func (x *GitRepoVolumeSource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use GitRepoVolumeSource.ProtoReflect.Descriptor instead.
 func (*GitRepoVolumeSource) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{25}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{27}
 }
 
 // v1.ConfigMapVolumeSource. Only its presence matters.
@@ -1875,7 +2066,7 @@ type ConfigMapVolumeSource struct {
 
 func (x *ConfigMapVolumeSource) Reset() {
 	*x = ConfigMapVolumeSource{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[26]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[28]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1887,7 +2078,7 @@ func (x *ConfigMapVolumeSource) String() string {
 func (*ConfigMapVolumeSource) ProtoMessage() {}
 
 func (x *ConfigMapVolumeSource) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[26]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[28]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1900,7 +2091,7 @@ func (x *ConfigMapVolumeSource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ConfigMapVolumeSource.ProtoReflect.Descriptor instead.
 func (*ConfigMapVolumeSource) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{26}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{28}
 }
 
 // v1.EmptyDirVolumeSource.
@@ -1916,7 +2107,7 @@ type EmptyDirVolumeSource struct {
 
 func (x *EmptyDirVolumeSource) Reset() {
 	*x = EmptyDirVolumeSource{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[27]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[29]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1928,7 +2119,7 @@ func (x *EmptyDirVolumeSource) String() string {
 func (*EmptyDirVolumeSource) ProtoMessage() {}
 
 func (x *EmptyDirVolumeSource) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[27]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[29]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1941,7 +2132,7 @@ func (x *EmptyDirVolumeSource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EmptyDirVolumeSource.ProtoReflect.Descriptor instead.
 func (*EmptyDirVolumeSource) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{27}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{29}
 }
 
 func (x *EmptyDirVolumeSource) GetMedium() string {
@@ -1971,7 +2162,7 @@ type PersistentVolumeClaimVolumeSource struct {
 
 func (x *PersistentVolumeClaimVolumeSource) Reset() {
 	*x = PersistentVolumeClaimVolumeSource{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[28]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[30]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -1983,7 +2174,7 @@ func (x *PersistentVolumeClaimVolumeSource) String() string {
 func (*PersistentVolumeClaimVolumeSource) ProtoMessage() {}
 
 func (x *PersistentVolumeClaimVolumeSource) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[28]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[30]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -1996,7 +2187,7 @@ func (x *PersistentVolumeClaimVolumeSource) ProtoReflect() protoreflect.Message 
 
 // Deprecated: Use PersistentVolumeClaimVolumeSource.ProtoReflect.Descriptor instead.
 func (*PersistentVolumeClaimVolumeSource) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{28}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{30}
 }
 
 func (x *PersistentVolumeClaimVolumeSource) GetClaimName() string {
@@ -2024,7 +2215,7 @@ type DownwardAPIVolumeSource struct {
 
 func (x *DownwardAPIVolumeSource) Reset() {
 	*x = DownwardAPIVolumeSource{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[29]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[31]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2036,7 +2227,7 @@ func (x *DownwardAPIVolumeSource) String() string {
 func (*DownwardAPIVolumeSource) ProtoMessage() {}
 
 func (x *DownwardAPIVolumeSource) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[29]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[31]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2049,7 +2240,7 @@ func (x *DownwardAPIVolumeSource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DownwardAPIVolumeSource.ProtoReflect.Descriptor instead.
 func (*DownwardAPIVolumeSource) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{29}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{31}
 }
 
 func (x *DownwardAPIVolumeSource) GetItems() []*DownwardAPIVolumeFile {
@@ -2072,7 +2263,7 @@ type DownwardAPIVolumeFile struct {
 
 func (x *DownwardAPIVolumeFile) Reset() {
 	*x = DownwardAPIVolumeFile{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[30]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[32]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2084,7 +2275,7 @@ func (x *DownwardAPIVolumeFile) String() string {
 func (*DownwardAPIVolumeFile) ProtoMessage() {}
 
 func (x *DownwardAPIVolumeFile) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[30]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[32]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2097,7 +2288,7 @@ func (x *DownwardAPIVolumeFile) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DownwardAPIVolumeFile.ProtoReflect.Descriptor instead.
 func (*DownwardAPIVolumeFile) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{30}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{32}
 }
 
 func (x *DownwardAPIVolumeFile) GetPath() string {
@@ -2125,7 +2316,7 @@ type ProjectedVolumeSource struct {
 
 func (x *ProjectedVolumeSource) Reset() {
 	*x = ProjectedVolumeSource{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[31]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[33]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2137,7 +2328,7 @@ func (x *ProjectedVolumeSource) String() string {
 func (*ProjectedVolumeSource) ProtoMessage() {}
 
 func (x *ProjectedVolumeSource) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[31]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[33]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2150,7 +2341,7 @@ func (x *ProjectedVolumeSource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ProjectedVolumeSource.ProtoReflect.Descriptor instead.
 func (*ProjectedVolumeSource) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{31}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{33}
 }
 
 func (x *ProjectedVolumeSource) GetSources() []*VolumeProjection {
@@ -2171,7 +2362,7 @@ type VolumeProjection struct {
 
 func (x *VolumeProjection) Reset() {
 	*x = VolumeProjection{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[32]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[34]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2183,7 +2374,7 @@ func (x *VolumeProjection) String() string {
 func (*VolumeProjection) ProtoMessage() {}
 
 func (x *VolumeProjection) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[32]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[34]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2196,7 +2387,7 @@ func (x *VolumeProjection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeProjection.ProtoReflect.Descriptor instead.
 func (*VolumeProjection) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{32}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{34}
 }
 
 func (x *VolumeProjection) GetDownwardApi() *DownwardAPIProjection {
@@ -2217,7 +2408,7 @@ type DownwardAPIProjection struct {
 
 func (x *DownwardAPIProjection) Reset() {
 	*x = DownwardAPIProjection{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[33]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[35]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2229,7 +2420,7 @@ func (x *DownwardAPIProjection) String() string {
 func (*DownwardAPIProjection) ProtoMessage() {}
 
 func (x *DownwardAPIProjection) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[33]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[35]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2242,7 +2433,7 @@ func (x *DownwardAPIProjection) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use DownwardAPIProjection.ProtoReflect.Descriptor instead.
 func (*DownwardAPIProjection) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{33}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{35}
 }
 
 func (x *DownwardAPIProjection) GetItems() []*DownwardAPIVolumeFile {
@@ -2263,7 +2454,7 @@ type EphemeralVolumeSource struct {
 
 func (x *EphemeralVolumeSource) Reset() {
 	*x = EphemeralVolumeSource{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[34]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[36]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2275,7 +2466,7 @@ func (x *EphemeralVolumeSource) String() string {
 func (*EphemeralVolumeSource) ProtoMessage() {}
 
 func (x *EphemeralVolumeSource) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[34]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[36]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2288,7 +2479,7 @@ func (x *EphemeralVolumeSource) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use EphemeralVolumeSource.ProtoReflect.Descriptor instead.
 func (*EphemeralVolumeSource) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{34}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{36}
 }
 
 func (x *EphemeralVolumeSource) GetVolumeClaimTemplate() *PersistentVolumeClaimTemplate {
@@ -2311,7 +2502,7 @@ type PersistentVolumeClaimTemplate struct {
 
 func (x *PersistentVolumeClaimTemplate) Reset() {
 	*x = PersistentVolumeClaimTemplate{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[35]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[37]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2323,7 +2514,7 @@ func (x *PersistentVolumeClaimTemplate) String() string {
 func (*PersistentVolumeClaimTemplate) ProtoMessage() {}
 
 func (x *PersistentVolumeClaimTemplate) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[35]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[37]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2336,7 +2527,7 @@ func (x *PersistentVolumeClaimTemplate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PersistentVolumeClaimTemplate.ProtoReflect.Descriptor instead.
 func (*PersistentVolumeClaimTemplate) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{35}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{37}
 }
 
 func (x *PersistentVolumeClaimTemplate) GetMetadata() *ObjectMeta {
@@ -2364,7 +2555,7 @@ type PodOS struct {
 
 func (x *PodOS) Reset() {
 	*x = PodOS{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[36]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[38]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2376,7 +2567,7 @@ func (x *PodOS) String() string {
 func (*PodOS) ProtoMessage() {}
 
 func (x *PodOS) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[36]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[38]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2389,7 +2580,7 @@ func (x *PodOS) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PodOS.ProtoReflect.Descriptor instead.
 func (*PodOS) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{36}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{38}
 }
 
 func (x *PodOS) GetName() string {
@@ -2418,7 +2609,7 @@ type Toleration struct {
 
 func (x *Toleration) Reset() {
 	*x = Toleration{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[37]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[39]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2430,7 +2621,7 @@ func (x *Toleration) String() string {
 func (*Toleration) ProtoMessage() {}
 
 func (x *Toleration) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[37]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[39]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2443,7 +2634,7 @@ func (x *Toleration) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Toleration.ProtoReflect.Descriptor instead.
 func (*Toleration) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{37}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{39}
 }
 
 func (x *Toleration) GetKey() string {
@@ -2492,7 +2683,7 @@ type PodSchedulingGate struct {
 
 func (x *PodSchedulingGate) Reset() {
 	*x = PodSchedulingGate{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[38]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[40]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2504,7 +2695,7 @@ func (x *PodSchedulingGate) String() string {
 func (*PodSchedulingGate) ProtoMessage() {}
 
 func (x *PodSchedulingGate) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[38]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[40]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2517,7 +2708,7 @@ func (x *PodSchedulingGate) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PodSchedulingGate.ProtoReflect.Descriptor instead.
 func (*PodSchedulingGate) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{38}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{40}
 }
 
 func (x *PodSchedulingGate) GetName() string {
@@ -2542,7 +2733,7 @@ type PodResourceClaim struct {
 
 func (x *PodResourceClaim) Reset() {
 	*x = PodResourceClaim{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[39]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[41]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2554,7 +2745,7 @@ func (x *PodResourceClaim) String() string {
 func (*PodResourceClaim) ProtoMessage() {}
 
 func (x *PodResourceClaim) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[39]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[41]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2567,7 +2758,7 @@ func (x *PodResourceClaim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PodResourceClaim.ProtoReflect.Descriptor instead.
 func (*PodResourceClaim) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{39}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{41}
 }
 
 func (x *PodResourceClaim) GetName() string {
@@ -2625,7 +2816,7 @@ type PodStatus struct {
 
 func (x *PodStatus) Reset() {
 	*x = PodStatus{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[40]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[42]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2637,7 +2828,7 @@ func (x *PodStatus) String() string {
 func (*PodStatus) ProtoMessage() {}
 
 func (x *PodStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[40]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[42]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2650,7 +2841,7 @@ func (x *PodStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PodStatus.ProtoReflect.Descriptor instead.
 func (*PodStatus) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{40}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{42}
 }
 
 func (x *PodStatus) GetPhase() string {
@@ -2754,7 +2945,7 @@ type PodCondition struct {
 
 func (x *PodCondition) Reset() {
 	*x = PodCondition{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[41]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[43]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2766,7 +2957,7 @@ func (x *PodCondition) String() string {
 func (*PodCondition) ProtoMessage() {}
 
 func (x *PodCondition) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[41]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[43]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2779,7 +2970,7 @@ func (x *PodCondition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PodCondition.ProtoReflect.Descriptor instead.
 func (*PodCondition) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{41}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{43}
 }
 
 func (x *PodCondition) GetType() string {
@@ -2827,7 +3018,7 @@ type ContainerStatus struct {
 
 func (x *ContainerStatus) Reset() {
 	*x = ContainerStatus{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[42]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[44]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2839,7 +3030,7 @@ func (x *ContainerStatus) String() string {
 func (*ContainerStatus) ProtoMessage() {}
 
 func (x *ContainerStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[42]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[44]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2852,7 +3043,7 @@ func (x *ContainerStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContainerStatus.ProtoReflect.Descriptor instead.
 func (*ContainerStatus) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{42}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{44}
 }
 
 func (x *ContainerStatus) GetName() string {
@@ -2898,7 +3089,7 @@ type ContainerState struct {
 
 func (x *ContainerState) Reset() {
 	*x = ContainerState{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[43]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[45]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2910,7 +3101,7 @@ func (x *ContainerState) String() string {
 func (*ContainerState) ProtoMessage() {}
 
 func (x *ContainerState) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[43]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[45]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2923,7 +3114,7 @@ func (x *ContainerState) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContainerState.ProtoReflect.Descriptor instead.
 func (*ContainerState) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{43}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{45}
 }
 
 func (x *ContainerState) GetWaiting() *ContainerStateWaiting {
@@ -2958,7 +3149,7 @@ type ContainerStateWaiting struct {
 
 func (x *ContainerStateWaiting) Reset() {
 	*x = ContainerStateWaiting{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[44]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[46]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -2970,7 +3161,7 @@ func (x *ContainerStateWaiting) String() string {
 func (*ContainerStateWaiting) ProtoMessage() {}
 
 func (x *ContainerStateWaiting) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[44]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[46]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -2983,7 +3174,7 @@ func (x *ContainerStateWaiting) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContainerStateWaiting.ProtoReflect.Descriptor instead.
 func (*ContainerStateWaiting) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{44}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{46}
 }
 
 func (x *ContainerStateWaiting) GetReason() string {
@@ -3004,7 +3195,7 @@ type ContainerStateRunning struct {
 
 func (x *ContainerStateRunning) Reset() {
 	*x = ContainerStateRunning{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[45]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[47]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3016,7 +3207,7 @@ func (x *ContainerStateRunning) String() string {
 func (*ContainerStateRunning) ProtoMessage() {}
 
 func (x *ContainerStateRunning) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[45]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[47]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3029,7 +3220,7 @@ func (x *ContainerStateRunning) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContainerStateRunning.ProtoReflect.Descriptor instead.
 func (*ContainerStateRunning) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{45}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{47}
 }
 
 func (x *ContainerStateRunning) GetStartedAt() *Time {
@@ -3050,7 +3241,7 @@ type ContainerStateTerminated struct {
 
 func (x *ContainerStateTerminated) Reset() {
 	*x = ContainerStateTerminated{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[46]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[48]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3062,7 +3253,7 @@ func (x *ContainerStateTerminated) String() string {
 func (*ContainerStateTerminated) ProtoMessage() {}
 
 func (x *ContainerStateTerminated) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[46]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[48]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3075,7 +3266,7 @@ func (x *ContainerStateTerminated) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ContainerStateTerminated.ProtoReflect.Descriptor instead.
 func (*ContainerStateTerminated) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{46}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{48}
 }
 
 func (x *ContainerStateTerminated) GetExitCode() int32 {
@@ -3100,7 +3291,7 @@ type PersistentVolumeClaim struct {
 
 func (x *PersistentVolumeClaim) Reset() {
 	*x = PersistentVolumeClaim{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[47]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[49]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3112,7 +3303,7 @@ func (x *PersistentVolumeClaim) String() string {
 func (*PersistentVolumeClaim) ProtoMessage() {}
 
 func (x *PersistentVolumeClaim) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[47]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[49]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3125,7 +3316,7 @@ func (x *PersistentVolumeClaim) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PersistentVolumeClaim.ProtoReflect.Descriptor instead.
 func (*PersistentVolumeClaim) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{47}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{49}
 }
 
 func (x *PersistentVolumeClaim) GetMetadata() *ObjectMeta {
@@ -3174,7 +3365,7 @@ type PersistentVolumeClaimSpec struct {
 
 func (x *PersistentVolumeClaimSpec) Reset() {
 	*x = PersistentVolumeClaimSpec{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[48]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[50]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3186,7 +3377,7 @@ func (x *PersistentVolumeClaimSpec) String() string {
 func (*PersistentVolumeClaimSpec) ProtoMessage() {}
 
 func (x *PersistentVolumeClaimSpec) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[48]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[50]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3199,7 +3390,7 @@ func (x *PersistentVolumeClaimSpec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PersistentVolumeClaimSpec.ProtoReflect.Descriptor instead.
 func (*PersistentVolumeClaimSpec) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{48}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{50}
 }
 
 func (x *PersistentVolumeClaimSpec) GetAccessModes() []string {
@@ -3275,7 +3466,7 @@ type TypedObjectReference struct {
 
 func (x *TypedObjectReference) Reset() {
 	*x = TypedObjectReference{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[49]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[51]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3287,7 +3478,7 @@ func (x *TypedObjectReference) String() string {
 func (*TypedObjectReference) ProtoMessage() {}
 
 func (x *TypedObjectReference) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[49]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[51]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3300,7 +3491,7 @@ func (x *TypedObjectReference) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use TypedObjectReference.ProtoReflect.Descriptor instead.
 func (*TypedObjectReference) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{49}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{51}
 }
 
 func (x *TypedObjectReference) GetApiGroup() string {
@@ -3344,7 +3535,7 @@ type VolumeResourceRequirements struct {
 
 func (x *VolumeResourceRequirements) Reset() {
 	*x = VolumeResourceRequirements{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[50]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[52]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3356,7 +3547,7 @@ func (x *VolumeResourceRequirements) String() string {
 func (*VolumeResourceRequirements) ProtoMessage() {}
 
 func (x *VolumeResourceRequirements) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[50]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[52]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3369,7 +3560,7 @@ func (x *VolumeResourceRequirements) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use VolumeResourceRequirements.ProtoReflect.Descriptor instead.
 func (*VolumeResourceRequirements) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{50}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{52}
 }
 
 func (x *VolumeResourceRequirements) GetLimits() map[string]*Quantity {
@@ -3409,7 +3600,7 @@ type PersistentVolumeClaimStatus struct {
 
 func (x *PersistentVolumeClaimStatus) Reset() {
 	*x = PersistentVolumeClaimStatus{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[51]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[53]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3421,7 +3612,7 @@ func (x *PersistentVolumeClaimStatus) String() string {
 func (*PersistentVolumeClaimStatus) ProtoMessage() {}
 
 func (x *PersistentVolumeClaimStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[51]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[53]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3434,7 +3625,7 @@ func (x *PersistentVolumeClaimStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PersistentVolumeClaimStatus.ProtoReflect.Descriptor instead.
 func (*PersistentVolumeClaimStatus) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{51}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{53}
 }
 
 func (x *PersistentVolumeClaimStatus) GetPhase() string {
@@ -3497,7 +3688,7 @@ type ModifyVolumeStatus struct {
 
 func (x *ModifyVolumeStatus) Reset() {
 	*x = ModifyVolumeStatus{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[52]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[54]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3509,7 +3700,7 @@ func (x *ModifyVolumeStatus) String() string {
 func (*ModifyVolumeStatus) ProtoMessage() {}
 
 func (x *ModifyVolumeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[52]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[54]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3522,7 +3713,7 @@ func (x *ModifyVolumeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use ModifyVolumeStatus.ProtoReflect.Descriptor instead.
 func (*ModifyVolumeStatus) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{52}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{54}
 }
 
 func (x *ModifyVolumeStatus) GetTargetVolumeAttributesClassName() string {
@@ -3545,7 +3736,7 @@ type PersistentVolumeClaimCondition struct {
 
 func (x *PersistentVolumeClaimCondition) Reset() {
 	*x = PersistentVolumeClaimCondition{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[53]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[55]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3557,7 +3748,7 @@ func (x *PersistentVolumeClaimCondition) String() string {
 func (*PersistentVolumeClaimCondition) ProtoMessage() {}
 
 func (x *PersistentVolumeClaimCondition) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[53]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[55]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3570,7 +3761,7 @@ func (x *PersistentVolumeClaimCondition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use PersistentVolumeClaimCondition.ProtoReflect.Descriptor instead.
 func (*PersistentVolumeClaimCondition) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{53}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{55}
 }
 
 func (x *PersistentVolumeClaimCondition) GetType() string {
@@ -3600,7 +3791,7 @@ type LimitRange struct {
 
 func (x *LimitRange) Reset() {
 	*x = LimitRange{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[54]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[56]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3612,7 +3803,7 @@ func (x *LimitRange) String() string {
 func (*LimitRange) ProtoMessage() {}
 
 func (x *LimitRange) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[54]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[56]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3625,7 +3816,7 @@ func (x *LimitRange) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LimitRange.ProtoReflect.Descriptor instead.
 func (*LimitRange) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{54}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{56}
 }
 
 func (x *LimitRange) GetMetadata() *ObjectMeta {
@@ -3653,7 +3844,7 @@ type LimitRangeSpec struct {
 
 func (x *LimitRangeSpec) Reset() {
 	*x = LimitRangeSpec{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[55]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[57]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3665,7 +3856,7 @@ func (x *LimitRangeSpec) String() string {
 func (*LimitRangeSpec) ProtoMessage() {}
 
 func (x *LimitRangeSpec) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[55]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[57]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3678,7 +3869,7 @@ func (x *LimitRangeSpec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LimitRangeSpec.ProtoReflect.Descriptor instead.
 func (*LimitRangeSpec) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{55}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{57}
 }
 
 func (x *LimitRangeSpec) GetLimits() []*LimitRangeItem {
@@ -3709,7 +3900,7 @@ type LimitRangeItem struct {
 
 func (x *LimitRangeItem) Reset() {
 	*x = LimitRangeItem{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[56]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[58]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3721,7 +3912,7 @@ func (x *LimitRangeItem) String() string {
 func (*LimitRangeItem) ProtoMessage() {}
 
 func (x *LimitRangeItem) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[56]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[58]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3734,7 +3925,7 @@ func (x *LimitRangeItem) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use LimitRangeItem.ProtoReflect.Descriptor instead.
 func (*LimitRangeItem) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{56}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{58}
 }
 
 func (x *LimitRangeItem) GetType() string {
@@ -3794,7 +3985,7 @@ type Node struct {
 
 func (x *Node) Reset() {
 	*x = Node{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[57]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[59]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3806,7 +3997,7 @@ func (x *Node) String() string {
 func (*Node) ProtoMessage() {}
 
 func (x *Node) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[57]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[59]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3819,7 +4010,7 @@ func (x *Node) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Node.ProtoReflect.Descriptor instead.
 func (*Node) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{57}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{59}
 }
 
 func (x *Node) GetMetadata() *ObjectMeta {
@@ -3856,7 +4047,7 @@ type NodeSpec struct {
 
 func (x *NodeSpec) Reset() {
 	*x = NodeSpec{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[58]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[60]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3868,7 +4059,7 @@ func (x *NodeSpec) String() string {
 func (*NodeSpec) ProtoMessage() {}
 
 func (x *NodeSpec) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[58]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[60]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3881,7 +4072,7 @@ func (x *NodeSpec) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeSpec.ProtoReflect.Descriptor instead.
 func (*NodeSpec) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{58}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{60}
 }
 
 func (x *NodeSpec) GetUnschedulable() bool {
@@ -3913,7 +4104,7 @@ type Taint struct {
 
 func (x *Taint) Reset() {
 	*x = Taint{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[59]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[61]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3925,7 +4116,7 @@ func (x *Taint) String() string {
 func (*Taint) ProtoMessage() {}
 
 func (x *Taint) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[59]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[61]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -3938,7 +4129,7 @@ func (x *Taint) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use Taint.ProtoReflect.Descriptor instead.
 func (*Taint) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{59}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{61}
 }
 
 func (x *Taint) GetKey() string {
@@ -3972,14 +4163,16 @@ type NodeStatus struct {
 	// Its conditions.
 	Conditions []*NodeCondition `protobuf:"bytes,4,rep,name=conditions,proto3" json:"conditions,omitempty"`
 	// Information about the system.
-	NodeInfo      *NodeSystemInfo `protobuf:"bytes,7,opt,name=node_info,json=nodeInfo,proto3" json:"node_info,omitempty"`
-	unknownFields protoimpl.UnknownFields
-	sizeCache     protoimpl.SizeCache
+	NodeInfo *NodeSystemInfo `protobuf:"bytes,7,opt,name=node_info,json=nodeInfo,proto3" json:"node_info,omitempty"`
+	// The features of its kubelet, which some resizes need.
+	DeclaredFeatures []string `protobuf:"bytes,14,rep,name=declared_features,json=declaredFeatures,proto3" json:"declared_features,omitempty"`
+	unknownFields    protoimpl.UnknownFields
+	sizeCache        protoimpl.SizeCache
 }
 
 func (x *NodeStatus) Reset() {
 	*x = NodeStatus{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[60]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[62]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -3991,7 +4184,7 @@ func (x *NodeStatus) String() string {
 func (*NodeStatus) ProtoMessage() {}
 
 func (x *NodeStatus) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[60]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[62]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4004,7 +4197,7 @@ func (x *NodeStatus) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeStatus.ProtoReflect.Descriptor instead.
 func (*NodeStatus) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{60}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{62}
 }
 
 func (x *NodeStatus) GetCapacity() map[string]*Quantity {
@@ -4035,6 +4228,13 @@ func (x *NodeStatus) GetNodeInfo() *NodeSystemInfo {
 	return nil
 }
 
+func (x *NodeStatus) GetDeclaredFeatures() []string {
+	if x != nil {
+		return x.DeclaredFeatures
+	}
+	return nil
+}
+
 // v1.NodeCondition.
 type NodeCondition struct {
 	state protoimpl.MessageState `protogen:"open.v1"`
@@ -4052,7 +4252,7 @@ type NodeCondition struct {
 
 func (x *NodeCondition) Reset() {
 	*x = NodeCondition{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[61]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[63]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4064,7 +4264,7 @@ func (x *NodeCondition) String() string {
 func (*NodeCondition) ProtoMessage() {}
 
 func (x *NodeCondition) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[61]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[63]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4077,7 +4277,7 @@ func (x *NodeCondition) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeCondition.ProtoReflect.Descriptor instead.
 func (*NodeCondition) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{61}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{63}
 }
 
 func (x *NodeCondition) GetType() string {
@@ -4121,7 +4321,7 @@ type NodeSystemInfo struct {
 
 func (x *NodeSystemInfo) Reset() {
 	*x = NodeSystemInfo{}
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[62]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[64]
 	ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 	ms.StoreMessageInfo(mi)
 }
@@ -4133,7 +4333,7 @@ func (x *NodeSystemInfo) String() string {
 func (*NodeSystemInfo) ProtoMessage() {}
 
 func (x *NodeSystemInfo) ProtoReflect() protoreflect.Message {
-	mi := &file_podlaw_core_v1_core_proto_msgTypes[62]
+	mi := &file_podlaw_core_v1_core_proto_msgTypes[64]
 	if x != nil {
 		ms := protoimpl.X.MessageStateOf(protoimpl.Pointer(x))
 		if ms.LoadMessageInfo() == nil {
@@ -4146,7 +4346,7 @@ func (x *NodeSystemInfo) ProtoReflect() protoreflect.Message {
 
 // Deprecated: Use NodeSystemInfo.ProtoReflect.Descriptor instead.
 func (*NodeSystemInfo) Descriptor() ([]byte, []int) {
-	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{62}
+	return file_podlaw_core_v1_core_proto_rawDescGZIP(), []int{64}
 }
 
 func (x *NodeSystemInfo) GetKubeletVersion() string {
@@ -4210,8 +4410,7 @@ const file_podlaw_core_v1_core_proto_rawDesc = "" +
 	"\x03Pod\x126\n" +
 	"\bmetadata\x18\x01 \x01(\v2\x1a.podlaw.core.v1.ObjectMetaR\bmetadata\x12+\n" +
 	"\x04spec\x18\x02 \x01(\v2\x17.podlaw.core.v1.PodSpecR\x04spec\x121\n" +
-	"\x06status\x18\x03 \x01(\v2\x19.podlaw.core.v1.PodStatusR\x06status\"\xec\n" +
-	"\n" +
+	"\x06status\x18\x03 \x01(\v2\x19.podlaw.core.v1.PodStatusR\x06status\"\x8f\v\n" +
 	"\aPodSpec\x120\n" +
 	"\avolumes\x18\x01 \x03(\v2\x16.podlaw.core.v1.VolumeR\avolumes\x129\n" +
 	"\n" +
@@ -4222,7 +4421,8 @@ const file_podlaw_core_v1_core_proto_rawDesc = "" +
 	"\x17active_deadline_seconds\x18\x05 \x01(\x03H\x01R\x15activeDeadlineSeconds\x88\x01\x01\x12N\n" +
 	"\rnode_selector\x18\a \x03(\v2).podlaw.core.v1.PodSpec.NodeSelectorEntryR\fnodeSelector\x12\x1b\n" +
 	"\tnode_name\x18\n" +
-	" \x01(\tR\bnodeName\x124\n" +
+	" \x01(\tR\bnodeName\x12!\n" +
+	"\fhost_network\x18\v \x01(\bR\vhostNetwork\x124\n" +
 	"\baffinity\x18\x12 \x01(\v2\x18.podlaw.core.v1.AffinityR\baffinity\x12B\n" +
 	"\x0finit_containers\x18\x14 \x03(\v2\x19.podlaw.core.v1.ContainerR\x0einitContainers\x12<\n" +
 	"\vtolerations\x18\x16 \x03(\v2\x1a.podlaw.core.v1.TolerationR\vtolerations\x12.\n" +
@@ -4255,27 +4455,41 @@ const file_podlaw_core_v1_core_proto_rawDesc = "" +
 	"3required_during_scheduling_ignored_during_execution\x18\x01 \x03(\v2\x1f.podlaw.core.v1.PodAffinityTermR.requiredDuringSchedulingIgnoredDuringExecution\x12\x96\x01\n" +
 	"4preferred_during_scheduling_ignored_during_execution\x18\x02 \x03(\v2'.podlaw.core.v1.WeightedPodAffinityTermR/preferredDuringSchedulingIgnoredDuringExecution\"f\n" +
 	"\x17WeightedPodAffinityTerm\x12K\n" +
-	"\x11pod_affinity_term\x18\x02 \x01(\v2\x1f.podlaw.core.v1.PodAffinityTermR\x0fpodAffinityTerm\"\x7f\n" +
-	"\x0fPodAffinityTerm\x12\x1e\n" +
+	"\x11pod_affinity_term\x18\x02 \x01(\v2\x1f.podlaw.core.v1.PodAffinityTermR\x0fpodAffinityTerm\"\x9f\x02\n" +
+	"\x0fPodAffinityTerm\x12D\n" +
+	"\x0elabel_selector\x18\x01 \x01(\v2\x1d.podlaw.core.v1.LabelSelectorR\rlabelSelector\x12\x1e\n" +
 	"\n" +
 	"namespaces\x18\x02 \x03(\tR\n" +
 	"namespaces\x12L\n" +
-	"\x12namespace_selector\x18\x04 \x01(\v2\x1d.podlaw.core.v1.LabelSelectorR\x11namespaceSelector\"\xa2\x01\n" +
+	"\x12namespace_selector\x18\x04 \x01(\v2\x1d.podlaw.core.v1.LabelSelectorR\x11namespaceSelector\x12(\n" +
+	"\x10match_label_keys\x18\x05 \x03(\tR\x0ematchLabelKeys\x12.\n" +
+	"\x13mismatch_label_keys\x18\x06 \x03(\tR\x11mismatchLabelKeys\"\xf9\x01\n" +
 	"\rLabelSelector\x12Q\n" +
-	"\fmatch_labels\x18\x01 \x03(\v2..podlaw.core.v1.LabelSelector.MatchLabelsEntryR\vmatchLabels\x1a>\n" +
+	"\fmatch_labels\x18\x01 \x03(\v2..podlaw.core.v1.LabelSelector.MatchLabelsEntryR\vmatchLabels\x12U\n" +
+	"\x11match_expressions\x18\x02 \x03(\v2(.podlaw.core.v1.LabelSelectorRequirementR\x10matchExpressions\x1a>\n" +
 	"\x10MatchLabelsEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
-	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"\x9c\x03\n" +
+	"\x05value\x18\x02 \x01(\tR\x05value:\x028\x01\"`\n" +
+	"\x18LabelSelectorRequirement\x12\x10\n" +
+	"\x03key\x18\x01 \x01(\tR\x03key\x12\x1a\n" +
+	"\boperator\x18\x02 \x01(\tR\boperator\x12\x16\n" +
+	"\x06values\x18\x03 \x03(\tR\x06values\"\xd1\x03\n" +
 	"\tContainer\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x14\n" +
-	"\x05image\x18\x02 \x01(\tR\x05image\x12(\n" +
+	"\x05image\x18\x02 \x01(\tR\x05image\x123\n" +
+	"\x05ports\x18\x06 \x03(\v2\x1d.podlaw.core.v1.ContainerPortR\x05ports\x12(\n" +
 	"\x03env\x18\a \x03(\v2\x16.podlaw.core.v1.EnvVarR\x03env\x12B\n" +
 	"\tresources\x18\b \x01(\v2$.podlaw.core.v1.ResourceRequirementsR\tresources\x12J\n" +
 	"\rresize_policy\x18\x17 \x03(\v2%.podlaw.core.v1.ContainerResizePolicyR\fresizePolicy\x12*\n" +
 	"\x0erestart_policy\x18\x18 \x01(\tH\x00R\rrestartPolicy\x88\x01\x01\x12*\n" +
 	"\x11image_pull_policy\x18\x0e \x01(\tR\x0fimagePullPolicy\x12@\n" +
 	"\rvolume_mounts\x18\t \x03(\v2\x1b.podlaw.core.v1.VolumeMountR\fvolumeMountsB\x11\n" +
-	"\x0f_restart_policy\"]\n" +
+	"\x0f_restart_policy\"\x88\x01\n" +
+	"\rContainerPort\x12\x1b\n" +
+	"\thost_port\x18\x02 \x01(\x05R\bhostPort\x12%\n" +
+	"\x0econtainer_port\x18\x03 \x01(\x05R\rcontainerPort\x12\x1a\n" +
+	"\bprotocol\x18\x04 \x01(\tR\bprotocol\x12\x17\n" +
+	"\ahost_ip\x18\x05 \x01(\tR\x06hostIP\"]\n" +
 	"\vVolumeMount\x12\x12\n" +
 	"\x04name\x18\x01 \x01(\tR\x04name\x12\x1b\n" +
 	"\tread_only\x18\x02 \x01(\bR\breadOnly\x12\x1d\n" +
@@ -4525,7 +4739,7 @@ const file_podlaw_core_v1_core_proto_rawDesc = "" +
 	"\x05Taint\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12\x14\n" +
 	"\x05value\x18\x02 \x01(\tR\x05value\x12\x16\n" +
-	"\x06effect\x18\x03 \x01(\tR\x06effect\"\xce\x03\n" +
+	"\x06effect\x18\x03 \x01(\tR\x06effect\"\xfb\x03\n" +
 	"\n" +
 	"NodeStatus\x12D\n" +
 	"\bcapacity\x18\x01 \x03(\v2(.podlaw.core.v1.NodeStatus.CapacityEntryR\bcapacity\x12M\n" +
@@ -4533,7 +4747,8 @@ const file_podlaw_core_v1_core_proto_rawDesc = "" +
 	"\n" +
 	"conditions\x18\x04 \x03(\v2\x1d.podlaw.core.v1.NodeConditionR\n" +
 	"conditions\x12;\n" +
-	"\tnode_info\x18\a \x01(\v2\x1e.podlaw.core.v1.NodeSystemInfoR\bnodeInfo\x1aU\n" +
+	"\tnode_info\x18\a \x01(\v2\x1e.podlaw.core.v1.NodeSystemInfoR\bnodeInfo\x12+\n" +
+	"\x11declared_features\x18\x0e \x03(\tR\x10declaredFeatures\x1aU\n" +
 	"\rCapacityEntry\x12\x10\n" +
 	"\x03key\x18\x01 \x01(\tR\x03key\x12.\n" +
 	"\x05value\x18\x02 \x01(\v2\x18.podlaw.core.v1.QuantityR\x05value:\x028\x01\x1aX\n" +
@@ -4562,7 +4777,7 @@ func file_podlaw_core_v1_core_proto_rawDescGZIP() []byte {
 	return file_podlaw_core_v1_core_proto_rawDescData
 }
 
-var file_podlaw_core_v1_core_proto_msgTypes = make([]protoimpl.MessageInfo, 83)
+var file_podlaw_core_v1_core_proto_msgTypes = make([]protoimpl.MessageInfo, 85)
 var file_podlaw_core_v1_core_proto_goTypes = []any{
 	(*Quantity)(nil),                          // 0: podlaw.core.v1.Quantity
 	(*Time)(nil),                              // 1: podlaw.core.v1.Time
@@ -4576,99 +4791,101 @@ var file_podlaw_core_v1_core_proto_goTypes = []any{
 	(*WeightedPodAffinityTerm)(nil),           // 9: podlaw.core.v1.WeightedPodAffinityTerm
 	(*PodAffinityTerm)(nil),                   // 10: podlaw.core.v1.PodAffinityTerm
 	(*LabelSelector)(nil),                     // 11: podlaw.core.v1.LabelSelector
-	(*Container)(nil),                         // 12: podlaw.core.v1.Container
-	(*VolumeMount)(nil),                       // 13: podlaw.core.v1.VolumeMount
-	(*EphemeralContainer)(nil),                // 14: podlaw.core.v1.EphemeralContainer
-	(*EphemeralContainerCommon)(nil),          // 15: podlaw.core.v1.EphemeralContainerCommon
-	(*EnvVar)(nil),                            // 16: podlaw.core.v1.EnvVar
-	(*EnvVarSource)(nil),                      // 17: podlaw.core.v1.EnvVarSource
-	(*ResourceFieldSelector)(nil),             // 18: podlaw.core.v1.ResourceFieldSelector
-	(*ResourceRequirements)(nil),              // 19: podlaw.core.v1.ResourceRequirements
-	(*ResourceClaim)(nil),                     // 20: podlaw.core.v1.ResourceClaim
-	(*ContainerResizePolicy)(nil),             // 21: podlaw.core.v1.ContainerResizePolicy
-	(*Volume)(nil),                            // 22: podlaw.core.v1.Volume
-	(*VolumeSource)(nil),                      // 23: podlaw.core.v1.VolumeSource
-	(*HostPathVolumeSource)(nil),              // 24: podlaw.core.v1.HostPathVolumeSource
-	(*GitRepoVolumeSource)(nil),               // 25: podlaw.core.v1.GitRepoVolumeSource
-	(*ConfigMapVolumeSource)(nil),             // 26: podlaw.core.v1.ConfigMapVolumeSource
-	(*EmptyDirVolumeSource)(nil),              // 27: podlaw.core.v1.EmptyDirVolumeSource
-	(*PersistentVolumeClaimVolumeSource)(nil), // 28: podlaw.core.v1.PersistentVolumeClaimVolumeSource
-	(*DownwardAPIVolumeSource)(nil),           // 29: podlaw.core.v1.DownwardAPIVolumeSource
-	(*DownwardAPIVolumeFile)(nil),             // 30: podlaw.core.v1.DownwardAPIVolumeFile
-	(*ProjectedVolumeSource)(nil),             // 31: podlaw.core.v1.ProjectedVolumeSource
-	(*VolumeProjection)(nil),                  // 32: podlaw.core.v1.VolumeProjection
-	(*DownwardAPIProjection)(nil),             // 33: podlaw.core.v1.DownwardAPIProjection
-	(*EphemeralVolumeSource)(nil),             // 34: podlaw.core.v1.EphemeralVolumeSource
-	(*PersistentVolumeClaimTemplate)(nil),     // 35: podlaw.core.v1.PersistentVolumeClaimTemplate
-	(*PodOS)(nil),                             // 36: podlaw.core.v1.PodOS
-	(*Toleration)(nil),                        // 37: podlaw.core.v1.Toleration
-	(*PodSchedulingGate)(nil),                 // 38: podlaw.core.v1.PodSchedulingGate
-	(*PodResourceClaim)(nil),                  // 39: podlaw.core.v1.PodResourceClaim
-	(*PodStatus)(nil),                         // 40: podlaw.core.v1.PodStatus
-	(*PodCondition)(nil),                      // 41: podlaw.core.v1.PodCondition
-	(*ContainerStatus)(nil),                   // 42: podlaw.core.v1.ContainerStatus
-	(*ContainerState)(nil),                    // 43: podlaw.core.v1.ContainerState
-	(*ContainerStateWaiting)(nil),             // 44: podlaw.core.v1.ContainerStateWaiting
-	(*ContainerStateRunning)(nil),             // 45: podlaw.core.v1.ContainerStateRunning
-	(*ContainerStateTerminated)(nil),          // 46: podlaw.core.v1.ContainerStateTerminated
-	(*PersistentVolumeClaim)(nil),             // 47: podlaw.core.v1.PersistentVolumeClaim
-	(*PersistentVolumeClaimSpec)(nil),         // 48: podlaw.core.v1.PersistentVolumeClaimSpec
-	(*TypedObjectReference)(nil),              // 49: podlaw.core.v1.TypedObjectReference
-	(*VolumeResourceRequirements)(nil),        // 50: podlaw.core.v1.VolumeResourceRequirements
-	(*PersistentVolumeClaimStatus)(nil),       // 51: podlaw.core.v1.PersistentVolumeClaimStatus
-	(*ModifyVolumeStatus)(nil),                // 52: podlaw.core.v1.ModifyVolumeStatus
-	(*PersistentVolumeClaimCondition)(nil),    // 53: podlaw.core.v1.PersistentVolumeClaimCondition
-	(*LimitRange)(nil),                        // 54: podlaw.core.v1.LimitRange
-	(*LimitRangeSpec)(nil),                    // 55: podlaw.core.v1.LimitRangeSpec
-	(*LimitRangeItem)(nil),                    // 56: podlaw.core.v1.LimitRangeItem
-	(*Node)(nil),                              // 57: podlaw.core.v1.Node
-	(*NodeSpec)(nil),                          // 58: podlaw.core.v1.NodeSpec
-	(*Taint)(nil),                             // 59: podlaw.core.v1.Taint
-	(*NodeStatus)(nil),                        // 60: podlaw.core.v1.NodeStatus
-	(*NodeCondition)(nil),                     // 61: podlaw.core.v1.NodeCondition
-	(*NodeSystemInfo)(nil),                    // 62: podlaw.core.v1.NodeSystemInfo
-	nil,                                       // 63: podlaw.core.v1.ObjectMeta.LabelsEntry
-	nil,                                       // 64: podlaw.core.v1.ObjectMeta.AnnotationsEntry
-	nil,                                       // 65: podlaw.core.v1.PodSpec.NodeSelectorEntry
-	nil,                                       // 66: podlaw.core.v1.PodSpec.OverheadEntry
-	nil,                                       // 67: podlaw.core.v1.LabelSelector.MatchLabelsEntry
-	nil,                                       // 68: podlaw.core.v1.ResourceRequirements.LimitsEntry
-	nil,                                       // 69: podlaw.core.v1.ResourceRequirements.RequestsEntry
-	nil,                                       // 70: podlaw.core.v1.PodStatus.AllocatedResourcesEntry
-	nil,                                       // 71: podlaw.core.v1.ContainerStatus.AllocatedResourcesEntry
-	nil,                                       // 72: podlaw.core.v1.VolumeResourceRequirements.LimitsEntry
-	nil,                                       // 73: podlaw.core.v1.VolumeResourceRequirements.RequestsEntry
-	nil,                                       // 74: podlaw.core.v1.PersistentVolumeClaimStatus.CapacityEntry
-	nil,                                       // 75: podlaw.core.v1.PersistentVolumeClaimStatus.AllocatedResourcesEntry
-	nil,                                       // 76: podlaw.core.v1.LimitRangeItem.MaxEntry
-	nil,                                       // 77: podlaw.core.v1.LimitRangeItem.MinEntry
-	nil,                                       // 78: podlaw.core.v1.LimitRangeItem.DefaultEntry
-	nil,                                       // 79: podlaw.core.v1.LimitRangeItem.DefaultRequestEntry
-	nil,                                       // 80: podlaw.core.v1.LimitRangeItem.MaxLimitRequestRatioEntry
-	nil,                                       // 81: podlaw.core.v1.NodeStatus.CapacityEntry
-	nil,                                       // 82: podlaw.core.v1.NodeStatus.AllocatableEntry
+	(*LabelSelectorRequirement)(nil),          // 12: podlaw.core.v1.LabelSelectorRequirement
+	(*Container)(nil),                         // 13: podlaw.core.v1.Container
+	(*ContainerPort)(nil),                     // 14: podlaw.core.v1.ContainerPort
+	(*VolumeMount)(nil),                       // 15: podlaw.core.v1.VolumeMount
+	(*EphemeralContainer)(nil),                // 16: podlaw.core.v1.EphemeralContainer
+	(*EphemeralContainerCommon)(nil),          // 17: podlaw.core.v1.EphemeralContainerCommon
+	(*EnvVar)(nil),                            // 18: podlaw.core.v1.EnvVar
+	(*EnvVarSource)(nil),                      // 19: podlaw.core.v1.EnvVarSource
+	(*ResourceFieldSelector)(nil),             // 20: podlaw.core.v1.ResourceFieldSelector
+	(*ResourceRequirements)(nil),              // 21: podlaw.core.v1.ResourceRequirements
+	(*ResourceClaim)(nil),                     // 22: podlaw.core.v1.ResourceClaim
+	(*ContainerResizePolicy)(nil),             // 23: podlaw.core.v1.ContainerResizePolicy
+	(*Volume)(nil),                            // 24: podlaw.core.v1.Volume
+	(*VolumeSource)(nil),                      // 25: podlaw.core.v1.VolumeSource
+	(*HostPathVolumeSource)(nil),              // 26: podlaw.core.v1.HostPathVolumeSource
+	(*GitRepoVolumeSource)(nil),               // 27: podlaw.core.v1.GitRepoVolumeSource
+	(*ConfigMapVolumeSource)(nil),             // 28: podlaw.core.v1.ConfigMapVolumeSource
+	(*EmptyDirVolumeSource)(nil),              // 29: podlaw.core.v1.EmptyDirVolumeSource
+	(*PersistentVolumeClaimVolumeSource)(nil), // 30: podlaw.core.v1.PersistentVolumeClaimVolumeSource
+	(*DownwardAPIVolumeSource)(nil),           // 31: podlaw.core.v1.DownwardAPIVolumeSource
+	(*DownwardAPIVolumeFile)(nil),             // 32: podlaw.core.v1.DownwardAPIVolumeFile
+	(*ProjectedVolumeSource)(nil),             // 33: podlaw.core.v1.ProjectedVolumeSource
+	(*VolumeProjection)(nil),                  // 34: podlaw.core.v1.VolumeProjection
+	(*DownwardAPIProjection)(nil),             // 35: podlaw.core.v1.DownwardAPIProjection
+	(*EphemeralVolumeSource)(nil),             // 36: podlaw.core.v1.EphemeralVolumeSource
+	(*PersistentVolumeClaimTemplate)(nil),     // 37: podlaw.core.v1.PersistentVolumeClaimTemplate
+	(*PodOS)(nil),                             // 38: podlaw.core.v1.PodOS
+	(*Toleration)(nil),                        // 39: podlaw.core.v1.Toleration
+	(*PodSchedulingGate)(nil),                 // 40: podlaw.core.v1.PodSchedulingGate
+	(*PodResourceClaim)(nil),                  // 41: podlaw.core.v1.PodResourceClaim
+	(*PodStatus)(nil),                         // 42: podlaw.core.v1.PodStatus
+	(*PodCondition)(nil),                      // 43: podlaw.core.v1.PodCondition
+	(*ContainerStatus)(nil),                   // 44: podlaw.core.v1.ContainerStatus
+	(*ContainerState)(nil),                    // 45: podlaw.core.v1.ContainerState
+	(*ContainerStateWaiting)(nil),             // 46: podlaw.core.v1.ContainerStateWaiting
+	(*ContainerStateRunning)(nil),             // 47: podlaw.core.v1.ContainerStateRunning
+	(*ContainerStateTerminated)(nil),          // 48: podlaw.core.v1.ContainerStateTerminated
+	(*PersistentVolumeClaim)(nil),             // 49: podlaw.core.v1.PersistentVolumeClaim
+	(*PersistentVolumeClaimSpec)(nil),         // 50: podlaw.core.v1.PersistentVolumeClaimSpec
+	(*TypedObjectReference)(nil),              // 51: podlaw.core.v1.TypedObjectReference
+	(*VolumeResourceRequirements)(nil),        // 52: podlaw.core.v1.VolumeResourceRequirements
+	(*PersistentVolumeClaimStatus)(nil),       // 53: podlaw.core.v1.PersistentVolumeClaimStatus
+	(*ModifyVolumeStatus)(nil),                // 54: podlaw.core.v1.ModifyVolumeStatus
+	(*PersistentVolumeClaimCondition)(nil),    // 55: podlaw.core.v1.PersistentVolumeClaimCondition
+	(*LimitRange)(nil),                        // 56: podlaw.core.v1.LimitRange
+	(*LimitRangeSpec)(nil),                    // 57: podlaw.core.v1.LimitRangeSpec
+	(*LimitRangeItem)(nil),                    // 58: podlaw.core.v1.LimitRangeItem
+	(*Node)(nil),                              // 59: podlaw.core.v1.Node
+	(*NodeSpec)(nil),                          // 60: podlaw.core.v1.NodeSpec
+	(*Taint)(nil),                             // 61: podlaw.core.v1.Taint
+	(*NodeStatus)(nil),                        // 62: podlaw.core.v1.NodeStatus
+	(*NodeCondition)(nil),                     // 63: podlaw.core.v1.NodeCondition
+	(*NodeSystemInfo)(nil),                    // 64: podlaw.core.v1.NodeSystemInfo
+	nil,                                       // 65: podlaw.core.v1.ObjectMeta.LabelsEntry
+	nil,                                       // 66: podlaw.core.v1.ObjectMeta.AnnotationsEntry
+	nil,                                       // 67: podlaw.core.v1.PodSpec.NodeSelectorEntry
+	nil,                                       // 68: podlaw.core.v1.PodSpec.OverheadEntry
+	nil,                                       // 69: podlaw.core.v1.LabelSelector.MatchLabelsEntry
+	nil,                                       // 70: podlaw.core.v1.ResourceRequirements.LimitsEntry
+	nil,                                       // 71: podlaw.core.v1.ResourceRequirements.RequestsEntry
+	nil,                                       // 72: podlaw.core.v1.PodStatus.AllocatedResourcesEntry
+	nil,                                       // 73: podlaw.core.v1.ContainerStatus.AllocatedResourcesEntry
+	nil,                                       // 74: podlaw.core.v1.VolumeResourceRequirements.LimitsEntry
+	nil,                                       // 75: podlaw.core.v1.VolumeResourceRequirements.RequestsEntry
+	nil,                                       // 76: podlaw.core.v1.PersistentVolumeClaimStatus.CapacityEntry
+	nil,                                       // 77: podlaw.core.v1.PersistentVolumeClaimStatus.AllocatedResourcesEntry
+	nil,                                       // 78: podlaw.core.v1.LimitRangeItem.MaxEntry
+	nil,                                       // 79: podlaw.core.v1.LimitRangeItem.MinEntry
+	nil,                                       // 80: podlaw.core.v1.LimitRangeItem.DefaultEntry
+	nil,                                       // 81: podlaw.core.v1.LimitRangeItem.DefaultRequestEntry
+	nil,                                       // 82: podlaw.core.v1.LimitRangeItem.MaxLimitRequestRatioEntry
+	nil,                                       // 83: podlaw.core.v1.NodeStatus.CapacityEntry
+	nil,                                       // 84: podlaw.core.v1.NodeStatus.AllocatableEntry
 }
 var file_podlaw_core_v1_core_proto_depIdxs = []int32{
 	1,   // 0: podlaw.core.v1.ObjectMeta.creation_timestamp:type_name -> podlaw.core.v1.Time
 	1,   // 1: podlaw.core.v1.ObjectMeta.deletion_timestamp:type_name -> podlaw.core.v1.Time
-	63,  // 2: podlaw.core.v1.ObjectMeta.labels:type_name -> podlaw.core.v1.ObjectMeta.LabelsEntry
-	64,  // 3: podlaw.core.v1.ObjectMeta.annotations:type_name -> podlaw.core.v1.ObjectMeta.AnnotationsEntry
+	65,  // 2: podlaw.core.v1.ObjectMeta.labels:type_name -> podlaw.core.v1.ObjectMeta.LabelsEntry
+	66,  // 3: podlaw.core.v1.ObjectMeta.annotations:type_name -> podlaw.core.v1.ObjectMeta.AnnotationsEntry
 	3,   // 4: podlaw.core.v1.ObjectMeta.owner_references:type_name -> podlaw.core.v1.OwnerReference
 	2,   // 5: podlaw.core.v1.Pod.metadata:type_name -> podlaw.core.v1.ObjectMeta
 	5,   // 6: podlaw.core.v1.Pod.spec:type_name -> podlaw.core.v1.PodSpec
-	40,  // 7: podlaw.core.v1.Pod.status:type_name -> podlaw.core.v1.PodStatus
-	22,  // 8: podlaw.core.v1.PodSpec.volumes:type_name -> podlaw.core.v1.Volume
-	12,  // 9: podlaw.core.v1.PodSpec.containers:type_name -> podlaw.core.v1.Container
-	65,  // 10: podlaw.core.v1.PodSpec.node_selector:type_name -> podlaw.core.v1.PodSpec.NodeSelectorEntry
+	42,  // 7: podlaw.core.v1.Pod.status:type_name -> podlaw.core.v1.PodStatus
+	24,  // 8: podlaw.core.v1.PodSpec.volumes:type_name -> podlaw.core.v1.Volume
+	13,  // 9: podlaw.core.v1.PodSpec.containers:type_name -> podlaw.core.v1.Container
+	67,  // 10: podlaw.core.v1.PodSpec.node_selector:type_name -> podlaw.core.v1.PodSpec.NodeSelectorEntry
 	6,   // 11: podlaw.core.v1.PodSpec.affinity:type_name -> podlaw.core.v1.Affinity
-	12,  // 12: podlaw.core.v1.PodSpec.init_containers:type_name -> podlaw.core.v1.Container
-	37,  // 13: podlaw.core.v1.PodSpec.tolerations:type_name -> podlaw.core.v1.Toleration
-	66,  // 14: podlaw.core.v1.PodSpec.overhead:type_name -> podlaw.core.v1.PodSpec.OverheadEntry
-	14,  // 15: podlaw.core.v1.PodSpec.ephemeral_containers:type_name -> podlaw.core.v1.EphemeralContainer
-	36,  // 16: podlaw.core.v1.PodSpec.os:type_name -> podlaw.core.v1.PodOS
-	38,  // 17: podlaw.core.v1.PodSpec.scheduling_gates:type_name -> podlaw.core.v1.PodSchedulingGate
-	39,  // 18: podlaw.core.v1.PodSpec.resource_claims:type_name -> podlaw.core.v1.PodResourceClaim
-	19,  // 19: podlaw.core.v1.PodSpec.resources:type_name -> podlaw.core.v1.ResourceRequirements
+	13,  // 12: podlaw.core.v1.PodSpec.init_containers:type_name -> podlaw.core.v1.Container
+	39,  // 13: podlaw.core.v1.PodSpec.tolerations:type_name -> podlaw.core.v1.Toleration
+	68,  // 14: podlaw.core.v1.PodSpec.overhead:type_name -> podlaw.core.v1.PodSpec.OverheadEntry
+	16,  // 15: podlaw.core.v1.PodSpec.ephemeral_containers:type_name -> podlaw.core.v1.EphemeralContainer
+	38,  // 16: podlaw.core.v1.PodSpec.os:type_name -> podlaw.core.v1.PodOS
+	40,  // 17: podlaw.core.v1.PodSpec.scheduling_gates:type_name -> podlaw.core.v1.PodSchedulingGate
+	41,  // 18: podlaw.core.v1.PodSpec.resource_claims:type_name -> podlaw.core.v1.PodResourceClaim
+	21,  // 19: podlaw.core.v1.PodSpec.resources:type_name -> podlaw.core.v1.ResourceRequirements
 	7,   // 20: podlaw.core.v1.Affinity.pod_affinity:type_name -> podlaw.core.v1.PodAffinity
 	8,   // 21: podlaw.core.v1.Affinity.pod_anti_affinity:type_name -> podlaw.core.v1.PodAntiAffinity
 	10,  // 22: podlaw.core.v1.PodAffinity.required_during_scheduling_ignored_during_execution:type_name -> podlaw.core.v1.PodAffinityTerm
@@ -4676,104 +4893,107 @@ var file_podlaw_core_v1_core_proto_depIdxs = []int32{
 	10,  // 24: podlaw.core.v1.PodAntiAffinity.required_during_scheduling_ignored_during_execution:type_name -> podlaw.core.v1.PodAffinityTerm
 	9,   // 25: podlaw.core.v1.PodAntiAffinity.preferred_during_scheduling_ignored_during_execution:type_name -> podlaw.core.v1.WeightedPodAffinityTerm
 	10,  // 26: podlaw.core.v1.WeightedPodAffinityTerm.pod_affinity_term:type_name -> podlaw.core.v1.PodAffinityTerm
-	11,  // 27: podlaw.core.v1.PodAffinityTerm.namespace_selector:type_name -> podlaw.core.v1.LabelSelector
-	67,  // 28: podlaw.core.v1.LabelSelector.match_labels:type_name -> podlaw.core.v1.LabelSelector.MatchLabelsEntry
-	16,  // 29: podlaw.core.v1.Container.env:type_name -> podlaw.core.v1.EnvVar
-	19,  // 30: podlaw.core.v1.Container.resources:type_name -> podlaw.core.v1.ResourceRequirements
-	21,  // 31: podlaw.core.v1.Container.resize_policy:type_name -> podlaw.core.v1.ContainerResizePolicy
-	13,  // 32: podlaw.core.v1.Container.volume_mounts:type_name -> podlaw.core.v1.VolumeMount
-	15,  // 33: podlaw.core.v1.EphemeralContainer.ephemeral_container_common:type_name -> podlaw.core.v1.EphemeralContainerCommon
-	16,  // 34: podlaw.core.v1.EphemeralContainerCommon.env:type_name -> podlaw.core.v1.EnvVar
-	19,  // 35: podlaw.core.v1.EphemeralContainerCommon.resources:type_name -> podlaw.core.v1.ResourceRequirements
-	21,  // 36: podlaw.core.v1.EphemeralContainerCommon.resize_policy:type_name -> podlaw.core.v1.ContainerResizePolicy
-	13,  // 37: podlaw.core.v1.EphemeralContainerCommon.volume_mounts:type_name -> podlaw.core.v1.VolumeMount
-	17,  // 38: podlaw.core.v1.EnvVar.value_from:type_name -> podlaw.core.v1.EnvVarSource
-	18,  // 39: podlaw.core.v1.EnvVarSource.resource_field_ref:type_name -> podlaw.core.v1.ResourceFieldSelector
-	0,   // 40: podlaw.core.v1.ResourceFieldSelector.divisor:type_name -> podlaw.core.v1.Quantity
-	68,  // 41: podlaw.core.v1.ResourceRequirements.limits:type_name -> podlaw.core.v1.ResourceRequirements.LimitsEntry
-	69,  // 42: podlaw.core.v1.ResourceRequirements.requests:type_name -> podlaw.core.v1.ResourceRequirements.RequestsEntry
-	20,  // 43: podlaw.core.v1.ResourceRequirements.claims:type_name -> podlaw.core.v1.ResourceClaim
-	23,  // 44: podlaw.core.v1.Volume.volume_source:type_name -> podlaw.core.v1.VolumeSource
-	27,  // 45: podlaw.core.v1.VolumeSource.empty_dir:type_name -> podlaw.core.v1.EmptyDirVolumeSource
-	28,  // 46: podlaw.core.v1.VolumeSource.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaimVolumeSource
-	29,  // 47: podlaw.core.v1.VolumeSource.downward_api:type_name -> podlaw.core.v1.DownwardAPIVolumeSource
-	31,  // 48: podlaw.core.v1.VolumeSource.projected:type_name -> podlaw.core.v1.ProjectedVolumeSource
-	34,  // 49: podlaw.core.v1.VolumeSource.ephemeral:type_name -> podlaw.core.v1.EphemeralVolumeSource
-	24,  // 50: podlaw.core.v1.VolumeSource.host_path:type_name -> podlaw.core.v1.HostPathVolumeSource
-	25,  // 51: podlaw.core.v1.VolumeSource.git_repo:type_name -> podlaw.core.v1.GitRepoVolumeSource
-	26,  // 52: podlaw.core.v1.VolumeSource.config_map:type_name -> podlaw.core.v1.ConfigMapVolumeSource
-	0,   // 53: podlaw.core.v1.EmptyDirVolumeSource.size_limit:type_name -> podlaw.core.v1.Quantity
-	30,  // 54: podlaw.core.v1.DownwardAPIVolumeSource.items:type_name -> podlaw.core.v1.DownwardAPIVolumeFile
-	18,  // 55: podlaw.core.v1.DownwardAPIVolumeFile.resource_field_ref:type_name -> podlaw.core.v1.ResourceFieldSelector
-	32,  // 56: podlaw.core.v1.ProjectedVolumeSource.sources:type_name -> podlaw.core.v1.VolumeProjection
-	33,  // 57: podlaw.core.v1.VolumeProjection.downward_api:type_name -> podlaw.core.v1.DownwardAPIProjection
-	30,  // 58: podlaw.core.v1.DownwardAPIProjection.items:type_name -> podlaw.core.v1.DownwardAPIVolumeFile
-	35,  // 59: podlaw.core.v1.EphemeralVolumeSource.volume_claim_template:type_name -> podlaw.core.v1.PersistentVolumeClaimTemplate
-	2,   // 60: podlaw.core.v1.PersistentVolumeClaimTemplate.metadata:type_name -> podlaw.core.v1.ObjectMeta
-	48,  // 61: podlaw.core.v1.PersistentVolumeClaimTemplate.spec:type_name -> podlaw.core.v1.PersistentVolumeClaimSpec
-	41,  // 62: podlaw.core.v1.PodStatus.conditions:type_name -> podlaw.core.v1.PodCondition
-	42,  // 63: podlaw.core.v1.PodStatus.container_statuses:type_name -> podlaw.core.v1.ContainerStatus
-	42,  // 64: podlaw.core.v1.PodStatus.init_container_statuses:type_name -> podlaw.core.v1.ContainerStatus
-	42,  // 65: podlaw.core.v1.PodStatus.ephemeral_container_statuses:type_name -> podlaw.core.v1.ContainerStatus
-	70,  // 66: podlaw.core.v1.PodStatus.allocated_resources:type_name -> podlaw.core.v1.PodStatus.AllocatedResourcesEntry
-	19,  // 67: podlaw.core.v1.PodStatus.resources:type_name -> podlaw.core.v1.ResourceRequirements
-	43,  // 68: podlaw.core.v1.ContainerStatus.state:type_name -> podlaw.core.v1.ContainerState
-	71,  // 69: podlaw.core.v1.ContainerStatus.allocated_resources:type_name -> podlaw.core.v1.ContainerStatus.AllocatedResourcesEntry
-	19,  // 70: podlaw.core.v1.ContainerStatus.resources:type_name -> podlaw.core.v1.ResourceRequirements
-	44,  // 71: podlaw.core.v1.ContainerState.waiting:type_name -> podlaw.core.v1.ContainerStateWaiting
-	45,  // 72: podlaw.core.v1.ContainerState.running:type_name -> podlaw.core.v1.ContainerStateRunning
-	46,  // 73: podlaw.core.v1.ContainerState.terminated:type_name -> podlaw.core.v1.ContainerStateTerminated
-	1,   // 74: podlaw.core.v1.ContainerStateRunning.started_at:type_name -> podlaw.core.v1.Time
-	2,   // 75: podlaw.core.v1.PersistentVolumeClaim.metadata:type_name -> podlaw.core.v1.ObjectMeta
-	48,  // 76: podlaw.core.v1.PersistentVolumeClaim.spec:type_name -> podlaw.core.v1.PersistentVolumeClaimSpec
-	51,  // 77: podlaw.core.v1.PersistentVolumeClaim.status:type_name -> podlaw.core.v1.PersistentVolumeClaimStatus
-	50,  // 78: podlaw.core.v1.PersistentVolumeClaimSpec.resources:type_name -> podlaw.core.v1.VolumeResourceRequirements
-	49,  // 79: podlaw.core.v1.PersistentVolumeClaimSpec.data_source:type_name -> podlaw.core.v1.TypedObjectReference
-	49,  // 80: podlaw.core.v1.PersistentVolumeClaimSpec.data_source_ref:type_name -> podlaw.core.v1.TypedObjectReference
-	72,  // 81: podlaw.core.v1.VolumeResourceRequirements.limits:type_name -> podlaw.core.v1.VolumeResourceRequirements.LimitsEntry
-	73,  // 82: podlaw.core.v1.VolumeResourceRequirements.requests:type_name -> podlaw.core.v1.VolumeResourceRequirements.RequestsEntry
-	74,  // 83: podlaw.core.v1.PersistentVolumeClaimStatus.capacity:type_name -> podlaw.core.v1.PersistentVolumeClaimStatus.CapacityEntry
-	53,  // 84: podlaw.core.v1.PersistentVolumeClaimStatus.conditions:type_name -> podlaw.core.v1.PersistentVolumeClaimCondition
-	75,  // 85: podlaw.core.v1.PersistentVolumeClaimStatus.allocated_resources:type_name -> podlaw.core.v1.PersistentVolumeClaimStatus.AllocatedResourcesEntry
-	52,  // 86: podlaw.core.v1.PersistentVolumeClaimStatus.modify_volume_status:type_name -> podlaw.core.v1.ModifyVolumeStatus
-	2,   // 87: podlaw.core.v1.LimitRange.metadata:type_name -> podlaw.core.v1.ObjectMeta
-	55,  // 88: podlaw.core.v1.LimitRange.spec:type_name -> podlaw.core.v1.LimitRangeSpec
-	56,  // 89: podlaw.core.v1.LimitRangeSpec.limits:type_name -> podlaw.core.v1.LimitRangeItem
-	76,  // 90: podlaw.core.v1.LimitRangeItem.max:type_name -> podlaw.core.v1.LimitRangeItem.MaxEntry
-	77,  // 91: podlaw.core.v1.LimitRangeItem.min:type_name -> podlaw.core.v1.LimitRangeItem.MinEntry
-	78,  // 92: podlaw.core.v1.LimitRangeItem.default:type_name -> podlaw.core.v1.LimitRangeItem.DefaultEntry
-	79,  // 93: podlaw.core.v1.LimitRangeItem.default_request:type_name -> podlaw.core.v1.LimitRangeItem.DefaultRequestEntry
-	80,  // 94: podlaw.core.v1.LimitRangeItem.max_limit_request_ratio:type_name -> podlaw.core.v1.LimitRangeItem.MaxLimitRequestRatioEntry
-	2,   // 95: podlaw.core.v1.Node.metadata:type_name -> podlaw.core.v1.ObjectMeta
-	58,  // 96: podlaw.core.v1.Node.spec:type_name -> podlaw.core.v1.NodeSpec
-	60,  // 97: podlaw.core.v1.Node.status:type_name -> podlaw.core.v1.NodeStatus
-	59,  // 98: podlaw.core.v1.NodeSpec.taints:type_name -> podlaw.core.v1.Taint
-	81,  // 99: podlaw.core.v1.NodeStatus.capacity:type_name -> podlaw.core.v1.NodeStatus.CapacityEntry
-	82,  // 100: podlaw.core.v1.NodeStatus.allocatable:type_name -> podlaw.core.v1.NodeStatus.AllocatableEntry
-	61,  // 101: podlaw.core.v1.NodeStatus.conditions:type_name -> podlaw.core.v1.NodeCondition
-	62,  // 102: podlaw.core.v1.NodeStatus.node_info:type_name -> podlaw.core.v1.NodeSystemInfo
-	1,   // 103: podlaw.core.v1.NodeCondition.last_transition_time:type_name -> podlaw.core.v1.Time
-	0,   // 104: podlaw.core.v1.PodSpec.OverheadEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 105: podlaw.core.v1.ResourceRequirements.LimitsEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 106: podlaw.core.v1.ResourceRequirements.RequestsEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 107: podlaw.core.v1.PodStatus.AllocatedResourcesEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 108: podlaw.core.v1.ContainerStatus.AllocatedResourcesEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 109: podlaw.core.v1.VolumeResourceRequirements.LimitsEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 110: podlaw.core.v1.VolumeResourceRequirements.RequestsEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 111: podlaw.core.v1.PersistentVolumeClaimStatus.CapacityEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 112: podlaw.core.v1.PersistentVolumeClaimStatus.AllocatedResourcesEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 113: podlaw.core.v1.LimitRangeItem.MaxEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 114: podlaw.core.v1.LimitRangeItem.MinEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 115: podlaw.core.v1.LimitRangeItem.DefaultEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 116: podlaw.core.v1.LimitRangeItem.DefaultRequestEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 117: podlaw.core.v1.LimitRangeItem.MaxLimitRequestRatioEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 118: podlaw.core.v1.NodeStatus.CapacityEntry.value:type_name -> podlaw.core.v1.Quantity
-	0,   // 119: podlaw.core.v1.NodeStatus.AllocatableEntry.value:type_name -> podlaw.core.v1.Quantity
-	120, // [120:120] is the sub-list for method output_type
-	120, // [120:120] is the sub-list for method input_type
-	120, // [120:120] is the sub-list for extension type_name
-	120, // [120:120] is the sub-list for extension extendee
-	0,   // [0:120] is the sub-list for field type_name
+	11,  // 27: podlaw.core.v1.PodAffinityTerm.label_selector:type_name -> podlaw.core.v1.LabelSelector
+	11,  // 28: podlaw.core.v1.PodAffinityTerm.namespace_selector:type_name -> podlaw.core.v1.LabelSelector
+	69,  // 29: podlaw.core.v1.LabelSelector.match_labels:type_name -> podlaw.core.v1.LabelSelector.MatchLabelsEntry
+	12,  // 30: podlaw.core.v1.LabelSelector.match_expressions:type_name -> podlaw.core.v1.LabelSelectorRequirement
+	14,  // 31: podlaw.core.v1.Container.ports:type_name -> podlaw.core.v1.ContainerPort
+	18,  // 32: podlaw.core.v1.Container.env:type_name -> podlaw.core.v1.EnvVar
+	21,  // 33: podlaw.core.v1.Container.resources:type_name -> podlaw.core.v1.ResourceRequirements
+	23,  // 34: podlaw.core.v1.Container.resize_policy:type_name -> podlaw.core.v1.ContainerResizePolicy
+	15,  // 35: podlaw.core.v1.Container.volume_mounts:type_name -> podlaw.core.v1.VolumeMount
+	17,  // 36: podlaw.core.v1.EphemeralContainer.ephemeral_container_common:type_name -> podlaw.core.v1.EphemeralContainerCommon
+	18,  // 37: podlaw.core.v1.EphemeralContainerCommon.env:type_name -> podlaw.core.v1.EnvVar
+	21,  // 38: podlaw.core.v1.EphemeralContainerCommon.resources:type_name -> podlaw.core.v1.ResourceRequirements
+	23,  // 39: podlaw.core.v1.EphemeralContainerCommon.resize_policy:type_name -> podlaw.core.v1.ContainerResizePolicy
+	15,  // 40: podlaw.core.v1.EphemeralContainerCommon.volume_mounts:type_name -> podlaw.core.v1.VolumeMount
+	19,  // 41: podlaw.core.v1.EnvVar.value_from:type_name -> podlaw.core.v1.EnvVarSource
+	20,  // 42: podlaw.core.v1.EnvVarSource.resource_field_ref:type_name -> podlaw.core.v1.ResourceFieldSelector
+	0,   // 43: podlaw.core.v1.ResourceFieldSelector.divisor:type_name -> podlaw.core.v1.Quantity
+	70,  // 44: podlaw.core.v1.ResourceRequirements.limits:type_name -> podlaw.core.v1.ResourceRequirements.LimitsEntry
+	71,  // 45: podlaw.core.v1.ResourceRequirements.requests:type_name -> podlaw.core.v1.ResourceRequirements.RequestsEntry
+	22,  // 46: podlaw.core.v1.ResourceRequirements.claims:type_name -> podlaw.core.v1.ResourceClaim
+	25,  // 47: podlaw.core.v1.Volume.volume_source:type_name -> podlaw.core.v1.VolumeSource
+	29,  // 48: podlaw.core.v1.VolumeSource.empty_dir:type_name -> podlaw.core.v1.EmptyDirVolumeSource
+	30,  // 49: podlaw.core.v1.VolumeSource.persistent_volume_claim:type_name -> podlaw.core.v1.PersistentVolumeClaimVolumeSource
+	31,  // 50: podlaw.core.v1.VolumeSource.downward_api:type_name -> podlaw.core.v1.DownwardAPIVolumeSource
+	33,  // 51: podlaw.core.v1.VolumeSource.projected:type_name -> podlaw.core.v1.ProjectedVolumeSource
+	36,  // 52: podlaw.core.v1.VolumeSource.ephemeral:type_name -> podlaw.core.v1.EphemeralVolumeSource
+	26,  // 53: podlaw.core.v1.VolumeSource.host_path:type_name -> podlaw.core.v1.HostPathVolumeSource
+	27,  // 54: podlaw.core.v1.VolumeSource.git_repo:type_name -> podlaw.core.v1.GitRepoVolumeSource
+	28,  // 55: podlaw.core.v1.VolumeSource.config_map:type_name -> podlaw.core.v1.ConfigMapVolumeSource
+	0,   // 56: podlaw.core.v1.EmptyDirVolumeSource.size_limit:type_name -> podlaw.core.v1.Quantity
+	32,  // 57: podlaw.core.v1.DownwardAPIVolumeSource.items:type_name -> podlaw.core.v1.DownwardAPIVolumeFile
+	20,  // 58: podlaw.core.v1.DownwardAPIVolumeFile.resource_field_ref:type_name -> podlaw.core.v1.ResourceFieldSelector
+	34,  // 59: podlaw.core.v1.ProjectedVolumeSource.sources:type_name -> podlaw.core.v1.VolumeProjection
+	35,  // 60: podlaw.core.v1.VolumeProjection.downward_api:type_name -> podlaw.core.v1.DownwardAPIProjection
+	32,  // 61: podlaw.core.v1.DownwardAPIProjection.items:type_name -> podlaw.core.v1.DownwardAPIVolumeFile
+	37,  // 62: podlaw.core.v1.EphemeralVolumeSource.volume_claim_template:type_name -> podlaw.core.v1.PersistentVolumeClaimTemplate
+	2,   // 63: podlaw.core.v1.PersistentVolumeClaimTemplate.metadata:type_name -> podlaw.core.v1.ObjectMeta
+	50,  // 64: podlaw.core.v1.PersistentVolumeClaimTemplate.spec:type_name -> podlaw.core.v1.PersistentVolumeClaimSpec
+	43,  // 65: podlaw.core.v1.PodStatus.conditions:type_name -> podlaw.core.v1.PodCondition
+	44,  // 66: podlaw.core.v1.PodStatus.container_statuses:type_name -> podlaw.core.v1.ContainerStatus
+	44,  // 67: podlaw.core.v1.PodStatus.init_container_statuses:type_name -> podlaw.core.v1.ContainerStatus
+	44,  // 68: podlaw.core.v1.PodStatus.ephemeral_container_statuses:type_name -> podlaw.core.v1.ContainerStatus
+	72,  // 69: podlaw.core.v1.PodStatus.allocated_resources:type_name -> podlaw.core.v1.PodStatus.AllocatedResourcesEntry
+	21,  // 70: podlaw.core.v1.PodStatus.resources:type_name -> podlaw.core.v1.ResourceRequirements
+	45,  // 71: podlaw.core.v1.ContainerStatus.state:type_name -> podlaw.core.v1.ContainerState
+	73,  // 72: podlaw.core.v1.ContainerStatus.allocated_resources:type_name -> podlaw.core.v1.ContainerStatus.AllocatedResourcesEntry
+	21,  // 73: podlaw.core.v1.ContainerStatus.resources:type_name -> podlaw.core.v1.ResourceRequirements
+	46,  // 74: podlaw.core.v1.ContainerState.waiting:type_name -> podlaw.core.v1.ContainerStateWaiting
+	47,  // 75: podlaw.core.v1.ContainerState.running:type_name -> podlaw.core.v1.ContainerStateRunning
+	48,  // 76: podlaw.core.v1.ContainerState.terminated:type_name -> podlaw.core.v1.ContainerStateTerminated
+	1,   // 77: podlaw.core.v1.ContainerStateRunning.started_at:type_name -> podlaw.core.v1.Time
+	2,   // 78: podlaw.core.v1.PersistentVolumeClaim.metadata:type_name -> podlaw.core.v1.ObjectMeta
+	50,  // 79: podlaw.core.v1.PersistentVolumeClaim.spec:type_name -> podlaw.core.v1.PersistentVolumeClaimSpec
+	53,  // 80: podlaw.core.v1.PersistentVolumeClaim.status:type_name -> podlaw.core.v1.PersistentVolumeClaimStatus
+	52,  // 81: podlaw.core.v1.PersistentVolumeClaimSpec.resources:type_name -> podlaw.core.v1.VolumeResourceRequirements
+	51,  // 82: podlaw.core.v1.PersistentVolumeClaimSpec.data_source:type_name -> podlaw.core.v1.TypedObjectReference
+	51,  // 83: podlaw.core.v1.PersistentVolumeClaimSpec.data_source_ref:type_name -> podlaw.core.v1.TypedObjectReference
+	74,  // 84: podlaw.core.v1.VolumeResourceRequirements.limits:type_name -> podlaw.core.v1.VolumeResourceRequirements.LimitsEntry
+	75,  // 85: podlaw.core.v1.VolumeResourceRequirements.requests:type_name -> podlaw.core.v1.VolumeResourceRequirements.RequestsEntry
+	76,  // 86: podlaw.core.v1.PersistentVolumeClaimStatus.capacity:type_name -> podlaw.core.v1.PersistentVolumeClaimStatus.CapacityEntry
+	55,  // 87: podlaw.core.v1.PersistentVolumeClaimStatus.conditions:type_name -> podlaw.core.v1.PersistentVolumeClaimCondition
+	77,  // 88: podlaw.core.v1.PersistentVolumeClaimStatus.allocated_resources:type_name -> podlaw.core.v1.PersistentVolumeClaimStatus.AllocatedResourcesEntry
+	54,  // 89: podlaw.core.v1.PersistentVolumeClaimStatus.modify_volume_status:type_name -> podlaw.core.v1.ModifyVolumeStatus
+	2,   // 90: podlaw.core.v1.LimitRange.metadata:type_name -> podlaw.core.v1.ObjectMeta
+	57,  // 91: podlaw.core.v1.LimitRange.spec:type_name -> podlaw.core.v1.LimitRangeSpec
+	58,  // 92: podlaw.core.v1.LimitRangeSpec.limits:type_name -> podlaw.core.v1.LimitRangeItem
+	78,  // 93: podlaw.core.v1.LimitRangeItem.max:type_name -> podlaw.core.v1.LimitRangeItem.MaxEntry
+	79,  // 94: podlaw.core.v1.LimitRangeItem.min:type_name -> podlaw.core.v1.LimitRangeItem.MinEntry
+	80,  // 95: podlaw.core.v1.LimitRangeItem.default:type_name -> podlaw.core.v1.LimitRangeItem.DefaultEntry
+	81,  // 96: podlaw.core.v1.LimitRangeItem.default_request:type_name -> podlaw.core.v1.LimitRangeItem.DefaultRequestEntry
+	82,  // 97: podlaw.core.v1.LimitRangeItem.max_limit_request_ratio:type_name -> podlaw.core.v1.LimitRangeItem.MaxLimitRequestRatioEntry
+	2,   // 98: podlaw.core.v1.Node.metadata:type_name -> podlaw.core.v1.ObjectMeta
+	60,  // 99: podlaw.core.v1.Node.spec:type_name -> podlaw.core.v1.NodeSpec
+	62,  // 100: podlaw.core.v1.Node.status:type_name -> podlaw.core.v1.NodeStatus
+	61,  // 101: podlaw.core.v1.NodeSpec.taints:type_name -> podlaw.core.v1.Taint
+	83,  // 102: podlaw.core.v1.NodeStatus.capacity:type_name -> podlaw.core.v1.NodeStatus.CapacityEntry
+	84,  // 103: podlaw.core.v1.NodeStatus.allocatable:type_name -> podlaw.core.v1.NodeStatus.AllocatableEntry
+	63,  // 104: podlaw.core.v1.NodeStatus.conditions:type_name -> podlaw.core.v1.NodeCondition
+	64,  // 105: podlaw.core.v1.NodeStatus.node_info:type_name -> podlaw.core.v1.NodeSystemInfo
+	1,   // 106: podlaw.core.v1.NodeCondition.last_transition_time:type_name -> podlaw.core.v1.Time
+	0,   // 107: podlaw.core.v1.PodSpec.OverheadEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 108: podlaw.core.v1.ResourceRequirements.LimitsEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 109: podlaw.core.v1.ResourceRequirements.RequestsEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 110: podlaw.core.v1.PodStatus.AllocatedResourcesEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 111: podlaw.core.v1.ContainerStatus.AllocatedResourcesEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 112: podlaw.core.v1.VolumeResourceRequirements.LimitsEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 113: podlaw.core.v1.VolumeResourceRequirements.RequestsEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 114: podlaw.core.v1.PersistentVolumeClaimStatus.CapacityEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 115: podlaw.core.v1.PersistentVolumeClaimStatus.AllocatedResourcesEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 116: podlaw.core.v1.LimitRangeItem.MaxEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 117: podlaw.core.v1.LimitRangeItem.MinEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 118: podlaw.core.v1.LimitRangeItem.DefaultEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 119: podlaw.core.v1.LimitRangeItem.DefaultRequestEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 120: podlaw.core.v1.LimitRangeItem.MaxLimitRequestRatioEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 121: podlaw.core.v1.NodeStatus.CapacityEntry.value:type_name -> podlaw.core.v1.Quantity
+	0,   // 122: podlaw.core.v1.NodeStatus.AllocatableEntry.value:type_name -> podlaw.core.v1.Quantity
+	123, // [123:123] is the sub-list for method output_type
+	123, // [123:123] is the sub-list for method input_type
+	123, // [123:123] is the sub-list for extension type_name
+	123, // [123:123] is the sub-list for extension extendee
+	0,   // [0:123] is the sub-list for field type_name
 }
 
 func init() { file_podlaw_core_v1_core_proto_init() }
@@ -4784,21 +5004,21 @@ func file_podlaw_core_v1_core_proto_init() {
 	file_podlaw_core_v1_core_proto_msgTypes[1].OneofWrappers = []any{}
 	file_podlaw_core_v1_core_proto_msgTypes[3].OneofWrappers = []any{}
 	file_podlaw_core_v1_core_proto_msgTypes[5].OneofWrappers = []any{}
-	file_podlaw_core_v1_core_proto_msgTypes[12].OneofWrappers = []any{}
-	file_podlaw_core_v1_core_proto_msgTypes[15].OneofWrappers = []any{}
-	file_podlaw_core_v1_core_proto_msgTypes[37].OneofWrappers = []any{}
+	file_podlaw_core_v1_core_proto_msgTypes[13].OneofWrappers = []any{}
+	file_podlaw_core_v1_core_proto_msgTypes[17].OneofWrappers = []any{}
 	file_podlaw_core_v1_core_proto_msgTypes[39].OneofWrappers = []any{}
-	file_podlaw_core_v1_core_proto_msgTypes[40].OneofWrappers = []any{}
-	file_podlaw_core_v1_core_proto_msgTypes[48].OneofWrappers = []any{}
-	file_podlaw_core_v1_core_proto_msgTypes[49].OneofWrappers = []any{}
+	file_podlaw_core_v1_core_proto_msgTypes[41].OneofWrappers = []any{}
+	file_podlaw_core_v1_core_proto_msgTypes[42].OneofWrappers = []any{}
+	file_podlaw_core_v1_core_proto_msgTypes[50].OneofWrappers = []any{}
 	file_podlaw_core_v1_core_proto_msgTypes[51].OneofWrappers = []any{}
+	file_podlaw_core_v1_core_proto_msgTypes[53].OneofWrappers = []any{}
 	type x struct{}
 	out := protoimpl.TypeBuilder{
 		File: protoimpl.DescBuilder{
 			GoPackagePath: reflect.TypeOf(x{}).PkgPath(),
 			RawDescriptor: unsafe.Slice(unsafe.StringData(file_podlaw_core_v1_core_proto_rawDesc), len(file_podlaw_core_v1_core_proto_rawDesc)),
 			NumEnums:      0,
-			NumMessages:   83,
+			NumMessages:   85,
 			NumExtensions: 0,
 			NumServices:   0,
 		},

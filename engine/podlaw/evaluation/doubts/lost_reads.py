@@ -41,10 +41,16 @@ _SHIPPED_NAMES: Final = ("fieldNames", "metadataNames", "resourcesNames", "specN
 _SHIPPED_EXTRAS: Final = frozenset(
     {
         *("configMapMode", "secretMode", "downwardMode", "projectedMode", "tokenSeconds", "claimMode"),
-        *("nfsReadOnly", "imageReference", "imagePolicy", "hostNetworkText"),
+        *("nfsReadOnly", "imageReference", "imagePolicy", "hostNetworkText", "declaredFeatures"),
     }
 )
-"""Internal facts that a message lacks. The shipped rules then go by its unknown fields, or leave the answer open."""
+"""Internal facts that a message can lack. The shipped rules then go by its unknown fields, or leave the answer open."""
+
+_LATER_FIELDS: Final = frozenset(
+    {"ports", "hostNetwork", "labelSelector", "matchExpressions", "matchLabelKeys", "mismatchLabelKeys"}
+    | {"declaredFeatures"}
+)
+"""A client with an earlier core.proto lacks these fields, so house rules cannot rely on them."""
 
 _NOMINATION: Final = "status.nominatedNodeName"
 """A client with an earlier core.proto lacks this field, so a Pod that does not set it may still be nominated."""
@@ -231,7 +237,7 @@ def _find_lost_facts(
     """Compare a kind of fact with its message, and yield each fact that the message lacks."""
     for fact in filter(_is_sent, schema.kinds[kind].fields.values()):
         element_type = fact.type.of or fact.type
-        field = field_at(descriptor, fact.path)
+        field = field_at(descriptor, fact.path) if _LATER_FIELDS.isdisjoint(fact.path) else None
         nested_message = field and message_in(field)
         name = kind, fact.name
         path = ".".join(prefix + fact.path)
@@ -246,7 +252,7 @@ def _find_lost_facts(
 
 def _is_sent(fact: Field) -> bool:
     """Whether a fact comes from the caller."""
-    if not fact.path or fact.path[0] == "podlaw":
+    if not fact.path or fact.path[0].startswith("podlaw"):
         return False
     lists_field_names = "names" in fact.reading and fact.name in _SHIPPED_NAMES
     return not lists_field_names and not (fact.internal_to and fact.name in _SHIPPED_EXTRAS)
