@@ -12,9 +12,9 @@ from podlaw.messages.requests.typed import UNKNOWN
 RULES: Final = Path(__file__).parents[1] / "rules"
 
 _ONLY_FOR_ADMISSION: Final = frozenset(
-    {"podAffinity", "podAntiAffinity", "downwardAPI", "env", "ephemeralContainers", "ephemeralContainerStatuses"}
+    {"podAffinity", "downwardAPI", "env", "ephemeralContainers", "ephemeralContainerStatuses"}
     | {"image", "imagePullPolicy", "projected", "kubernetes.io/limit-ranger", UNKNOWN}
-    | {"defaultMode", "nfs", "volumeMode"}
+    | {"defaultMode", "nfs", "volumeMode", "preferredDuringSchedulingIgnoredDuringExecution"}
 )
 """The large fields among those that only admission reads. A stored Pod is not admitted again."""
 
@@ -34,7 +34,7 @@ def fields(policy: Policy) -> dict[str, Any]:
     """Return a tree of the keys to keep, by document. Lists have no level of their own; None keeps a whole value."""
     main, node = policy.outline.fact_schema, policy.parts["node"].outline.fact_schema
     read = {
-        "pod": [*_paths(main, "Pod"), *_paths(node, "Pod"), *_paths(main, "WaitingPod")],
+        "pod": [*_paths(main, "Pod"), *_paths(node, "Pod"), *_paths(main, "WaitingPod"), *_paths(main, "Neighbour")],
         "node": [*_paths(main, "Node"), *_paths(node, "Node"), *_paths(main, "CandidateNode")],
         "summary": [*_paths(node, "Summary")],
         "configz": [(("kubeletconfig", *keys), is_whole) for keys, is_whole in _paths(node, "KubeletConfig")],
@@ -49,7 +49,7 @@ def fields(policy: Policy) -> dict[str, Any]:
 def _paths(schema: FactSchema, kind: str) -> Iterator[tuple[Keys, bool]]:
     """Yield the paths of a kind's fields, and whether rules read the whole value or only some fields of it."""
     for field in schema.kinds[kind].fields.values():
-        is_input = field.path and field.path[0] != "podlaw"
+        is_input = field.path and not field.path[0].startswith("podlaw")
         if not is_input or field.only_if_read or "names" in field.reading or _ONLY_FOR_ADMISSION & {*field.path}:
             continue
         element = field.type.of if field.type.name == "list" and field.type.of else field.type

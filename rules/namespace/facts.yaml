@@ -406,6 +406,7 @@ kinds:
       maximums: {type: list of text, path: max, reading: names, about: The resources with a maximum.}
       least: {type: quantities, path: min, about: The minimums.}
       most: {type: quantities, path: max, about: The maximums.}
+      defaultLimits: {type: quantities, path: default, internal: true, about: The default limits.}
       ratios: {type: list of text, path: maxLimitRequestRatio, reading: names, about: The resources with a maximum ratio.}
   # What the rules note and conclude.
   Autoscaler:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: injectors
-version: 0.1.2
+version: 0.2.0
 about: >-
   The well-known webhooks that add containers to a Pod. sidecars.yaml and injector-signs.yaml read the table below, so a further injector
   only needs a row there. The rules here are about a placeholder, which is a container that its injector completes.
@@ -128,6 +128,53 @@ tables:
       requests.memory: {annotation: sidecar.istio.io/proxyMemory, usual: 128Mi}
       limits.cpu: {annotation: sidecar.istio.io/proxyCPULimit, usual: "2"}
       limits.memory: {annotation: sidecar.istio.io/proxyMemoryLimit, usual: 1Gi}
+  sidecarAmounts:
+    about: The annotations that set the request and the limit of a sidecar.
+    by: [amount]
+    gives: {injector: text, resource: text, request: text, limit: text}
+    rows:
+      Istio cpu: {injector: Istio, resource: cpu, request: sidecar.istio.io/proxyCPU, limit: sidecar.istio.io/proxyCPULimit}
+      Istio memory: {injector: Istio, resource: memory, request: sidecar.istio.io/proxyMemory, limit: sidecar.istio.io/proxyMemoryLimit}
+      Linkerd cpu:
+        injector: Linkerd
+        resource: cpu
+        request: config.linkerd.io/proxy-cpu-request
+        limit: config.linkerd.io/proxy-cpu-limit
+      Linkerd memory:
+        injector: Linkerd
+        resource: memory
+        request: config.linkerd.io/proxy-memory-request
+        limit: config.linkerd.io/proxy-memory-limit
+      Consul cpu:
+        injector: Consul
+        resource: cpu
+        request: consul.hashicorp.com/sidecar-proxy-cpu-request
+        limit: consul.hashicorp.com/sidecar-proxy-cpu-limit
+      Consul memory:
+        injector: Consul
+        resource: memory
+        request: consul.hashicorp.com/sidecar-proxy-memory-request
+        limit: consul.hashicorp.com/sidecar-proxy-memory-limit
+      Vault cpu:
+        injector: Vault
+        resource: cpu
+        request: vault.hashicorp.com/agent-requests-cpu
+        limit: vault.hashicorp.com/agent-limits-cpu
+      Vault memory:
+        injector: Vault
+        resource: memory
+        request: vault.hashicorp.com/agent-requests-mem
+        limit: vault.hashicorp.com/agent-limits-mem
+      Dapr cpu:
+        injector: Dapr
+        resource: cpu
+        request: dapr.io/sidecar-cpu-request
+        limit: dapr.io/sidecar-cpu-limit
+      Dapr memory:
+        injector: Dapr
+        resource: memory
+        request: dapr.io/sidecar-memory-request
+        limit: dapr.io/sidecar-memory-limit
 
 define:
   switchesOf:

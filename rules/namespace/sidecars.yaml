@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: sidecars
-version: 0.3.3
+version: 0.4.0
 about: Warns if a webhook will add a container that no manifest shows, and its unknown resources can matter.
 
 rules:
@@ -17,6 +17,9 @@ rules:
     range: >-
       first candidate in pod.appliedRanges where (any bounds in candidate.items
       where bounds.type in ["Container", "Pod"] and bounds.minimums + bounds.maximums + bounds.ratios is not empty)
+    defaulting: >-
+      first candidate in pod.appliedRanges where (any bounds in candidate.items
+      where bounds.type = "Container" and mayExceedDefault(pod, injector, bounds.defaultLimits))
     hasPodLevelResources: pod.resources.requests + pod.resources.limits is not empty
     written: >-
       list of container for container in pod.containers + pod.initContainers where container.name in knownInjectors[injector].containers
@@ -24,6 +27,7 @@ rules:
     risk: >-
       if key is present then message "ResourceQuota {quotaOf(key)} may reject the Pod"
       else if range is present then message "LimitRange {range.name} may reject the Pod"
+      else if defaulting is present then message "its request may be above the default limit of LimitRange {defaulting.name}"
       else if hasPodLevelResources then "the pod-level resources may be too small for it"
       else if (knownInjectors[injector].mayLackRequests otherwise false) and object.scalesOnWholePod
       then message "{object.autoscalerTitle} cannot scale unless it has requests"
@@ -32,7 +36,7 @@ rules:
   warn: "{injector} will add a container that was not checked, and {risk}. `podlaw why --dry-run` asks the cluster"
   explain:
     shownAs: '"open"'
-    topic: if key is present or range is present or hasPodLevelResources then absent else "scaling"
+    topic: if key is present or range is present or defaulting is present or hasPodLevelResources then absent else "scaling"
     isNote: 'if (knownInjectors[injector].isNote otherwise false) or written is not empty then "true" else absent'
   examples:
   - given: {podMetadata: {annotations: {linkerd.io/inject: enabled}}}
@@ -54,6 +58,19 @@ rules:
     - >-
       Linkerd will add a container that was not checked, and the pod-level resources may be too small for it. `podlaw why --dry-run`
       asks the cluster
+  - given:
+      template: {quotaUsage: {}}
+      podMetadata: {annotations: {linkerd.io/inject: enabled, config.linkerd.io/proxy-cpu-request: 251m}}
+      limitRanges.0.spec: {limits: [{type: Container, default: {cpu: 250m}}]}
+    warns:
+    - >-
+      Linkerd will add a container that was not checked, and its request may be above the default limit of LimitRange bounds.
+      `podlaw why --dry-run` asks the cluster
+  - given:
+      template: {quotaUsage: {}}
+      podMetadata: {annotations: {linkerd.io/inject: enabled, config.linkerd.io/proxy-cpu-request: 250m}}
+      limitRanges.0.spec: {limits: [{type: Container, default: {cpu: 250m}}]}
+    silent: true
   - about: pod-level requests must cover those of all containers
     given:
       template: {quotaUsage: {}}
@@ -96,6 +113,26 @@ rules:
 
 internal: true
 define:
+  mayExceedDefault:
+    about: Whether annotations can leave a sidecar with a default limit that is below its request.
+    given: {pod: Template, injector: text, defaults: quantities}
+    is: >-
+      any row in keys of sidecarAmounts where (sidecarAmounts[row].injector otherwise "") = injector
+      and (any name in keys of defaults where name = (sidecarAmounts[row].resource otherwise "") and mayRequestMore(pod, row, defaults[name]))
+  mayRequestMore:
+    about: The same for a row of `sidecarAmounts`. An empty limit, or one of 0, removes the limit that the injector would set.
+    given: {pod: Template, row: text, defaultLimit: quantity}
+    let:
+      request: sidecarAnnotation(pod, row, sidecarAmounts[row].request otherwise "")
+      limit: sidecarAnnotation(pod, row, sidecarAmounts[row].limit otherwise "")
+      removesLimit: limit is present and limit in ["", "0"]
+    is: >-
+      if request is absent then removesLimit
+      else (limit is absent or removesLimit) and (contains(request, "$") or (quantity(request) otherwise 0) > defaultLimit)
+  sidecarAnnotation:
+    about: An annotation of a Pod about its sidecar. Linkerd also takes it from the Namespace.
+    given: {pod: Template, row: text, name: text}
+    is: pod.annotations[name] otherwise (if startsWith(row, "Linkerd") then namespace.annotations[name] else absent)
   scalesOnWholePod:
     about: Whether an autoscaler measures the utilization of whole Pods, for which each container needs a request.
     given: {object: Object}

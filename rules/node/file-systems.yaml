@@ -1,9 +1,10 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: file-systems
-version: 0.1.0
+version: 0.2.0
 about: >-
   Which file systems of a node are separate. The kubelet compares devices (stats.HasDedicatedImageFs), which its
-  summary does not name. Without `diskInfo`, file systems of different capacity count as separate.
+  summary does not name. Without `diskInfo`, file systems count as separate if their capacities differ,
+  or if their free space is far apart.
 
 internal: true
 define:
@@ -15,7 +16,13 @@ define:
     is: diskInfo.containerFs otherwise areSeparate(summary.imageFs, summary.containerFs)
   areSeparate:
     about: >-
-      Whether statistics are of different file systems. Free space and inodes are not evidence: they change between
-      two measurements.
+      Whether statistics are of different file systems. The free space of one changes between two measurements, so it
+      counts only if it differs by more than 1Gi and more than a twentieth of the capacity.
     given: {left: FileSystem, right: FileSystem}
-    is: left.capacity is present and right.capacity is present and left.capacity != right.capacity
+    let:
+      gap: >-
+        if left.available is absent or right.available is absent then 0
+        else larger(left.available, right.available) - smaller(left.available, right.available)
+    is: >-
+      left.capacity is present and right.capacity is present
+      and (left.capacity != right.capacity or gap > larger(left.capacity div 20, 1073741824))

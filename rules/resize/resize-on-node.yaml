@@ -1,16 +1,46 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: resize-on-node
-version: 0.1.0
-about: From 1.36, the PodResizeValidator plugin rejects a resize that the Pod's node can never carry out. Other Pods do not count.
+version: 0.2.0
+about: >-
+  From 1.36, the plugins NodeDeclaredFeatureValidator and PodResizeValidator reject a resize that the Pod's node can never carry
+  out. Other Pods do not count.
 on: [UPDATE/resize]
 for each: {host: "[hostNode]"}  # only for requests with a Node
 
 rules:
+- name: declared features
+  source: nodedeclaredfeatures.validatePodUpdate
+  since: "1.36"
+  let: {names: 'join(undeclaredFeatures(host), ", ")'}
+  when: isResizedOn(host) and names is not empty
+  deny: pod update requires features {names} which are not available on node "{pod.boundNode}"
+  explain:
+    summary: >-
+      message "node {pod.boundNode} does not list {names} in status.declaredFeatures, so it cannot carry out this resize; "
+      + "upgrade its kubelet, or replace the Pod instead"
+  examples:
+  - given:
+      container: {}
+      oldContainer: {}
+      podLevel: {requests: {cpu: 2}}
+      oldPodLevel: {requests: {cpu: 1}}
+      oldPod.spec.nodeName: a
+      hostNode: {metadata: {name: a}}
+    denies: ['pod update requires features InPlacePodLevelResourcesVerticalScaling which are not available on node "a"']
+  - given:
+      container: {}
+      oldContainer: {}
+      podLevel: {requests: {cpu: 2}}
+      oldPodLevel: {requests: {cpu: 1}}
+      oldPod.spec.nodeName: a
+      hostNode: {metadata: {name: a}, status: {declaredFeatures: [InPlacePodLevelResourcesVerticalScaling]}}
+    silent: true
+
 - name: operating system
   source: podresize.validateLinuxNode
   since: "1.36"
   let: {system: 'host.systemLabel otherwise "linux"'}
-  when: isResizedOn(host) and system != "linux"
+  when: isResizedOn(host) and undeclaredFeatures(host) is empty and system != "linux"
   deny: pod resize is only supported on linux nodes, node "{pod.boundNode}" is "{system}"
   explain:
     summary: 'message "node {pod.boundNode} runs {system}, and only a Pod on Linux can be resized; replace the Pod instead"'
@@ -42,7 +72,7 @@ rules:
       list of message "{pod.totalRequests[name] otherwise 0} {name}, but node {pod.boundNode} "
       + message "has {shownAllocatable(offered, name)} allocatable"
       for name in exceeded
-  when: isResizedOn(host) and isLinux and needsAllocatableCheck and exceeded is not empty
+  when: isResizedOn(host) and undeclaredFeatures(host) is empty and isLinux and needsAllocatableCheck and exceeded is not empty
   deny: 'node didn''t have enough allocatable resources: {join(inKubernetesWords, "; ")}'
   explain:
     summary: '"the Pod would request " + join(forPeople, ", and ") + "; request less, or replace the Pod on a larger node"'
@@ -68,6 +98,19 @@ define:
     is: >-
       pod.boundNode is not empty and host.nodeName in ["", pod.boundNode]
       and (differsAt(pod, oldPod, resourceFields) or pod.resizesVolumes)
+  undeclaredFeatures:
+    about: The features that a resize needs and a Node does not declare. Before 1.38, a resize keeps the existing volumes.
+    given: {host: Node}
+    let:
+      resizesInitContainer: >-
+        any container in pod.initContainers
+        where not container.sidecar and (any old in oldPod.initContainers
+        where old.position = container.position and differsAt(container, old, ["resources"]))
+      needed: >-
+        (if differsAt(pod, oldPod, ["spec.resources"]) then ["InPlacePodLevelResourcesVerticalScaling"] else [])
+        + (if resizesInitContainer then ["InPlacePodVerticalScalingInitContainers"] else [])
+        + (if pod.resizesVolumes then ["InPlacePodVerticalScalingMemoryBackedVolumes"] else [])
+    is: list of name for name in needed where name not in host.declaredFeatures
   needsAllocatableCheck:
     about: Whether the requests are compared with the node. From 1.38, that happens only if one of them changes.
     versions:

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: placement
-version: 0.4.1
+version: 0.5.0
 about: >-
   Which Pods count as being on the node, each once, with the QoS class and the priority that the API server stores. A request may
   list Pods of other nodes, duplicates, or the Pod that it asks about.
@@ -66,17 +66,18 @@ rules:
   about: >-
     If the node has this Pod already, it takes that place, and the identity that its author could not write. A manifest alone does
     not show that it runs.
-  source: pod.podStrategy.PrepareForCreate, priority.admitPod
+  source: pod.podStrategy.PrepareForCreate, priority.admitPod, runtimeclass.setScheduling
   let:
     presence: if twinRuns and (twin.presence otherwise "") is empty then "running" else "new"
     uid: if pod.uid is empty then twin.uid else absent
     mirror: if not twinRuns or (twin.mirrorAnnotation otherwise "") is empty then absent else twin.mirrorAnnotation
     priority: pod.priority otherwise (if pod.priorityClassName is empty then twin.writtenPriority else pod.priorityOfClass)
     isDaemon: if (owner.kind otherwise "") = "DaemonSet" then true else absent
+    ofClass: if pod.getsClassSelector and pod.usesRuntimeClass then runtimeClass.addedTolerations otherwise [] else []
   conclude:
     arrival: >-
       Placement(index: twin.position, presence: presence, uid: uid, mirror: mirror, priority: priority,
-      qosClass: qosClass, isDaemon: isDaemon)
+      qosClass: qosClass, isDaemon: isDaemon, addedTolerations: if ofClass is empty then absent else ofClass)
   examples:
   - question: placement
     given: {container: {}}
@@ -89,7 +90,7 @@ rules:
   conclude:
     placements: >-
       Placement(index: other.position, presence: "replaced",
-      uid: absent, mirror: absent, priority: absent, qosClass: absent, isDaemon: absent)
+      uid: absent, mirror: absent, priority: absent, qosClass: absent, isDaemon: absent, addedTolerations: absent)
   keep: each
   examples:
   - question: placement
@@ -133,7 +134,7 @@ rules:
       presence: if isAway then "elsewhere"
       else if other.original is present then "duplicate"
       else absent,
-      uid: absent, mirror: absent, priority: other.priorityOfClass, qosClass: absent, isDaemon: absent)
+      uid: absent, mirror: absent, priority: other.priorityOfClass, qosClass: absent, isDaemon: absent, addedTolerations: absent)
   keep: each
   examples:
   - question: placement

@@ -48,19 +48,29 @@ def test_the_steps_work(podlaw, tmp_path, monkeypatch):
 
 @pytest.mark.long
 def test_each_condition_of_the_table_holds_in_its_example(podlaw, tmp_path):
-    rows = re.findall(r"(?m)^\| (.+) \| `(.+)` \| `(\{.+\})` \|$", PAGE)
+    rows = re.findall(r"(?m)^\| (.+?) \| (?:`(\{.+\})` \| )?`(.+)` \| `(\{.+\})` \|$", PAGE)
     assert len(rows) > 5
     rules = [
         {
             "name": name,
+            **({"for each": yaml.safe_load(loop)} if loop else {}),
             "when": when,
             "deny": "wrong",
             "examples": [{"given": yaml.safe_load(given), "denies": ["wrong"]}],
         }
-        for name, when, given in rows
+        for name, loop, when, given in rows
     ]
     ran = podlaw("rules", "check", house(tmp_path, *rules))
     assert "all are sound" in ran.out
+    assert "second violation" not in ran.out + ran.err
+
+
+def test_a_rule_about_any_container_gets_a_hint(podlaw, tmp_path):
+    when = 'any c in pod.everyContainer where not startsWith(c.image, "corp.example/")'
+    examples = [{"given": {"container": {}}, "denies": ["wrong"]}]
+    ran = podlaw("rules", "check", house(tmp_path, {"name": "a", "when": when, "deny": "wrong", "examples": examples}))
+    assert "an update can add a second violation" in ran.out + ran.err
+    assert "for each: {c: pod.everyContainer}" in ran.out + ran.err
 
 
 def test_every_starter_rule_is_listed():

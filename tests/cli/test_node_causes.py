@@ -155,6 +155,7 @@ def test_without_a_summary_the_node_tells_its_conditions(node, status, condition
 def test_behind_a_pod_of_unknown_usage_the_outcome_is_unknown(node, part, is_measured, status):
     summary = read("volume-in-memory", "summary")
     summary["node"][part]["availableBytes"] = 1
+    summary["node"]["runtime"] = dict.fromkeys(summary["node"]["runtime"], summary["node"]["fs"])  # it has one disk
     next(pod for pod in summary["pods"] if pod["podRef"]["name"] == "db-0")["volume"] = []  # it would free enough
     summary["pods"] = [pod for pod in summary["pods"] if is_measured or pod["podRef"]["name"] not in ("db-0", "s8")]
     ran = node("volume-in-memory", summary=summary)

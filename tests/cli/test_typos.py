@@ -163,7 +163,7 @@ def test_a_mistake_in_an_empty_dir(run, right, typed):
     status, text = run(WITH_LIMITS, FILES | {"pod.yaml": FILES["pod.yaml"].replace(right, typed)})
     assert text.count(f'"{right}"') == 1, text
     assert "✓" not in text
-    assert status == 0, text
+    assert status == (1 if right == "sizeLimit" else 0), text
 
 
 @pytest.mark.parametrize("medium", ["Memory", "HugePages-2Mi", '""'])

@@ -48,7 +48,7 @@ def defaulted_pod():
 @pytest.mark.parametrize("uids", [("", "1", ""), ("1", "", "2")])
 def test_the_cache_tells_a_pod_with_a_uid_from_one_without(rules, facets, uids):
     cache = ResponseCache(100)
-    expected = {"": pb.ADMISSION_ADMITTED, "1": pb.ADMISSION_REJECTED, "2": pb.ADMISSION_REJECTED}
+    expected = {"": pb.ADMISSION_NOT_CHECKED, "1": pb.ADMISSION_REJECTED, "2": pb.ADMISSION_REJECTED}
     for uid in uids:
         request = request_with({"pod": with_metadata(pod(), uid=uid)}, pb.EvaluateRequest(facets=facets))
         assert evaluate(request, rules, None, cache).outcome == expected[uid]
@@ -96,10 +96,11 @@ def test_an_audit_gives_defaults_to_what_is_created_again(podlaw, tmp_path):
     (tmp_path / "all.jsonl").write_text("\n".join(map(json.dumps, objects)))
     folder = house(tmp_path / "house", *CHECKS, defaults=DEFAULTS)
     ran = podlaw("audit", "--rules", folder, "-f", tmp_path / "all.jsonl")
-    assert "defaults/assumed 3" in ran.out, ran
+    assert "3 objects not checked" in ran.out, ran
+    assert "admitted only if a mutating webhook applies" in ran.out
 
 
-@pytest.mark.parametrize(("defaults", "effect"), [(DEFAULTS, "with other details"), ((), "now rejected")])
+@pytest.mark.parametrize(("defaults", "effect"), [(DEFAULTS, "now not checked"), ((), "now rejected")])
 def test_a_diff_gives_defaults_to_what_is_created_again(podlaw, tmp_path, monkeypatch, defaults, effect):
     monkeypatch.setattr("podlaw.cli.commands.rules_diff.counterexamples", lambda *_: ())  # they are tested elsewhere
     objects = with_metadata(pod(), uid="1"), with_metadata(claim(), uid="2")

@@ -22,7 +22,8 @@ def state_with(**fields):
     ("fields", "conditions"),
     [
         ({}, ["MemoryPressure"]),
-        ({"kubelet_config": "{}"}, []),
+        ({"kubelet_config": "{}"}, ["MemoryPressure"]),
+        ({"kubelet_config": "{evictionHard: {}}"}, []),
         ({"kubelet_config": "{}", "fill_in": True}, ["MemoryPressure"]),
         ({"kubelet_config": CONFIGZ_WITHOUT_THRESHOLDS, "fill_in": True}, []),
     ],

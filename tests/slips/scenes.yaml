@@ -258,7 +258,7 @@ scenes:
       namespace.yaml: [{apiVersion: v1, kind: Namespace, metadata: {name: shop, labels: {team: shop}}}]
       priority.yaml: [{apiVersion: scheduling.k8s.io/v1, kind: PriorityClass, metadata: {name: high}, value: 1000, globalDefault: false}]
       runtime.yaml: [{apiVersion: node.k8s.io/v1, kind: RuntimeClass, metadata: {name: sandbox}, handler: sandbox, overhead: {podFixed: {cpu: 100m}},
-        scheduling: {nodeSelector: {pool: sandbox}}}]
+        scheduling: {nodeSelector: {pool: sandbox}, tolerations: [{key: sandbox, operator: Equal, value: gvisor, effect: NoSchedule}]}}]
       storage.yaml:
       - {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: fast, annotations: {storageclass.kubernetes.io/is-default-class: "true"}}, provisioner: example.com/disk}
   node:

@@ -17,7 +17,7 @@ from tests.builders import GI, MI
 OF_NODE = ("node", "pods", "summary", "kubelet_config")
 LISTS = ("limit_ranges", "resource_quotas")
 NO_FILES = ("user", "time", "assumed_usage")
-UNKNOWN_FIELD = "fields/unknown-field-of-a-container"
+UNKNOWN_FIELDS = ("fields/unknown-field-of-a-container", "manifest/unknown-field")
 """The one intended effect of an unknown field: kubectl rejects it, and a warning says so."""
 STUCK_RESIZE = "status/resize-stuck"
 """The one intended effect of a status: a warning repeats that the resize is stuck."""
@@ -129,7 +129,7 @@ def _reply(outcome: str, verdict: dict[str, Any]) -> Reply:
 
 def _comparable(value: Any) -> Any:
     if isinstance(value, list):
-        intended = UNKNOWN_FIELD, STUCK_RESIZE
+        intended = *UNKNOWN_FIELDS, STUCK_RESIZE
         return [_comparable(item) for item in value if not (isinstance(item, dict) and item.get("name") in intended)]
     if not isinstance(value, dict):
         return value

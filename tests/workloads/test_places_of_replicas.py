@@ -119,8 +119,8 @@ PREFERRED = {
     "preferredDuringSchedulingIgnoredDuringExecution": [{"weight": 1, "podAffinityTerm": {"topologyKey": "a"}}]
 }
 LEFT_OUT = [
-    (with_port({"containerPort": 80, "hostPort": 80}), "host ports"),
-    (with_port({"containerPort": 80}, hostNetwork=True), "host ports"),
+    (with_port({"containerPort": 80, "hostPort": 80}), "host ports of other new Pods"),
+    (with_port({"containerPort": 80}, hostNetwork=True), "host ports of other new Pods"),
     (workload("1", topologySpreadConstraints=spread("DoNotSchedule")), "spread constraints"),
     (with_port({"containerPort": 80, "hostPort": 0}), ""),
     (workload("1", topologySpreadConstraints=spread("ScheduleAnyway"), affinity={"podAntiAffinity": PREFERRED}), ""),

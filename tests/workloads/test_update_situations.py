@@ -42,4 +42,4 @@ def test_a_finished_update_gets_a_tick(podlaw, name):
 def test_the_anti_affinity_that_stopped_an_update_is_named(podlaw):
     status, text = evaluate(podlaw, "one-pod-for-each-node")
     assert status == 0
-    assert "all replicas would fit, the first on node dep-anti-a, with anti-affinity left out" in text
+    assert "the first on node dep-anti-a, with anti-affinity among replicas and across nodes left out" in text

@@ -18,6 +18,7 @@ from podlaw.manifests.objects.stored_pods import is_exported_pod, last_applied
 from podlaw.manifests.objects.workloads import subjects_of
 from podlaw.manifests.problems.notices import Notice
 from podlaw.manifests.problems.variables import known_part
+from podlaw.manifests.units.classes import STORAGE_CLASS, storage_class_of
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.state import ClusterState, Previous, is_surrounding
 from podlaw.manifests.units.subjects import LIMITING, POD, QUOTA, Subject
@@ -158,7 +159,10 @@ def as_update(answer: Answer, unit: Documents, ask: Ask) -> tuple[Answer, list[s
 def _update_request(subject: Subject, previous: Previous, state: ClusterState, kubernetes: str) -> pb.EvaluateRequest:
     settings = pb.EvaluateRequest(kubernetes=kubernetes, operation=pb.OPERATION_UPDATE, advice=True)
     settings.old_object.manifest = encode(previous.value)
-    request = request_for(subject, state.inputs_for(replace(subject, may_exist=False)), settings)
+    inputs = state.inputs_for(replace(subject, may_exist=False))
+    if storage_class := state.surroundings.get((STORAGE_CLASS, storage_class_of(previous.value))):
+        inputs["defaultStorageClass"] = storage_class  # it decides whether a claim can grow
+    request = request_for(subject, inputs, settings)
     if is_unchanged(subject, state):
         request.ClearField("limit_ranges")  # kubectl sends nothing that they could reject
     return request

@@ -3,6 +3,7 @@
 Kubernetes does not know house rules, so a cluster gets these values only from a mutating webhook.
 
 podlaw therefore evaluates the object a second time, without them, and warns if the object is then rejected.
+The topic of that warning leaves the object "not checked".
 """
 
 from collections.abc import Sequence
@@ -15,9 +16,6 @@ ASSUMED = RuleReference("defaults", "", "assumed", 0, "", 0, house=True)
 
 MUTATIONS = "mutations"
 """The input that tells the shipped rules that house rules set a value."""
-
-HOUSE_DENIAL = "houseDenial"
-"""A key of the warning's explanation: the message with which a house rule rejects the object without the values."""
 
 
 def lacks_house_values(request: Request) -> bool:
@@ -41,5 +39,5 @@ def assumed_defaults(rules: Sequence[RuleReference], rejection: Finding) -> Find
     otherwise = "; without it, a house rule says: " if rejection.rule.house else "; without it: "
     text = f"admitted only if a mutating webhook applies {names}{otherwise}{rejection.message}"
     rule = replace(ASSUMED, file=rules[0].file, line=rules[0].line)
-    explanation = {HOUSE_DENIAL: rejection.message} if rejection.rule.house else {}
-    return new_warning(text, rule, explanation, stage=rejection.stage)
+    remedy = "Set the value in the object, or write `defaults are applied: true` once that webhook runs"
+    return new_warning(text, rule, {"topic": "doubt", "remedy": remedy}, stage=rejection.stage)

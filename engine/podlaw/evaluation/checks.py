@@ -12,6 +12,7 @@ from podlaw.evaluation.doubts import (
     placeholder_containers,
     possible_rejections,
     suspect_constraints,
+    unknown_fields,
     unknown_requests,
     unread_input,
 )
@@ -36,6 +37,7 @@ ABOUT_REQUEST: Final = (
     suspect_constraints.check_constraints,
     lost_reads.check_typed_objects,
     unread_input.check_object_on_node,
+    unknown_fields.check_pod,
     as_new.check_update,
 )
 """In step 5, for a response with a verdict. They run for each call, and see the whole request."""

@@ -129,7 +129,7 @@ examples of:
   - about: logs take less than a quarter of the limit
     given: {message: 'Container app exceeded its local ephemeral storage limit "201Mi". ', app: {}}
     concludes:
-      fixSteps: ['log less, write files such as those in /tmp to an emptyDir or a persistent volume, or try a higher limit.']
+      fixSteps: ['log less, write files such as those in /tmp to a persistent volume, or try a higher limit.']
   - about: a resize cannot change ephemeral-storage, so the LimitRange has changed
     given:
       message: 'Container app exceeded its local ephemeral storage limit "5Mi". '
@@ -152,6 +152,6 @@ examples of:
     concludes:
       fixSteps:
       - >-
-        log less, write files such as those in /tmp to an emptyDir or a persistent volume, or try a higher limit. Logs grow to 2Mi for each
+        log less, write files such as those in /tmp to a persistent volume, or try a higher limit. Logs grow to 2Mi for each
         container before rotation deletes any (the kubelet's containerLogMaxSize and containerLogMaxFiles).
       proposals: [{purpose: trial, holder: container app, field: limits.ephemeral-storage, at: '', old: 5Mi, new: 10Mi}]

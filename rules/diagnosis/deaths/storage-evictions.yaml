@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: storage-evictions
-version: 0.5.0
+version: 0.6.0
 about: Why one of the three checks of local storage evicted a Pod, and what prevents it. Their messages name no usage.
 let:
   # The kubelet puts names and limits in quotes. After a split at the quotes, they are the parts 1 and 3.
@@ -170,7 +170,7 @@ rules:
       [message "The logs and the writable layer of container {name} grew beyond its ephemeral-storage limit of {limitText}{limitOrigin}.
       Volumes do not count for this check, and the kubelet does not report how much it was."]
     fixSteps: >-
-      ["log less, write files such as those in /tmp to an emptyDir or a persistent volume, or try a higher limit."
+      ["log less, write files such as those in /tmp to a persistent volume, or try a higher limit."
       + remarkOnLogs(limit, 1)] + requestSteps(changes)
     proposals: changes
   examples:
@@ -189,7 +189,7 @@ rules:
         bounds). Volumes do not count for this check, and the kubelet does not report how much it was.
       fixSteps:
       - >-
-        log less, write files such as those in /tmp to an emptyDir or a persistent volume, or try a higher limit. Logs grow to 50Mi for each
+        log less, write files such as those in /tmp to a persistent volume, or try a higher limit. Logs grow to 50Mi for each
         container before rotation deletes any, by default (the kubelet's containerLogMaxSize and containerLogMaxFiles).
       proposals: [{purpose: trial, holder: container app, field: limits.ephemeral-storage, at: '', old: 5Mi, new: 55Mi}]
   - about: the template has no request, so it gets that of the Pod

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: kubelet-admission
-version: 0.3.1
+version: 0.4.0
 about: >-
   Which Pods the kubelet admits while the node is under pressure. MemoryPressure keeps out BestEffort Pods that do not tolerate
   it, and any other condition keeps out all Pods. Static and critical Pods are always admitted.
@@ -47,7 +47,7 @@ define:
     let:
       # An empty effect or key matches every taint. The taint of a condition has no value.
       hasToleration: >-
-        any toleration in pod.tolerations
+        any toleration in pod.tolerations + pod.classTolerations
         where toleration.effect in ["", "NoSchedule"]
         and toleration.key in ["", key]
         and (toleration.operator = "Exists" or (toleration.operator in ["", "Equal"] and toleration.value = ""))

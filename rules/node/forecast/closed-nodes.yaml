@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: closed-nodes
-version: 0.4.0
+version: 0.5.0
 about: >-
   A node with room may still not take a new Pod: it may be cordoned, tainted or not ready. The fit is then unknown, not refused,
   because admission plugins and webhooks can add tolerations that podlaw does not see.
@@ -69,7 +69,9 @@ define:
   toleratesTaint:
     about: Whether a Pod tolerates a taint.
     given: {pod: Pod, taint: Taint}
-    is: (pod.isDaemon and sparesDaemon(taint, pod)) or (any toleration in pod.tolerations where coversTaint(toleration, taint))
+    is: >-
+      (pod.isDaemon and sparesDaemon(taint, pod))
+      or (any toleration in pod.tolerations + pod.classTolerations where coversTaint(toleration, taint))
   coversTaint:
     about: Whether a toleration matches a taint. An empty effect or key matches all, and the default operator is Equal.
     given: {toleration: Toleration, taint: Taint}

@@ -9,7 +9,7 @@ from collections.abc import Container, Iterator, Mapping
 from functools import cached_property
 from typing import Any, Final, NamedTuple
 
-from podlaw.analysis.node_aliases import HOST_NODE, SELECTION_ALIASES
+from podlaw.analysis.node_aliases import HOST_NODE, ORIGINALS
 from podlaw.engine import Policy
 from podlaw.engine.syntax.types import TEXT, Type
 from podlaw.manifests.json_path import at, changed, text_at
@@ -137,8 +137,8 @@ class Masking:
         """Return the root of an input, with the fields of the policy and of all its subpolicies."""
         if (name, has_node) not in self._inputs:
             names = [name, new_input_name(name)]  # an update compares its objects, so both need the same masks
-            if has_node and names[-1] in SELECTION_ALIASES:
-                names.append(SELECTION_ALIASES[names[-1]])
+            if has_node:
+                names += [alias for alias, original in ORIGINALS.items() if original in names]
             fields = {*_TYPE_OF_OBJECT, _NAMESPACE} if name in CONSTRAINT_KINDS else set(_TYPE_OF_OBJECT)
             for schema_index, schema in enumerate(self._schemas):
                 for input_name in names:

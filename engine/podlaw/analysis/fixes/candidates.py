@@ -32,11 +32,17 @@ _REMOVE: Final = ""
 
 
 def forced_changes(trials: Trials) -> AmountValues:
-    """Return the changes that leave no choice: a limit of 4 under a maximum of 2 becomes 2."""
+    """Return the changes that leave no choice: a limit of 4 under a maximum of 2 becomes 2.
+
+    A limit of 0 says nothing about what a container needs, so the search starts without it.
+    """
     changes: AmountValues = {}
+    zero_limits: AmountValues = {}
     requirements = dict.fromkeys(resource_list.requirement for resource_list in trials.resource_lists)
     for finding in trials.rejections(trials.baseline):
         holder, resource = trials.group_of(finding)
+        amounts = [one.amount(resource) for one in trials.resource_lists if holder in (None, one.holder)]
+        zero_limits |= {amount: _REMOVE for amount in amounts if _is_zero_limit(trials, amount)}
         if holder is None or not has_fixed_bound(trials, finding):
             continue
 
@@ -47,7 +53,12 @@ def forced_changes(trials: Trials) -> AmountValues:
         for amount in request_and_limit:
             if bound and amount.path == explanation.get("at"):
                 changes[amount] = bound
-    return changes
+    return changes | zero_limits
+
+
+def _is_zero_limit(trials: Trials, amount: AmountPath) -> bool:
+    """Whether the manifest has an amount, although the rules would call any other value a new limit."""
+    return bool(trials.manifest_value(amount)) and trials.harm(amount, "1").is_new
 
 
 def propose_changes(trials: Trials, rejection: Rejection, changes: AmountValues) -> Iterator[AmountValues]:

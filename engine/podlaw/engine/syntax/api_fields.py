@@ -61,6 +61,12 @@ def fields_of(api_type: str) -> dict[str, ApiField]:
 
 
 @cache
+def field_tree(api_type: str) -> dict[str, Any]:
+    """Return the names of the fields of a type, each with those below it. Any key is valid below an empty entry."""
+    return {name: field_tree(types.innermost(field.type).name) for name, field in fields_of(api_type).items()}
+
+
+@cache
 def _parse(entry: str) -> ApiField:
     declared, _, default = entry.partition(" = ")
     words = declared.removeprefix("optional ").removeprefix("required ")

@@ -24,6 +24,7 @@ from podlaw.manifests.units.classes import limited_storage_classes
 from podlaw.manifests.units.subjects import without_usage
 from podlaw.messages.responses.findings import finding_message
 from podlaw.messages.responses.outcome import CAUSE, settle_outcome
+from podlaw.messages.responses.topics import TOPIC, FindingTopic
 from podlaw.v1 import policy_pb2 as pb
 
 _OLD_OBJECTS: Final = {"pod": "oldPod", "persistentVolumeClaim": "oldPersistentVolumeClaim"}
@@ -44,7 +45,7 @@ def check_admission(call: Call, _: pb.EvaluateResponse) -> Iterator[Doubt]:
     policy, signs = call.policy, call.injector_signs
     if not (verdict.findings or signs or "resourceQuotas" in request.inputs) or verdict.is_rejected:  # as in most calls
         return
-    reasons = list(_describe_invalid_types(verdict.findings, request))
+    reasons = [*_describe_invalid_types(verdict.findings, request), *_describe_doubts(verdict.findings)]
 
     # The other checks assume that each quota has its status by now.
     enforced_request = _with_quota_statuses(policy, request)
@@ -64,6 +65,14 @@ def check_admission(call: Call, _: pb.EvaluateResponse) -> Iterator[Doubt]:
     for cause, text in dict.fromkeys(reasons):
         finding = new_warning(text, NOT_CHECKED, {CAUSE: cause}, root=judged_input(policy, request))
         yield Doubt(finding_message(finding), Claim.ADMISSION)
+
+
+def _describe_doubts(warnings: Iterable[Finding]) -> Iterator[_Reason]:
+    """Yield a reason for each warning whose rule says that a cluster may reject the object."""
+    for warning in warnings:
+        if warning.explanation.get(TOPIC) == FindingTopic.DOUBT:
+            remedy = warning.explanation.get("remedy")
+            yield _Reason(warning.name, f"{warning.summary}. {remedy}" if remedy else warning.summary)
 
 
 def _describe_invalid_types(warnings: Iterable[Finding], request: Request) -> Iterator[_Reason]:

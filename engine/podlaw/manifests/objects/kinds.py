@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from fnmatch import fnmatchcase
 from functools import cache, lru_cache
 from pathlib import Path
-from typing import Any
+from typing import Any, Final
 
 import yaml
 
@@ -15,8 +15,11 @@ from podlaw.engine.cache import Cache
 from podlaw.engine.caching.keys import kinds_key
 from podlaw.engine.syntax.rule_files import shipped_folder
 from podlaw.engine.values.versions import version_number
+from podlaw.engine.values.wording import closest
 from podlaw.manifests.json_path import at, set_nested, steps_of, text_at
 from podlaw.manifests.units.subjects import LIMITING
+
+_AMOUNT_FIELD_SIMILARITY: Final = 0.8
 
 
 def group_of(api_version: str) -> str:
@@ -123,6 +126,12 @@ class Kinds:
                 if path[0] in mapping and at(mapping, path):
                     return True
         return False
+
+    def may_hide_amounts(self, name: str, value: Any) -> bool:
+        """Whether an unknown field of a Pod was probably meant to be one of the ``amountFields``, or contains one."""
+        known = self._join_lists("amountFields")
+        has_known_field = any(mapping.get(key) for mapping in _walk_mappings(value) for key in known)
+        return has_known_field or bool(value and closest(name, known, _AMOUNT_FIELD_SIMILARITY))
 
     def has_amounts(self, value: Any) -> bool:
         """Whether any data has an amount such as ``limits.cpu``, at any depth. ``variables.py`` explains the roles."""

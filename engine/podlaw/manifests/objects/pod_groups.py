@@ -16,6 +16,7 @@ from podlaw.manifests.json_path import (
     ShapeError,
     Steps,
     at,
+    changed,
     items_at,
     object_at,
     objects_at,
@@ -65,6 +66,9 @@ class PodGroup:
             if containers := objects_at(template, "spec", key):
                 spec = template["spec"] | {key: list(_fill_defaults(containers, defaults))}
                 template = template | {"spec": spec}
+        for name in self.entry.get("ownFields", ()):
+            if at(template, ("spec", name)) is not None:
+                template = changed(template, ("spec", name), None)
         return template
 
     def number(self, key: str) -> int | None:

@@ -22,6 +22,7 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field, replace
 from typing import Any, Final
 
+from podlaw.engine.syntax.api_fields import fields_of
 from podlaw.manifests.json_path import ShapeError, at, changed, checked_at, object_at, objects_at, text_at
 from podlaw.manifests.objects.kinds import Kinds, ObjectKind, shipped_kinds
 from podlaw.manifests.objects.names import UNSCHEDULED
@@ -129,6 +130,7 @@ def _create_pod_and_claims(
     pod_name = controlled.names.get("name", f"{name}-0")
     claims = _create_claims(workload, group, pod_name) if group.keys("claims") else []
     pod = {
+        **_select_unknown(template, "Pod"),
         "apiVersion": "v1",
         "kind": POD,
         "metadata": _create_metadata(template, controlled, workload),
@@ -191,6 +193,7 @@ def _create_metadata(template: dict[str, Any], controlled: Controlled, owner: Su
     if not isinstance(written, dict):
         raise ShapeError("the metadata of the template is not an object")
     inherited = {key: written[key] for key in ("labels", "annotations", "finalizers") if key in written}
+    inherited |= _select_unknown(written, "ObjectMeta")
     _extend_metadata(inherited, "labels", controlled.labels)
     _extend_metadata(inherited, "annotations", controlled.annotations)
 
@@ -206,6 +209,11 @@ def _create_metadata(template: dict[str, Any], controlled: Controlled, owner: Su
         "blockOwnerDeletion": True,
     }
     return {**controlled.names, "namespace": owner.namespace, "ownerReferences": [reference], **inherited}
+
+
+def _select_unknown(fields: dict[str, Any], api_type: str) -> dict[str, Any]:
+    """Return the fields that Kubernetes lacks. The Pod of a template keeps them, so that they get their warnings."""
+    return {name: value for name, value in fields.items() if name not in fields_of(api_type)}
 
 
 def _extend_metadata(metadata: dict[str, Any], key: str, added: Any) -> None:

@@ -61,7 +61,7 @@ def misspellings(kind: ObjectKind, value: dict[str, Any]) -> Iterator[Misspellin
     version = text_at(value, "apiVersion")
     if version and _is_wrong_version(kind, version):
         yield _describe_wrong_version(kind, version)
-    yield from _find_unknown_fields(value, kind.entry.get("fields"), ())
+    yield from find_unknown_fields(value, kind.entry.get("fields"))
 
 
 def _is_wrong_version(kind: ObjectKind, version: str) -> bool:
@@ -79,22 +79,23 @@ def _describe_wrong_version(kind: ObjectKind, version: str) -> Misspelling:
     return Misspelling(API_VERSION, text, ("apiVersion",), kind.name)
 
 
-def _find_unknown_fields(value: Any, fields: Any, path: Steps) -> Iterator[Misspelling]:
-    """Compare a value with the ``fields`` of its kind: a list of names, or a mapping of names to their own fields."""
-    if isinstance(fields, list):
-        fields = dict.fromkeys(map(str, fields))
-    if not isinstance(fields, dict):  # the table allows anything here
+def find_unknown_fields(value: Any, fields: Any, path: Steps = ()) -> Iterator[Misspelling]:
+    """Compare a value with its ``fields``: a list of names, or a mapping of names to their own fields."""
+    if type(fields) is list:
+        fields = dict.fromkeys(fields)
+    if type(fields) is not dict:  # the table allows anything here
         return
 
     if isinstance(value, list):
         for index, item in enumerate(value):
-            yield from _find_unknown_fields(item, fields, (*path, index))
+            yield from find_unknown_fields(item, fields, (*path, index))
     elif isinstance(value, dict):
-        for key, child in value.items():
-            if key in fields:
-                yield from _find_unknown_fields(child, fields[key], (*path, key))
-            else:
-                yield _describe_unknown_field(key, fields, path)
+        for key in value:
+            if key not in fields:
+                if not key.startswith("podlaw"):  # these are our own notes, as in a typed Pod
+                    yield _describe_unknown_field(key, fields, path)
+            elif fields[key]:
+                yield from find_unknown_fields(value[key], fields[key], (*path, key))
 
 
 def _describe_unknown_field(key: str, known_fields: dict[str, Any], parent: Steps) -> Misspelling:

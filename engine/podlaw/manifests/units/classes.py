@@ -6,7 +6,7 @@ The section ``classes`` of ``rules/kinds.yaml`` is the table behind this module.
 from collections.abc import Mapping, Set
 from typing import Any, Final, NamedTuple
 
-from podlaw.manifests.json_path import at, steps_of
+from podlaw.manifests.json_path import at, steps_of, text_at
 from podlaw.manifests.objects.kinds import shipped_kinds
 from podlaw.manifests.units.subjects import CLAIM, POD
 
@@ -87,6 +87,12 @@ def lacks_class(value: Any, kind: str) -> bool:
         and all(at(value, steps_of(path)) is None for path in entry.get("whenAbsent", ()))
         and all(at(value, steps_of(path)) in (None, "") for path in entry.get("whenEmpty", ()))
     )
+
+
+def storage_class_of(claim: Any) -> str:
+    """Return the StorageClass that a claim names; "" if it names none."""
+    names = (text_at(claim, *steps_of(path)) for path in _table_entry(STORAGE_CLASS)["whenAbsent"])
+    return next(filter(None, names), "")
 
 
 def depends_on(quota: Any, kind: str) -> bool:

@@ -48,9 +48,9 @@ def node_inputs(
     return inputs
 
 
-def needs_default_settings(inputs: Container[str], question: str) -> bool:
-    """Whether a request is about eviction thresholds or a cycle of the eviction manager, but has no configuration."""
-    return "kubeletConfig" not in inputs and ("at" in inputs or question == "thresholds")
+def needs_default_settings(inputs: Container[str], question: str, *, is_stored: bool) -> bool:
+    """Whether a request is about thresholds or a cycle of the eviction manager. A stored configuration is complete."""
+    return not (is_stored and "kubeletConfig" in inputs) and ("at" in inputs or question == "thresholds")
 
 
 def _read_options(state: pb.NodeState) -> dict[str, Any]:

@@ -27,7 +27,7 @@ EMBEDDED: Final = frozenset(
 _VOLUME: Final = "podlaw.core.v1.Volume"
 _VOLUME_SOURCE: Final = "volume_source"
 _OMITTED_SOURCE: Final = f"{UNKNOWN} source"
-"""The key that tells a volume whose source was not sent from one that has none."""
+"""The key that tells a volume whose source, or a part of it, was not sent from one that has none."""
 
 _QUANTITY: Final = "podlaw.core.v1.Quantity"
 _TIME: Final = "podlaw.core.v1.Time"
@@ -57,12 +57,17 @@ def to_json(message: Message) -> dict[str, Any]:
             fields.update(embedded)
         elif (converted := _get_reader(field)(value)) is not None:
             fields[field.json_name] = converted
-    if message.DESCRIPTOR.full_name == _VOLUME and not message.HasField(_VOLUME_SOURCE):
-        # Kubernetes always writes this message, even if it is empty. A client leaves it out if it cannot express it.
+    if message.DESCRIPTOR.full_name == _VOLUME and _omits_source(message, fields):
         fields[_OMITTED_SOURCE] = True
     if len(UnknownFieldSet(message)):
         fields[UNKNOWN] = _serialize_unknown(message)
     return fields
+
+
+def _omits_source(volume: Message, fields: dict[str, Any]) -> bool:
+    """Whether a client could not express a source. Kubernetes always writes it, and never leaves these parts empty."""
+    parts = (fields.get("configMap"), fields.get("gitRepo"), *fields.get("projected", {}).get("sources", ()))
+    return not volume.HasField(_VOLUME_SOURCE) or {} in parts
 
 
 def without_unknown(operations: list[dict[str, Any]]) -> list[dict[str, Any]]:

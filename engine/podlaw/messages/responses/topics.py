@@ -41,6 +41,8 @@ class FindingTopic(StrEnum):
     """Finished Jobs or Pods fill a quota."""
     SCALING = "scaling"
     """A sidecar can hinder an autoscaler, but cannot get the Pod rejected."""
+    DOUBT = "doubt"
+    """A cluster may reject the object, so it is not checked. ``engine/house_defaults.py`` uses this word too."""
     NODE_NOTE = "nodeNote"
     """A doubt about a result on a node. Commands print it next to the fit, and it changes no exit status."""
 

@@ -73,7 +73,7 @@ def _build_message(request: Request) -> pb.EvaluateRequest:
     state = {name: value for name, value in request.inputs.items() if name not in written}
     if state.get("metrics") is not None:
         state.pop("summary", None)  # the service derives the summary from the metrics
-    if needs_default_settings(state, request.question) and not state.get("fillIn"):
+    if needs_default_settings(state, request.question, is_stored=True) and not state.get("fillIn"):
         state["kubeletConfig"] = {}  # in a case, only `fillIn` asks for the kubelet's defaults
     if state:
         message.node.CopyFrom(_build_state(state))

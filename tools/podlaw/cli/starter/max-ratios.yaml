@@ -1,5 +1,5 @@
 ruleset: house-max-ratios
-version: 3.0.0
+version: 3.1.0
 about: A container's limit is at most `maxRatios` times its request.
 stage: houseRules
 "on": [CREATE, UPDATE/resize]
@@ -38,10 +38,11 @@ rules:
     ratio: parameters[teamOf(pod.metadata.namespace)].maxRatios[resource]
     limit: pod.podLevelLimits[resource]
     request: pod.podLevelRequests[resource] otherwise 0
-  when: >-
-    limit is present and amount(limit) > amount(request) * amount(ratio)
-    and any container in pod.allContainers
-    where (container.resources.limits[resource] otherwise 0) = 0 and not isExempt(pod.metadata.namespace, container.image)
+    affected: >-
+      list of container for container in pod.allContainers
+      where (container.resources.limits[resource] otherwise 0) = 0 and not isExempt(pod.metadata.namespace, container.image)
+  # The containers are counted, so that an update which adds one makes the violation worse.
+  when: limit is present and amount(limit) > amount(request) * amount(ratio) and size(affected) > 0
   deny: 'the pod-level {resource} limit is {limit}, more than {amount(ratio)} times the request of {request}'
   explain:
     resource: resource

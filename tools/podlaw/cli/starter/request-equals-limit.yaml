@@ -1,5 +1,5 @@
 ruleset: house-request-equals-limit
-version: 3.0.0
+version: 3.1.0
 about: A container's request equals its limit for the resources in `requestEqualsLimit`.
 stage: houseRules
 "on": [CREATE, UPDATE/resize]
@@ -40,10 +40,12 @@ rules:
   let:
     request: pod.podLevelRequests[resource]
     limit: pod.podLevelLimits[resource]
-  # The pod-level amounts are those of each container that has none of its own.
-  when: >-
-    request is present and any container in pod.allContainers
-    where container.resources.requests[resource] = 0 and not isExempt(pod.metadata.namespace, container.image)
+    # The pod-level amounts are those of each container that has none of its own.
+    affected: >-
+      list of container for container in pod.allContainers
+      where container.resources.requests[resource] = 0 and not isExempt(pod.metadata.namespace, container.image)
+  # The containers are counted, so that an update which adds one makes the violation worse.
+  when: request is present and size(affected) > 0
   explain: {resource: resource, at: 'entry("spec.resources.requests", resource)'}
   first:
   - when: limit is absent

@@ -1,0 +1,68 @@
+"""Warns about the fields of a Pod that Kubernetes does not have, and doubts its admission if they can hide amounts.
+
+For example, no rule sees the containers under ``initcontainers``. kubectl rejects that Pod, and once the name is
+corrected, a LimitRange may do so too.
+"""
+
+from collections.abc import Iterator
+from functools import cache
+from itertools import islice
+from typing import Any, Final
+
+import msgspec
+
+from podlaw.engine.syntax.api_fields import field_tree, fields_of
+from podlaw.engine.syntax.types import innermost
+from podlaw.evaluation.doubts.withdrawal import Claim, Doubt
+from podlaw.evaluation.state import Call
+from podlaw.manifests.json_path import at, path_text
+from podlaw.manifests.objects.kinds import shipped_kinds
+from podlaw.manifests.objects.stored_pods import is_stored
+from podlaw.manifests.problems.misspellings import find_unknown_fields
+from podlaw.manifests.units.state import NOT_CHECKED
+from podlaw.messages.responses.outcome import CAUSE, warning_message
+from podlaw.v1 import policy_pb2 as pb
+
+_MAX_FIELDS: Final = 100
+"""The search stops here, so the last field stands for all that may follow."""
+
+
+def check_pod(call: Call, response: pb.EvaluateResponse) -> Iterator[Doubt]:
+    """Yield a warning for each unknown field that no rule has reported, and a doubt for each that can hide amounts."""
+    pod: Any = call.request.inputs.get("pod")
+    if pod is None or _is_regular(pod) or (call.unread and call.unread.field):
+        return
+    for number, unknown in enumerate(islice(find_unknown_fields(pod, field_tree("Pod")), _MAX_FIELDS), 1):
+        value = at(pod, unknown.path)
+        if value is None and number < _MAX_FIELDS:
+            continue
+
+        path = path_text(unknown.path)
+        reported = [finding.name for finding in response.verdict.findings if finding.explanation.at == path]
+        if not reported and not is_stored(pod):  # a stored Pod can come from a later Kubernetes
+            yield Doubt(warning_message(unknown.name, unknown.text, root="pod", explanation={"at": path}))
+        if number == _MAX_FIELDS or shipped_kinds().may_hide_amounts(str(unknown.path[-1]), value):
+            explanation = {"at": path, "more": {CAUSE: reported[0] if reported else unknown.name}}
+            text = f"requests or limits may be hidden in the {unknown.text}"
+            yield Doubt(warning_message(NOT_CHECKED, text, root="pod", explanation=explanation), Claim.ADMISSION)
+            yield Doubt(pb.Finding(field=f"pod.{path}", summary="is an unknown field: correct it"), Claim.ASSURANCES)
+
+
+def _is_regular(pod: Any) -> bool:
+    """Whether a Pod certainly has no unknown field. Every call asks this, and msgspec is much quicker than a search."""
+    try:
+        msgspec.convert(pod, _build_struct("Pod"))
+    except msgspec.ValidationError:
+        return False
+    return True
+
+
+@cache
+def _build_struct(api_type: str) -> Any:
+    """Return a type with the fields of an API type. Each takes an object, or a list of objects."""
+    members = []
+    for name, field in fields_of(api_type).items():
+        inner = innermost(field.type).name
+        struct = _build_struct(inner) if fields_of(inner) else None
+        members.append((name, struct | list[struct] | None if struct else Any, None))  # type: ignore[valid-type]
+    return msgspec.defstruct(api_type, members, forbid_unknown_fields=True, gc=False)
