@@ -110,3 +110,10 @@ def test_an_extension_in_capitals(podlaw, tmp_path, command, name):
     (tmp_path / "limits.yaml").write_text(json.dumps(limit_range(max={"cpu": "1"})))
     (tmp_path / name).write_text(json.dumps(pod(container(limits={"cpu": "2"}))))
     assert podlaw(command, "-f", tmp_path).status == 1
+
+
+def test_a_file_of_other_data_does_not_count(podlaw, tmp_path, monkeypatch):
+    monkeypatch.setattr(documents, "MAX_OBJECTS", 3)
+    (tmp_path / "pod.json").write_text(json.dumps(pod()))
+    (tmp_path / "events.json").write_text('{"kind": "click", "n": 1}\n' * 9)
+    assert podlaw("evaluate", "-f", tmp_path).status == 0

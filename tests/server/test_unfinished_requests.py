@@ -62,7 +62,7 @@ def test_too_many_stalled_calls_end_the_oldest_of_the_same_caller(service, clock
         assert service.codes() == []
         service.call("whole", arrives_after=0)
         await clock.pass_time(0)
-        assert sorted(service.codes()) == [("0", "DEADLINE_EXCEEDED"), ("whole", "OK")]
+        assert sorted(service.codes()) == [("0", "RESOURCE_EXHAUSTED"), ("whole", "OK")]
 
     asyncio.run(scenario())
 

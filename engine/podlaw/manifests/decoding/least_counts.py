@@ -36,7 +36,7 @@ _NO_ENTRY: Final = re.compile(r"[\[{,]\s*+[\]}]")
 _NO_ITEM: Final = re.compile(r"[\[,](?:\s*+[\]}]|[^,\[\]{}:]*+:)")
 """A bracket or comma that the end of a collection follows, or a key."""
 
-_OBJECT: Final = re.compile(rb"""\n(?:--- +)?(?:["']?|\{.{0,100}?\b)kind["']? ?:""", re.DOTALL)
+_OBJECT: Final = re.compile(rb"""\n(?:--- +)?(?:["']?|\{.{0,100}?\b)kind["']? ?:\s*["']?[A-Z]""", re.DOTALL)
 _LIST_KIND: Final = re.compile(rb'kind"? ?: ?"?\w*List\b')
 _YAML_ITEMS: Final = re.compile(rb"\nitems:\r?(?=(?:\n[#\r].*+|\n){0,99}?(\n *- ))(?>(?:\n[- #\r].*|\n){1,1000})+")
 """The items of a list. The group is what each of them begins with."""
