@@ -23,7 +23,7 @@ metadata: {name: web, namespace: shop, creationTimestamp: 2026-01-01T00:00:00Z}
 spec: {containers: [{name: app, image: app, resources: {limits: {cpu: 0.5, memory: 1Gi}}}]}
 """
 WIDE = "{kind: LimitRange, metadata: {name: a}, spec: {limits: [{type: Container, max: {cpu: 2}}]}}"
-NARROW = "{metadata: {name: b, namespace: other}, spec: {limits: [{type: Container, max: {cpu: 400m}}]}}"
+NARROW = "{metadata: {name: b, namespace: shop}, spec: {limits: [{type: Container, max: {cpu: 400m}}]}}"
 MESSAGE = "maximum cpu usage per Container is 400m, but limit is 500m"
 
 

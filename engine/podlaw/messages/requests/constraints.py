@@ -75,5 +75,6 @@ def restore_positions(message: Message, skipped: Sequence[Skipped]) -> None:
         if field.name in ("root", "source"):
             setattr(message, field.name, path_as_sent(value, skipped))
         elif field.message_type and not isinstance(value, Mapping):
-            for part in value if field.is_repeated else [value]:
+            parts = value if field.is_repeated else [value]
+            for part in parts:
                 restore_positions(part, skipped)
