@@ -10,7 +10,7 @@
 from collections.abc import Iterator, Mapping
 from typing import Any, Final, NamedTuple
 
-from podlaw.manifests.json_path import at, text_at
+from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.objects.names import workload_name
 from podlaw.manifests.objects.pod_groups import has_ended
 from podlaw.manifests.objects.stored_pods import (
@@ -98,10 +98,7 @@ def namespace_of(value: Any) -> str:
 
 
 def _has_ephemeral_volumes(pod: dict[str, Any]) -> bool:
-    volumes = at(pod, ("spec", "volumes"))
-    if not isinstance(volumes, list):
-        return False
-    return any(isinstance(volume, dict) and "ephemeral" in volume for volume in volumes)
+    return any(isinstance(volume, dict) and "ephemeral" in volume for volume in items_at(pod, "spec", "volumes"))
 
 
 def _replacement_for(pod: dict[str, Any]) -> Found | Left:

@@ -18,9 +18,9 @@ class Finding:
     rule: str
     reason: str
     count: int
-    namespace: str = ""
+    namespace: str
     """The namespace of the workload, with its cluster if there are several."""
-    is_further: bool = False
+    is_further: bool
     """Whether another finding counts the same Pods."""
 
 
@@ -48,13 +48,11 @@ def findings(tally: Tally, kind: str) -> list[Finding]:
     by_workload: dict[str, dict[str, list[Finding]]] = {}
     for (row_kind, *fields), count in tally.items():
         if row_kind in (kind, f"also {kind}"):
-            source, workload, rule, reason, *namespace = fields
-            finding = Finding(workload, rule, reason, count, "".join(namespace), is_further=row_kind != kind)
+            source, workload, rule, reason, namespace = fields
+            finding = Finding(workload, rule, reason, count, namespace, is_further=row_kind != kind)
             by_workload.setdefault(workload, {}).setdefault(source, []).append(finding)
 
-    counted: list[Finding] = []
-    for by_source in by_workload.values():
-        counted += _of_larger_source(by_source)
+    counted = (finding for by_source in by_workload.values() for finding in _of_larger_source(by_source))
     return sorted(counted, key=_largest_first)
 
 

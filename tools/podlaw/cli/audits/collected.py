@@ -10,13 +10,15 @@ from typing import Any
 
 from podlaw.audit.nodes import Node
 from podlaw.audit.rows import Row
-from podlaw.manifests.units.contents import Documents
+from podlaw.cli.audits.units import Repository
 
 
 @dataclass(frozen=True, slots=True)
 class Inputs:
     """Files with objects, each with the name of its cluster, and what else is known about clusters."""
 
+    repository: Repository
+    """The manifests that are evaluated together, instead of being read from ``files``."""
     files: list[tuple[str, str]] = field(default_factory=list)
     versions: dict[str, str] = field(default_factory=dict)
     """The Kubernetes version of each cluster."""
@@ -29,13 +31,7 @@ class Inputs:
     kubelet_configs: dict[Node, Any] = field(default_factory=dict)
     unit_nodes: dict[str, list[Any]] = field(default_factory=dict)
     """The Nodes of each unit of a repository, including shared ones."""
-    repository: Documents | None = None
-    """The manifests that are evaluated together, instead of being read from ``files``."""
-    upgraded_repository: Documents | None = None
-    """The same for the last side."""
     unit_files: set[str] = field(default_factory=set)
-    """The ``files`` that were exported from its units."""
-    is_pooled: bool = False
-    """Whether the plain files are from several folders that were not divided into units."""
+    """The ``files`` that were exported from the units of the repository."""
     injecting_namespaces: dict[tuple[str, str], Any] = field(default_factory=dict)
     """The Namespaces of live clusters that may ask for a sidecar, by cluster and name."""

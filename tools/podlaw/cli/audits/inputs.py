@@ -24,9 +24,7 @@ def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
     :raises ManifestError: if a file that should have the statistics of a node has none.
     """
     repository = read_repository(options)
-    collected = Inputs(
-        repository=repository.documents, upgraded_repository=repository.upgraded, is_pooled=repository.is_pooled
-    )
+    collected = Inputs(repository)
     rendered = repository.documents or Documents()
     plain_files = find_plain_files(options.filename or (), repository.paths, folder)
 
