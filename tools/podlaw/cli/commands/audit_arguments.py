@@ -22,14 +22,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
             f"--{name}", metavar=metavar, action="extend", nargs="+", type=options.text, default=[], help=what
         )
     options.kubeconfig(parser)
-    parser.add_argument(
-        "-n",
-        "--namespace",
-        metavar="NAME",
-        action=options.StoreGiven,
-        default="",
-        help="read only this namespace of the clusters, and put manifests without a namespace into it",
-    )
+    options.namespace(parser, "read only this namespace of the clusters, and put manifests without a namespace into it")
     parser.add_argument(
         "--rules",
         metavar="DIR",
@@ -47,13 +40,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         help="also check the nodes, using these saved responses of /stats/summary (without files: read them from the "
         "clusters)",
     )
-    parser.add_argument(
-        "--processes",
-        metavar="N",
-        type=options.whole(1, options.MAX_PROCESSES),
-        default=1,
-        help="how many processes to use (default: 1)",
-    )
+    options.processes(parser, default=1)
     parser.add_argument("--ray", metavar="ADDRESS", type=options.text, help="use a Ray cluster: its address, or `auto`")
     options.config(parser)
     options.user(parser)

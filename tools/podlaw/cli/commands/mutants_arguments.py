@@ -22,13 +22,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     )
     parser.add_argument("--only", metavar="RULESET", type=options.text, nargs="+", help="change only these rule sets")
     options.shard(parser, "split the mutants into N parts, and run only part I")
-    parser.add_argument(
-        "--processes",
-        metavar="N",
-        type=options.whole(1, options.MAX_PROCESSES),
-        default=min(os.cpu_count() or 1, _DEFAULT_PROCESSES),
-        help="how many processes to use (default: %(default)d)",
-    )
+    options.processes(parser, default=min(os.cpu_count() or 1, _DEFAULT_PROCESSES))
     parser.add_argument(
         "--least",
         metavar="PERCENT",

@@ -23,7 +23,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     )
     options.context(supplied, "no cluster")
     options.kubeconfig(parser)
-    options.namespace(parser, '"default"; when reading a cluster, all namespaces')
+    what = 'the namespace of objects that have none (default: "default"; when reading a cluster, all namespaces)'
+    options.namespace(parser, what)
     options.kubernetes(parser, "the Kubernetes version (default: 1.35)")
     options.config(parser)
     options.user(parser)

@@ -18,7 +18,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     options.filename(parser, required=False)
     options.cluster(parser)
     where = parser.add_mutually_exclusive_group()
-    options.namespace(where, "that of the context", "the namespace to examine, and that of manifests without one")
+    what = "the namespace to examine, and that of manifests without one (default: that of the context)"
+    options.namespace(where, what)
     where.add_argument("-A", "--all-namespaces", action="store_true", help="read all namespaces")
     parser.add_argument(
         "--dry-run",
