@@ -2,14 +2,13 @@
 
 from collections import Counter
 from collections.abc import Iterable, Iterator, Mapping
-from typing import Literal, NamedTuple
+from typing import Any, Literal, NamedTuple
 
 from podlaw.engine.values.minors import number
 from podlaw.engine.verdict import (
     PARTIAL_LIMITS,
     REPORTING_STAGE,
     UNREADABLE_FIELD,
-    Finding,
     Firing,
     RuleReference,
     Verdict,
@@ -120,7 +119,7 @@ def statements(verdict: Verdict) -> Iterator[Statement]:
     """Break a verdict down into the statements by which it is compared."""
     outcome = f"refused {by_stage(verdict.stage, verdict.code)}" if verdict.is_rejected else "admitted"
     yield Statement("outcome", "outcome", outcome)
-    numbered = rejections((_full_message(finding), finding.rule) for finding in verdict.refusals)
+    numbered = rejections((kubernetes_message(finding), finding.rule) for finding in verdict.refusals)
     messages = (f"{one.field}: {one.message}" if one.field else one.message for one in verdict.refusals)
     yield from (statement._replace(message=message) for statement, message in zip(numbered, messages, strict=True))
     for finding in verdict.warnings:
@@ -153,7 +152,8 @@ def rejections(messages: Iterable[tuple[str, RuleReference | None]]) -> Iterator
         yield Statement("rejection", name, text, rule)
 
 
-def _full_message(finding: Finding) -> str:
+def kubernetes_message(finding: Any) -> str:
+    """Return Kubernetes' message of a ``Finding`` or ``pb.Finding``; for a field error, with the field and its type."""
     return f"{finding.field}: {finding.message} ({finding.type})" if finding.field else finding.message
 
 
@@ -190,7 +190,7 @@ def _collect_effects(verdict: Verdict) -> dict[object, _Effect]:
 
     # A finding is placed where its rule first fired, or last if the trace lacks that rule.
     for finding in verdict.findings:
-        finding_key = finding.name, finding.severity, _full_message(finding), finding.summary
+        finding_key = finding.name, finding.severity, kubernetes_message(finding), finding.summary
         position = first_positions.get(finding.rule, len(verdict.trace))
         effects[finding_key] = _Effect(position, finding.rule)
     return effects

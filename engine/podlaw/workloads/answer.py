@@ -230,6 +230,11 @@ def require_decided(answer: Answer) -> Answer:
     return answer
 
 
+def changes_of(answer: Answer) -> list[pb.Change]:
+    """Return the changes that the findings about an object propose."""
+    return [change for finding in answer.findings for change in finding.changes]
+
+
 def with_changes(subject: Subject, findings: Iterable[pb.Finding]) -> Subject:
     """Return a subject with the changes that findings propose, or the same subject if there are none."""
     value = subject.value

@@ -26,7 +26,7 @@ from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import Subject
 from podlaw.messages.responses.fix_notes import withdraw_fix
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Answer
+from podlaw.workloads.answer import Answer, changes_of
 from podlaw.workloads.places import Field, fill_places
 
 EMPTY_AMOUNT: Final = "manifest/empty-amount"
@@ -65,8 +65,7 @@ class EmptyAmounts:
         """Whether the fix of an object sets a limit where its author has asked for none."""
         subjects = self.subjects.get(key_of(answer.subject, answer.unit), ())
         empty_limits = {path for subject in subjects for path in find_empty_amounts(subject.value) if "limits" in path}
-        changes = (change for finding in answer.findings for change in finding.changes)
-        return any(steps_of(change.path) in empty_limits for change in changes)
+        return any(steps_of(change.path) in empty_limits for change in changes_of(answer))
 
     def make_warnings(self, objects: Iterable[ObjectKey], text: str) -> list[Notice]:
         """Return a warning at each empty amount of some objects. Its name replaces ``{amount}`` in the text."""

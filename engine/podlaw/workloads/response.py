@@ -23,7 +23,7 @@ from podlaw.messages.requests.request import OBJECTS
 from podlaw.messages.requests.request_builder import user_input
 from podlaw.messages.responses.findings import rule_message
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Answer
+from podlaw.workloads.answer import Answer, changes_of
 from podlaw.workloads.changes import Change, Run, compare_runs, run_pipeline
 from podlaw.workloads.local_client import LocalClient
 from podlaw.workloads.outcomes import as_reported, input_warnings
@@ -259,7 +259,9 @@ def _add_edits(results: Sequence[Answer], objects: Sequence[pb.ObjectAnswer]) ->
     """Add to each object the text edits that make its changes; the objects of a file are changed together."""
     by_source: dict[Source, list[tuple[Changes, pb.ObjectAnswer]]] = {}
     for answer, message in zip(results, objects, strict=True):
-        changes = _collect_changes(answer)
+        changes: Changes = {
+            (*answer.subject.path, *steps_of(change.path)): change.after for change in changes_of(answer)
+        }
         if changes and answer.subject.source is not None:
             by_source.setdefault(answer.subject.source, []).append((changes, message))
 
@@ -269,13 +271,3 @@ def _add_edits(results: Sequence[Answer], objects: Sequence[pb.ObjectAnswer]) ->
             for edit in object_edits:
                 place = pb.Place(file=message.place.file, line=edit.line, column=edit.column)
                 message.edits.add(place=place, length=edit.length, text=edit.text)
-
-
-def _collect_changes(answer: Answer) -> Changes:
-    """Return the new values that an answer proposes, by their paths in the file."""
-    changes = {}
-    for finding in answer.findings:
-        for change in finding.changes:
-            path = (*answer.subject.path, *steps_of(change.path))
-            changes[path] = change.after
-    return changes

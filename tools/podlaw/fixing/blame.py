@@ -22,13 +22,13 @@ from podlaw.analysis.fixes.preferences import FixRules
 from podlaw.fixing.dependents import UncheckedDependents
 from podlaw.fixing.guard import FixGuard, Objection
 from podlaw.fixing.harms import Harms, find_harms
-from podlaw.fixing.proposals import Proposal, changes_of, fields_of, files_of
+from podlaw.fixing.proposals import Proposal, fields_of, files_of
 from podlaw.fixing.runs import AnswerKey, Run
 from podlaw.fixing.side_effects import RunDifference, changed_dependent, written_change
 from podlaw.fixing.trials import Trial
 from podlaw.manifests.units.subjects import FieldInFile
 from podlaw.repositories.inputs.drafts import Draft
-from podlaw.workloads.answer import Answer
+from podlaw.workloads.answer import Answer, changes_of
 from podlaw.workloads.places import quota_of
 
 Failures = dict[Proposal, Objection]

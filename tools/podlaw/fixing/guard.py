@@ -18,13 +18,12 @@ from podlaw.engine.values.functions import quantity_of
 from podlaw.fixing.dependents import Dependent
 from podlaw.fixing.files import WritableFiles
 from podlaw.fixing.origins import file_facts
-from podlaw.fixing.proposals import changes_of
 from podlaw.fixing.runs import Run
 from podlaw.manifests.json_path import at, steps_of, text_at
 from podlaw.manifests.units.subjects import LIMIT_RANGE
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.advice import size_of
-from podlaw.workloads.answer import Answer
+from podlaw.workloads.answer import Answer, changes_of
 
 
 class AmountChange(NamedTuple):

@@ -16,14 +16,14 @@ from podlaw.fixing.dependents import UncheckedDependents
 from podlaw.fixing.files import WritableFiles
 from podlaw.fixing.guard import Effect, FixGuard, Judgement, Objection, is_rewritten
 from podlaw.fixing.homes import Homes
-from podlaw.fixing.proposals import Computed, NoProposal, Proposal, changes_of, files_of, proposal_for
+from podlaw.fixing.proposals import Computed, NoProposal, Proposal, files_of, proposal_for
 from podlaw.fixing.runs import AnswerKey, Run
 from podlaw.fixing.trials import Evaluate, Trial, TrialRunner, watch_charts
 from podlaw.manifests.editing.rewriting import RewriteError
 from podlaw.manifests.units.subjects import FieldInFile
 from podlaw.repositories.inputs.drafts import Draft
 from podlaw.workloads.advice import size_of
-from podlaw.workloads.answer import AFTER_ERROR, Answer
+from podlaw.workloads.answer import AFTER_ERROR, Answer, changes_of
 
 _LEFT_TO_USER: Final = Objection(reason="")
 """Has no reason of its own, because ``_explain_objection`` gets that from the rules."""

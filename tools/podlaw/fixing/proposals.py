@@ -16,7 +16,7 @@ from podlaw.repositories.inputs.files import documents_in, real
 from podlaw.repositories.inputs.programs import RenderError
 from podlaw.repositories.renderers.template_literals import with_literal
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Answer
+from podlaw.workloads.answer import Answer, changes_of
 
 
 class FieldChange(NamedTuple):
@@ -36,11 +36,6 @@ class NoProposal(Exception):
 
 class Computed(NoProposal):
     """No single line sets the amount, so the user must not be sent to one."""
-
-
-def changes_of(answer: Answer) -> list[pb.Change]:
-    """Return the changes that the findings about an object propose."""
-    return [change for finding in answer.findings for change in finding.changes]
 
 
 def files_of(*proposals: Proposal) -> frozenset[Path]:

@@ -10,7 +10,6 @@ from functools import cache
 from typing import NamedTuple
 
 from podlaw.analysis.fixes.preferences import FixRules
-from podlaw.fixing.proposals import changes_of
 from podlaw.fixing.runs import AnswerKey, Run
 from podlaw.manifests.json_path import steps_of
 from podlaw.manifests.problems.notices import Notice
@@ -19,7 +18,7 @@ from podlaw.manifests.units.subjects import CLAIM, POD
 from podlaw.messages.responses.topics import NO_ROOM, topic_of
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.advice import size_of
-from podlaw.workloads.answer import Answer
+from podlaw.workloads.answer import Answer, changes_of
 from podlaw.workloads.places import quota_of
 from podlaw.workloads.saved_failures import SAVED_FAILURE
 

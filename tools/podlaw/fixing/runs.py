@@ -41,7 +41,7 @@ class Run:
 
     def __init__(self, documents: Documents, evaluate: EvaluateDocuments) -> None:
         self.documents = documents
-        self.answers = _index_answers(evaluate(_leave_unchanged))
+        self.answers = _index_answers(evaluate(iter))
         self._evaluate = evaluate
 
     def evaluate_as_admitted(self, verdicts: Mapping[AnswerKey, pb.Verdict]) -> dict[AnswerKey, Answer]:
@@ -97,10 +97,6 @@ class Run:
         for key, answer in self.answers.items():
             keys[key.unit, id(answer.subject.source)].append(key)
         return keys
-
-
-def _leave_unchanged(answers: Iterable[Answer]) -> Iterator[Answer]:
-    return iter(answers)
 
 
 def _index_answers(answers: Iterable[Answer]) -> dict[AnswerKey, Answer]:

@@ -8,14 +8,14 @@ from collections.abc import Callable, Iterator
 from typing import Any, Final, NamedTuple
 
 from podlaw.fixing.dependents import Dependent, Impact
-from podlaw.fixing.proposals import FieldChange, changes_of
+from podlaw.fixing.proposals import FieldChange
 from podlaw.fixing.runs import ObjectKey, Run
 from podlaw.manifests.json_path import Steps, at, path_text, steps_of
 from podlaw.manifests.problems.notices import in_unit
 from podlaw.manifests.units.subjects import Subject
 from podlaw.repositories.dividing.units import PLAIN
 from podlaw.repositories.inputs.files import real
-from podlaw.workloads.answer import Answer
+from podlaw.workloads.answer import Answer, changes_of
 
 _RESOURCES: Final = "resources"
 _CHECKSUM: Final = re.compile("[0-9a-f]{32,}")

@@ -6,13 +6,14 @@ from dataclasses import replace
 from functools import partial
 from typing import Final
 
+from podlaw.analysis.comparison import kubernetes_message
 from podlaw.cli.evaluation import client_for, show
 from podlaw.cli.manifest_input import read_manifests
 from podlaw.cli.output.admission_steps import Lines, declared_lines, plain_lines, quota_room_lines, section
 from podlaw.cli.output.admitted_list import choose_sign
 from podlaw.cli.output.amount_table import amount_tables
 from podlaw.cli.output.closing import namespace_advice
-from podlaw.cli.output.conclusions import kubernetes_message, main_conclusions, speaker
+from podlaw.cli.output.conclusions import main_conclusions, speaker
 from podlaw.cli.output.evaluate_text import finding_lines
 from podlaw.cli.output.mistakes import error_lines
 from podlaw.cli.output.on_node import volume_lines

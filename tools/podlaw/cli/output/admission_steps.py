@@ -2,7 +2,7 @@
 
 from collections.abc import Iterable, Iterator, Sequence
 
-from podlaw.cli.output.conclusions import kubernetes_message
+from podlaw.analysis.comparison import kubernetes_message
 from podlaw.cli.output.origins import origin_text
 from podlaw.cli.output.style import Style
 from podlaw.manifests.objects.names import counted

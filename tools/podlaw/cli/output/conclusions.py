@@ -36,8 +36,3 @@ def speaker(finding: pb.Finding) -> str:
     if finding.rule.house:
         return "House rule"
     return "Kubernetes" if finding.severity == pb.SEVERITY_REFUSED else "Message"
-
-
-def kubernetes_message(finding: pb.Finding) -> str:
-    """Return the message of Kubernetes; for a field error, with the field and its type."""
-    return f"{finding.field}: {finding.message} ({finding.type})" if finding.field else finding.message

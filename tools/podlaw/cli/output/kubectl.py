@@ -10,7 +10,7 @@ from podlaw.manifests.json_path import Steps, at, path_text, set_nested, steps_o
 from podlaw.manifests.objects.kinds import group_of, shipped_kinds
 from podlaw.manifests.objects.names import controller_references
 from podlaw.manifests.units.subjects import POD
-from podlaw.workloads.answer import Answer
+from podlaw.workloads.answer import Answer, changes_of
 
 _UID_LABELS: Final = {"labels": dict.fromkeys(("controller-uid", "batch.kubernetes.io/controller-uid"))}
 """A patch that removes the labels which Kubernetes generates for a Job."""
@@ -97,8 +97,7 @@ def _change_tree(answer: Answer) -> dict[Any, Any]:
     For example: ``{"spec": {"containers": {0: {"resources": {"limits": {"cpu": "1"}}}}}}``.
     """
     tree: dict[Any, Any] = {}
-    changes = [change for finding in answer.findings for change in finding.changes]
-    for change in changes:
+    for change in changes_of(answer):
         set_nested(tree, steps_of(change.path), change.after or None)
     return tree
 

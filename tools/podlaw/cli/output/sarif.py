@@ -19,7 +19,6 @@ from podlaw.repositories.inputs.sources import STANDARD_INPUT
 from podlaw.workloads.results import Level, Result
 
 SCHEMA: Final = "https://json.schemastore.org/sarif-2.1.0.json"
-_LEVELS: Final = {Level.REJECTION: "error", Level.WARNING: "warning", Level.NOT_CHECKED: "note", Level.ERROR: "error"}
 _UNKNOWN: Final = ("podlaw cannot tell what Kubernetes does with this input.", "The message says what is missing.")
 _DESCRIPTIONS: Final = {
     Level.REJECTION: (
@@ -58,6 +57,13 @@ def sarif_log(results: Sequence[Result], notes: Iterable[str]) -> str:
     return printable_json(json.dumps({"$schema": SCHEMA, "version": "2.1.0", "runs": [run]}, indent=2)) + "\n"
 
 
+def severity_of(result: Result, *, lowest: str) -> str:
+    """Return "error", "warning", or the word of a format for its ``lowest`` level."""
+    if result.fails or result.level in (Level.REJECTION, Level.ERROR):
+        return "error"
+    return "warning" if result.level is Level.WARNING else lowest
+
+
 def _message(text: str) -> dict[str, str]:
     """Return a text as a message, in which a single brace would begin or end a placeholder."""
     return {"text": text.replace("{", "{{").replace("}", "}}")}
@@ -88,7 +94,7 @@ def _result(result: Result, windows_of: Callable[[str], list[tuple[str, int]]]) 
 
     return {
         "ruleId": notice.name,
-        "level": "error" if result.fails else _LEVELS[result.level],
+        "level": severity_of(result, lowest="note"),
         "message": _message(result.message),
         "locations": [{"physicalLocation": {"artifactLocation": {"uri": _uri(notice.file)}, "region": region}}],
         "partialFingerprints": {"primaryLocationLineHash": fingerprint},
