@@ -52,5 +52,9 @@ def test_all_that_the_shipped_rules_read_is_compared():
         "kind": None,
         "metadata": {"labels": {}, "name": None},
         "spec": {},
-        "status": {"conditions": conditions, "nodeInfo": {}},
+        "status": {
+            "conditions": conditions,
+            "declaredFeatures": None,  # only a resize reads them
+            "nodeInfo": {},
+        },
     }
