@@ -175,7 +175,7 @@ class Connection:
         if code == HTTPStatus.FORBIDDEN and "cannot impersonate" in str(message):
             raise ClusterError(f"{self.name}: {message}")
         if code == HTTPStatus.FORBIDDEN:
-            raise NoReadAccessError(_forbidden(what, rule))
+            raise NoReadAccessError(f"{what}: you have no right to do this. A role with this rule allows it: {rule}")
         if code == HTTPStatus.UNAUTHORIZED:
             raise ClusterError(f"{self.name} does not accept the credentials: {message}")
         raise UnreadableError(f"{what}: {message}")
@@ -289,10 +289,6 @@ def _retry_after(response: Any) -> int | None:
 
 def _in_namespace(what: str, namespace: str) -> str:
     return f"{what} in namespace {namespace}" if namespace else what
-
-
-def _forbidden(what: str, rule: str) -> str:
-    return f"{what}: you have no right to do this. A role with this rule allows it: {rule}"
 
 
 def _rbac_rule(resource: Resource, verb: str, subresource: str = "") -> str:

@@ -97,12 +97,9 @@ def _find_thresholds(value: Any, path: Steps) -> Iterator[Steps]:
     key = path[-1] if path else ""
     if value and (_names_thresholds(key) or _names_thresholds(value)):
         yield path
-    elif isinstance(value, dict):
-        for name, child in value.items():
-            yield from _find_thresholds(child, (*path, name))
-    elif isinstance(value, list):
-        for index, item in enumerate(value):
-            yield from _find_thresholds(item, (*path, index))
+    elif isinstance(value, dict | list):
+        for step, child in value.items() if isinstance(value, dict) else enumerate(value):
+            yield from _find_thresholds(child, (*path, step))
 
 
 def _names_thresholds(value: Any) -> bool:

@@ -65,11 +65,7 @@ class Place:
         namespace = named_namespace or "default"
         kind = kind or text_at(value, "kind")
         stored = _with_namespace(value, namespace)
-        source = self.source
-        if source.is_live:  # an object of a cluster has no file
-            return Subject(
-                kind, stored, str(self), namespace, path=self.path, has_guessed_namespace=not named_namespace
-            )
+        source = None if self.source.is_live else self.source  # an object of a cluster has no file
         return Subject(
             kind,
             stored,
@@ -77,8 +73,8 @@ class Place:
             namespace,
             source=source,
             path=self.path,
-            file=source.label,
-            line=self.line,
+            file=source.label if source else "",
+            line=self.line if source else 0,
             has_guessed_namespace=not named_namespace,
         )
 

@@ -76,7 +76,9 @@ class FluxClusters:
     """The clusters that Flux runs in. ``names`` is empty unless there are several."""
 
     def __init__(self, links: Iterable[Link]) -> None:
-        self._links = _group_by_source(links)
+        self._links: dict[Path, list[Link]] = {}
+        for link in links:
+            self._links.setdefault(link.source, []).append(link)
         descendants = {source: _find_descendants(source, self._links) for source in self._links}
         roots = _find_roots(descendants)
 
@@ -131,13 +133,6 @@ class FluxClusters:
 
 
 # Following deployers
-
-
-def _group_by_source(links: Iterable[Link]) -> _LinksBySource:
-    by_source = defaultdict(list)
-    for link in links:
-        by_source[link.source].append(link)
-    return dict(by_source)
 
 
 def _find_descendants(source: Path, links: _LinksBySource) -> set[Path]:
@@ -271,11 +266,7 @@ def _find_folders_with_same_roots(links: Iterable[Link]) -> set[Path]:
             if path != link.target.top:
                 holders[link.key, path.parent].add(path)
 
-    found: set[Path] = set()
-    for siblings in holders.values():
-        if len(siblings) > 1:
-            found |= siblings
-    return found
+    return {path for siblings in holders.values() if len(siblings) > 1 for path in siblings}
 
 
 def _list_enclosing_paths(link: Link) -> list[Path]:

@@ -6,7 +6,7 @@ from pathlib import Path
 from string import ascii_letters
 from typing import Any, Final, NamedTuple
 
-from podlaw.manifests.json_path import Steps, at, items_at
+from podlaw.manifests.json_path import Steps, at, items_at, leaves
 from podlaw.manifests.units.subjects import FieldInFile
 from podlaw.repositories.inputs.files import Files, documents_in
 
@@ -109,14 +109,13 @@ def _referenced_paths(template: str, rest: Steps) -> set[Steps]:
 
 def _scalars(values: Any) -> Iterator[tuple[Steps, Steps, str]]:
     """Yield the path, the inner path and the text of each scalar. Only YAML inside a string has inner paths."""
-    for steps in all_paths(values):
-        value = at(values, steps)
+    for steps, value in leaves(values):
         if isinstance(value, str) and ":" in value and "\n" in value:
             documents = [document.value for document in documents_in(value.encode(errors="replace"))]
             for inner, deeper, text in _scalars(documents):
                 if len(inner) > 1 and not deeper:  # neither a whole document, nor in yet another text
                     yield steps, inner, text
-        elif not isinstance(value, dict | list):
+        else:
             yield steps, (), str(value)
 
 

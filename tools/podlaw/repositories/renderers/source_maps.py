@@ -136,12 +136,7 @@ def locate_key(data: bytes, path: FieldPath) -> tuple[int, int]:
 
 def find_place(trace: Callable[[FieldPath], FieldInFile | None], rendered: Any, field: FieldPath) -> FieldInFile | None:
     """Return the first of :func:`find_places`, for a ``trace`` that finds one place at most."""
-
-    def trace_as_list(other: FieldPath) -> list[FieldInFile]:
-        written = trace(other)
-        return [written] if written else []
-
-    return next(find_places(trace_as_list, rendered, field), None)
+    return next(find_places(lambda other: filter(None, [trace(other)]), rendered, field), None)
 
 
 def find_places(

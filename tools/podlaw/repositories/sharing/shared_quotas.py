@@ -36,16 +36,11 @@ def share_quotas(units: Sequence[Documents], declared: Container[str]) -> list[S
 def _divide_by_environment(namespace: str, units: list[Documents]) -> list[SharedNamespace]:
     """Return the whole group and, for each quota that applies to only some of its units, a group of those."""
     quotas = {quota.place: quota for unit in units for quota in unit.state.constraints_in(namespace, QUOTA)}
-    groups = [units]
+    groups = {tuple(map(id, units)): units}
     for quota in quotas.values():
         under_quota = [unit for unit in units if not unit.is_apart_from(quota)]
-        if not any(_are_same_units(under_quota, group) for group in groups):
-            groups.append(under_quota)
-    return [SharedNamespace(namespace, group) for group in groups]
-
-
-def _are_same_units(first: Sequence[Documents], second: Sequence[Documents]) -> bool:
-    return list(map(id, first)) == list(map(id, second))
+        groups.setdefault(tuple(map(id, under_quota)), under_quota)
+    return [SharedNamespace(namespace, group) for group in groups.values()]
 
 
 def _form_groups(tenants: Sequence[Tenant]) -> Iterator[list[Tenant]]:
