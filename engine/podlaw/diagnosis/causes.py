@@ -1,6 +1,5 @@
 """Adds to a symptom the requests and limits that are behind it; ``deaths`` does that for evictions and kills."""
 
-import json
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any, Final, NamedTuple
@@ -12,7 +11,7 @@ from podlaw.diagnosis.symptoms import Symptom, Topic
 from podlaw.manifests.units.subjects import POD, container_names
 from podlaw.messages.requests.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Ask, RefusedQuestion
+from podlaw.workloads.answer import Ask, RefusedQuestion, read_conclusion
 from podlaw.workloads.saved_failures import describe_running_amounts
 
 UNRELATED: Final = "Nothing in this report points to requests, limits or quotas."
@@ -64,7 +63,7 @@ class Causes:
         """Ask a question about a Pod, and return the conclusion of the same name."""
         settings = pb.EvaluateRequest(kubernetes=self._kubernetes, question=question)
         verdict = self._ask(request_with({"pod": {**pod, "status": {}}}, settings)).verdict
-        return json.loads(verdict.conclusions.more[question].json or "{}")
+        return read_conclusion(verdict, question, {})
 
     def _find_causes(self, symptom: Symptom) -> Iterator[str]:
         suspect = symptom.meaning.suspected_cause

@@ -7,17 +7,6 @@ applies.
 from podlaw.evaluation.nodes.node_conclusions import Concluded
 
 
-class ReportMeaning(Concluded, frozen=True):
-    """What the reason and the message of a status, a condition or an event mean."""
-
-    report_topic: str = ""
-    suspected_cause: str = ""
-    death_sign: str = ""
-    reported_usage: int = 0
-    short_signal: str = ""
-    rejected_by: str = ""
-
-
 class PatchTarget(Concluded, frozen=True):
     """Sentences about a patch of a workload: which tool would undo it, and when it reaches the Pods."""
 

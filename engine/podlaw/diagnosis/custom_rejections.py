@@ -11,10 +11,11 @@ from typing import Any, Final
 from podlaw.cluster.resources import LIMIT_RANGES, PODS
 from podlaw.diagnosis.inventory import Inventory, name_of, uid_of
 from podlaw.diagnosis.owners import has_custom_group, owners_of, read_referenced
-from podlaw.diagnosis.questions import meaning_of, rejecting_bounds, reports_success
+from podlaw.diagnosis.questions import rejecting_bounds, reports_success
 from podlaw.diagnosis.symptoms import Symptom, Topic, has_failed
 from podlaw.manifests.json_path import at, items_at, leaves, text_at
 from podlaw.manifests.objects.events import happened_before, has_created_since, last_seen
+from podlaw.workloads.shipped_questions import meaning_of
 
 _NEXT_STEP: Final = "Its controller could not create that Pod. Change the Pod's settings in this {kind}, or {cause}."
 _UNKNOWN_CAUSE: Final = "the quota, LimitRange or policy that rejects it"

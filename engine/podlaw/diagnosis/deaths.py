@@ -33,19 +33,12 @@ from podlaw.diagnosis.overlaps import merge_related_deaths
 from podlaw.diagnosis.owners import owners_of
 from podlaw.diagnosis.questions import death_of, patch_target
 from podlaw.diagnosis.room import is_of_daemon_set
-from podlaw.diagnosis.symptoms import (
-    Symptom,
-    container_statuses,
-    has_succeeded,
-    is_active,
-    is_scaled_to_zero,
-    rejection_time,
-)
+from podlaw.diagnosis.symptoms import Symptom, container_statuses, has_succeeded, is_scaled_to_zero, rejection_time
 from podlaw.diagnosis.trials import PodSource, WorkloadTrials, top_object_of
 from podlaw.engine import RequestError
 from podlaw.manifests.json_path import at, changed, text_at
 from podlaw.manifests.objects.kinds import Kinds
-from podlaw.manifests.objects.pod_groups import condition
+from podlaw.manifests.objects.pod_groups import condition, is_active
 from podlaw.manifests.objects.workloads import subjects_of
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import POD, Subject, container_names

@@ -14,7 +14,6 @@ The first of these cases that applies decides::
     admit       passes the dry run, but reports a failure      a note
 """
 
-import json
 from collections.abc import Iterable
 from copy import deepcopy
 from dataclasses import replace
@@ -31,7 +30,7 @@ from podlaw.manifests.units.subjects import CLAIM, EXCEEDED_QUOTA, POD, Subject
 from podlaw.messages.responses.readable_amounts import readable_sizes
 from podlaw.messages.responses.topics import NO_ROOM, FindingTopic, topic_of
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Answer
+from podlaw.workloads.answer import Answer, read_conclusion
 from podlaw.workloads.namespace_findings import APPLY, CONTROLLERS
 from podlaw.workloads.namespace_request import AMOUNTS
 
@@ -112,7 +111,6 @@ def _describe_added_part(answer: Answer) -> str:
     if subject.kind != POD or verdict is None or answer.why_not_checked:
         return ""
 
-    conclusions = verdict.conclusions.more
     evidence = {
         "message": " ".join(subject.cluster_message.split()),
         "pod": subject.value,
@@ -120,7 +118,7 @@ def _describe_added_part(answer: Answer) -> str:
         "broken": [{"resource": finding.explanation.resource} for finding in answer.refusals],
         "limitRanges": [limit_range.value for limit_range in answer.limit_ranges],
         "quotas": [quota.value for quota in answer.quotas],
-        "needs": json.loads(conclusions[AMOUNTS].json) if AMOUNTS in conclusions else [],
+        "needs": read_conclusion(verdict, AMOUNTS, []),
     }
     return readable_sizes(added_part(evidence))
 

@@ -9,14 +9,13 @@ from typing import Any, Final
 
 from podlaw.diagnosis.death_list import DeathList
 from podlaw.diagnosis.inventory import BUILT_IN, Inventory, Listing, name_of, uid_of
-from podlaw.diagnosis.questions import death_sign, failure_topic
+from podlaw.diagnosis.questions import death_sign
 from podlaw.diagnosis.symptoms import (
     Symptom,
     Topic,
     condition_symptoms,
     container_statuses,
     has_failed,
-    is_active,
     overdue_deletion,
     pod_symptoms,
     symptom_from,
@@ -24,10 +23,11 @@ from podlaw.diagnosis.symptoms import (
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.objects.events import happened_before, has_created_since
 from podlaw.manifests.objects.kinds import shipped_kinds
-from podlaw.manifests.objects.pod_groups import condition, is_stopped
+from podlaw.manifests.objects.pod_groups import condition, is_active, is_stopped
 from podlaw.manifests.objects.rollouts import has_expired_without_pods, may_be_creating, update_progress
 from podlaw.manifests.objects.workloads import subjects_of
 from podlaw.manifests.units.subjects import CLAIM, POD, Owner, Subject
+from podlaw.workloads.shipped_questions import failure_topic
 
 _CHILD_KINDS: Final = {"Deployment": "replicaset", "CronJob": "job"}
 """The built-in workloads that do not create Pods themselves, with what they create instead."""
@@ -126,8 +126,13 @@ class Observation:
     def _check_node(self, pod: Any) -> Symptom | None:
         """Return a symptom if the node of a Pod is not ready. The status of the Pod is then out of date."""
         name = text_at(pod, "spec", "nodeName")
-        node = self._inventory.node(name) if name else None
-        return _lost_node_symptom(pod, node) if node else None
+        report = condition(self._inventory.node(name), "Ready", status=None) if name else None
+        if report is None or not (topic := failure_topic("nodeReady", report["status"])):
+            return None
+        detail = text_at(report, "message") or text_at(report, "reason") or f"Ready is {report['status']}"
+        message = f"not ready, because node {name} is not: {detail}"
+        next_step = f"`kubectl describe node {name}` shows its conditions and events."
+        return Symptom(Topic(topic), "NodeNotReady", message, pod, causes=(next_step,))
 
     def _examine_complete_job(self, job: Any) -> list[Symptom]:
         """Return the deaths that a complete Job took for successes. It has retried those that it saw as failures."""
@@ -222,19 +227,6 @@ def _progress_symptoms(workload: Any) -> Iterator[Symptom]:
         yield symptom_from(report, workload, Topic.PROGRESS, is_failure=False)
     elif progress:
         yield Symptom(Topic.PROGRESS, "", f"its update is not finished. Pods: {progress}", workload, is_failure=False)
-
-
-def _lost_node_symptom(pod: Any, node: Any) -> Symptom | None:
-    name = name_of(node)
-    for report in items_at(node, "status", "conditions"):
-        if text_at(report, "type") != "Ready":
-            continue
-        if topic := failure_topic("nodeReady", report["status"]):
-            detail = text_at(report, "message") or text_at(report, "reason") or f"Ready is {report['status']}"
-            message = f"not ready, because node {name} is not: {detail}"
-            next_step = f"`kubectl describe node {name}` shows its conditions and events."
-            return Symptom(Topic(topic), "NodeNotReady", message, pod, causes=(next_step,))
-    return None
 
 
 def _claim_names(pod: Any) -> Iterator[str]:

@@ -6,10 +6,11 @@ from typing import Any, Final
 
 import msgspec
 
-from podlaw.diagnosis.conclusions import DeathConclusions, PatchTarget, ReportMeaning
+from podlaw.diagnosis.conclusions import DeathConclusions, PatchTarget
 from podlaw.engine import Request
 from podlaw.engine.policy import shipped_policy
 from podlaw.manifests.json_path import at, text_at
+from podlaw.workloads.shipped_questions import meaning_of
 
 INPUTS: Final = (
     "reportedState",
@@ -27,23 +28,9 @@ INPUTS: Final = (
 
 
 @lru_cache(maxsize=1024)
-def failure_topic(name: str, status: str, reason: str = "") -> str:
-    """Return the topic of a condition or field of a status if it is a failure, else ""."""
-    state = {"type": name, "status": status, "reason": reason}
-    return str(_ask("failureState", reportedState=state).get("failureTopic", ""))
-
-
-@lru_cache(maxsize=1024)
 def reports_success(name: str, status: str) -> bool:
     """Whether a condition or field of a status says that a custom resource works, or has done its work."""
     return bool(_ask("failureState", reportedState={"type": name, "status": status}).get("isSuccess"))
-
-
-@lru_cache(maxsize=1024)
-def meaning_of(reason: str, message: str, exit_code: int | None = None) -> ReportMeaning:
-    """Return the conclusions about the words of a status or event."""
-    report = {"reason": reason, "message": " ".join(message.split()), "exitCode": exit_code}
-    return msgspec.convert(_ask("reportMeaning", clusterReport=report), ReportMeaning)
 
 
 def death_sign(report: Any) -> str:

@@ -17,10 +17,10 @@ from typing import Any
 
 from podlaw.diagnosis.inventory import controller_of, created_at, revision_of, uid_of
 from podlaw.diagnosis.same_work import are_replicas, fits_schedule, task_of
-from podlaw.diagnosis.symptoms import Symptom, has_failed, has_succeeded, is_active, is_scaled_to_zero
+from podlaw.diagnosis.symptoms import Symptom, has_failed, has_succeeded, is_scaled_to_zero
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.objects.names import ObjectName, object_name, scheduled_time, workload_name
-from podlaw.manifests.objects.pod_groups import condition
+from podlaw.manifests.objects.pod_groups import condition, is_active
 from podlaw.manifests.objects.workloads import subjects_of
 from podlaw.manifests.units.subjects import POD, Subject
 

@@ -8,11 +8,10 @@ from typing import Any
 
 from podlaw.diagnosis import clock
 from podlaw.diagnosis.advice import Advice
-from podlaw.diagnosis.conclusions import ReportMeaning
 from podlaw.diagnosis.inventory import created_at, name_of
-from podlaw.diagnosis.questions import failure_topic, meaning_of
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.objects.pod_groups import condition, has_ended
+from podlaw.workloads.shipped_questions import ReportMeaning, failure_topic, meaning_of
 
 
 class Topic(StrEnum):
@@ -100,11 +99,6 @@ def condition_symptoms(value: Any) -> Iterator[Symptom]:
         topic = failure_topic(text_at(report, "type"), text_at(report, "status"), text_at(report, "reason"))
         if topic:
             yield symptom_from(report, value, Topic(topic))
-
-
-def is_active(pod: Any) -> bool:
-    """Whether a Pod has not ended and is not being deleted."""
-    return not text_at(pod, "metadata", "deletionTimestamp") and not has_ended(pod)
 
 
 def has_failed(pod: Any) -> bool:

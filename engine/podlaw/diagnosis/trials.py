@@ -1,6 +1,5 @@
 """Checks a change that the rules propose after a death: does the namespace admit it, and has a node room for it?"""
 
-import json
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import Any, Final, NamedTuple
@@ -27,7 +26,7 @@ from podlaw.messages.requests.request_builder import request_with
 from podlaw.messages.responses.findings import explains, labelled
 from podlaw.messages.responses.topics import NO_ROOM, topic_of
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Answer, Ask
+from podlaw.workloads.answer import Answer, Ask, read_conclusion
 from podlaw.workloads.namespace_answers import with_namespaces
 from podlaw.workloads.namespace_request import AMOUNTS
 from podlaw.workloads.single_objects import single_answers
@@ -120,10 +119,9 @@ class WorkloadTrials:
             return quota
         inputs = {"pod": as_created(pod.value), "resourceQuotas": [without_usage(quota.value)]}
         request = request_with(inputs, pb.EvaluateRequest(kubernetes=self._kubernetes))
-        conclusions = self._ask(request).verdict.conclusions
 
         value = quota.value
-        for amount in json.loads(conclusions.more[AMOUNTS].json or "[]"):
+        for amount in read_conclusion(self._ask(request).verdict, AMOUNTS, []):
             path = ("status", "used", amount["resource"])
             if used := at(value, path):
                 left = max(parse(str(used)).subtract(parse(amount["requested"])), parse("0"))

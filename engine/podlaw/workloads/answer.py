@@ -1,9 +1,10 @@
 """The answer about one object, and how it is asked for."""
 
+import json
 import re
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace
-from typing import TYPE_CHECKING, Final, Protocol
+from typing import TYPE_CHECKING, Any, Final, Protocol
 
 from podlaw.engine.verdict import Outcome, list_undecided_errors
 from podlaw.manifests.json_path import changed, is_below, steps_of
@@ -218,6 +219,12 @@ def _error_text(path: str, text: str) -> str:
     if field := _IN_MANIFEST.fullmatch(path):
         return f"{field[1]} {text}"
     return f"{path}: {text}" if path else text
+
+
+def read_conclusion(verdict: pb.Verdict, name: str, default: Any) -> Any:
+    """Return the JSON value of a conclusion that has no field of its own."""
+    conclusions = verdict.conclusions.more
+    return json.loads(conclusions[name].json) if name in conclusions else default
 
 
 def require_decided(answer: Answer) -> Answer:

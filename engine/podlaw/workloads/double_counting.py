@@ -8,15 +8,13 @@ finds too little room. That finding is prefixed with its assumption, and the run
 If not even one Pod fits beside the reported usage, the Deployment is not checked instead of rejected.
 """
 
-import json
 from collections.abc import Iterable, Iterator
-from contextlib import suppress
 from copy import deepcopy
 from dataclasses import replace
 from fractions import Fraction
 from typing import Final
 
-from podlaw.engine.values.quantity import QuantityError, parse
+from podlaw.engine.values.quantity import parse, try_parse
 from podlaw.evaluation.doubts.withdrawal import withdraw_rejection
 from podlaw.manifests.json_path import at
 from podlaw.manifests.objects.stored_pods import is_stored
@@ -25,7 +23,7 @@ from podlaw.manifests.units.subjects import LIMITING, QUOTA, Subject
 from podlaw.messages.responses.findings import SHORT_SUMMARY
 from podlaw.messages.responses.fix_notes import ALTERNATIVE_QUOTA_NEEDED, BESIDE_TABLE, QUOTA_NEEDED
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Answer
+from podlaw.workloads.answer import Answer, read_conclusion
 from podlaw.workloads.namespace_findings import is_shortage
 from podlaw.workloads.namespace_request import AMOUNTS
 
@@ -105,8 +103,8 @@ def _read_status(quotas: Iterable[Subject], field: str) -> dict[str, Fraction]:
     for quota in quotas:
         listed = at(quota.value, ("status", field))
         for resource, amount in listed.items() if isinstance(listed, dict) else ():
-            with suppress(QuantityError):  # the answer about the quota reports it
-                amounts[f"{quota.name}/{resource}"] = parse(str(amount)).exact
+            if (quantity := try_parse(amount)) is not None:  # the answer about the quota reports any other
+                amounts[f"{quota.name}/{resource}"] = quantity.exact
     return amounts
 
 
@@ -148,9 +146,8 @@ def _keys_to_raise(finding: pb.Finding) -> list[str]:
 
 def _exceeded_amounts(verdict: pb.Verdict) -> dict[str, Fraction]:
     """Return what a single Pod or claim needs, for the keys of which less is left."""
-    conclusions = verdict.conclusions.more
     exceeded = {}
-    for amount in json.loads(conclusions[AMOUNTS].json) if AMOUNTS in conclusions else ():
+    for amount in read_conclusion(verdict, AMOUNTS, []):
         requested = parse(amount["requested"]).exact
         if amount.get("left") and requested > parse(amount["left"]).exact:
             exceeded[f"{amount['quota']}/{amount['resource']}"] = requested

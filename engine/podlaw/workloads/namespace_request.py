@@ -1,6 +1,5 @@
 """Builds the question about a whole namespace from the verdicts on its Pods and claims."""
 
-import json
 from collections.abc import Iterable, Mapping
 from typing import Any, Final
 
@@ -15,6 +14,7 @@ from podlaw.manifests.units.subjects import LIMIT_RANGE, POD, QUOTA, Subject
 from podlaw.messages.requests.namespace_inputs import QUESTION
 from podlaw.messages.responses.outcome import rejections_among, skipped_ranges
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import read_conclusion
 
 AMOUNTS: Final = "quotaAmounts"
 
@@ -26,8 +26,8 @@ def evaluated_template(subject: Subject, verdict: pb.Verdict, alone: pb.Verdict 
     """Return a Pod or claim with its verdict; ``alone`` is its verdict without LimitRanges."""
     rejections = rejections_among(verdict.findings)
     conclusions = verdict.conclusions
-    amounts = json.loads(conclusions.more[AMOUNTS].json) if AMOUNTS in conclusions.more else ()
-    partial_limits = json.loads(conclusions.more[PARTIAL_LIMITS].json) if PARTIAL_LIMITS in conclusions.more else {}
+    amounts = read_conclusion(verdict, AMOUNTS, [])
+    partial_limits = read_conclusion(verdict, PARTIAL_LIMITS, {})
 
     returned = verdict.pod if subject.kind == POD else verdict.persistent_volume_claim
     manifest = returned.manifest

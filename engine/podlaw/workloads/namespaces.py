@@ -5,7 +5,6 @@ Suppose that a namespace has a ResourceQuota, a Service and a Deployment. These 
 against the quota. Each finding then goes back to the member that it is about (:mod:`namespace_routing`).
 """
 
-import json
 from collections.abc import Collection, Iterable, Iterator
 from copy import deepcopy
 from itertools import chain
@@ -15,7 +14,7 @@ from podlaw.manifests.objects.stored_pods import is_stored
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.state import EVERYWHERE
 from podlaw.manifests.units.subjects import CLAIM, QUOTA, Subject
-from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
+from podlaw.workloads.answer import Answer, Ask, RefusedQuestion, read_conclusion
 from podlaw.workloads.namespace_members import Member, MemberIndex
 from podlaw.workloads.namespace_question import NamespaceQuestion
 from podlaw.workloads.namespace_routing import report_finding, route_finding, set_aside_malformed
@@ -117,8 +116,7 @@ class Namespaces:
             if member := route_finding(finding, question, self._members):
                 report_finding(finding, member, self._ignored)
         check_resizes(question, verdict)
-        conclusions = verdict.conclusions.more
-        return json.loads(conclusions[_NEEDS].json) if _NEEDS in conclusions else []
+        return list(read_conclusion(verdict, _NEEDS, []))
 
 
 def _note_sidecars(members: Iterable[Member]) -> None:

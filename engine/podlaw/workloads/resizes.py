@@ -1,6 +1,5 @@
 """The Pods that a VerticalPodAutoscaler can make, and what their verdicts mean for their workload."""
 
-import json
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 from typing import Any, Final
@@ -11,6 +10,7 @@ from podlaw.messages.responses.findings import SHORT_SUMMARY
 from podlaw.messages.responses.outcome import rejections_among, warning_message
 from podlaw.messages.responses.topics import TOPIC
 from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import read_conclusion
 
 _SMALLEST: Final = "smallestPods"
 _LARGEST: Final = "largestPods"
@@ -103,10 +103,8 @@ class Resize:
 
 def resizes_in(verdict: pb.Verdict) -> list[Resize]:
     """Return the Pods that the rules ask to try, the smallest first."""
-    conclusions = verdict.conclusions.more
     return [
         Resize(int(pod["object"]), int(pod["template"]), name == _LARGEST, pod["scaler"], pod["amounts"])
         for name in (_SMALLEST, _LARGEST)
-        if name in conclusions
-        for pod in json.loads(conclusions[name].json)
+        for pod in read_conclusion(verdict, name, [])
     ]

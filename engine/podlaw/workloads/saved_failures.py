@@ -9,20 +9,19 @@ output of `kubectl get`, and *observed* if podlaw has just read it from the clus
 import re
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
-from functools import lru_cache
 from typing import Any, Final
 
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.objects.events import happened_before, has_created_since, last_seen
 from podlaw.manifests.objects.kinds import shipped_kinds
 from podlaw.manifests.objects.names import amounts
-from podlaw.manifests.objects.pod_groups import has_ended, replica_failure
+from podlaw.manifests.objects.pod_groups import condition, is_active, replica_failure
 from podlaw.manifests.objects.rollouts import has_expired_without_pods, may_be_creating
 from podlaw.manifests.objects.stored_pods import is_stored
 from podlaw.manifests.units.subjects import POD, Owner, Subject
 from podlaw.messages.responses.readable_amounts import readable_sizes
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.placing.shipped_questions import ask_shipped_rules
+from podlaw.workloads.shipped_questions import failure_topic, meaning_of
 
 SAVED_FAILURE: Final = "status/rejected"
 SAVED_SHORTAGE: Final = "status/unschedulable"
@@ -53,7 +52,7 @@ def describe_running_amounts(pod: Any) -> Iterator[str]:
 
 def is_rejection_event(value: Any, kind: str) -> bool:
     """Whether an object is the event of a controller that could not create a Pod."""
-    return kind == "Event" and _find_topic(text_at(value, "reason"), "") == "creation"
+    return kind == "Event" and meaning_of(text_at(value, "reason"), "").report_topic == "creation"
 
 
 class RejectionEvents:
@@ -105,36 +104,28 @@ class RejectionEvents:
 
 def _find_shortage(pod: Any) -> str:
     """Return the words of the scheduler, if a Pod waits for room."""
-    if text_at(pod, "spec", "nodeName") or has_ended(pod) or text_at(pod, "metadata", "deletionTimestamp"):
+    report = condition(pod, "PodScheduled", status=None)
+    if report is None or text_at(pod, "spec", "nodeName") or not is_active(pod):
         return ""
-    for condition in items_at(pod, "status", "conditions"):
-        if text_at(condition, "type") == "PodScheduled":
-            message = _DETAILS.split(text_at(condition, "message"))[0]
-            return message if _find_topic(text_at(condition, "reason"), message) == "scheduling" else ""
-    return ""
+    message = _DETAILS.split(text_at(report, "message"))[0]
+    return message if meaning_of(text_at(report, "reason"), message).report_topic == "scheduling" else ""
 
 
 def _find_stuck_resize(pod: Any) -> pb.Finding | None:
     """Return the warning about a running Pod whose resize the kubelet has put off, or cannot carry out."""
-    if has_ended(pod) or text_at(pod, "metadata", "deletionTimestamp"):
+    if not is_active(pod):
         return None
     reports = [item for item in items_at(pod, "status", "conditions") if text_at(item, "type").startswith("PodResize")]
     if state := text_at(pod, "status", "resize"):  # this field preceded the conditions
         reports.append({"type": "resize", "status": state, "reason": state})
 
     for report in reports:
-        reported = {key: text_at(report, key) for key in ("type", "status", "reason")}
-        if ask_shipped_rules("failureState", {"reportedState": reported}).get("failureTopic"):
-            words = ": ".join(filter(None, (reported["reason"], text_at(report, "message")))) or reported["type"]
+        name, status, reason, message = (text_at(report, key) for key in ("type", "status", "reason", "message"))
+        if failure_topic(name, status, reason):
+            words = ": ".join(filter(None, (reason, message))) or name
             details = " ".join([f"{words.removesuffix('.')}.", *describe_running_amounts(pod)])
             return _quote(SAVED_RESIZE, "its status says that its resize is stuck", details, "it is still stuck")
     return None
-
-
-@lru_cache(maxsize=1024)
-def _find_topic(reason: str, message: str) -> str:
-    report = {"reason": reason, "message": " ".join(message.split())}
-    return str(ask_shipped_rules("reportMeaning", {"clusterReport": report}).get("reportTopic", ""))
 
 
 def _quote_rejection(witness: str, message: str, kind: str = POD) -> pb.Finding | None:

@@ -62,7 +62,7 @@ def _find_trials(answers: Sequence[Answer], state: ClusterState) -> dict[tuple[s
     """Return the positions of the admitted claims without a class, by namespace and limited class."""
     trials = defaultdict(list)
     for position, answer in enumerate(answers):
-        if answer.verdict is not None and not answer.refused and state.lacks_default(answer.subject, STORAGE_CLASS):
+        if answer.verdict is not None and not answer.refused and state.lacks_storage_class(answer.subject):
             for name in sorted({name for quota in answer.quotas for name in limited_storage_classes(quota.value)}):
                 trials[answer.subject.namespace, name].append(position)
     return trials

@@ -183,6 +183,11 @@ def has_ended(pod: Any) -> bool:
     return text_at(pod, "status", "phase") in shipped_kinds().built_in[POD].entry["endPhases"]
 
 
+def is_active(pod: Any) -> bool:
+    """Whether a Pod has not ended and is not being deleted."""
+    return not text_at(pod, "metadata", "deletionTimestamp") and not has_ended(pod)
+
+
 def condition(value: Any, name: str, status: str | None = "True") -> Any:
     """Return the condition of an object with this type and status, or None. For a ``status`` of None, any will do."""
     for report in items_at(value, "status", "conditions"):

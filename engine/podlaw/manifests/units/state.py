@@ -233,7 +233,7 @@ class ClusterState:
     def _storage_inputs(self, subject: Subject) -> dict[str, Any]:
         """Return what is known about the default StorageClass, if a claim or an ephemeral volume may get it."""
         has_template = any(at(volume, ("ephemeral",)) for volume in items_at(subject.value, "spec", "volumes"))
-        if not has_template and not self.lacks_default(subject, STORAGE_CLASS):
+        if not has_template and not self.lacks_storage_class(subject):
             return {}
         if name := self._default_class(STORAGE_CLASS):
             return {"defaultStorageClass": {"metadata": {"name": name}}}
@@ -282,11 +282,10 @@ class ClusterState:
 
     # What is unknown, and so keeps a subject from counting as admitted
 
-    def lacks_default(self, subject: Subject, kind: str) -> bool:
-        """Whether a subject would get the default class of a kind, but none is known."""
-        return (
-            CLASSES[kind].named_by == subject.kind and _takes_default(subject, kind) and not self._default_class(kind)
-        )
+    def lacks_storage_class(self, subject: Subject) -> bool:
+        """Whether a subject is a claim that would get the default StorageClass, but none is known."""
+        takes_default = subject.kind == CLAIM and _takes_default(subject, STORAGE_CLASS)
+        return takes_default and not self._default_class(STORAGE_CLASS)
 
     def deciding_classes(self, subject: Subject) -> Iterator[str]:
         """Yield the kinds of classes that decide what the ResourceQuotas count for a subject."""

@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from podlaw.engine.values.quantity import Quantity, try_parse
 from podlaw.manifests.json_path import at, changed, items_at, steps_of, text_at
-from podlaw.manifests.units.subjects import Subject, container_names, containers
+from podlaw.manifests.units.subjects import Subject, containers
 
 
 class AdmittedTemplate(NamedTuple):
@@ -101,8 +101,7 @@ def find_added_containers(pod: Any, template: Any) -> list[tuple[str, Any]]:
 
 
 def _by_name(pod: Any) -> dict[str, Any]:
-    names = container_names(pod)
-    return {names[path]: container for path, container in containers(pod).items()}
+    return {text_at(container, "name"): container for container in containers(pod).values()}
 
 
 def _list_requests(container: Any) -> list[str]:

@@ -3,7 +3,7 @@
 from typing import Any
 
 from podlaw.manifests.json_path import at, changed
-from podlaw.workloads.placing.shipped_questions import ask_shipped_rules
+from podlaw.workloads.shipped_questions import ask_shipped_rules
 
 
 def selection_of(pod: Any) -> dict[str, Any] | None:

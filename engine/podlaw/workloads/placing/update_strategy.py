@@ -4,7 +4,7 @@ from typing import NamedTuple
 
 from podlaw.manifests.json_path import at, items_at
 from podlaw.manifests.units.subjects import Owner
-from podlaw.workloads.placing.shipped_questions import ask_shipped_rules
+from podlaw.workloads.shipped_questions import ask_shipped_rules
 
 
 class Strategy(NamedTuple):

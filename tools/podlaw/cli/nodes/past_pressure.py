@@ -4,10 +4,10 @@ from collections.abc import Iterable, Iterator
 from datetime import datetime, timedelta
 from typing import Any, Final, NamedTuple
 
-from podlaw.diagnosis.questions import meaning_of
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.objects.pod_groups import condition
 from podlaw.workloads.node_overview import name_of
+from podlaw.workloads.shipped_questions import meaning_of
 
 _CONDITIONS: Final = {
     "memory": "MemoryPressure",
