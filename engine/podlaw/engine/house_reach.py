@@ -35,8 +35,6 @@ def find_house_reach(policy: Policy, *, stage: str, subpolicy: str, inputs: Set[
 
 
 def _find_house_rules(tree: PolicyTree, stage_name: str, inputs: Set[str]) -> Iterator[Rule]:
-    for stage in tree.policy.stages:
-        rule_sets = [tree.rule_sets[name] for name in stage.rule_sets if name in tree.rule_sets]
-        for rule in filter(tree.is_house, (rule for rule_set in rule_sets for rule in rule_set.rules)):
-            if stage.name == stage_name or inputs & find_used_words(tree.visible_rule_sets, rule):
-                yield rule
+    for source in (source for source in tree.sources() if tree.is_house(source.rule)):
+        if source.stage == stage_name or inputs & find_used_words(tree.visible_rule_sets, source.rule):
+            yield source.rule

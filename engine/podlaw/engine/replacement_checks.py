@@ -13,14 +13,14 @@ from podlaw.engine.compiler import Lowered, lower_needed, lower_policy
 from podlaw.engine.errors import Problem
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.minors import distinct, unlike
+from podlaw.engine.syntax.rule_tree import definitions_in
 
 
 def list_replacements(tree: PolicyTree) -> Iterator[Replacement]:
     """Yield the replacements of a policy or subpolicy for all Kubernetes versions, without their users."""
     if not tree.replacements:
         return
-    definitions = [definition for rule_set in tree.visible_rule_sets for definition in rule_set.definitions]
-    for minor in distinct(tree.policy.minors, definitions):
+    for minor in distinct(tree.policy.minors, definitions_in(tree.visible_rule_sets)):
         lowered = lower_policy(tree.with_rules(()), minor, definitions=sorted(tree.replacements))
         yield from find_replacements(lowered.checker, ())
 

@@ -1,14 +1,12 @@
 """Finds the rules that use some fields. It goes by their names, so in doubt a field counts as used."""
 
-from collections import defaultdict
 from collections.abc import Iterator
 from typing import NamedTuple
 
-from podlaw.engine.checker.dependencies import words_in
+from podlaw.engine.checker.dependencies import DefinitionIndex, words_in
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.effects import Deny
-from podlaw.engine.syntax.facts import reached
-from podlaw.engine.syntax.rule_tree import Rule
+from podlaw.engine.syntax.rule_tree import Rule, definitions_in
 
 
 class RuleWords(NamedTuple):
@@ -24,14 +22,10 @@ class RuleWords(NamedTuple):
 
 def field_users(tree: PolicyTree, fields: frozenset[str]) -> Iterator[RuleWords]:
     """Yield the rules that read or set a field with one of these names."""
-    words_by_definition: dict[str, set[str]] = defaultdict(set)
-    for rule_set in tree.visible_rule_sets:
-        for definition in rule_set.definitions:
-            words_by_definition[definition.name] |= words_in(definition)
-
+    definitions = DefinitionIndex(definitions_in(tree.visible_rule_sets))
     for source in tree.sources():
         rule = source.rule
-        words = frozenset(reached(words_in(rule), words_by_definition.__getitem__))
+        words = frozenset(definitions.follow(words_in(rule)))
         if words & fields:
             affects_others = not all(isinstance(case.effect, Deny) for case in rule.cases)
             operations = rule.on or tree.policy.operations[:1]

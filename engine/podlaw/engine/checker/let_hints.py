@@ -50,10 +50,7 @@ def suggest_unit(use: Term, expected: Type) -> str:
 
 
 def _list_declarations(rule_sets: Iterable[RuleSet], file: str) -> list[Rule | Definition]:
-    declarations: list[Rule | Definition] = []
-    for rule_set in rule_sets:
-        declarations += (*rule_set.rules, *rule_set.definitions)
-    return [declared for declared in declarations if declared.place.file == file]
+    return [declared for rule_set in rule_sets for declared in rule_set.declarations if declared.place.file == file]
 
 
 def _contains(part: object, use: Tree) -> bool:

@@ -13,7 +13,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from podlaw.engine.checker.checked_rules import Access, CheckedRule
-from podlaw.engine.checker.dependencies import applied
+from podlaw.engine.checker.dependencies import find_direct_uses
 from podlaw.engine.checker.expressions import Checker
 from podlaw.engine.checker.replacements import find_replaced, written_name
 from podlaw.engine.checker.rules import RuleChecker
@@ -42,11 +42,8 @@ def find_replacements(checker: Checker, rules: Sequence[CheckedRule]) -> Iterato
     if not replaced:
         return
 
-    uses = {name: {use.data for use in applied(one.body)} for name, one in checker.definitions.items() if one}
-    used_by_rule = [
-        reached((use.data for term in rule.terms() for use in applied(term)), lambda name: uses.get(name, ()))
-        for rule in rules
-    ]
+    uses = {name: find_direct_uses(definition.body) for name, definition in checker.definitions.items()}
+    used_by_rule = [reached(find_direct_uses(*rule.terms()), lambda name: uses.get(name, ())) for rule in rules]
     rule_checker = RuleChecker(checker)
     for name, hidden_name in replaced.items():
         after = rule_checker.find_reads(name)

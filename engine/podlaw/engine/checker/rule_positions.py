@@ -27,7 +27,7 @@ def find_rules(policy: PolicyTree, node: Tree) -> list[Rule]:
 def find_case_of_effect(rules: list[Rule], node: Tree) -> Case[Tree] | None:
     """Return the case whose message or `with` contains an expression."""
     for rule in rules:
-        for case in _list_written_cases(rule):
+        for case in rule.written_cases:
             if isinstance(case.effect, Fill) and _contains(case.effect.value, node):
                 return case
             if isinstance(case.effect, Deny) and _contains(case.effect.message, node):
@@ -37,7 +37,7 @@ def find_case_of_effect(rules: list[Rule], node: Tree) -> Case[Tree] | None:
 
 def find_use(rules: list[Rule], condition: Tree) -> Use | None:
     """Return what a condition decides; None if that is not known, or if it is used in ways that differ."""
-    uses = [use for rule in rules for case in _list_written_cases(rule) for use in _list_uses(rule, case, condition)]
+    uses = [use for rule in rules for case in rule.written_cases for use in _list_uses(rule, case, condition)]
     meanings = {(use.effect, use.applies_if) for use in uses}
     return uses[0] if len(meanings) == 1 else None
 
@@ -62,12 +62,6 @@ def _search(node: Tree, wanted: Tree, lets: Mapping[str, Tree], *, applies_if: b
         is_negation = node.form == "not" or node.word == "no"
         for part in filter(None, (*node.parts, node.where)):
             yield from _search(part, wanted, lets, applies_if=applies_if != is_negation)
-
-
-def _list_written_cases(rule: Rule) -> list[Case[Tree]]:
-    """Return the cases without those that are made from exceptions."""
-    exceptions = [exception.place for exception in rule.exceptions]
-    return [case for case in rule.cases if case.place not in exceptions]
 
 
 def _contains(whole: Rule | Tree, node: Tree) -> bool:

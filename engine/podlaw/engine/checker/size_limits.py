@@ -12,7 +12,7 @@ and the author cannot edit it, so the error names the replacement that has grown
 from collections.abc import Iterable, Mapping, Sequence
 
 from podlaw.engine.checker.checked_rules import CheckedLet
-from podlaw.engine.checker.dependencies import MAX_LEVELS, MAX_UNFOLDED, applied, measure_depth
+from podlaw.engine.checker.dependencies import MAX_LEVELS, MAX_UNFOLDED, find_direct_uses, measure_depth
 from podlaw.engine.checker.errors import fail
 from podlaw.engine.checker.replacements import find_replaced, written_name
 from podlaw.engine.checker.terms import Term
@@ -44,13 +44,13 @@ class SizeLimits:
 
     def add_definition(self, name: str, body: Term) -> None:
         """Measure a definition."""
-        self._uses[name] = _find_direct_uses(body)
+        self._uses[name] = find_direct_uses(body)
         self.sizes[name] = self._check_size(body)
         self.levels[name] = self._check_levels(name, body)
 
     def list_used_definitions(self, term: Term) -> list[str]:
         """Return the definitions that a term uses, also through others; sorted."""
-        return sorted(reached(_find_direct_uses(term), lambda name: self._uses[name]))
+        return sorted(reached(find_direct_uses(term), lambda name: self._uses[name]))
 
     def _check_size(self, term: Term) -> int:
         size = 0
@@ -98,10 +98,6 @@ class SizeLimits:
     def _blame_replacement(self, name: str, excess: str, hint: str) -> ExpressionError:
         message = f"with this replacement, the rules that use `{written_name(name)}` have {excess}"
         return ExpressionError(self._sources[name].place.problem(message, hint))
-
-
-def _find_direct_uses(term: Term) -> set[str]:
-    return {use.data for use in applied(term)}
 
 
 def check_depth(lets: Iterable[CheckedLet], body: Term) -> None:

@@ -14,7 +14,7 @@ from podlaw.engine.syntax.internal_words import folder_of
 from podlaw.engine.syntax.minors import overlap
 from podlaw.engine.syntax.outline import Handover, PolicyFile, Question, Stage
 from podlaw.engine.syntax.reader import Reader, nearest
-from podlaw.engine.syntax.rule_tree import Definition, RuleSet
+from podlaw.engine.syntax.rule_tree import Definition, RuleSet, definitions_in
 from podlaw.engine.syntax.types import TEXT
 
 
@@ -117,13 +117,12 @@ def check_all_run(
 def check_definitions(reader: Reader, rule_sets: dict[str, RuleSet]) -> None:
     """Report a name that has two definitions for the same Kubernetes version."""
     seen: dict[str, list[Definition]] = {}
-    for rule_set in rule_sets.values():
-        for definition in rule_set.definitions:
-            namesakes = seen.setdefault(definition.name, [])
-            if other := _find_conflict(definition, namesakes):
-                message = f"`{definition.name}` is defined twice, also at {other.place.file}:{other.place.line}"
-                reader.problem(definition.place, message, "give one of them a different name, or `since` and `until`")
-            namesakes.append(definition)
+    for definition in definitions_in(rule_sets.values()):
+        namesakes = seen.setdefault(definition.name, [])
+        if other := _find_conflict(definition, namesakes):
+            message = f"`{definition.name}` is defined twice, also at {other.place.file}:{other.place.line}"
+            reader.problem(definition.place, message, "give one of them a different name, or `since` and `until`")
+        namesakes.append(definition)
 
 
 def _find_conflict(definition: Definition, namesakes: list[Definition]) -> Definition | None:
@@ -137,9 +136,8 @@ def _find_conflict(definition: Definition, namesakes: list[Definition]) -> Defin
 def check_tables(reader: Reader, rule_sets: dict[str, RuleSet], fact_schema: FactSchema) -> None:
     """Report a table that has the name of an input, a note, a definition or another table."""
     taken = dict.fromkeys(fact_schema.inputs, "an input") | dict.fromkeys(fact_schema.notes, "notes")
-    for rule_set in rule_sets.values():
-        for definition in rule_set.definitions:
-            taken[definition.name] = f"defined at {definition.place.file}:{definition.place.line}"
+    for definition in definitions_in(rule_sets.values()):
+        taken[definition.name] = f"defined at {definition.place.file}:{definition.place.line}"
 
     for rule_set in rule_sets.values():
         for table in rule_set.tables:

@@ -22,7 +22,7 @@ from podlaw.engine.loading.parsed_files import ParsedFile
 from podlaw.engine.loading.plain_data import meaning
 from podlaw.engine.loading.word_usage import find_dependents, used_words
 from podlaw.engine.syntax.internal_words import VISIBILITY, folder_of
-from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet
+from podlaw.engine.syntax.rule_tree import Definition, RuleSet
 from podlaw.engine.syntax.tables import Table
 
 
@@ -75,10 +75,9 @@ class DefinitionClashes:
         If ``team`` has a Pod as its only parameter, ``pod.team`` means ``team(pod)``, and the kind is ``Pod``. But if
         the author knew of a field ``team``, because it is original or the folder's own, ``pod.team`` means that field.
         """
-        if isinstance(definition, Table) or len(definition.given) != 1:
+        if isinstance(definition, Table):
             return ""
-        _, type_name = definition.given[0]
-        kind = type_name.removeprefix("optional ")
+        kind = definition.sole_parameter_type.removeprefix("optional ")
         is_own_field = definition.name in self._folder.schema.fields.get(kind, ())
         return "" if is_own_field or self._original.has_field(kind, definition.name) else kind
 
@@ -113,8 +112,6 @@ def with_subpolicy_names(base: Declarations, files: Collection[ParsedFile], root
 
 def _find_words_of_additions(rule_sets: list[RuleSet], root_folder: str) -> set[str]:
     """Return the words in the rules and definitions from outside ``root_folder``, the folder that all others extend."""
-    items: list[Rule | Definition] = []
-    for rule_set in rule_sets:
-        items += (*rule_set.rules, *rule_set.definitions)
+    items = (item for rule_set in rule_sets for item in rule_set.declarations)
     additions = tuple(item for item in items if folder_of(item.place.file) != root_folder)
     return set(used_words(additions))

@@ -16,7 +16,7 @@ from dataclasses import replace
 
 from podlaw.engine.loading.plain_data import meaning
 from podlaw.engine.syntax.effects import Rank
-from podlaw.engine.syntax.expression_tree import Tree, expressions
+from podlaw.engine.syntax.expression_tree import Tree, bare_names
 from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.rule_tree import Case, Rule
 
@@ -30,7 +30,7 @@ def inherit_labels(new: Rule, old: Rule) -> Rule:
     for case in old.cases:
         if isinstance(case.effect, Rank):
             for direction, key, name, says in case.effect.labelled():
-                if _has_same_lets(_used_names(key, says), new, old):
+                if _has_same_lets(bare_names(key, says), new, old):
                     old_labels[meaning(direction, key)] = name, says
 
     if not old_labels:
@@ -52,9 +52,5 @@ def _has_same_lets(names: set[str], new: Rule, old: Rule) -> bool:
     """Whether both rules have the same text under ``let`` for these names, and for all names that those use in turn."""
     old_lets = dict(old.lets)
     new_lets = dict(new.lets)
-    dependencies = reached(names, uses=lambda name: _used_names(old_lets.get(name)))
+    dependencies = reached(names, uses=lambda name: bare_names(old_lets.get(name)))
     return all(meaning(old_lets.get(name)) == meaning(new_lets.get(name)) for name in dependencies)
-
-
-def _used_names(*trees: Tree | None) -> set[str]:
-    return {node.word for tree in expressions(trees, Tree) for node in tree.walk() if node.form == "name"}

@@ -6,7 +6,7 @@ from typing import Final
 from podlaw.engine.syntax.expression_tree import list_nodes
 from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.outline import PolicyFile
-from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet, list_variables
+from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet, definitions_in, list_variables
 
 NODE_INPUTS: Final = frozenset(("node", "nodePods"))
 CANNOT_REJECT: Final = "a rule about a node can only warn, not reject"
@@ -26,9 +26,8 @@ def is_about_node(rule: Rule, policy: PolicyFile, rule_sets: Iterable[RuleSet]) 
         return False  # an independent policy, in which `node` is an input like any other
 
     definitions: dict[str, list[Definition]] = {}
-    for rule_set in rule_sets:
-        for definition in rule_set.definitions:
-            definitions.setdefault(_spell_use(definition), []).append(definition)
+    for definition in definitions_in(rule_sets):
+        definitions.setdefault(_spell_use(definition), []).append(definition)
 
     def list_uses(use: str) -> set[str]:
         return {inner for definition in definitions.get(use, ()) for inner in _find_uses(definition)}

@@ -62,8 +62,7 @@ def _list_scopes(
     for rule_set in rule_sets:
         if rule_set.explain:
             yield rule_set.explain, rule_set.rules
-        declarations: list[Rule | Definition] = [*rule_set.rules, *rule_set.definitions]
-        for declaration in declarations:
+        for declaration in rule_set.declarations:
             if declaration.place.file in files:
                 yield declaration, [declaration]
 

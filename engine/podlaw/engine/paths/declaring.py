@@ -17,7 +17,7 @@ from podlaw.engine.syntax import types
 from podlaw.engine.syntax.api_fields import fields_of, list_entries
 from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.minors import unlike
-from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet, Source
+from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet, Source, definitions_in
 from podlaw.engine.values.minors import covers
 
 _Part = TypeVar("_Part")
@@ -83,7 +83,7 @@ class _Search:
 
         # A rule can only get to a path through the first step of one, or through a definition that has such a step.
         self._telling_words = self._list_first_steps()
-        definitions = [definition for rule_set in rule_sets for definition in rule_set.definitions]
+        definitions = definitions_in(rule_sets)
         if any(map(self._may_have_paths, definitions)):
             self._telling_words.update(definition.name for definition in definitions)
 

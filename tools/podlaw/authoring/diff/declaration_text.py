@@ -74,18 +74,12 @@ def format_rule(source: Source) -> Iterator[str]:
     if rule.when is not None:
         yield f"when: {rule.when}"
 
-    for case in own_cases(rule):
+    for case in rule.written_cases:
         yield from _format_case(case, is_in_warn_mode=rule_set.mode == WARN)
         for name, expression in (*rule_set.explain, *case.explain):
             yield f"explain {name}: {expression}"
     for exception in rule.exceptions:
         yield f"except: when {exception.when}, until {exception.until}, {exception.owner}: {exception.reason}"
-
-
-def own_cases(rule: Rule) -> tuple[Case[Tree], ...]:
-    """Return the cases that the author of a rule wrote, without those that come from its exceptions."""
-    exception_places = {exception.place for exception in rule.exceptions}
-    return tuple(case for case in rule.cases if case.place not in exception_places)
 
 
 def warns_instead(rule_set: RuleSet, rule: Rule) -> bool:

@@ -12,13 +12,12 @@ from podlaw.authoring.diff.declaration_text import (
     format_rule,
     format_stage,
     format_table,
-    own_cases,
     warns_instead,
 )
 from podlaw.authoring.diff.parsed_content import content_of
 from podlaw.engine.errors import Place
 from podlaw.engine.loading.policy_tree import PolicyTree
-from podlaw.engine.syntax.rule_tree import RuleSet, Source
+from podlaw.engine.syntax.rule_tree import RuleSet, Source, definitions_in
 from podlaw.engine.values.own_names import is_generated
 
 
@@ -81,13 +80,13 @@ def _list_rules(tree: PolicyTree) -> Iterator[Declaration]:
 def _content_of_rule(source: Source) -> tuple[object, ...]:
     """Return the content of a rule, including what it inherits from its rule set."""
     rule_set = source.rule_set
-    cases = tuple(replace(case, explain=rule_set.explain + case.explain) for case in own_cases(source.rule))
+    cases = tuple(replace(case, explain=rule_set.explain + case.explain) for case in source.rule.written_cases)
     flow = rule_set.stop_after, rule_set.ends_stage, rule_set.only_if_clean
     return content_of(source.stage, flow, warns_instead(rule_set, source.rule), replace(source.rule, cases=cases))
 
 
 def _list_definitions(tree: PolicyTree) -> Iterator[Declaration]:
-    definitions = [definition for rule_set in tree.rule_sets.values() for definition in rule_set.definitions]
+    definitions = definitions_in(tree.rule_sets.values())
     # A replacement comes first, so that it gives the place. Its original counts too, because it can use that.
     for definition in sorted(definitions, key=lambda definition: not definition.replaces):
         lines = tuple(format_definition(definition))

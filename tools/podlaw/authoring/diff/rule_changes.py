@@ -10,11 +10,10 @@ from dataclasses import dataclass, replace
 
 from podlaw.authoring.diff.copied_declarations import describe_edit_caveats, index_declarations, is_as_shipped
 from podlaw.authoring.diff.declarations import Declaration
-from podlaw.engine.checker.dependencies import words_in
+from podlaw.engine.checker.dependencies import DefinitionIndex, words_in
 from podlaw.engine.errors import Place
 from podlaw.engine.loading.policy_tree import PolicyTree
-from podlaw.engine.syntax.facts import reached
-from podlaw.engine.syntax.rule_tree import RuleSet
+from podlaw.engine.syntax.rule_tree import RuleSet, definitions_in
 
 
 @dataclass(frozen=True, slots=True)
@@ -150,24 +149,14 @@ def _find_affected_rules(difference: _Difference, users: Mapping[str, set[str]])
 def _index_users(old: PolicyTree, new: PolicyTree, *, without: set[str]) -> Mapping[str, set[str]]:
     """Return, for each identifier, the rules that use it in either policy, except those in ``without``."""
     users = defaultdict(set)
-    for rule_name, identifiers in (*_list_used_identifiers(old), *_list_used_identifiers(new)):
-        if rule_name not in without:
-            for identifier in identifiers:
-                users[identifier].add(rule_name)
+    for tree in (old, new):
+        definitions = DefinitionIndex(definitions_in(tree.visible_rule_sets))
+        for source in tree.sources():
+            rule_name = source.rule.finding(source.rule_set.name)
+            if rule_name not in without:
+                for identifier in definitions.follow(words_in(source.rule, source.rule_set.explain)):
+                    users[identifier].add(rule_name)
     return users
-
-
-def _list_used_identifiers(tree: PolicyTree) -> Iterator[tuple[str, set[str]]]:
-    """Yield the name of each rule with the identifiers that it uses, directly or through definitions."""
-    words_by_definition: dict[str, set[str]] = defaultdict(set)
-    for rule_set in tree.visible_rule_sets:
-        for definition in rule_set.definitions:
-            words_by_definition[definition.name] |= words_in(definition)
-
-    for source in tree.sources():
-        direct_words = words_in(source.rule, source.rule_set.explain)
-        words = reached(direct_words, lambda word: words_by_definition.get(word, ()))
-        yield source.rule.finding(source.rule_set.name), words
 
 
 def _find_reorderings(old: PolicyTree, new: PolicyTree) -> Iterator[RuleChange]:

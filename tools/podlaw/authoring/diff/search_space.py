@@ -8,17 +8,16 @@ from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, Final
 
-from podlaw.authoring.diff.declaration_text import own_cases
 from podlaw.authoring.diff.request_values import parse_amounts
 from podlaw.authoring.diff.rule_changes import RuleChange
 from podlaw.authoring.testing.example_files import all_examples
-from podlaw.engine.checker.dependencies import words_in
+from podlaw.engine.checker.dependencies import DefinitionIndex, words_in
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.effects import Rank, names_left
-from podlaw.engine.syntax.expression_tree import Tree, expressions
-from podlaw.engine.syntax.facts import FactSchema, reached
-from podlaw.engine.syntax.rule_tree import Definition, Rule, Source
+from podlaw.engine.syntax.expression_tree import Tree, list_nodes
+from podlaw.engine.syntax.facts import FactSchema
+from podlaw.engine.syntax.rule_tree import Source, definitions_in
 from podlaw.engine.syntax.tables import Table
 from podlaw.engine.syntax.yaml_nodes import plain_value
 from podlaw.engine.values.quantity import Quantity
@@ -110,13 +109,10 @@ def build_search_space(old: Policy, new: Policy, change: RuleChange) -> SearchSp
 
 def _read_rules(tree: PolicyTree, change: RuleChange) -> _RuleVersion:
     sources = [source for source in tree.sources() if source.rule.finding(source.rule_set.name) in change.rules]
-    rules = tuple(replace(source.rule, cases=own_cases(source.rule)) for source in sources)
-    definitions = {
-        definition.name: definition for rule_set in tree.visible_rule_sets for definition in rule_set.definitions
-    }
-    # The words that the rules use, directly or through definitions.
-    words = reached(words_in(rules), lambda name: words_in(definitions[name]) if name in definitions else ())
-    used_definitions = tuple(definitions[name] for name in words & definitions.keys())
+    rules = tuple(replace(source.rule, cases=source.rule.written_cases) for source in sources)
+    last_versions = {definition.name: definition for definition in definitions_in(tree.visible_rule_sets)}
+    definitions = DefinitionIndex(last_versions.values())
+    words = definitions.follow(words_in(rules))
 
     tables = []
     for name, table in tree.tables().items():
@@ -126,8 +122,8 @@ def _read_rules(tree: PolicyTree, change: RuleChange) -> _RuleVersion:
     return _RuleVersion(
         seed_rules=list(_list_seed_rules(tree, sources)),
         words=words,
-        rule_nodes=_list_nodes(rules),
-        definition_nodes=_list_nodes(used_definitions),
+        rule_nodes=list_nodes(rules, _IGNORED_FIELDS),
+        definition_nodes=list_nodes(tuple(definitions.list_used(words)), _IGNORED_FIELDS),
         tables=tables,
         is_ranking=any(isinstance(case.effect, Rank) for rule in rules for case in rule.cases),
     )
@@ -135,17 +131,12 @@ def _read_rules(tree: PolicyTree, change: RuleChange) -> _RuleVersion:
 
 def _list_seed_rules(tree: PolicyTree, sources: list[Source]) -> Iterator[Source]:
     """Yield the changed rules, and those that read their notes or conclusions: a change may only show there."""
-    effects = [case.effect for source in sources for case in own_cases(source.rule)]
+    effects = [case.effect for source in sources for case in source.rule.written_cases]
     outputs = {name for effect in effects for name in names_left(effect)}
     readers = [source for source in tree.sources() if source not in sources and outputs & words_in(source.rule)]
     for source in sources + readers:
         with_all_examples = replace(source.rule, examples=all_examples(tree, source.rule))
         yield replace(source, rule=with_all_examples)
-
-
-def _list_nodes(declarations: tuple[Rule | Definition, ...]) -> list[Tree]:
-    """Return every node in the syntax trees of their expressions."""
-    return [node for expression in expressions(declarations, Tree, _IGNORED_FIELDS) for node in expression.walk()]
 
 
 def _collect_map_keys(nodes: list[Tree], tables: list[Table], fact_schema: FactSchema) -> list[str]:

@@ -14,6 +14,7 @@ from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax import types
 from podlaw.engine.syntax.folder_layout import rule_file_of, stem_of
 from podlaw.engine.syntax.internal_words import is_shown
+from podlaw.engine.syntax.rule_tree import definitions_in
 from podlaw.engine.syntax.schema_errors import schema_named
 from podlaw.engine.values.minors import in_order
 from podlaw.engine.values.own_names import unqualified
@@ -220,10 +221,9 @@ class _Completer:
             yield Word(switched_off.name, Role.KEY, place=switched_off.place)
 
     def _list_replaceable_definitions(self) -> Iterator[Word]:
-        for rule_set in self._tree.rule_sets.values():
-            for definition in rule_set.definitions:
-                if not definition.internal_to and not self._tree.is_own(definition.place.file):
-                    yield Word(definition.name, Role.KEY, "definition", definition.about, definition.place)
+        for definition in definitions_in(self._tree.rule_sets.values()):
+            if not definition.internal_to and not self._tree.is_own(definition.place.file):
+                yield Word(definition.name, Role.KEY, "definition", definition.about, definition.place)
 
     def _list_added_tables(self) -> Iterator[Word]:
         for table in self._tree.tables().values():

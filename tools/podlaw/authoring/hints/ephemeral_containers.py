@@ -8,12 +8,11 @@ from collections.abc import Iterator
 from typing import Final
 
 from podlaw.engine.checker.checked_rules import CheckedRule
-from podlaw.engine.checker.dependencies import words_in
+from podlaw.engine.checker.dependencies import DefinitionIndex, words_in
 from podlaw.engine.compiler import Lowered
 from podlaw.engine.errors import Problem
 from podlaw.engine.syntax.exceptions import WARN
-from podlaw.engine.syntax.expression_tree import Tree, expressions
-from podlaw.engine.syntax.facts import reached
+from podlaw.engine.syntax.expression_tree import Tree, list_nodes
 
 _CONTAINER: Final = "Container"
 
@@ -36,9 +35,7 @@ def ephemeral_container_hints(rule: CheckedRule, lowered: Lowered) -> Iterator[P
             yield node.place.problem(message, advice, written=node)
 
 
-def _list_own_nodes(rule: CheckedRule, lowered: Lowered) -> Iterator[Tree]:
-    """Yield the syntax of a rule and of the author's definitions that it uses. Rules share the terms of equal loops."""
-    own = {name: source for name, source in lowered.checker.sources.items() if lowered.tree.is_added(source.place.file)}
-    used = reached(words_in(rule.rule), lambda name: words_in(own[name]) if name in own else ())
-    for root in expressions((rule.rule, *(own[name] for name in used & own.keys())), Tree):
-        yield from root.walk()
+def _list_own_nodes(rule: CheckedRule, lowered: Lowered) -> list[Tree]:
+    """Return the nodes of a rule and of the author's definitions that it uses. Rules share the terms of equal loops."""
+    own = [source for source in lowered.checker.sources.values() if lowered.tree.is_added(source.place.file)]
+    return list_nodes((rule.rule, *DefinitionIndex(own).list_used(words_in(rule.rule))))

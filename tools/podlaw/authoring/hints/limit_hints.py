@@ -8,8 +8,8 @@ from collections.abc import Collection, Iterator
 from typing import Final
 
 from podlaw.engine import Policy, Problem
+from podlaw.engine.loading.node_denials import denies
 from podlaw.engine.loading.policy_tree import PolicyTree
-from podlaw.engine.syntax.effects import Deny
 from podlaw.engine.syntax.rule_tree import Source
 
 _ABOUT_PODS_AND_CLAIMS: Final = frozenset(("pod", "oldPod", "persistentVolumeClaim", "oldPersistentVolumeClaim"))
@@ -39,7 +39,7 @@ def limit_hints(policy: Policy) -> Iterator[Problem]:
 
 def _check_stage(tree: PolicyTree, source: Source, inputs: Collection[str]) -> Iterator[Problem]:
     """Yield a hint if a rule rejects outside the stage that validates the objects which it reads."""
-    if not any(isinstance(case.effect, Deny) and case.effect.kind == "deny" for case in source.rule.cases):
+    if not denies(source.rule):
         return
     if any(stage.of for stage in tree.policy.stages if stage.name == source.stage):
         return

@@ -6,6 +6,7 @@ from typing import Final
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.errors import Problem
 from podlaw.engine.loading.policy_tree import PolicyTree
+from podlaw.engine.syntax.rule_tree import definitions_in
 from podlaw.engine.values.own_names import unqualified
 
 _COPY: Final = "decidingKey"
@@ -19,7 +20,7 @@ def stale_reason_hints(tree: PolicyTree) -> Iterator[Problem]:
             case.effect.kind == "rank" for rule in subpolicy.rules() if subpolicy.is_house(rule) for case in rule.cases
         ):
             continue
-        for definition in (each for rule_set in subpolicy.rule_sets.values() for each in rule_set.definitions):
+        for definition in definitions_in(subpolicy.rule_sets.values()):
             if unqualified(definition.name) == _COPY and "keyBetween" not in words_in(definition):
                 message = f"hint: `{_COPY}` repeats the keys of a `rank` that you changed, so its reasons can be false"
                 yield definition.place.problem(message, "take ranking*.yaml and outlook.yaml from the shipped rules")

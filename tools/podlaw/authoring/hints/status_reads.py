@@ -2,13 +2,13 @@
 
 from collections.abc import Iterator
 
-from podlaw.authoring.mutating.variations import trees
-from podlaw.engine.checker.dependencies import words_in
+from podlaw.authoring.mutating.variations import LEFT_ALONE
+from podlaw.engine.checker.dependencies import DefinitionIndex, words_in
 from podlaw.engine.errors import Problem
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.replacement_checks import list_replacements
-from podlaw.engine.syntax.expression_tree import Tree
-from podlaw.engine.syntax.facts import FactSchema, Field, reached
+from podlaw.engine.syntax.expression_tree import Tree, list_nodes
+from podlaw.engine.syntax.facts import FactSchema, Field
 from podlaw.engine.syntax.rule_tree import Definition, Rule
 from podlaw.engine.values.own_names import is_generated
 
@@ -18,10 +18,8 @@ def status_hints(tree: PolicyTree) -> Iterator[Problem]:
     if not tree.extends:
         return
     status_fields = _find_status_fields(tree.fact_schema)
-    definitions = tree.definitions(tree.policy.minors[0])
-    own_definitions = {
-        name: definition for name, definition in definitions.items() if tree.is_own(definition.place.file)
-    }
+    definitions = tree.definitions(tree.policy.minors[0]).values()
+    own_definitions = DefinitionIndex(definition for definition in definitions if tree.is_own(definition.place.file))
 
     for source in tree.sources(operation=tree.policy.operations[0]):
         if tree.is_own(source.rule.place.file):
@@ -48,12 +46,10 @@ def _find_status_fields(schema: FactSchema) -> dict[str, Field]:
 
 
 def _check_rule(
-    rule: Rule | Definition, definitions: dict[str, Definition], status_fields: dict[str, Field]
+    rule: Rule | Definition, definitions: DefinitionIndex, status_fields: dict[str, Field]
 ) -> Iterator[Problem]:
     """Yield the hints about a rule or replacement, including any of the ``definitions`` that it uses."""
-    words = reached(words_in(rule), lambda name: words_in(definitions[name]) if name in definitions else ())
-    used_definitions = [definitions[name] for name in words & definitions.keys()]
-    nodes = [node for expression in trees((rule, *used_definitions)) for node in expression.walk()]
+    nodes = list_nodes((rule, *definitions.list_used(words_in(rule))), without=LEFT_ALONE)
 
     tested = {_name_field(node.parts[0]) for node in nodes if node.form == "test"}
     untested_fields = status_fields.keys() - tested

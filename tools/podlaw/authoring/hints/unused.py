@@ -4,12 +4,12 @@ from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import replace
 from typing import Final
 
-from podlaw.engine.checker.dependencies import words_in
+from podlaw.engine.checker.dependencies import DefinitionIndex, words_in
 from podlaw.engine.errors import Place, Problem
 from podlaw.engine.syntax.effects import names_left
-from podlaw.engine.syntax.facts import FactSchema, reached
+from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.reader import nearest
-from podlaw.engine.syntax.rule_tree import Definition, RuleSet
+from podlaw.engine.syntax.rule_tree import RuleSet, definitions_in
 from podlaw.engine.syntax.types import Type
 from podlaw.engine.values.own_names import unqualified
 
@@ -36,8 +36,7 @@ def problems(
     if supplied:
         unused += unsupplied_inputs(fact_schema, supplied)
     for rule_set in rule_sets:
-        places = [rule.place for rule in rule_set.rules] + [definition.place for definition in rule_set.definitions]
-        if any(is_own(place.file) for place in places):
+        if any(is_own(declared.place.file) for declared in rule_set.declarations):
             unused += _check_lets(rule_set)
     unused += _check_definitions(fact_schema, rule_sets)
     unused += _check_tables(rule_sets, names_read)
@@ -77,17 +76,16 @@ def _check_lets(rule_set: RuleSet) -> Iterator[Problem]:
 
 
 def _check_definitions(fact_schema: FactSchema, rule_sets: list[RuleSet]) -> Iterator[Problem]:
-    versions_by_name: dict[str, list[Definition]] = {}
+    definitions = DefinitionIndex(definitions_in(rule_sets))
     roots = fact_schema.definitions_of_fields()
     for rule_set in rule_sets:
         roots |= words_in(rule_set.rules, rule_set.explain)
         for definition in rule_set.definitions:
-            versions_by_name.setdefault(definition.name, []).append(definition)
             if rule_set.is_retired or definition.is_offered:  # other folders may use it
                 roots.add(definition.name)
-    used = reached(roots, lambda name: words_in(*versions_by_name.get(name, ())))
+    used = definitions.follow(roots)
 
-    for name, versions in versions_by_name.items():
+    for name, versions in definitions.versions.items():
         if name in used:
             continue
         if _shadows_extended_policy(name):
@@ -147,10 +145,9 @@ def _check_kinds(fact_schema: FactSchema, rule_sets: list[RuleSet], names_read: 
     for kind in fact_schema.kinds.values():
         field_kinds = {_get_element_name(field.type) for field in kind.fields.values()}
         used |= field_kinds - {kind.name}  # containing itself does not make a kind used
-    for rule_set in rule_sets:
-        for definition in rule_set.definitions:
-            # The kind is the last word of a parameter's type, as in `list of Container`.
-            used |= {type_text.rpartition(" ")[2] for _, type_text in definition.given}
+    for definition in definitions_in(rule_sets):
+        # The kind is the last word of a parameter's type, as in `list of Container`.
+        used |= {type_text.rpartition(" ")[2] for _, type_text in definition.given}
 
     for kind in fact_schema.kinds.values():
         if kind.name not in used:

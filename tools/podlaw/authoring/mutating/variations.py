@@ -9,14 +9,14 @@ fields such as ``requests`` and ``limits``. Explanatory texts stay unchanged.
 """
 
 import re
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, fields, is_dataclass, replace
 from itertools import pairwise
 from typing import Any, Final, TypeVar
 
 from podlaw.engine.errors import Place
 from podlaw.engine.syntax.effects import Conclude
-from podlaw.engine.syntax.expression_tree import Tree, expressions
+from podlaw.engine.syntax.expression_tree import Tree, bare_names, expressions
 from podlaw.engine.syntax.facts import reached
 from podlaw.engine.syntax.rule_tree import Binding, Case, Definition, Rule
 
@@ -82,13 +82,8 @@ def with_case(rule: Rule, case: Case[Tree]) -> Rule:
 def needed_lets(rule: Rule | Definition) -> set[str]:
     """Return the named values that affect a result, not those that only explanations or other versions use."""
     lets = dict(rule.lets)
-
-    def find_lets(roots: Iterable[Tree]) -> set[str]:
-        names = {node.word for root in roots for node in root.walk() if node.form == "name"}
-        return names & lets.keys()
-
-    used_directly = find_lets(trees(replace(rule, lets=())))
-    return reached(used_directly, lambda name: find_lets([lets[name]]))
+    used_directly = bare_names(*trees(replace(rule, lets=())))
+    return reached(used_directly, lambda name: bare_names(lets.get(name))) & lets.keys()
 
 
 def trees(node: object) -> list[Tree]:

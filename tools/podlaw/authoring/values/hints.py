@@ -21,7 +21,7 @@ from podlaw.engine.checker.units import is_sensible
 from podlaw.engine.compiler import Lowered, lower_needed, lower_policy
 from podlaw.engine.errors import Problem
 from podlaw.engine.loading.policy_tree import PolicyTree
-from podlaw.engine.syntax.expression_tree import Tree, expressions
+from podlaw.engine.syntax.expression_tree import Tree, expressions, list_nodes
 from podlaw.engine.syntax.facts import ValueSet
 from podlaw.engine.syntax.minors import distinct
 from podlaw.engine.syntax.reader import nearest
@@ -225,10 +225,8 @@ def _infer_units(literal: WrittenAmount, measured: FlowValue, sets: ValueSets) -
 def _check_double_braces(rule: CheckedRule) -> Iterator[Problem]:
     """Yield a hint for `{{name}}`, which other engines replace by a value."""
     # The case of an exception repeats the message of a denial, and adds its `reason`, in which braces are plain text.
-    places_of_exceptions = [exception.place for exception in rule.rule.exceptions]
-    cases = tuple(case for case in rule.rule.cases if case.place not in places_of_exceptions)
-    roots = expressions((cases, rule.rule.lets, rule.rule_set.explain), Tree)
-    messages = [node for root in roots for node in root.walk() if node.form == "message"]
+    nodes = list_nodes((rule.rule.written_cases, rule.rule.lets, rule.rule_set.explain))
+    messages = [node for node in nodes if node.form == "message"]
     for message in messages:
         plain_texts = [part.word for part in message.parts if part.form == "text"]
         for text in plain_texts:
