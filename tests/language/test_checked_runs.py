@@ -78,9 +78,9 @@ def rules_that_show(expressions):
     return "about: Rules.\nrules:\n" + "".join(f"- {json.dumps(rule)}\n" for rule in rules)
 
 
-def accepted_expressions(schema, form, operands, count):
+def accepted_expressions(tree, form, operands, count):
     """Yield those that the checker accepts, out of at most ``count`` ways to fill a form."""
-    checker = Checker(schema, {}, {})
+    checker = Checker(tree, {})
     choices = list(product(operands, repeat=form.count("@")))
     for choice in random.Random(SEED).sample(choices, min(count, len(choices))):  # noqa: S311
         expression = form
@@ -92,14 +92,14 @@ def accepted_expressions(schema, form, operands, count):
 
 
 @pytest.fixture(scope="module")
-def schema(tmp_path_factory):
-    return small.load(tmp_path_factory.mktemp("facts"), FACTS, rules_that_show(["1"])).outline.fact_schema
+def tree(tmp_path_factory):
+    return small.load(tmp_path_factory.mktemp("facts"), FACTS, rules_that_show(["1"])).rules.tree
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("form", FORMS)
-def test_an_accepted_expression_runs(tmp_path, schema, form):
-    expressions = ["1", *accepted_expressions(schema, form, OPERANDS, count=SAMPLES)]
+def test_an_accepted_expression_runs(tmp_path, tree, form):
+    expressions = ["1", *accepted_expressions(tree, form, OPERANDS, count=SAMPLES)]
     policy = small.load(tmp_path, FACTS, rules_that_show(expressions))
 
     assert [one.message for one in policy.evaluate(Request({"pod": FULL_POD})).warnings] == ["shown"] * len(expressions)

@@ -6,7 +6,6 @@ from enum import Enum, auto
 from podlaw.engine.checker.dependencies import find_used_words
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.policy import Policy
-from podlaw.engine.syntax.effects import Deny
 from podlaw.engine.syntax.rule_tree import Rule
 
 
@@ -30,8 +29,7 @@ def find_house_reach(policy: Policy, *, stage: str, subpolicy: str, inputs: Set[
 
     if not rules:
         return Reach.NOTHING
-    only_report = all(isinstance(case.effect, Deny) for rule in rules for case in rule.cases)
-    return Reach.FINDINGS if only_report else Reach.ANYTHING
+    return Reach.FINDINGS if all(rule.only_reports for rule in rules) else Reach.ANYTHING
 
 
 def _find_house_rules(tree: PolicyTree, stage_name: str, inputs: Set[str]) -> Iterator[Rule]:

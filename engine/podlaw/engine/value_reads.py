@@ -11,7 +11,6 @@ from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.reachability import named
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.compiler import lower_needed
-from podlaw.engine.loading.node_denials import denies
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.policy import Policy
 from podlaw.engine.rule_influence import name_of
@@ -58,7 +57,7 @@ def find_uses(policy: Policy, minor: str, *, with_wording: bool = True) -> list[
         reads = ValueReads(lowered.checker.definitions, partial(_is_house_read, tree, rule))
         reads.visit_rule(rule, with_wording=with_wording)
         operations = rule.rule.on or policy.operations[:1]
-        found.append(RuleUses(operations, rule.shape.inputs, rule.reads, reads.uses, name_of(rule), denies(rule.rule)))
+        found.append(RuleUses(operations, rule.shape.inputs, rule.reads, reads.uses, name_of(rule), rule.rule.denies))
     return found
 
 
@@ -70,7 +69,7 @@ def _is_house_read(tree: PolicyTree, rule: CheckedRule, term: Term) -> bool:
 class ValueReads:
     """Collects the uses of fields by one rule, with the definitions that it applies."""
 
-    def __init__(self, definitions: Mapping[str, CheckedDefinition | None], counts: Callable[[Term], bool]) -> None:
+    def __init__(self, definitions: Mapping[str, CheckedDefinition], counts: Callable[[Term], bool]) -> None:
         """Only those reads are collected for which ``counts`` is true."""
         self.uses: dict[tuple[str, str], Use] = defaultdict(Use)
         """By kind and field."""
@@ -120,7 +119,7 @@ class ValueReads:
         definition = self._definitions[term.data]
         arguments = tuple(_possible_texts(argument, texts) for argument in term.parts)
         visit = term.data, arguments, needed
-        if definition is not None and visit not in self._visited:
+        if visit not in self._visited:
             self._visited.add(visit)
             self._visit(definition.body, dict(zip(definition.slots, arguments, strict=True)), needed)
 

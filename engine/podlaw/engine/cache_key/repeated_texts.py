@@ -8,6 +8,7 @@ A use of a field is *decisive* if it can affect what a rule does, and not just t
 """
 
 from collections.abc import Collection, Mapping
+from functools import cache
 from typing import Any
 
 from podlaw.engine.cache_key.field_usage import FieldUsage, Path
@@ -22,13 +23,11 @@ class RepeatedTexts:
         """``follow_ups`` are the further questions whose answers are cached under the same key."""
         self._usage = usage
         self._follow_ups = follow_ups
-        self._affected_uses: dict[tuple[Path, ...], list[DecisiveUse] | None] = {}
+        self._affected_uses = cache(self._find_affected_uses)
 
     def can_rename(self, inputs: Mapping[str, Any], *paths: Path) -> bool:
         """Whether no rule that runs for these inputs would notice if a text were renamed at all the paths."""
-        if paths not in self._affected_uses:
-            self._affected_uses[paths] = self._find_affected_uses(paths)
-        uses = self._affected_uses[paths]
+        uses = self._affected_uses(paths)
         if uses is None:
             return False
         # A rule runs only if the request has all the inputs that it needs.

@@ -43,7 +43,7 @@ class DefinitionChecker(CheckerBase):
     @cached_property
     def limits(self) -> SizeLimits:
         """The sizes of the definitions and named values that are checked so far."""
-        return SizeLimits(self.sources, self.extended_folders)
+        return SizeLimits(self.sources, extended_folders=(self.policy.extends, *self.policy.folders))
 
     # Named values
 
@@ -79,12 +79,10 @@ class DefinitionChecker(CheckerBase):
         if name in self.definition_errors:
             raise ExpressionError(*self.definition_errors[name])
 
-        self.definitions[name] = None  # keeps the definitions in the order of their first use
         try:
             with self._enter_definition(name):
                 checked = self._check_definition(self.sources[name])
         except ExpressionError as error:
-            del self.definitions[name]
             self.definition_errors[name] = error.problems
             raise
         self.definitions[name] = checked
@@ -119,10 +117,9 @@ class DefinitionChecker(CheckerBase):
         body = with_default_type(self._convert_to_replaced_type(written, body))
         self.limits.add_definition(written.name, body)
 
-        self.definition_count += 1
         return CheckedDefinition(
             written.name,
-            number=self.definition_count,
+            number=len(self.definitions) + 1,
             slots=tuple(types_by_slot),
             kinds=tuple(types_by_slot.values()),
             body=body,

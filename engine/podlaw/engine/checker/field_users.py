@@ -5,7 +5,6 @@ from typing import NamedTuple
 
 from podlaw.engine.checker.dependencies import DefinitionIndex, words_in
 from podlaw.engine.loading.policy_tree import PolicyTree
-from podlaw.engine.syntax.effects import Deny
 from podlaw.engine.syntax.rule_tree import Rule, definitions_in
 
 
@@ -27,6 +26,6 @@ def field_users(tree: PolicyTree, fields: frozenset[str]) -> Iterator[RuleWords]
         rule = source.rule
         words = frozenset(definitions.follow(words_in(rule)))
         if words & fields:
-            affects_others = not all(isinstance(case.effect, Deny) for case in rule.cases)
+            affects_others = not rule.only_reports
             operations = rule.on or tree.policy.operations[:1]
             yield RuleWords(rule.finding(source.rule_set.name), words, operations, affects_others, rule)

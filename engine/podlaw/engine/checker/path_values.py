@@ -66,8 +66,7 @@ def _drop_empty_value(term: Term, checker: CheckerBase) -> Term:
         _owner, path = path.parts
     if path is None or path.operation != "field":
         return term
-    kind, name = path.data
-    if checker.fact_schema.kinds[kind].fields[name].optional or find_api_field(path.tree.api_field).is_required:
+    if checker.fact_schema.get_field(*path.data).optional or find_api_field(path.tree.api_field).is_required:
         return term
     return _absent_if_empty(term, path.tree)
 

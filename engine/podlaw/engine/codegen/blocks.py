@@ -96,13 +96,9 @@ class BlockWriter:
             body.block.values[variable] = body.format_term(term)
 
         output = Writer()
-        statement.write_to(output, depth=0)
+        statement.block.write(output, depth=0)
         output.line(0, f"else: {' = '.join(values)} = None")
         return "\n".join(output.lines)
-
-    def write_to(self, output: Writer, depth: int) -> None:
-        """Write the finished block as lines."""
-        self.block.write(output, depth)
 
     def _open(self, header: str, generator: ExpressionCode) -> "BlockWriter":
         body = self.block.blocks.setdefault(header, CodeBlock())

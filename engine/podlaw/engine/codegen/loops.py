@@ -37,22 +37,21 @@ class Fold(NamedTuple):
 
 _FOLDS = {
     "any": Fold("", "return True", "False", "False"),
+    "no": Fold("", "return False", "True", "True"),
     "every": Fold("", "if not {condition}: return False", "True", "True"),
     "first": Fold("", "return {element}", "None"),
     "last": Fold("last = None", "last = {element}", "last"),
     "count": Fold("count = 0", "count += 1", "count"),
     "map": Fold("entries = {}", "entries[{key}] = {element}", "entries"),
 }
-_FOLD_OF_NO = Fold("", "return False", "True", "True")
-"""For `no x in xs where ...`."""
 _RESULTS = {"list": "tuple(items)", "max": "largest(items)", "min": "min(items, default=None)"}
 _SUMS_OF_ITEMS = {QUANTITY: ("sum_quantities(items)", ""), QUANTITIES: ("sum_by_resource(items)", "{}")}
 
 
 def _choose_fold(term: Term) -> Fold:
     """Return how an aggregate or quantifier combines its elements."""
-    if term.data in _FOLDS or term.operation == "quantifier":
-        return _FOLDS.get(term.data, _FOLD_OF_NO)
+    if term.data in _FOLDS:
+        return _FOLDS[term.data]
     if term.data == "sum" and term.type in _SUMS_OF_ITEMS:
         return Fold("items = []", "items.append({element})", *_SUMS_OF_ITEMS[term.type])
     if term.data == "sum":

@@ -134,8 +134,6 @@ class Interpreter:
 
     def _of_definition(self, name: str, arguments: tuple[Value, ...]) -> Value:
         definition = self._checker.definitions[name]
-        if definition is None:
-            return opaque(*arguments)
         if (name, arguments) not in self._definition_results:
             variables = dict(zip(definition.slots, arguments, strict=True))
             for let in definition.lets:

@@ -6,7 +6,7 @@ Problems go to the reader. Expressions are checked later, by ``checker/``, once 
 from collections.abc import Collection, Iterable
 
 from podlaw.engine.errors import Place
-from podlaw.engine.loading.node_denials import CANNOT_REJECT, WRITE_WARN, denies, is_about_node
+from podlaw.engine.loading.node_denials import CANNOT_REJECT, WRITE_WARN, is_about_node
 from podlaw.engine.loading.parsed_files import ParsedFile
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.facts import FactSchema
@@ -84,7 +84,7 @@ def check_stages(reader: Reader, policy: PolicyFile, rule_sets: dict[str, RuleSe
 
 def _check_nothing_denies(reader: Reader, policy: PolicyFile, stage: Stage, rule_sets: dict[str, RuleSet]) -> None:
     for name in stage.rule_sets:
-        denying = list(filter(denies, rule_sets[name].rules)) if name in rule_sets else []
+        denying = [rule for rule in rule_sets[name].rules if rule.denies] if name in rule_sets else []
         about_nodes = [rule for rule in denying if is_about_node(rule, policy, rule_sets.values())]
         for rule in about_nodes:  # a `code` would not help these
             reader.problem(rule.place, CANNOT_REJECT, WRITE_WARN)

@@ -13,11 +13,6 @@ CANNOT_REJECT: Final = "a rule about a node can only warn, not reject"
 WRITE_WARN: Final = "write `warn` (in examples, `warns`); docs/extending.md says how to use it"
 
 
-def denies(rule: Rule) -> bool:
-    """Whether a branch of a rule has the effect ``deny``."""
-    return any(case.effect.kind == "deny" for case in rule.cases)
-
-
 def is_about_node(rule: Rule, policy: PolicyFile, rule_sets: Iterable[RuleSet]) -> bool:
     """Whether a rule is among the kubelet's rules, or reads the node or its Pods, directly or through definitions."""
     if policy.handover is not None:

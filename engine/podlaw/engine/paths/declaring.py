@@ -27,15 +27,11 @@ def declare_paths(tree: PolicyTree, rule_sets: Iterable[RuleSet]) -> PolicyTree:
     """Return a policy in which some of its rule sets have ordinary fields in place of their paths."""
     paths = PathSchema(tree)
     searched = [_resolve_parameters(rule_set, tree, paths) for rule_set in rule_sets]
-    tree = _with_rule_sets(tree, searched)
+    tree = tree.with_rule_sets(searched)
 
     search = _Search(tree, paths, searched)
-    tree = _with_rule_sets(tree, map(search.rewrite, searched))
+    tree = tree.with_rule_sets(map(search.rewrite, searched))
     return with_grown_schema(replace(tree, path_starts=paths.api_types), paths.schema)
-
-
-def _with_rule_sets(tree: PolicyTree, changed: Iterable[RuleSet]) -> PolicyTree:
-    return replace(tree, rule_sets=tree.rule_sets | {rule_set.name: rule_set for rule_set in changed})
 
 
 def with_grown_schema(tree: PolicyTree, schema: FactSchema) -> PolicyTree:
@@ -46,7 +42,7 @@ def with_grown_schema(tree: PolicyTree, schema: FactSchema) -> PolicyTree:
 
     fill = partial(fill_gained_fields, schema, added, qualify_names=False)
     constructing = [rule_set for rule_set in tree.rule_sets.values() if may_construct(rule_set, added)]
-    tree = _with_rule_sets(tree, (rewritten(rule_set, fill) for rule_set in constructing))
+    tree = tree.with_rule_sets(rewritten(rule_set, fill) for rule_set in constructing)
     pairs = {(kind, name) for kind, names in added.items() for name in names}
     return replace(tree, fact_schema=mark_added(schema, pairs), added_fields=tree.added_fields | pairs)
 

@@ -68,9 +68,8 @@ class PathFinder(Checker):
     def __init__(
         self, policy: PolicyTree, paths: PathSchema, definitions: dict[str, Definition], findings: Findings
     ) -> None:
-        extended_folders = policy.extends, *policy.folders
-        super().__init__(paths.schema, definitions, policy.tables(), policy.replacing_files, extended_folders)
-        self._policy = policy
+        super().__init__(replace(policy, fact_schema=paths.schema), definitions)
+        self.gives_advice = False
         self._paths = paths
         self._found = findings.by_node
 
@@ -105,7 +104,7 @@ class PathFinder(Checker):
     def _is_step(self, owner: Term, tree: Tree) -> bool:
         """Whether the name after a dot is meant as a field of Kubernetes."""
         api_type = self._paths.api_types.get(owner.type.name)
-        if not api_type or tree.api_field or not self._policy.can_use_paths(tree.place.file):
+        if not api_type or tree.api_field or not self.policy.can_use_paths(tree.place.file):
             return False
 
         kind = self.fact_schema.kinds[owner.type.name]

@@ -15,7 +15,7 @@ from podlaw.engine.checker.listed_values import read_section
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.errors import Problem
 from podlaw.engine.syntax.effects import Fill
-from podlaw.engine.syntax.expression_tree import Tree, expressions
+from podlaw.engine.syntax.expression_tree import expressions
 
 
 def default_limit_hints(rule: CheckedRule, checker: Checker) -> Iterator[Problem]:
@@ -43,16 +43,12 @@ def _write_request(target: Term) -> str:
         return ""
     owner, resource = target.parts
     if field in read_section("maps of limits"):
-        return f"{_write_sibling(target.tree, 'requests')}[{resource.tree}]"
+        holder, _, _ = target.tree.written.rpartition(".")  # `container.resources` of `container.resources.limits`
+        return f"{holder}.requests[{resource.tree}]"
     if field in read_section("maps of pod-level limits"):
         pod = next((term for term in owner.all() if term.type.name == "Pod"), None)
         return read_section("advice")["request of the Pod"].format(pod=pod.tree, resource=resource.tree) if pod else ""
     return ""
-
-
-def _write_sibling(field: Tree, name: str) -> str:
-    """Return `container.resources.requests` for `container.resources.limits`."""
-    return f"{field.written.rpartition('.')[0]}.{name}"
 
 
 def _reads_request(terms: list[Term], resource: Term, checker: Checker) -> bool:

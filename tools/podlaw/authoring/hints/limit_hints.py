@@ -8,7 +8,6 @@ from collections.abc import Collection, Iterator
 from typing import Final
 
 from podlaw.engine import Policy, Problem
-from podlaw.engine.loading.node_denials import denies
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.rule_tree import Source
 
@@ -39,7 +38,7 @@ def limit_hints(policy: Policy) -> Iterator[Problem]:
 
 def _check_stage(tree: PolicyTree, source: Source, inputs: Collection[str]) -> Iterator[Problem]:
     """Yield a hint if a rule rejects outside the stage that validates the objects which it reads."""
-    if not denies(source.rule):
+    if not source.rule.denies:
         return
     if any(stage.of for stage in tree.policy.stages if stage.name == source.stage):
         return

@@ -83,8 +83,7 @@ class _OtherVolume:
         if self.slot not in term.slots():
             return False
         never_added = read_api_file("set-by-cluster.json").get("never added", ())
-        kinds = self.checker.fact_schema.kinds
         parts = walk_with_definitions([term], self.checker.find_body)
         fields = (part.data for part in parts if part.operation == "field")
-        paths = (kinds[kind].fields[name].path for kind, name in fields if kind == "Volume")
+        paths = (self.checker.fact_schema.get_field(kind, name).path for kind, name in fields if kind == "Volume")
         return any(path and f"Volume.{path[0]}" in never_added for path in paths)

@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Iterable, Iterator
-from dataclasses import dataclass
+from dataclasses import astuple, dataclass
 
 from podlaw.authoring.mutating.observer import Observer
 from podlaw.authoring.mutating.probes import RuleKey, site_of
@@ -61,14 +61,11 @@ def coverage(policy: Policy, observer: Observer) -> Coverage:
             else:
                 uncovered.append(item)
 
-    uncovered.sort(
-        key=lambda found: (found.place.file, found.place.line, found.place.column, found.what, found.description)
-    )
     return Coverage(
         rules=(covered["rule"], total["rule"]),
         cases=(covered["case"], total["case"]),
         sides=(covered["comparison"], total["comparison"]),
-        uncovered=tuple(uncovered),
+        uncovered=tuple(sorted(uncovered, key=astuple)),
     )
 
 
@@ -92,7 +89,7 @@ def _check_comparisons(tree: PolicyTree, observer: Observer) -> Iterator[tuple[b
         own_names = {name for name, definition in tree.definitions(minor).items() if tree.is_own(definition.place.file)}
         lowered = lower_policy(measured, minor, definitions=sorted(used_words | own_names))
         roots += _list_deciding_terms(lowered.rules)
-        roots += [definition.body for definition in lowered.checker.definitions.values() if definition is not None]
+        roots += [definition.body for definition in lowered.checker.definitions.values()]
     comparisons = (term for root in roots for term in root.all() if _is_written_comparison(term))
 
     # The author of an exception writes only its last day, and podlaw adds the comparisons with the time.

@@ -18,7 +18,7 @@ from podlaw.engine.errors import Place
 from podlaw.engine.syntax.effects import Conclude
 from podlaw.engine.syntax.expression_tree import Tree, bare_names, expressions
 from podlaw.engine.syntax.facts import reached
-from podlaw.engine.syntax.rule_tree import Binding, Case, Definition, Rule
+from podlaw.engine.syntax.rule_tree import Binding, Definition, Rule
 
 FLIPPED: Final = {"<": "<=", "<=": "<", ">": ">=", ">=": ">", "=": "!=", "!=": "="}
 """What each comparison becomes: one that gives the other result if both sides are equal."""
@@ -71,12 +71,6 @@ def of_value(value: Any) -> Iterator[Any]:
 def splice(items: tuple[_Item, ...], index: int, *replacements: _Item) -> tuple[_Item, ...]:
     """Return a tuple in which one item is replaced by any number of others."""
     return (*items[:index], *replacements, *items[index + 1 :])
-
-
-def with_case(rule: Rule, case: Case[Tree]) -> Rule:
-    """Return a rule in which a case replaces the one with the same number."""
-    cases = tuple(case if existing.number == case.number else existing for existing in rule.cases)
-    return replace(rule, cases=cases)
 
 
 def needed_lets(rule: Rule | Definition) -> set[str]:

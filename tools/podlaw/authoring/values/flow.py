@@ -200,8 +200,6 @@ class Flow(TermWalker[FlowValue]):
 
     def folded(self, term: Term, parts: list[FlowValue]) -> FlowValue:
         """Return the value of ``sum of``, ``list of`` and the like: that of their elements."""
-        if term.data == "count":
-            return FlowValue()
         if term.data != "map":
             return parts[0]
         if term.type == QUANTITIES:
@@ -359,17 +357,13 @@ class Flow(TermWalker[FlowValue]):
     def _apply(self, term: Term, known: Known) -> FlowValue:
         name = term.data
         arguments = self._visit_operands(term, known)
-        definition = self._checker.definitions.get(name)
-        if definition is None:
-            return FlowValue()
-
         # What is known about a field follows from its declaration, so it does not matter which fact is passed.
         relevant_arguments = [
             value for value, subterm in zip(arguments, term.parts, strict=True) if not subterm.type.kind
         ]
         key = (name, *relevant_arguments)
         if key not in self._definition_results:
-            result = self.of_definition(definition, arguments)
+            result = self.of_definition(self._checker.definitions[name], arguments)
             if value_set := self._sets.of(name):
                 result = _make_declared_value(term.type, value_set, result.unit)
             self._definition_results[key] = result
