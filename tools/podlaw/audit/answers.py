@@ -19,6 +19,7 @@ from podlaw.evaluation.doubts.injected_sidecars import find_injector_signs
 from podlaw.evaluation.doubts.unknown_requests import UNKNOWN_OVERHEAD
 from podlaw.manifests.json_path import at
 from podlaw.manifests.objects.stored_pods import without_class_values
+from podlaw.manifests.problems.misspellings import UNKNOWN_FIELD
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import POD, Subject
 from podlaw.messages.requests.cluster_versions import ClusterVersions
@@ -26,6 +27,7 @@ from podlaw.messages.requests.snake_case import snake_case_field
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask
 from podlaw.workloads.failures import mark_failures
+from podlaw.workloads.ignoring import drop_ignored
 from podlaw.workloads.single_objects import answers_for_versions
 from podlaw.workloads.tool_comparison import ToolComparison
 from podlaw.workloads.unit_versions import versions_of_units
@@ -173,6 +175,8 @@ def _ask(setup: _Setup, found: Found) -> Answer:
     tools = ToolComparison(documents) if setup.has_empty_amounts else None
     answers = tools.compare(evaluate(tools.applied), evaluate) if tools else evaluate(documents)
     (answer,) = mark_failures(list(answers), documents, setup.policy.has_rejecting_house_rules)
+    if answer.verdict is not None:
+        drop_ignored(answer.verdict, {UNKNOWN_FIELD})  # an existing Pod can come from a later Kubernetes
     return answer
 
 
