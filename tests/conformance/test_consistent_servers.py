@@ -249,6 +249,24 @@ class AddsSharedRanges(Honest):
         return super().ask_batch(batch)
 
 
+class SharesOnce(Honest):
+    """Only the first request that needs the LimitRanges of the batch gets them."""
+
+    def ask_batch(self, batch):
+        for request in [request for request in batch.requests if request.kubernetes and not request.limit_ranges][:1]:
+            request.limit_ranges.extend(batch.limit_ranges)
+        return super().ask_batch(pb.BatchEvaluateRequest(requests=batch.requests))
+
+
+class NoPatchInBatches(Honest):
+    def ask_batch(self, batch):
+        response = super().ask_batch(batch)
+        for request, result in zip(batch.requests, response.results, strict=True):
+            if "jsonPatch" in request.facets:
+                result.response.verdict.ClearField("json_patch")
+        return response
+
+
 class WithoutBatches(Honest):
     def ask_batch(self, _):
         raise error(code_pb2.UNIMPLEMENTED)
@@ -263,7 +281,9 @@ class WithoutBatches(Honest):
         (InTextOrder, "in a batch, for profile/limit-range/"),
         (AdmitsInvalidInBatch, "in a batch, a request with an unreadable Pod is admitted"),
         (WithoutSharedRanges, "in a batch, for profile/limit-range/"),
-        (WithoutErrors, "a batch of 13 requests has 12 results"),
+        (SharesOnce, "in a batch, for profile/limit-range/"),
+        (NoPatchInBatches, "in a batch with facets [decision, jsonPatch], for profile/limit-range/"),
+        (WithoutErrors, "a batch of 16 requests has 15 results"),
         (AllOrNothing, "one invalid request makes the whole batch fail"),
         (AddsSharedRanges, "but the server's first response has"),
     ],

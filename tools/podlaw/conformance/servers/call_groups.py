@@ -18,12 +18,12 @@ from google.rpc import code_pb2
 
 from podlaw.cases.answering.facets import CaseError, CaseEvaluator
 from podlaw.cases.answering.messages import read_verdict
-from podlaw.conformance.call_forms import Service, is_refusal
+from podlaw.conformance.call_forms import Service, is_refusal, with_facets
 from podlaw.conformance.case_files.format import Case, read_cases
 from podlaw.conformance.objections import CALL_ERRORS, Objections, attempt
 from podlaw.conformance.servers.plain_calls import admits
 from podlaw.conformance.servers.response_comparison import ComparedFields, compare_with_first
-from podlaw.conformance.servers.response_fields import Field
+from podlaw.conformance.servers.response_fields import Facets, Field, list_usual_facets
 from podlaw.conformance.servers.returned_objects import object_field
 from podlaw.conformance.service_calls import Exchange, ServiceCalls
 from podlaw.engine import UnsupportedRequest
@@ -31,6 +31,7 @@ from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import RefusedQuestion
 
 _GROUP_SIZE: Final = 12
+_REPEAT_EVERY: Final = 3
 _INVALID_INDEX: Final = 5
 """The place of the invalid request in the batch. It has valid ones on both sides."""
 _INVALID_REQUEST: Final = pb.EvaluateRequest(pod={"manifest": b"{"})
@@ -56,6 +57,11 @@ class _Member(NamedTuple):
 
     id: str
     alone: Exchange
+    facets: Facets = ()
+    """What it asks for in a batch, if not the same as in its first call."""
+
+    def build_request(self) -> pb.EvaluateRequest:
+        return with_facets(self.alone.request, self.facets or self.alone.request.facets)
 
 
 class CallGroups:
@@ -70,8 +76,13 @@ class CallGroups:
         own = _Member(case.id, first)
         others = self._ask_similar(_Kind.of(case), facet) or [own]
         members = [*islice(cycle(others), _GROUP_SIZE - 1), own]
-        group = _Group(self._server, members, facet, fields)
+        group = _Group(self._server, tuple(members), facet, fields)
         objections = attempt(group.send_concurrently, "among concurrent ones", facet)
+
+        if not first.request.question:  # the server has answered these rightly alone, so only the batch is to blame
+            for number, facets in enumerate(list_usual_facets(first.request, fields)):
+                members.insert(number * _REPEAT_EVERY, own._replace(facets=facets))
+        group = _Group(self._server, members, facet, fields)
         objections.add(attempt(group.send_as_batch, "of BatchEvaluate", facet, optional_feature="batches"))
         return objections
 
@@ -102,7 +113,7 @@ class _Group(NamedTuple):
 
     def send_concurrently(self) -> Objections:
         with ThreadPoolExecutor(len(self.members)) as pool:
-            responses = [pool.submit(self.server.evaluate, deepcopy(member.alone.request)) for member in self.members]
+            responses = [pool.submit(self.server.evaluate, member.build_request()) for member in self.members]
 
         objections = Objections()
         for member, response in zip(self.members, responses, strict=True):
@@ -131,12 +142,14 @@ class _Group(NamedTuple):
         return self._compare_results(results)
 
     def _build_batch(self) -> pb.BatchEvaluateRequest:
-        """Move the LimitRanges of the last request to the batch. Neither it nor the others may get those of another."""
-        batch = pb.BatchEvaluateRequest(requests=[member.alone.request for member in self.members])
+        """Set the LimitRanges of the last request for the batch, and remove them from each request that has them."""
+        batch = pb.BatchEvaluateRequest(requests=[member.build_request() for member in self.members])
         last = batch.requests[-1]
         if object_field(last) and all(request.limit_ranges for request in batch.requests):
             batch.limit_ranges.extend(last.limit_ranges)
-            last.ClearField("limit_ranges")
+            for request in batch.requests:
+                if object_field(request) and request.limit_ranges == batch.limit_ranges:
+                    request.ClearField("limit_ranges")
         return batch
 
     def _compare_results(self, results: list[pb.BatchResult]) -> Objections:
@@ -152,10 +165,12 @@ class _Group(NamedTuple):
         return objections
 
     def _compare(self, member: _Member, response: pb.EvaluateResponse, how_called: str) -> Objections:
-        request = member.alone.request
+        request = member.build_request()
+        if member.facets:
+            how_called += f" with facets [{', '.join(member.facets)}]"
         if request.question:
             fields = {_CONCLUSIONS: self.facet}
         else:
             fields = {field: facet for field, facet in self.fields.items() if field.is_returned_for(request)}
-        repeated = member.alone._replace(response=response)
+        repeated = member.alone._replace(request=request, response=response)
         return compare_with_first(member.alone, repeated, fields, f"{how_called}, for {member.id}")

@@ -36,22 +36,18 @@ from podlaw.conformance.servers.response_comparison import (
     compare_with_first,
     compare_with_podlaw,
 )
-from podlaw.conformance.servers.response_fields import FIELDS, JSON_PATCH, OBJECT, ExpectedFrom
-from podlaw.conformance.servers.returned_objects import object_field
+from podlaw.conformance.servers.response_fields import FIELDS, ExpectedFrom, Facets, list_usual_facets
 from podlaw.conformance.servers.variations import NODE_VARIATIONS, check_class_after_defaults, check_varied_node
 from podlaw.conformance.service_calls import Exchange
 from podlaw.manifests.decoding.decoder import encode
-from podlaw.messages.requests.facets import DECISION, ON_NODE
-from podlaw.messages.responses.outcome import is_rejected
 from podlaw.v1 import policy_pb2 as pb
 
-Facets = tuple[str, ...]
 _Item = TypeVar("_Item")
 
 _FORMS_PER_CALL: Final = 2
 _MAIN_CALL_TURNS: Final = 3
 """A question is repeated as the main call three times as often as in each form."""
-_GROUP_TURNS: Final = 16
+_GROUP_TURNS: Final = 24
 """One case in so many gets step 5, which takes many calls."""
 
 
@@ -104,12 +100,9 @@ class _CaseCheck:
         fields = self.select_fields(first.request)
         objections = self._compare_with_podlaw(first, fields) if self.case.is_shipped else Objections()
 
-        # A server need not offer the facets that the case is not about.
-        judged = {field.facet for field in fields}
-        usual_facets = [facets for facets in _list_usual_facets(first.request) if facets[-1] in judged]
+        usual_facets = list_usual_facets(first.request, fields)
         for facets in usual_facets:
-            if OBJECT not in facets or not is_rejected(first.response.verdict):  # nobody stores a rejected object
-                objections.add(self._repeat(first, fields, facets, PLAIN, self.server))
+            objections.add(self._repeat(first, fields, facets, PLAIN, self.server))
 
         if self.case.is_shipped and fields and not objections:
             objections.add(self._repeat_in_forms(first, fields, [tuple(first.request.facets), *usual_facets]))
@@ -204,15 +197,3 @@ class _CaseCheck:
         """A case always gets the same turns, so that it fails in the same way if it is replayed alone."""
         seed = encode([self.case.kubernetes, self.case.input])
         return random.Random(seed).sample(turns, count)  # noqa: S311 - nothing is secret
-
-
-def _list_usual_facets(request: pb.EvaluateRequest) -> list[Facets]:
-    has_pod = request.HasField("pod")
-    if request.HasField("node"):
-        return [(ON_NODE,)] if has_pod else []
-    usual: list[Facets] = [(DECISION,)]
-    if object_field(request):
-        usual += [(DECISION, JSON_PATCH), (DECISION, OBJECT)]
-    if has_pod:
-        usual += [("qosClass",), ("podRequests",)]
-    return usual

@@ -1,6 +1,6 @@
 """The table of the fields that ``cases replay --server`` compares, and how two responses differ in each of them."""
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from enum import Enum
 from operator import attrgetter
@@ -13,10 +13,12 @@ from podlaw.cases.answering.own_facets import DEFAULTS, qualified_name
 from podlaw.cases.answering.whole_call import EVICTION_ORDER
 from podlaw.conformance.case_files.field_selectors import DECISION_PARTS
 from podlaw.conformance.comparison import ABSENT, Difference, differing_paths
-from podlaw.conformance.servers.returned_objects import written_like
+from podlaw.conformance.servers.returned_objects import object_field, written_like
 from podlaw.messages.requests.facets import DECISION, NODE_REPORT, ON_NODE, wanted
 from podlaw.messages.responses.outcome import rejections_among
 from podlaw.v1 import policy_pb2 as pb
+
+Facets = tuple[str, ...]
 
 OBJECT_PARTS: Final = ("admission.resources", DEFAULTS)
 CAUSES_PRESSURE: Final = "later-cycles/causes-pressure"
@@ -78,6 +80,22 @@ class Field:
         if first != second:
             place = self.name if self.read else ""
             yield from differing_paths(place, first, written_like(first, second) if by_value else second)
+
+
+def list_usual_facets(request: pb.EvaluateRequest, fields: Iterable[Field]) -> list[Facets]:
+    """Return what callers usually ask for in such a request. A server need offer only the facets of ``fields``."""
+    has_pod = request.HasField("pod")
+    usual: list[Facets]
+    if request.HasField("node"):
+        usual = [(ON_NODE,)] if has_pod else []
+    else:
+        usual = [(DECISION,)]
+        if object_field(request):
+            usual += [(DECISION, JSON_PATCH), (DECISION, OBJECT)]
+        if has_pod:
+            usual += [("qosClass",), ("podRequests",)]
+    judged = {field.facet for field in fields}
+    return [facets for facets in usual if facets[-1] in judged]
 
 
 _ITEM_KEYS: Final[dict[str, Callable[[Any], str]]] = {
