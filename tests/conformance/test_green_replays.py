@@ -1,5 +1,6 @@
 """Exit status 0 means that every case was answered, and answered as recorded, whatever the case and the target."""
 
+import gzip
 import json
 import shlex
 import sys
@@ -8,6 +9,8 @@ from xml.etree import ElementTree
 import pytest
 
 from podlaw.api import load_rules
+from podlaw.authoring.testing.policy_tests import run_tests
+from podlaw.manifests.files.compressed_files import _import_zstd
 from podlaw.testing import Server, read_cases, replay
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import container, pod
@@ -113,6 +116,23 @@ def test_a_server_must_admit_what_a_case_allows(podlaw, policy, tmp_path, server
         assert bool(replay(read_cases(file)[0], Server(address))) == bool(status)
 
 
+class AdmitsWithObject(Honest):
+    def ask(self, request):
+        if request.facets == ["decision", "object"]:
+            return pb.EvaluateResponse(outcome=pb.ADMISSION_ADMITTED, verdict={"allowed": True, "pod": request.pod})
+        return super().ask(request)
+
+
+@pytest.mark.parametrize(("server", "status"), [(Honest, 0), (AdmitsWithObject, 1)])
+def test_a_server_must_reject_under_every_facet(podlaw, policy, tmp_path, server, status):
+    amounts = {"requests": {"cpu": "2"}, "limits": {"cpu": "1"}}
+    resources = {"containers": {"app": amounts}, "initContainers": {}, "pod": {}}
+    subject = pod({"name": "app", "image": "nginx", "resources": amounts})
+    file = write_case(tmp_path, {"admission": {"allowed": False, "resources": resources}}, subject)
+    with listening(server(policy)) as address:
+        assert podlaw("cases", "replay", file, "--server", address).status == status
+
+
 class AlwaysDecides(Honest):
     """It takes the LimitRanges in the order of the request, as the recorder does."""
 
@@ -149,6 +169,19 @@ def test_a_log_that_has_lost_calls_is_replayed_and_ends_with_2(podlaw, log, tmp_
     assert podlaw("cases", "replay", log, "--id", call.id).status == 0
 
 
+@pytest.mark.parametrize("compress", [gzip.compress, lambda data: _import_zstd().compress(data)])
+def test_a_compressed_log_that_is_cut_off_is_replayed_too(podlaw, log, compress):
+    whole = compress(log.read_bytes())
+    log.write_bytes(whole)
+    assert podlaw("cases", "replay", log).status == 0
+
+    log.write_bytes(whole + whole[:20])
+    ran = podlaw("cases", "replay", log)
+    assert ran.status == 2
+    assert "1 request replayed, 0 answered differently" in ran.out
+    assert "missing from the decision log" in replay(read_cases(log)[1])[0]
+
+
 def accept(podlaw, file, rules):
     ran = podlaw("cases", "record", "--requests", file, "--rules", rules)
     file.write_text(ran.out)
@@ -161,14 +194,17 @@ def test_accepting_records_not_checked(podlaw, tmp_path, undecided, expect):
     ran = accept(podlaw, file, undecided)
     assert ran.status == 0
     assert '1 case is recorded as "not checked"' in ran.err
+    assert "Namespace" in ran.err
     assert json.loads(ran.out)["expect"]["outcome"] == "not checked"
     assert podlaw("cases", "replay", file, "--rules", undecided).status == 0
+    assert accept(podlaw, file, undecided).err == ran.err
 
 
 def test_accepting_a_log_says_how_many_calls_are_not_checked(podlaw, log, undecided):
     ran = accept(podlaw, log, undecided)
     assert ran.status == 0
     assert '1 case is recorded as "not checked"' in ran.err
+    assert "Namespace" in ran.err
 
     ran = podlaw("cases", "replay", log, "--rules", undecided)
     assert (ran.status, ran.out) == (0, "1 request replayed, 0 answered differently; 1 not checked\n")
@@ -221,6 +257,44 @@ def test_a_rule_test_compares_the_outcome_too(podlaw, tmp_path, undecided, given
     assert ran.status == status, ran.out
 
 
+def limit_range(name, kind, **bounds):
+    return {"metadata": {"name": name}, "spec": {"limits": [{"type": kind, **bounds}]}}
+
+
+def with_sidecar(inject):
+    subject = pod({"name": "app", "image": "nginx", "resources": {"limits": {"cpu": "100m"}}})
+    subject["metadata"]["labels"] = {"sidecar.istio.io/inject": inject}
+    return {"pod": subject, "limitRanges": [limit_range("cap", "Container", max={"cpu": "500m"})]}
+
+
+def with_defaults(second):
+    cpus = {"a": "500m", "b": second}
+    defaults = [limit_range(name, "Container", default={"cpu": cpu}) for name, cpu in cpus.items()]
+    return {"pod": pod(container()), "limitRanges": [*defaults, limit_range("c", "Pod", max={"cpu": "1"})]}
+
+
+@pytest.mark.parametrize(
+    ("given", "doubt"),
+    [
+        (with_sidecar("true"), "Istio will add a container"),
+        (with_sidecar("false"), ""),
+        (with_defaults("2"), "random order"),
+        (with_defaults("1"), ""),
+    ],
+)
+def test_a_rule_test_has_the_doubts_of_a_replay(policy, tmp_path, given, doubt):
+    expectations = {"allowed": True}, {"denies": []}, {"outcome": "not checked"}
+    tests = [{"name": "web", "kubernetes": "1.35", "given": given, "expect": expect} for expect in expectations]
+    write(tmp_path, {"tests.yaml": json.dumps({"tests": "doubts", "cases": tests})})
+    failures = [result.failure for result in run_tests(policy, tmp_path)]
+    assert list(map(bool, failures)) == [bool(doubt), bool(doubt), not doubt]
+    assert doubt in failures[0]
+
+    case = {"id": "web", "kubernetes": "1.35", "input": given, "expect": ADMITTED}
+    write(tmp_path, {"cases.jsonl": json.dumps(case)})
+    assert bool(replay(read_cases(tmp_path / "cases.jsonl")[0])) == bool(doubt)
+
+
 @pytest.fixture(scope="module")
 def capped(tmp_path_factory):
     """Its only example makes the comparison true, so it lacks a small container for full coverage."""
@@ -243,9 +317,22 @@ def test_only_a_passing_case_covers_a_rule(podlaw, tmp_path, capped, is_allowed,
 
 
 @pytest.mark.long
-def test_cases_imply_coverage(podlaw, tmp_path, capped):
-    ran = podlaw("rules", "test", capped, "--cases", write_case(tmp_path, {"admission": {"allowed": False}}))
-    assert "the coverage leaves out 1 failing case" in ran.out
+@pytest.mark.parametrize(("is_allowed", "status", "coverage"), [(True, 0, "100.0 %"), (False, 1, "75.0 %")])
+def test_a_failing_case_fails_the_rule_tests(podlaw, tmp_path, capped, is_allowed, status, coverage):  # noqa: PLR0913, PLR0917 - fixtures
+    file, report = write_case(tmp_path, {"admission": {"allowed": is_allowed}}), tmp_path / "report.xml"
+    ran = podlaw("rules", "test", capped, "--cases", file, "--junit", report)
+    assert ran.status == status
+    assert coverage in ran.out
+    assert ("1 failing case" in ran.out) == ("1 failing case" in report.read_text()) == bool(status)
+
+
+@pytest.mark.long
+def test_a_log_with_a_gap_ends_the_rule_tests_with_2(podlaw, log, capped):
+    assert podlaw("rules", "test", capped, "--cases", log).status == 0
+    log.write_text(log.read_text() + GAP)
+    ran = podlaw("rules", "test", capped, "--cases", log)
+    assert ran.status == 2
+    assert "5 calls are missing" in ran.out
 
 
 @pytest.mark.long

@@ -31,6 +31,10 @@ _OTHER_ARCHIVES: Final = (b"BZh9", b"\xfd7zX", b"\x04\x22\x4d\x18", b"PK\x03\x04
 """How bzip2, xz, LZ4 and ZIP files begin."""
 
 
+class CutOffError(OSError):
+    """A compressed file ends too early. What has been read before is intact."""
+
+
 def compression_of(head: bytes) -> Compression | None:
     """Return the compression of a file that begins like this, if it has one."""
     return next((known for known in COMPRESSIONS if head.startswith(known.magic_numbers)), None)
@@ -53,7 +57,9 @@ def decompressed(stream: Any) -> Iterator[io.BufferedIOBase]:
     try:
         with module.open(stream) as content:
             yield content
-    except (EOFError, zlib.error, damage) as error:
+    except EOFError as error:
+        raise CutOffError(f"cannot be decompressed: {error}") from None
+    except (zlib.error, damage) as error:
         raise OSError(f"cannot be decompressed: {error}") from None
 
 

@@ -23,7 +23,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         action="store_true",
         help="show the rules, branches and sides of comparisons that no example, test or recorded case covers",
     )
-    options.cases(parser, "show the coverage, and include these recorded cases if they pass")
+    options.cases(parser, "also replay these recorded cases, and show the coverage with them")
     parser.add_argument(
         "--least",
         metavar="PERCENT",

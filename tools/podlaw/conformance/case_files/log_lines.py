@@ -15,6 +15,7 @@ from typing import Final, NamedTuple
 
 import msgspec
 
+from podlaw.manifests.files.compressed_files import CutOffError
 from podlaw.manifests.objects.names import counted
 from podlaw.server.decision_gaps import LOSS_EVENT, Gap, parse_gap
 
@@ -61,7 +62,7 @@ def has_decision(text: bytes) -> bool:
 def entries_and_gaps(lines: Iterable[Line]) -> Iterator[Line | Gap]:
     """Yield the lines that the caller has to decode, and a gap wherever calls are missing."""
     has_uncounted_cut = False
-    for item in _classify(lines):
+    for item in _classify(_read_up_to_cut(lines)):
         # A server that outlives its writer reports a gap next, which includes the call that was cut off.
         is_reported_gap = isinstance(item, Gap) and item is not _CUT_OFF
         if has_uncounted_cut and not is_reported_gap:
@@ -71,6 +72,19 @@ def entries_and_gaps(lines: Iterable[Line]) -> Iterator[Line | Gap]:
             yield item
     if has_uncounted_cut:
         yield _CUT_OFF
+
+
+def _read_up_to_cut(lines: Iterable[Line]) -> Iterator[Line]:
+    """Let a compressed log that is cut off end as a plain one does: with the beginning of a decision."""
+    is_decision_log = False
+    try:
+        for line in lines:
+            is_decision_log = is_decision_log or bool(_DECISION.match(line.text))
+            yield line
+    except CutOffError:
+        if not is_decision_log:
+            raise
+        yield Line(_SAMPLE_START, 0)
 
 
 def _classify(lines: Iterable[Line]) -> Iterator[Line | Gap]:
