@@ -5,15 +5,12 @@ whatever the Pod requests. A check that could not run makes a yes unknown.
 """
 
 from collections.abc import Iterable
-from typing import Final
 
+from podlaw.engine.copy_defaults import defaults
 from podlaw.evaluation.doubts.withdrawal import fit_in_doubt
 from podlaw.evaluation.nodes.node_conclusions import FitConclusions, NodeConclusions, Unknown
 from podlaw.messages.responses.filling import DECISIONS, fill_message
 from podlaw.v1 import policy_pb2 as pb
-
-_UNLISTED_CONDITIONS: Final = "node.status.conditions"
-"""The rules of 0.4.0 call this unknown for a Node without conditions, but such a Node reports no pressure."""
 
 
 def decide_fit(fit: FitConclusions, node: NodeConclusions, unknowns: Iterable[Unknown]) -> pb.Fit:
@@ -48,7 +45,7 @@ def find_fit_unknowns(fit: FitConclusions, node: NodeConclusions) -> list[Unknow
     """Return why the node may not take a Pod for which it has room."""
     if _fit_by_rules(fit, node) != pb.DECISION_YES:
         return []
-    return [unknown for unknown in node.fit_doubts if unknown.input != _UNLISTED_CONDITIONS]
+    return [unknown for unknown in node.fit_doubts if unknown.input not in defaults("known when absent")]
 
 
 def _fit_by_rules(fit: FitConclusions, node: NodeConclusions) -> "pb.Decision":
