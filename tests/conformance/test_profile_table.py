@@ -56,7 +56,7 @@ PODS = 'if at(pod, "status", "phase") not in ("Succeeded", "Failed")]'
 )
 def test_a_planted_bug_fails(table, tmp_path, profile, right, wrong):
     failed = failures(profile, plant(profile, right, wrong, tmp_path), table)
-    assert failed["1.35"].differing, "the program must answer wrongly, not crash"
+    assert all(failed[minor].differing for minor in ("1.35", "1.36")), "the program must answer wrongly, not crash"
 
 
 @pytest.mark.parametrize(("ranking", "is_right"), [(["a/db", "web", "b/db"], True), (["db", "a/web", "db"], False)])
