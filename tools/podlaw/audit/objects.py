@@ -10,6 +10,7 @@
 from collections.abc import Iterator, Mapping
 from typing import Any, Final, NamedTuple
 
+from podlaw.conformance.case_files.mask_repairs import with_quota_namespaces
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.manifests.objects.names import workload_name
 from podlaw.manifests.objects.pod_groups import has_ended
@@ -135,7 +136,7 @@ def _from_log_entry(entry: dict[str, Any]) -> Found | Left:
     # Of the state of a node, only the node's own rules take the statistics and the kubelet's settings.
     settings = {"operation", "olderKubelet", "withoutHouseValues"}
     usable = {*admission_inputs(inputs), "node", "nodePods"} - settings - {subject_input}
-    beside = {name: inputs[name] for name in inputs if name in usable}
+    beside = {name: value for name, value in with_quota_namespaces(inputs).items() if name in usable}
     typed = entry.get("typed")
     is_template = "owner" in inputs and not at(value, ("metadata", "ownerReferences"))
     return Found(

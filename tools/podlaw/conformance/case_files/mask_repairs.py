@@ -26,6 +26,12 @@ _ADDED_TO_OBJECTS: Final = (
     ("runtimeClass", "scheduling", "nodeSelector"),
     ("owner", "spec", "template", "metadata", "labels"),
 )
+_FEATURES: Final = ("node", "status", "declaredFeatures")
+_RESIZE_FEATURES: Final = (
+    "InPlacePodLevelResourcesVerticalScaling",
+    "InPlacePodVerticalScalingInitContainers",
+    "InPlacePodVerticalScalingMemoryBackedVolumes",
+)
 _DEFAULTED_IN_VOLUMES: Final = frozenset({"defaultMode", "expirationSeconds", "readOnly", "pullPolicy", "volumeMode"})
 _REVIEW_UID: Final = re.compile(r"[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}")
 _SYSTEM_LABEL: Final = "kubernetes.io/os"
@@ -39,6 +45,7 @@ def repair_logged(inputs: Mapping[str, Any], expect: Mapping[str, Any], request_
     repaired = _without_masked_injection(repaired)
     repaired = _without_masked_values(repaired)
     repaired = _without_lost_labels(repaired, expect)
+    repaired = _with_resize_features(repaired, expect)
     return _with_webhook_defaults(repaired, request_id)
 
 
@@ -118,6 +125,14 @@ def _with_webhook_defaults(inputs: dict[str, Any], request_id: str) -> dict[str,
     is_review = "user" in inputs and "operation" not in inputs and _REVIEW_UID.fullmatch(request_id)
     if is_review and is_stored(inputs.get("pod") or inputs.get("persistentVolumeClaim")):
         return {"withoutHouseValues": False, **inputs}
+    return inputs
+
+
+def _with_resize_features(inputs: dict[str, Any], expect: Mapping[str, Any]) -> dict[str, Any]:
+    """Give the Node of an admitted resize the features that it may have needed. Up to 0.16.0, a log dropped them."""
+    is_admitted = at(expect, ("admission", "allowed")) or at(expect, ("onNode", "admitted"))
+    if is_admitted and inputs.get("subresource") == "resize" and "node" in inputs and not at(inputs, _FEATURES):
+        inputs = changed(inputs, _FEATURES, list(_RESIZE_FEATURES))
     return inputs
 
 
