@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: injectors
-version: 0.2.0
+version: 0.3.0
 about: >-
   The well-known webhooks that add containers to a Pod. sidecars.yaml and injector-signs.yaml read the table below, so a further injector
   only needs a row there. The rules here are about a placeholder, which is a container that its injector completes.
@@ -70,7 +70,7 @@ tables:
     gives:
       podSwitches: list of text       # labels or annotations of the Pod
       switches: list of text          # the same, but the Namespace can set them too
-      onValues: list of text          # if this is empty, any value but "false" turns it on
+      onValues: list of text          # in lower case; if this is empty, any value but "false" turns it on
       vetoes: list of text            # KEY=VALUE turns it off, whatever the other switches say
       containers: list of text        # a Pod with one of these has been injected already
       placeholderImage: text          # ... unless that container has this image
@@ -96,11 +96,11 @@ tables:
       Kuma: {switches: [kuma.io/sidecar-injection], onValues: [enabled, "true"], containers: [kuma-sidecar]}
       Consul:
         podSwitches: [consul.hashicorp.com/connect-inject]
-        onValues: ["true"]
+        onValues: ["true", t, "1"]
         containers: [consul-dataplane]
         mayLackRequests: true
-      Vault: {podSwitches: [vault.hashicorp.com/agent-inject], onValues: ["true"], containers: [vault-agent]}
-      Dapr: {podSwitches: [dapr.io/enabled], onValues: ["true"], containers: [daprd], mayLackRequests: true}
+      Vault: {podSwitches: [vault.hashicorp.com/agent-inject], onValues: ["true", t, "1"], containers: [vault-agent]}
+      Dapr: {podSwitches: [dapr.io/enabled], onValues: ["true", t, "1", "yes", "y", "on"], containers: [daprd], mayLackRequests: true}
       OpenTelemetry: {switches: [sidecar.opentelemetry.io/inject], containers: [otc-container], mayLackRequests: true}
       OpenTelemetry's instrumentation:
         switches:
@@ -145,6 +145,11 @@ tables:
         resource: memory
         request: config.linkerd.io/proxy-memory-request
         limit: config.linkerd.io/proxy-memory-limit
+      Linkerd storage:
+        injector: Linkerd
+        resource: ephemeral-storage
+        request: config.linkerd.io/proxy-ephemeral-storage-request
+        limit: config.linkerd.io/proxy-ephemeral-storage-limit
       Consul cpu:
         injector: Consul
         resource: cpu
@@ -165,6 +170,11 @@ tables:
         resource: memory
         request: vault.hashicorp.com/agent-requests-mem
         limit: vault.hashicorp.com/agent-limits-mem
+      Vault storage:
+        injector: Vault
+        resource: ephemeral-storage
+        request: vault.hashicorp.com/agent-requests-ephemeral
+        limit: vault.hashicorp.com/agent-limits-ephemeral
       Dapr cpu:
         injector: Dapr
         resource: cpu

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: sidecars
-version: 0.4.0
+version: 0.5.0
 about: Warns if a webhook will add a container that no manifest shows, and its unknown resources can matter.
 
 rules:
@@ -160,7 +160,7 @@ define:
     let:
       settings: list of switchValue(pod, injector, name) for name in switchesOf(injector)
       onValues: knownInjectors[injector].onValues
-      isOn: any word in settings where (if onValues is empty then word not in ["", "false"] else word in onValues)
+      isOn: any word in settings where (if onValues is empty then word not in ["", "false"] else lowercased(word) in onValues)
     is: isOn and isEligibleFor(pod, injector)
   isEligibleFor:
     about: Whether nothing keeps an injector from changing a Pod, once it is turned on.

@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: node-state
-version: 0.3.0
+version: 0.4.0
 about: >-
   Whether the labels of a node keep a Pod away. The scheduler checks the Pod's node selector and required node affinity, and the
   kubelet checks them again before it starts the Pod.
@@ -85,12 +85,13 @@ define:
     about: Whether the labels of the node count. A Node without any was written by hand, and a Pod that is there already stays.
     is: candidateNode.labels is not empty and not hasArrived
   hasArrived:
-    about: Whether the Pod of the request is on the node already.
+    about: Whether the Pod of the request is on the node already. The kubelet has yet to admit a pending one without statuses.
     let:
       sentAs: podOperation otherwise operation
       isListedAsRunning: any other in nodePods where other.presence = "running"  # placement.yaml marks only the Pod of the request
       exists: if sentAs = "CREATE" then pod.uid is not empty or isListedAsRunning else sentAs != "BIND"
-    is: exists and pod.boundNode is not empty and pod.boundNode = node.nodeName
+      awaitsKubelet: pod.phase = "Pending" and pod.containerStatuses + pod.initContainerStatuses is empty
+    is: exists and not awaitsKubelet and pod.boundNode is not empty and pod.boundNode = node.nodeName
   excludingSetting:
     about: The setting of the Pod that excludes the node. Empty if there is none.
     let:

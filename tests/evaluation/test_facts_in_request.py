@@ -82,6 +82,17 @@ def test_the_kubelet_checks_only_the_ports(policy, name, fits):
     assert fit_beside(policy, new, running(other), operation=pb.OPERATION_BIND).fit.fits == fits
 
 
+@pytest.mark.parametrize("new", [NEIGHBOURS["same port"][0], pod(nodeSelector={"pool": "gpu"})], ids=["port", "label"])
+@pytest.mark.parametrize(("statuses", "fits"), [([], pb.DECISION_NO), ([{"name": "app"}], pb.DECISION_YES)])
+def test_the_kubelet_has_yet_to_admit_a_bound_pod_without_statuses(policy, new, statuses, fits):
+    """A validating webhook gets a new Pod with a `nodeName` in this form."""
+    bound = running(new) | {"status": {"phase": "Pending", "containerStatuses": statuses}}
+    holder = running(NEIGHBOURS["same port"][1])
+    holder["metadata"]["uid"] = "other"
+    state = pb.NodeState(node=sent(labelled(node(), pool="web")), pods=[sent(holder)])
+    assert evaluate(pb.EvaluateRequest(pod=sent(bound), node=state), policy).verdict.on_node.fit.fits == fits
+
+
 @pytest.mark.parametrize(("toleration", "is_placed"), SANDBOXES)
 def test_the_tolerations_of_a_runtime_class_count(policy, toleration, is_placed):
     tainted = node() | {"spec": {"taints": [{"key": "sandbox", "value": "gvisor", "effect": "NoSchedule"}]}}
@@ -144,6 +155,7 @@ def test_a_typed_resize_may_hide_a_changed_volume(policy, minor, source, outcome
 
 
 ISTIO, VAULT = "sidecar.istio.io/", "vault.hashicorp.com/agent-"
+LINKERD_DISK = "config.linkerd.io/proxy-ephemeral-storage-request"
 
 
 @pytest.mark.parametrize(
@@ -158,12 +170,18 @@ ISTIO, VAULT = "sidecar.istio.io/", "vault.hashicorp.com/agent-"
         ({f"{VAULT}inject": "true", f"{VAULT}limits-cpu": ""}, NOT_CHECKED),
         ({f"{VAULT}inject": "true", f"{VAULT}limits-cpu": "", f"{VAULT}requests-cpu": "50m"}, ADMITTED),
         ({f"{VAULT}inject": "true"}, ADMITTED),
+        ({f"{VAULT}inject": "True", f"{VAULT}limits-cpu": ""}, NOT_CHECKED),
+        ({f"{VAULT}inject": "False", f"{VAULT}limits-cpu": ""}, ADMITTED),
+        ({"dapr.io/enabled": "yes", "dapr.io/sidecar-cpu-request": "1"}, NOT_CHECKED),
+        ({f"{VAULT}inject": "true", f"{VAULT}requests-ephemeral": "2Gi"}, NOT_CHECKED),
+        ({"linkerd.io/inject": "enabled", LINKERD_DISK: "2Gi"}, NOT_CHECKED),
+        ({"linkerd.io/inject": "enabled", LINKERD_DISK: "1Gi"}, ADMITTED),
     ],
 )
 def test_a_sidecar_may_request_more_than_the_default_limit(policy, annotations, outcome):
     annotated = pod()
     annotated["metadata"]["annotations"] = annotations
-    ranges = [sent(limit_range(default={"cpu": "250m"}))]
+    ranges = [sent(limit_range(default={"cpu": "250m", "ephemeral-storage": "1Gi"}))]
     request = pb.EvaluateRequest(pod=sent(annotated), limit_ranges=ranges, namespace=sent(namespace()))
     assert evaluate(request, policy).outcome == outcome
 
@@ -180,6 +198,13 @@ LARGE = {"limits": {"memory": "4Gi"}}
         (pod(container() | {"resource": LARGE}), NOT_CHECKED),
         (pod(container(limit={"memory": "4Gi"})), NOT_CHECKED),
         (pod(volumes=[{"name": "tmp", "emptydir": {"sizeLimit": "1Gi"}}]), NOT_CHECKED),
+        (pod(container(mem="4Gi")), NOT_CHECKED),
+        (pod(container(**{"nvidia.com/gpu": 1})), NOT_CHECKED),
+        (pod(resources={"max": {"hugepages-2Mi": "2Mi"}}), NOT_CHECKED),
+        (pod(volumes=[{"name": "tmp", "emptyDir": {"size": "1Gi"}}]), NOT_CHECKED),
+        (pod(initContainers=[container("proxy") | {"restartpolicy": "Always"}]), NOT_CHECKED),
+        (pod(restartpolicy="Always"), ADMITTED),
+        (pod(container(max={})), ADMITTED),
         (pod(initcontainers=[]), ADMITTED),
         (pod(nodeselector={"pool": "web"}), ADMITTED),
         (pod(container() | {"livenessProbe": {"httpGet": {"prot": 80}}}), ADMITTED),

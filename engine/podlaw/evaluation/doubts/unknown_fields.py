@@ -41,7 +41,7 @@ def check_pod(call: Call, response: pb.EvaluateResponse) -> Iterator[Doubt]:
         reported = [finding.name for finding in response.verdict.findings if finding.explanation.at == path]
         if not reported and not is_stored(pod):  # a stored Pod can come from a later Kubernetes
             yield Doubt(warning_message(unknown.name, unknown.text, root="pod", explanation={"at": path}))
-        if number == _MAX_FIELDS or shipped_kinds().may_hide_amounts(str(unknown.path[-1]), value):
+        if number == _MAX_FIELDS or shipped_kinds().may_hide_amounts(unknown.path, value):
             explanation = {"at": path, "more": {CAUSE: reported[0] if reported else unknown.name}}
             text = f"requests or limits may be hidden in the {unknown.text}"
             yield Doubt(warning_message(NOT_CHECKED, text, root="pod", explanation=explanation), Claim.ADMISSION)

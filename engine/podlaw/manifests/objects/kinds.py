@@ -16,7 +16,7 @@ from podlaw.engine.caching.keys import kinds_key
 from podlaw.engine.syntax.rule_files import shipped_folder
 from podlaw.engine.values.versions import version_number
 from podlaw.engine.values.wording import closest
-from podlaw.manifests.json_path import at, set_nested, steps_of, text_at
+from podlaw.manifests.json_path import Steps, at, set_nested, steps_of, text_at
 from podlaw.manifests.units.subjects import LIMITING
 
 _AMOUNT_FIELD_SIMILARITY: Final = 0.8
@@ -127,11 +127,12 @@ class Kinds:
                     return True
         return False
 
-    def may_hide_amounts(self, name: str, value: Any) -> bool:
+    def may_hide_amounts(self, path: Steps, value: Any) -> bool:
         """Whether an unknown field of a Pod was probably meant to be one of the ``amountFields``, or contains one."""
-        known = self._join_lists("amountFields")
+        *_, parent, name = ["", *(step for step in path if isinstance(step, str))]
+        known = [field.removeprefix(f"{parent}.") for field in self._join_lists("amountFields")]
         has_known_field = any(mapping.get(key) for mapping in _walk_mappings(value) for key in known)
-        return has_known_field or bool(value and closest(name, known, _AMOUNT_FIELD_SIMILARITY))
+        return has_known_field or bool(value and ("*" in known or closest(name, known, _AMOUNT_FIELD_SIMILARITY)))
 
     def has_amounts(self, value: Any) -> bool:
         """Whether any data has an amount such as ``limits.cpu``, at any depth. ``variables.py`` explains the roles."""
