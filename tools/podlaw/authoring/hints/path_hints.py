@@ -45,7 +45,9 @@ def path_hints(policy: Policy) -> Iterator[Problem]:
 def _check_file(file: RuleFile, tree: PolicyTree) -> Iterator[Problem]:
     for kind, api_types in find_api_types(tree.fact_schema).items():
         for field in tree.fact_schema.kinds[kind].fields.values():
-            if field.place.file != file.name or not field.path or field.path[0] in _OWN_STEPS or UNKNOWN in field.path:
+            if field.place.file != file.name or not field.path or field.path[0] in _OWN_STEPS:
+                continue
+            if field.path[-1].startswith(UNKNOWN):  # podlaw's note about what a typed message lacks
                 continue
             if wrong := _find_wrong_step(api_types, field.path):
                 node = _find_path_node(file, unqualified(kind), unqualified(field.name))
