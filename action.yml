@@ -10,12 +10,18 @@ inputs:
 runs:
   using: composite
   steps:
+  - id: python
+    uses: actions/setup-python@v6
+    with:
+      python-version: "3.15"
+      update-environment: false # the other steps of the job keep their Python
   - name: Install podlaw
     shell: bash
     env:
       CPPFLAGS: -DPyEval_CallObject=PyObject_CallObject # for durable_rules: see docs/install.md
+      PYTHON: ${{ steps.python.outputs.python-path }}
     run: |
-      python3 -m venv "$RUNNER_TEMP/podlaw"
+      "$PYTHON" -m venv "$RUNNER_TEMP/podlaw"
       "$RUNNER_TEMP/podlaw/bin/pip" install --quiet "$GITHUB_ACTION_PATH"
   - name: Check manifests
     shell: bash

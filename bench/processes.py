@@ -45,7 +45,7 @@ def _read(pid: int, name: str) -> str:
     """Return a file about a process in /proc; it is empty if the process has ended."""
     try:
         return Path(f"/proc/{pid}/{name}").read_text()
-    except (FileNotFoundError, ProcessLookupError):
+    except FileNotFoundError, ProcessLookupError:
         return ""
 
 

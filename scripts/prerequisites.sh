@@ -8,9 +8,9 @@ python=${PYTHON:-python3}
 is_supported='
 import platform, sys, sysconfig
 is_usual = platform.python_implementation() == "CPython" and not sysconfig.get_config_var("Py_GIL_DISABLED")
-sys.exit(not (is_usual and (3, 11) <= sys.version_info < (3, 16)))'
+sys.exit(not (is_usual and (3, 14) <= sys.version_info < (3, 16)))'
 if ! "$python" -c "$is_supported" 2>/dev/null; then
-    echo "podlaw needs a standard build of Python 3.11 to 3.15, which \`$python\` is not: name one, as in \`make clean example PYTHON=python3.13\`." >&2
+    echo "podlaw needs a standard build of Python 3.14 or 3.15, which \`$python\` is not: name one, as in \`make clean example PYTHON=python3.14\`." >&2
     exit 1
 fi
 if ! "$python" -c 'import venv, ensurepip' 2>/dev/null; then

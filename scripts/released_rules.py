@@ -5,6 +5,7 @@ Copies of their public definitions mean the shipped ones, and reports name only 
 """
 
 import json
+import shutil
 import tempfile
 import textwrap
 from collections.abc import Iterator
@@ -18,7 +19,6 @@ from podlaw.engine.loading.declarations import list_definitions
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax import internal_words
 from podlaw.engine.syntax.internal_words import Declaration
-from scripts.archives import unpack
 
 
 def offered(tree: PolicyTree) -> Iterator[str]:
@@ -48,7 +48,7 @@ def main() -> None:
     minors = load(root / "rules").policy.minors
     for path in sorted(root.glob("tests/released/*/rules.tar.xz")):
         with tempfile.TemporaryDirectory() as folder:
-            unpack(path, Path(folder))
+            shutil.unpack_archive(path, Path(folder))
             tree = load(Path(folder, "rules"))
         digests.append(simulations.rule_set_digests(tree))
         for subpolicy in (tree, *tree.parts.values()):

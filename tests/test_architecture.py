@@ -72,8 +72,7 @@ def test_what_durable_rules_receives_and_answers(tmp_path, monkeypatch):
         matches.append(started[1])
         return started
 
-    # Without `unsafe`, Python 3.11.0 takes `assert_facts` for a misspelt assertion.
-    spy = Mock(spec=engine, wraps=engine, start_action_for_state=start_action, error=engine.error, unsafe=True)
+    spy = Mock(spec=engine, wraps=engine, start_action_for_state=start_action, error=engine.error)
     monkeypatch.setattr(ruleset, "durable", spy)
     verdict = load_rule(tmp_path).evaluate(request())
 

@@ -18,7 +18,7 @@ from tests.builders import container, deployment, manifest, quota
 from tests.places import ROOT
 
 STEPS = {"w1": 2900, "w2": 6000, "w3": 34_000, "w2 decision": 3400, "known node": 38_000, "new node": 89_000}
-"""Calls and executed lines from the bytes of a request to those of its response, on Python 3.11."""
+"""Calls and executed lines from the bytes of a request to those of its response, on Python 3.14."""
 TOLERANCE = 0.1
 
 

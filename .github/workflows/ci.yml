@@ -24,10 +24,10 @@ jobs:
         fetch-depth: 0 # the stage wheel needs the whole history
     - uses: actions/setup-python@v6
       with:
-        python-version: "3.11"
+        python-version-file: .python-version
     - uses: actions/setup-go@v6
       with:
-        go-version: "1.26" # for Kubernetes 1.38, recorder/go.sh sets GOTOOLCHAIN=go1.27.3, which Go downloads
+        go-version: "1.27"
         cache-dependency-path: recorder/versions/*.sum
     - uses: mamba-org/setup-micromamba@v3
       with:

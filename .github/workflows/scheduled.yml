@@ -19,24 +19,33 @@ jobs:
       matrix:
         stage: [
           static, kubelet-newest, clients, ray, browser-all, image, repositories, comparison-all, wheel-all,
-          python-3.12, python-3.13, python-3.14, kubelet, cluster-newest, cluster-all, long-all,
-          python-3.11-all, python-3.15-all, search, engines,
+          kubelet, cluster-newest, cluster-all, long-all, python-3.14, python-3.15, search, engines,
         ]
     steps:
     - run: |
         apt-get update -qq
-        apt-get install -qq -y build-essential ca-certificates curl git jq procps python3-dev python3-venv
+        apt-get install -qq -y build-essential ca-certificates curl git jq procps
         git config --global --add safe.directory '*'
     - uses: actions/checkout@v5
       with:
         fetch-depth: 0 # the stage wheel needs the whole history
+    - uses: actions/setup-node@v6
+      with:
+        node-version: "26"
+    - uses: actions/setup-java@v5
+      with:
+        distribution: temurin
+        java-version: "25"
     - uses: actions/setup-go@v6
       with:
-        go-version: "1.26"
+        go-version: "1.27"
         cache-dependency-path: recorder/versions/*.sum
     - uses: mamba-org/setup-micromamba@v3
       with:
         init-shell: none
+    - run: scripts/conda_forge.sh "python=$(cat .python-version)" >>"$GITHUB_PATH" # Debian's is too old
+    - run: scripts/conda_forge.sh maven=3.10 >>"$GITHUB_PATH"
+      if: matrix.stage == 'clients'
     - run: .ci/run ${{ matrix.stage }}
   vulnerabilities:
     runs-on: ubuntu-24.04

@@ -1,6 +1,5 @@
 """The version of this installation, and the commands that complete or repair it."""
 
-import re
 import shlex
 import sys
 from importlib.util import find_spec
@@ -8,7 +7,7 @@ from pathlib import Path
 from typing import Final
 
 _COMPILER_FLAG: Final = "CPPFLAGS=-DPyEval_CallObject=PyObject_CallObject"
-"""durable_rules calls a function that Python 3.13 removed. This flag substitutes its successor."""
+"""durable_rules calls a function that Python has removed. This flag substitutes its successor."""
 
 
 def installed_version() -> str:
@@ -37,7 +36,7 @@ def rebuild_command() -> str:
 
 
 def _requirements(extra: str) -> list[str]:
-    """Return the packages of an extra for this Python; none in a checkout that is not installed."""
+    """Return the packages of an extra; none in a checkout that is not installed."""
     from importlib import metadata
 
     try:
@@ -45,14 +44,8 @@ def _requirements(extra: str) -> list[str]:
     except metadata.PackageNotFoundError:
         return []
 
-    packages = []
-    for requirement in declared:
-        package, _, marker = requirement.replace('"', "'").partition(";")
-        python_bound = re.search(r"python_version < '3\.(\d+)'", marker)  # the only other marker in pyproject.toml
-        fits_python = not python_bound or sys.version_info < (3, int(python_bound[1]))
-        if f"extra == '{extra}'" in marker and fits_python:
-            packages.append(package.strip())
-    return packages
+    requirements = (requirement.replace('"', "'").partition(";") for requirement in declared)
+    return [package.strip() for package, _, marker in requirements if f"extra == '{extra}'" in marker]
 
 
 def _install_command(*arguments: str) -> str:

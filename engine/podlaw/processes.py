@@ -10,10 +10,8 @@ from dataclasses import dataclass
 from multiprocessing import active_children, get_context, parent_process
 from signal import SIG_BLOCK, SIG_DFL, SIG_SETMASK, SIGINT, SIGTERM, pthread_sigmask, signal
 from threading import Thread
-from typing import Final, TypeVar
+from typing import Final
 
-_Task = TypeVar("_Task")
-_Result = TypeVar("_Result")
 _KILLED: Final = "a process was killed, perhaps because it ran out of RAM: try again with fewer --processes"
 
 
@@ -29,14 +27,14 @@ class ProcessPool:
     start_method: str | None = None
     ahead: int = 3
 
-    def map(self, function: Callable[[_Task], _Result], tasks: Iterable[_Task]) -> Iterator[_Result]:
+    def map[Task, Result](self, function: Callable[[Task], Result], tasks: Iterable[Task]) -> Iterator[Result]:
         """Start the processes, yield the result of each task in order, and end them.
 
         :raises BrokenProcessPool: if a process dies; its message is for users.
         """
         unrelated = set(active_children())
         executor = ProcessPoolExecutor(self.processes, get_context(self.start_method), self._initialize_worker)
-        running: deque[Future[_Result]] = deque()
+        running: deque[Future[Result]] = deque()
         try:
             for task in tasks:
                 with without_interrupts():  # this starts the processes

@@ -3,7 +3,7 @@
 import sys
 import time
 from collections.abc import Callable, Iterable, Iterator
-from typing import Final, TypeVar
+from typing import Final
 
 _CLEAR: Final = "\r\033[K"
 _FEW: Final = 5
@@ -11,15 +11,13 @@ _FEW: Final = 5
 
 LOG_SECONDS: Final = 10
 
-Item = TypeVar("Item")
 
-
-def watched(items: Iterable[Item], total: int, what: str) -> Iterator[Item]:
+def watched[Item](items: Iterable[Item], total: int, what: str) -> Iterator[Item]:
     """Yield the items, and show on a terminal how many of ``total`` are done."""
     return _show_progress(items, lambda number, _: f"{what}: {number} of {total}")
 
 
-def logged(items: Iterable[Item], total: int, what: str) -> Iterator[Item]:
+def logged[Item](items: Iterable[Item], total: int, what: str) -> Iterator[Item]:
     """Yield the items as :func:`watched` does; without a terminal, write a line now and then."""
     if total > _FEW:
         items = watched(items, total, what)
@@ -34,7 +32,7 @@ def logged(items: Iterable[Item], total: int, what: str) -> Iterator[Item]:
             last_logged = now
 
 
-def estimated(items: Iterable[Item], size: Callable[[Item], int], total: int, before: int) -> Iterator[Item]:
+def estimated[Item](items: Iterable[Item], size: Callable[[Item], int], total: int, before: int) -> Iterator[Item]:
     """Yield the items, and show on a terminal how long the rest will take.
 
     ``size`` gives an item's part of the ``total`` work. ``before`` is the work that was done before this call.
@@ -53,7 +51,7 @@ def estimated(items: Iterable[Item], size: Callable[[Item], int], total: int, be
     return _show_progress(items, describe)
 
 
-def _show_progress(items: Iterable[Item], text: Callable[[int, Item], str]) -> Iterator[Item]:
+def _show_progress[Item](items: Iterable[Item], text: Callable[[int, Item], str]) -> Iterator[Item]:
     """Yield the items, and show a text after each."""
     if not sys.stderr.isatty():
         yield from items

@@ -133,6 +133,6 @@ def _remove_all_folders() -> None:
                 cleanup()
                 break
 
-    # Since Python 3.14, a process pool has a folder for its socket, which only a normal exit removes.
+    # A process pool has a folder for its socket, which only a normal exit removes.
     if pool_helpers := sys.modules.get("multiprocessing.util"):
         shutil.rmtree(pool_helpers.get_temp_dir(), ignore_errors=True)

@@ -61,7 +61,7 @@ def _observed() -> Iterator[Object]:
     for capture, signal in _SIGNALS.items():
         order = [f"{pod['namespace']}/{pod['name']}" for pod in (event["involvedObject"] for event in _events(capture))]
         note = "The order in which the kubelet evicted all Pods after this summary."
-        state = _state(capture) | {"signal": signal}
+        state: dict[str, Any] = _state(capture) | {"signal": signal}
         state["nodePods"].sort(key=lambda pod: (capture, pod["metadata"]["name"]) == _TIE)
         if capture in _TIE:
             note += " The Pods a and resized rank the same; they are listed in the order in which they went."

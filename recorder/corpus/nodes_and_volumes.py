@@ -128,7 +128,7 @@ def _resizes_on_nodes() -> Iterator[Statement]:
 
 def _growing_claims() -> Iterator[Statement]:
     def bound(size: str, storage_class: str | None = None, annotated: str | None = None) -> Object:
-        stored = claim(size) | {"status": {"phase": "Bound"}}
+        stored: Object = claim(size) | {"status": {"phase": "Bound"}}
         if storage_class is not None:
             stored["spec"]["storageClassName"] = storage_class
         if annotated is not None:

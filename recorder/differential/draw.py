@@ -3,10 +3,9 @@
 import random
 from collections import defaultdict
 from collections.abc import Sequence
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 Object = dict[str, Any]
-T = TypeVar("T")
 
 ODDITIES: Final = (0.0, 0.0, 0.02, 0.05, 0.12)
 """The probability of an unusual value, wherever one is possible; many requests have none."""
@@ -37,6 +36,6 @@ class Draw(random.Random):
         """Whether to do something unusual here; ``share`` makes it rarer than elsewhere."""
         return self.oddity > 0 and self.random() < self.oddity * share
 
-    def some(self, options: Sequence[T], most: int) -> list[T]:
+    def some[T](self, options: Sequence[T], most: int) -> list[T]:
         """Return up to ``most`` different options, perhaps none."""
         return self.sample(options, self.randint(0, min(most, len(options))))

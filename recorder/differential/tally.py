@@ -19,7 +19,7 @@ class Found:
     count: int
     case: Case
 
-    def merge(self, other: "Found") -> None:
+    def merge(self, other: Found) -> None:
         """Add the cases of another part of the run."""
         self.count += other.count
         self.case = min(self.case, other.case, key=_size)
@@ -55,7 +55,7 @@ class Tally:
         self.differing += bool(comparison.kinds)
         self._merge({kind: Found(1, case) for kind in comparison.kinds})
 
-    def merge(self, other: "Tally") -> None:
+    def merge(self, other: Tally) -> None:
         """Add the counts of another part of the run."""
         for name in ("requests", "out_of_scope", "denied", "unanswered"):
             getattr(self, name).update(getattr(other, name))

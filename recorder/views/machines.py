@@ -96,7 +96,7 @@ class Machine:
         return self.disk - self.system_disk - sum(pod.disk for pod in self.pods)
 
     @property
-    def measured(self) -> "Machine":
+    def measured(self) -> Machine:
         """The node at the time of the call, when a new Pod has not started."""
         return replace(self, pods=self.pods[1:], is_pod_new=False) if self.is_pod_new else self
 
@@ -135,7 +135,7 @@ class Machine:
         """What the first Pod uses of the resource."""
         return self.pods[0].disk if self.resource == "disk" else self.pods[0].memory
 
-    def with_usage(self, usage: float) -> "Machine":
+    def with_usage(self, usage: float) -> Machine:
         """Return the node at the moment when its first Pod uses this much of the resource."""
         subject, *others = self.pods
         if self.resource == "disk":
@@ -145,13 +145,13 @@ class Machine:
             subject = replace(subject, in_app=usage - subject.in_sidecar - subject.in_volume)
         return replace(self, pods=(subject, *others))
 
-    def without(self, names: Container[str]) -> "Machine":
+    def without(self, names: Container[str]) -> Machine:
         """Return the node after some Pods have gone."""
         pods = tuple(pod for pod in self.pods if pod.name not in names)
         unused_images = self.unused_images + self.image_of_first_victim
         return replace(self, pods=pods, unused_images=unused_images, image_of_first_victim=0)
 
-    def without_unused_images(self) -> "Machine":
+    def without_unused_images(self) -> Machine:
         """Return the node after the kubelet's cleanup."""
         return replace(self, system_disk=self.system_disk - self.unused_images, unused_images=0)
 

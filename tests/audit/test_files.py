@@ -2,17 +2,13 @@
 
 import gzip
 import json
+from compression import zstd
 
 import pytest
 
 from podlaw.audit import files
 from podlaw.audit.decoding import decoded, items
 from podlaw.audit.files import RecordError, parts, records
-
-try:
-    from compression import zstd
-except ImportError:  # before Python 3.14
-    from backports import zstd
 
 PODS = [
     {"kind": "Pod", "metadata": {"name": f"web-{number}", "note": "a\n---\nb" * (number % 5)}, "spec": {"items": [{}]}}

@@ -1,12 +1,12 @@
 """The definitions of the enforced limits, and the advice that offers them."""
 
 import re
+import shutil
 
 import pytest
 
 from podlaw.cli.commands.check import hints_about
 from podlaw.engine import Policy, Request
-from scripts.archives import unpack
 from tests.authoring.limited_pods import APP, LARGE_PODS, POD_LEVEL, PODS, UNLIMITED
 from tests.builders import container, pod
 from tests.paths.houses import house, problems_in, rejections, rule
@@ -174,7 +174,7 @@ def test_a_folder_keeps_its_own_definitions_of_these_names(tmp_path):
 
 
 def test_the_advice_works_with_a_copy_of_rules_that_lack_the_definitions(tmp_path):
-    unpack(ROOT / "tests/released/48c578e/rules.tar.xz", tmp_path)
+    shutil.unpack_archive(ROOT / "tests/released/48c578e/rules.tar.xz", tmp_path)
 
     def folder_with(condition):
         folder = house(tmp_path, rule(condition, c="pod.allContainers"))

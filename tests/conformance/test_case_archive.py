@@ -9,7 +9,6 @@ import subprocess
 import pytest
 
 from podlaw.conformance.case_files.profiles import PROFILES
-from scripts.archives import unpack
 from scripts.case_archive import write_archive
 from tests.places import ROOT
 from tests.rule_folders import edit
@@ -27,7 +26,7 @@ def archive(tmp_path_factory):
 
 def test_it_is_small_and_has_each_profile_and_version_with_its_digest(archive, tmp_path):
     assert archive.stat().st_size < 2**20
-    unpack(archive, tmp_path)
+    shutil.unpack_archive(archive, tmp_path)
     (top,) = tmp_path.iterdir()
     digests = {name: digest for digest, name in map(str.split, (top / "SHA256SUMS").read_text().splitlines())}
     assert digests == {name: hashlib.sha256((top / name).read_bytes()).hexdigest() for name in digests}

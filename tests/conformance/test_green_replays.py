@@ -4,13 +4,13 @@ import gzip
 import json
 import shlex
 import sys
+from compression import zstd
 from xml.etree import ElementTree
 
 import pytest
 
 from podlaw.api import load_rules
 from podlaw.authoring.testing.policy_tests import run_tests
-from podlaw.manifests.files.compressed_files import _import_zstd
 from podlaw.testing import Server, read_cases, replay
 from podlaw.v1 import policy_pb2 as pb
 from tests.builders import container, pod
@@ -169,7 +169,7 @@ def test_a_log_that_has_lost_calls_is_replayed_and_ends_with_2(podlaw, log, tmp_
     assert podlaw("cases", "replay", log, "--id", call.id).status == 0
 
 
-@pytest.mark.parametrize("compress", [gzip.compress, lambda data: _import_zstd().compress(data)])
+@pytest.mark.parametrize("compress", [gzip.compress, zstd.compress])
 def test_a_compressed_log_that_is_cut_off_is_replayed_too(podlaw, log, compress):
     whole = compress(log.read_bytes())
     log.write_bytes(whole)

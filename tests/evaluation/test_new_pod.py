@@ -11,7 +11,6 @@ from podlaw.engine import Policy, RequestError
 from podlaw.evaluation.call import evaluate
 from podlaw.messages.encoding import Json, decode, encode, encode_result
 from podlaw.v1 import policy_pb2 as pb
-from scripts.archives import unpack
 from tests.builders import GI
 from tests.places import ROOT, RULES
 from tests.repetition import long_except
@@ -225,7 +224,7 @@ def test_a_request_without_a_pod(policy, fields, field, text):
 @pytest.mark.long
 @pytest.mark.slowest
 def test_rules_without_assumed_usage_say_so(ask, tmp_path):
-    unpack(ROOT / "tests" / "released" / "28000ff" / "rules.tar.xz", tmp_path)
+    shutil.unpack_archive(ROOT / "tests" / "released" / "28000ff" / "rules.tar.xz", tmp_path)
     old = Policy.load(tmp_path / "rules")
     verdict = ask(pod("new"), [pod("a")], summary(a=1), {"memory": 1}, rules=old)
     found = [(one.name, one.field) for one in verdict.findings]

@@ -127,7 +127,7 @@ class Mutator:
     def subtree(self, text: str) -> str:
         try:
             tree, other = (yaml.load(source, Loader=yaml.CBaseLoader) for source in (text, self.other()))  # noqa: S506 - texts alone
-        except (yaml.YAMLError, UnicodeError):
+        except yaml.YAMLError, UnicodeError:
             return self.character(text)
         places, theirs = list(_places(tree)), [holder[key] for holder, key in _places(other)]
         if not places or not theirs:
@@ -155,7 +155,7 @@ class _Dumper(yaml.CSafeDumper):
         return True
 
 
-def _places(tree: Any) -> "list[tuple[Any, Any]]":
+def _places(tree: Any) -> list[tuple[Any, Any]]:
     """Every place of a tree as (what holds it, its key or index)."""
     found, waiting = [], [tree]
     while waiting:

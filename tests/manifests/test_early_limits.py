@@ -1,6 +1,8 @@
 """Input that is past a limit is rejected before it is parsed, and a folder's files are found in any case."""
 
 import json
+import re
+import tracemalloc
 from dataclasses import replace
 
 import pytest
@@ -9,6 +11,7 @@ import yaml
 from podlaw.manifests import documents
 from podlaw.manifests.decoding import decoder
 from podlaw.manifests.decoding.decoder import ManifestError, decode_all
+from podlaw.manifests.decoding.least_counts import JSON_STRING
 from tests.builders import container, limit_range, pod
 
 LIMITS = replace(documents.FILE, nodes=100, documents=100)
@@ -117,3 +120,14 @@ def test_a_file_of_other_data_does_not_count(podlaw, tmp_path, monkeypatch):
     (tmp_path / "pod.json").write_text(json.dumps(pod()))
     (tmp_path / "events.json").write_text('{"kind": "click", "n": 1}\n' * 9)
     assert podlaw("evaluate", "-f", tmp_path).status == 0
+
+
+@pytest.mark.parametrize("end", ['"', ""])
+def test_a_string_with_many_escapes_needs_little_memory(end):
+    text = '"' + r"[\"" * 300_000 + end
+    tracemalloc.start()
+    try:
+        assert re.match(JSON_STRING, text).end() == len(text)
+        assert tracemalloc.get_traced_memory()[1] < len(text)
+    finally:
+        tracemalloc.stop()

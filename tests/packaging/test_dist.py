@@ -7,7 +7,6 @@ from pathlib import Path
 
 import pytest
 
-from scripts.archives import unpack
 from tests.packaging.running import COMPILERS, PYTHONS, install_commands, released, run
 from tests.places import ROOT
 
@@ -37,7 +36,7 @@ def test_each_file_has_its_code_and_its_licence(tmp_path, pattern, content, lice
     if pattern.endswith(".whl"):
         shutil.unpack_archive(released(pattern), tmp_path, "zip")
     else:
-        unpack(released(pattern), tmp_path)
+        shutil.unpack_archive(released(pattern), tmp_path)
     assert list(tmp_path.rglob(content))
     assert any(licence in file.read_text() for file in tmp_path.rglob("LICENSE"))
 
@@ -69,8 +68,8 @@ def test_a_command_that_compiles_the_engine(tmp_path, command, compiler):
         "UV_TOOL_BIN_DIR": programs,
         "UV_PYTHON": PYTHONS[0],
     }
-    if "--python 3.12" in command:  # uv would download it
-        python = run(ROOT, "scripts/conda_forge.sh", "python=3.12", XDG_CACHE_HOME=USERS_CACHE).strip()
+    if "--python 3.14" in command:  # uv would download it
+        python = run(ROOT, "scripts/conda_forge.sh", "python=3.14", XDG_CACHE_HOME=USERS_CACHE).strip()
         variables["PATH"] += f":{python}"
     run(ROOT, "sh", "-c", command, **variables)
     assert_answers(programs / "podlaw")

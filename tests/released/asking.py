@@ -46,7 +46,7 @@ def ask(question, policy):
 def call(request, policy):
     try:
         response = MessageToDict(evaluate(ParseDict(request, pb.EvaluateRequest()), policy))
-    except (ParseError, RequestError):
+    except ParseError, RequestError:
         return {}
     on_node = response["verdict"].get("onNode", {})
     words = {

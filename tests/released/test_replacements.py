@@ -2,12 +2,12 @@
 
 import json
 import re
+import shutil
 from pathlib import Path
 
 import pytest
 
 from podlaw.engine import Policy
-from scripts.archives import unpack
 from tests.places import ROOT, RULES
 from tests.released.copying import BEFORE_REPLACE, list_public
 from tests.rule_folders import write
@@ -23,7 +23,7 @@ def public(tmp_path_factory):
     for archive in Path(__file__).parent.glob("*/rules.tar.xz"):
         if archive.parent.name not in BEFORE_REPLACE:
             folder = tmp_path_factory.mktemp("release")
-            unpack(archive, folder)
+            shutil.unpack_archive(archive, folder)
             found.update(list_public(folder / "rules"))
     assert len(found) >= 33
     return sorted(found)

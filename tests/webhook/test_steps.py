@@ -1,9 +1,10 @@
 """A step towards a fix must not cost a workload its Pods, nor break a further house rule."""
 
+import shutil
+
 import pytest
 
 from podlaw.engine import Policy
-from scripts.archives import unpack
 from tests.builders import container, deployment, limit_range, namespace
 from tests.places import ROOT
 from tests.rule_folders import edit, write
@@ -107,7 +108,7 @@ def test_a_step_must_not_break_another_house_rule(tmp_path):
 
 @pytest.mark.long
 def test_an_old_copy_of_the_rules(tmp_path):
-    unpack(ROOT / "tests/released/f83348a/rules.tar.xz", tmp_path)
+    shutil.unpack_archive(ROOT / "tests/released/f83348a/rules.tar.xz", tmp_path)
     total = rule_set("total", FORMS["total"][0] | {"deny": "too much"}, stage="runtimeClassCheck")
     edit(tmp_path / "rules/policy.yaml", "[runtime-class-check]", "[runtime-class-check, form-total]")
     copy = Policy.load(write(tmp_path / "rules", {"total.yaml": files_of({}, total=total)["total.yaml"]}))

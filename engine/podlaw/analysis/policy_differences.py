@@ -117,5 +117,5 @@ def _trace_differing_rules(old: Policy, new: Policy, request: Request) -> Sequen
     traced = replace(request, trace=True)
     try:
         return differing_rules(old.evaluate(traced), new.evaluate(traced))
-    except (EvaluationFault, RequestError, UnsupportedRequest):
+    except EvaluationFault, RequestError, UnsupportedRequest:
         return ()

@@ -129,7 +129,7 @@ def _ask_plugin(plugin: dict[str, Any], cluster: dict[str, Any]) -> Credential:
         if answer["apiVersion"] != plugin["apiVersion"]:
             raise no_connection(f"{source} does not answer in {plugin['apiVersion']}")
         return _read_status(answer["status"], source)
-    except (AttributeError, LookupError, TypeError, ValueError):
+    except AttributeError, LookupError, TypeError, ValueError:
         raise no_connection(f"{source} prints no ExecCredential with a token or a certificate") from None
 
 

@@ -136,7 +136,7 @@ def content_of(entry: dict[str, Any], key: str) -> bytes:
         return Path(entry[key]).read_bytes() if key in entry else b""
     except OSError as error:  # without the name: people paste the secret itself there
         raise no_connection(f"the file of {key} cannot be read: {error.strerror}") from None
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         raise no_connection(f"{key}-data is not base64") from None
 
 

@@ -35,7 +35,7 @@ class OidcLogin:
             _, payload, _ = self._config["id-token"].split(".")
             claims = json.loads(urlsafe_b64decode(f"{payload}=="))
             return float(claims.get("exp", math.inf)) - _CLOCK_SKEW_SECONDS
-        except (ArithmeticError, AttributeError, RecursionError, TypeError, ValueError):
+        except ArithmeticError, AttributeError, RecursionError, TypeError, ValueError:
             raise no_connection("the id-token in the kubeconfig is not a JSON Web Token: log in again") from None
 
     def token(self) -> str:

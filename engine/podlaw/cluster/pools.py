@@ -45,7 +45,7 @@ def verifying_context(entry: dict[str, Any], key: str) -> ssl.SSLContext:
     if key in entry or f"{key}-data" in entry:
         try:
             context.load_verify_locations(cadata=content_of(entry, key).decode("ascii", "ignore"))
-        except (ssl.SSLError, ValueError):
+        except ssl.SSLError, ValueError:
             raise no_connection(f"{key} is not a certificate in PEM") from None
     else:
         context.load_default_certs()

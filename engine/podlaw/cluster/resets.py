@@ -3,15 +3,13 @@
 import ssl
 from collections.abc import Callable
 from time import sleep
-from typing import Final, TypeVar
-
-_Response = TypeVar("_Response")
+from typing import Final
 
 _PAUSES: Final = (0, 0.05, 0.1, 0.2, 0.4)
 """The seconds to wait before each repetition. They are short, because the webhook has little time."""
 
 
-def repeat_after_reset(get: Callable[[], _Response]) -> _Response:
+def repeat_after_reset[Response](get: Callable[[], Response]) -> Response:
     """Return the result of a request that is safe to repeat; raise its last error if all attempts fail."""
     for pause in _PAUSES:
         try:

@@ -24,7 +24,7 @@ def with_tokens(content: bytes, user: str, tokens: Mapping[str, str]) -> bytes:
             text = _set_field(text, _find_config(text, user), key, json.dumps(token))
         if _read_config(text, user) == expected:
             return text.encode()
-    except (yaml.YAMLError, LookupError, TypeError, ValueError):
+    except yaml.YAMLError, LookupError, TypeError, ValueError:
         pass  # its message would quote the file, and so its secrets
     raise LayoutError
 
@@ -63,7 +63,7 @@ def _set_field(text: str, config: Any, key: str, literal: str) -> str:
     end = old.end_mark.index
     # Unlike the node, its token begins after any anchor, which other entries may refer to.
     for token in yaml.scan(text, yaml.SafeLoader):
-        if isinstance(token, yaml.ScalarToken) and token.end_mark.index == end:
+        if isinstance(token, yaml.ScalarToken) and token.start_mark and token.end_mark and token.end_mark.index == end:
             end = len(text[:end].rstrip())  # a block scalar includes the line breaks after it
             return f"{text[: token.start_mark.index]}{literal}{text[end:]}"
     return f"{text[:end]} {literal}{text[end:]}"  # nothing follows the colon

@@ -8,13 +8,11 @@ import random
 import threading
 import time
 from collections.abc import Callable, Mapping
-from typing import Any, Final, Generic, TypeVar
+from typing import Any, Final
 
 from podlaw.cluster.connection import Connection
 from podlaw.cluster.errors import ClusterError, GoneError, UnreadableError
 from podlaw.cluster.resources import Resource
-
-Value = TypeVar("Value")
 
 _WATCH_SECONDS: Final = 30
 """After how long the server ends a watch, which then begins again: this is how a broken connection is noticed."""
@@ -28,7 +26,7 @@ _PAUSES: Final = (0.25, 10.0)
 _JITTER: Final = random.Random()  # noqa: S311 - so that watches do not all retry at once
 
 
-class Watch(Generic[Value]):
+class Watch[Value]:
     """A cache of the objects of one resource, by namespace and name; a thread keeps it up to date."""
 
     def __init__(

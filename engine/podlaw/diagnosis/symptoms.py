@@ -40,7 +40,7 @@ class Symptom:
     """False if the problem is over, or may pass by itself."""
     causes: tuple[str, ...] = ()
     advice: Advice | None = None
-    alike: tuple["Symptom", ...] = field(default=(), repr=False)
+    alike: tuple[Symptom, ...] = field(default=(), repr=False)
     """The group of similar symptoms that this one represents, such as those of all replicas."""
     count: int = 1
     """The number of objects in that group."""

@@ -17,7 +17,7 @@ import sys
 from collections.abc import Callable, Iterator
 from functools import cache
 from pathlib import Path
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from podlaw.engine.syntax.api_fields import api_folder
 
@@ -30,8 +30,6 @@ SHIPPED_FOLDER: Final = Path(__file__).parents[1] / "shipped_cache"
 _DIGEST_BYTES: Final = 32
 _SUFFIX: Final = ".compiled"
 
-Result = TypeVar("Result")
-
 
 class Cache:
     """Entries in a folder: plain data and compiled code, by name. Without a folder nothing is stored."""
@@ -42,20 +40,20 @@ class Cache:
         self._key = key
 
     @classmethod
-    def of_user(cls) -> "Cache":
+    def of_user(cls) -> Cache:
         """Return the user's cache. Any change of the engine's code or of ``rules/api/`` invalidates its entries."""
         entries = cls(user_folder()).made_by(Path(__file__).parent)
         tables = api_folder()
         return entries.made_by(tables) if tables else entries
 
-    def made_by(self, package: Path) -> "Cache":
+    def made_by(self, package: Path) -> Cache:
         """Return a cache in the same folder whose entries also depend on the code of a package."""
         try:
             return Cache(self._folder, self._key + code_digest(package))
         except OSError:  # if the code cannot be read, a change of it would go unnoticed
             return Cache()
 
-    def kept(self, name: str, make: Callable[[], Any], use: Callable[[Any], Result]) -> Result:
+    def kept[Result](self, name: str, make: Callable[[], Any], use: Callable[[Any], Result]) -> Result:
         """Return ``use(data)`` for an entry; ``make`` creates the data if the entry is missing or unusable."""
         data = self.read(name)
         if data is not None:

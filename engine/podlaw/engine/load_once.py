@@ -8,9 +8,7 @@ from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
 from pathlib import Path
-from typing import Any, TypeVar
-
-Loaded = TypeVar("Loaded")
+from typing import Any
 
 _loaded_by_folder: ContextVar[dict[Path, Any]] = ContextVar("loaded_by_folder")
 
@@ -25,7 +23,7 @@ def loading_once() -> Iterator[None]:
         _loaded_by_folder.reset(token)
 
 
-def load_once(folder: Path, load: Callable[[Path], Loaded]) -> Loaded:
+def load_once[Loaded](folder: Path, load: Callable[[Path], Loaded]) -> Loaded:
     """Return ``load(folder)``, or its earlier result within the same block of :func:`loading_once`."""
     loaded: dict[Path, Loaded] = _loaded_by_folder.get({})
     if folder not in loaded:

@@ -63,7 +63,7 @@ class Call:
     unread: UnreadInput | None = None
 
     # Only while the rules run; step 5 may follow an answer from the cache:
-    run_rules: "Callable[[Call], pb.EvaluateResponse] | None" = None
+    run_rules: Callable[[Call], pb.EvaluateResponse] | None = None
     """Asks them about a variant of this call."""
     admission: Admission | None = None
     placed: PlacedPod | None = None

@@ -41,7 +41,7 @@ class Client(Protocol):
 class RefusedQuestion(Exception):
     """A request that got an error status instead of a verdict."""
 
-    def __init__(self, status: "status_pb2.Status") -> None:
+    def __init__(self, status: status_pb2.Status) -> None:
         super().__init__(status.message)
         self.status = status
 
@@ -145,7 +145,7 @@ class Answer:
         skipped = skipped_ranges(self.verdict)
         return [limit_range for limit_range in self.limit_ranges if limit_range.name not in skipped]
 
-    def with_findings(self, findings: Iterable[pb.Finding]) -> "Answer":
+    def with_findings(self, findings: Iterable[pb.Finding]) -> Answer:
         """Return the answer with more findings; a rejection among them rejects the object. An error stays one."""
         if self.verdict is None:
             return self
@@ -154,7 +154,7 @@ class Answer:
         verdict.findings.extend(findings)
         return replace(self, verdict=verdict)
 
-    def counted_as(self, verdict: pb.Verdict | None) -> "Answer":
+    def counted_as(self, verdict: pb.Verdict | None) -> Answer:
         """Return the answer with another verdict, whose amounts count in the namespace whatever its outcome."""
         return replace(self, subject=replace(self.subject, counts_anyway=True), verdict=verdict)
 

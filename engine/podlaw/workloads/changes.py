@@ -46,7 +46,7 @@ class Change:
     """Whether its namespace lacks more of some quota than in the old run."""
 
     @classmethod
-    def first(cls, answer: Answer) -> "Change":
+    def first(cls, answer: Answer) -> Change:
         """Return the change for an object without an old answer: all its findings and failures are new."""
         return cls(_without_findings(answer), answer)
 

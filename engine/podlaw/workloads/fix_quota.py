@@ -48,7 +48,7 @@ class _Fix(NamedTuple):
         return self.answer.subject.namespace
 
     @property
-    def alternative(self) -> "_Fix | None":
+    def alternative(self) -> _Fix | None:
         return None if self.answer.without_cuts is None else self._replace(is_alternative=True)
 
 

@@ -7,8 +7,7 @@ needs a proxy.
 """
 
 from collections.abc import Awaitable, Callable, Iterable, Mapping
-from functools import partial
-from typing import Any, Final
+from typing import Any, Final, cast, override
 
 from connectrpc.code import Code
 from connectrpc.compression.gzip import GzipCompression
@@ -19,9 +18,9 @@ from connectrpc.server import ConnectASGIApplication, Endpoint
 from google.protobuf.any_pb2 import Any as PackedDetail
 from google.protobuf.json_format import MessageToDict
 from google.rpc import code_pb2, status_pb2
-from protobuf import message_from_json_value
+from protobuf import DescService, message_from_json_value
 from protobuf.wkt import Any as ConnectDetail
-from protobuf.wkt import Struct
+from protobuf.wkt import FileDescriptorSet, Struct
 
 from podlaw.messages.encoding import Json
 from podlaw.server.access import Caller
@@ -42,9 +41,10 @@ class PolicyApplication(ConnectASGIApplication[Calls]):
     def __init__(self, calls: Calls, methods: Iterable[str]) -> None:
         """Offer protobuf and JSON, and accept gzip. The limit on a request's size also applies after unpacking."""
         encodings = (_Encoding("proto", bytes), _Encoding("json", Json))
+        self._methods = methods
         super().__init__(
             service=calls,
-            endpoints=partial(_endpoints, methods),
+            desc=_describe_service(),
             read_max_bytes=MAX_REQUEST_BYTES,
             compressions=(_Gzip(),),
             codecs=encodings,
@@ -59,10 +59,10 @@ class PolicyApplication(ConnectASGIApplication[Calls]):
         ]
         await super().__call__({**scope, "headers": headers}, receive, send)
 
-    @property
-    def path(self) -> str:
-        """Where the methods are."""
-        return PATH
+    @override
+    def _build_endpoints(self, service: Calls) -> Mapping[str, Any]:
+        """Return the methods by their paths. The library's generated code overrides this too."""
+        return {f"{PATH}/{name}": _make_endpoint(name, service) for name in self._methods}
 
 
 class _Gzip(GzipCompression):
@@ -95,22 +95,24 @@ class _Encoding:
         return self._kind(data)
 
 
-def _endpoints(methods: Iterable[str], calls: Calls) -> Mapping[str, Any]:
-    """Return the methods by their paths."""
-    return {
-        f"{PATH}/{name}": Endpoint.unary(
-            method=MethodInfo(
-                name=name,
-                service_name=SERVICE_NAME,
-                input=bytes,
-                output=bytes,
-                idempotency_level=IdempotencyLevel.UNKNOWN,
-                stream_type=StreamType.UNARY,
-            ),
-            function=_make_handler(name, calls),
-        )
-        for name in methods
-    }
+def _describe_service() -> DescService:
+    """Return a descriptor without methods, because the library would decode their requests."""
+    package, _, name = SERVICE_NAME.rpartition(".")
+    file: Any = {"name": "service.proto", "package": package, "service": [{"name": name}]}
+    files = message_from_json_value(FileDescriptorSet, {"file": [file]})
+    return cast(DescService, files.to_registry().service(SERVICE_NAME))
+
+
+def _make_endpoint(name: str, calls: Calls) -> Endpoint[bytes, bytes]:
+    method = MethodInfo(
+        name=name,
+        service_name=SERVICE_NAME,
+        input=bytes,
+        output=bytes,
+        idempotency_level=IdempotencyLevel.UNKNOWN,
+        stream_type=StreamType.UNARY,
+    )
+    return Endpoint.unary(method=method, function=_make_handler(name, calls))
 
 
 def _make_handler(name: str, calls: Calls) -> Callable[[bytes, _Context], Awaitable[bytes]]:

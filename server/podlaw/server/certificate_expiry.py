@@ -20,7 +20,7 @@ def expiry_of(chain: bytes) -> float:
         if tag == _UTC_TIME:  # a year of two digits, from 1950 to 2049
             end = (b"19" if end >= b"50" else b"20") + end
         return datetime.strptime(end.decode(), "%Y%m%d%H%M%SZ").replace(tzinfo=UTC).timestamp()
-    except (IndexError, ValueError):  # OpenSSL accepts more than the standard, and a metric must not stop a server
+    except IndexError, ValueError:  # OpenSSL accepts more than the standard, and a metric must not stop a server
         return float("nan")
 
 

@@ -38,7 +38,7 @@ def parse_gap(log_line: bytes) -> Gap | None:
     """Return the gap that a log line reports, or None if the line is about something else."""
     try:
         fields = json.loads(log_line)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None
     match fields:
         case {"event": event, "count": int(count), "total": int(total)} if event in (LOSS_EVENT, GAP_EVENT):

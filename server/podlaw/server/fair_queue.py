@@ -6,16 +6,13 @@ The server tells callers apart by their certificate, token or address.
 import itertools
 from collections import deque
 from collections.abc import Iterator
-from typing import Generic, TypeVar
-
-Item = TypeVar("Item")
 
 
 class QueueFull(Exception):
     """There is no room for another item of this caller."""
 
 
-class FairQueue(Generic[Item]):
+class FairQueue[Item]:
     """A queue in which callers take turns, no matter how much each one sends.
 
     If the queue is full, the caller with the most waiting items loses its last one to a caller with fewer.

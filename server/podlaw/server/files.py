@@ -4,16 +4,14 @@ import logging
 import time
 from collections.abc import Callable
 from pathlib import Path
-from typing import Final, Generic, TypeVar
+from typing import Final
 
 from podlaw.server.log import log_event
-
-Value = TypeVar("Value")
 
 _LOOK_SECONDS: Final = 1.0
 
 
-class WatchedFiles(Generic[Value]):
+class WatchedFiles[Value]:
     """A value that is read from files; as long as their new content is not valid, the last value remains."""
 
     def __init__(self, paths: tuple[Path, ...], read: Callable[..., Value]) -> None:

@@ -79,7 +79,7 @@ def _read_lock_file(folder: Path) -> bytes | None:
     file = folder / LOCK_FILE
     try:
         return file.read_bytes()
-    except (FileNotFoundError, NotADirectoryError):
+    except FileNotFoundError, NotADirectoryError:
         return None
     except OSError as error:
         message = f"the lock file cannot be read: {error.strerror}"

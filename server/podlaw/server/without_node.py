@@ -19,7 +19,7 @@ def without_node(method: str, request: bytes, response: bytes) -> tuple[bytes, b
         if isinstance(request, Json):
             return _strip_json(request, response, is_batch=is_batch)
         return _strip_protobuf(request, response, is_batch=is_batch)
-    except (DecodeError, msgspec.DecodeError):  # the writer reads more forms, and reports what it cannot read
+    except DecodeError, msgspec.DecodeError:  # the writer reads more forms, and reports what it cannot read
         return request, response
 
 

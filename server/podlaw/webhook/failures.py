@@ -36,14 +36,14 @@ class NoAnswerError(Exception):
         self.reason = reason
 
     @classmethod
-    def beyond_limit(cls, text: str, reason: str = TOO_LARGE) -> "NoAnswerError":
+    def beyond_limit(cls, text: str, reason: str = TOO_LARGE) -> NoAnswerError:
         """Return the error for an object that podlaw cannot check."""
         error = cls(text, reason)
         error.is_about_request = True
         return error
 
     @classmethod
-    def of(cls, status: status_pb2.Status) -> "NoAnswerError":
+    def of(cls, status: status_pb2.Status) -> NoAnswerError:
         """Return the error for the status of a call."""
         error = cls(status.message, reason_of(status))
         error.is_about_request = error.reason in ("INVALID_REQUEST", "ANSWER_TOO_LARGE", "NOT_SUPPORTED")

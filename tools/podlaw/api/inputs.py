@@ -9,7 +9,7 @@ from datetime import date
 from decimal import Decimal
 from os import PathLike
 from pathlib import Path
-from typing import Any, TypeAlias
+from typing import Any
 
 from podlaw.engine import FieldViolation, RequestError
 from podlaw.manifests.decoding.decoder import REQUEST, ManifestError, decode_all
@@ -17,7 +17,7 @@ from podlaw.manifests.problems.missing_constraints import INCOMPLETE, is_incompl
 from podlaw.manifests.units.subjects import LIMIT_RANGE
 from podlaw.messages.requests.snake_case import is_from_to_dict
 
-Manifest: TypeAlias = Mapping[str, Any] | str | bytes | PathLike[str]
+type Manifest = Mapping[str, Any] | str | bytes | PathLike[str]
 """An object, YAML or JSON text, or the path of a file with such text."""
 
 

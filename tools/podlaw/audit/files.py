@@ -203,7 +203,7 @@ def _detect_format(head: bytes) -> tuple[bytes, int]:
 def _is_json_object(line: bytes) -> bool:
     try:
         return line.startswith(b"{") and isinstance(json.loads(line.rstrip(b", \r").decode(errors="replace")), dict)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return False
 
 

@@ -68,7 +68,7 @@ class Journal:
                     self.tallies[file, begin] = Counter({tuple(row): count for row, count in rows})
                 else:  # the first line
                     self.time = str(entry)
-            except (TypeError, ValueError):
+            except TypeError, ValueError:
                 break
             end += len(line)
         return end

@@ -20,7 +20,7 @@ def common_minors(folders: Iterable[Path | None]) -> list[str]:
     return [minor for minor in first if all(minor in minors for minors in others)]
 
 
-def server_version(cluster: "Connection", minors: Sequence[str]) -> str:
+def server_version(cluster: Connection, minors: Sequence[str]) -> str:
     """Return the version that answers for a cluster's control plane, with a notice if it is not the real one."""
     emulated, real = cluster.versions()
     version = choose_versions(minors, server=emulated).control_plane

@@ -59,7 +59,7 @@ class _Folder:
     marked_files: set[Path] = field(default_factory=set)
     """The files in which the editor may be showing diagnostics."""
     quick_check_timer: asyncio.TimerHandle | None = None
-    full_check: "asyncio.Future[_Findings] | None" = None
+    full_check: asyncio.Future[_Findings] | None = None
 
 
 class _Match(NamedTuple):
@@ -195,7 +195,7 @@ class RuleServer:
         folder.full_check.add_done_callback(partial(self._finish_full_check, folder, files, set(folder.quick_findings)))
 
     def _finish_full_check(
-        self, folder: _Folder, checked_files: RuleFiles, already_shown: set[Problem], check: "asyncio.Future[_Findings]"
+        self, folder: _Folder, checked_files: RuleFiles, already_shown: set[Problem], check: asyncio.Future[_Findings]
     ) -> None:
         if check is not folder.full_check or check.cancelled():
             return  # a newer check has replaced it

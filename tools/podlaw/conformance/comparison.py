@@ -47,7 +47,7 @@ def differences(
     try:
         normalize = _NORMALIZERS.get(facet, _keep_unchanged)
         return list(differing_paths(facet, *normalize(recorded, answered, expect)))
-    except (ArithmeticError, AttributeError, LookupError, StopIteration, TypeError, ValueError):  # of another shape
+    except ArithmeticError, AttributeError, LookupError, StopIteration, TypeError, ValueError:  # of another shape
         return [Difference(facet, _text(recorded), _text(answered))]
 
 

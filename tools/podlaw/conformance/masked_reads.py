@@ -51,7 +51,7 @@ class MaskedReads:
         self._log_has_field = cache(self._search_log)
 
     @classmethod
-    def for_policy(cls, policy: Policy, cases: Iterable[Case]) -> "MaskedReads":
+    def for_policy(cls, policy: Policy, cases: Iterable[Case]) -> MaskedReads:
         """Compare with rules in this process. A line that they answered themselves has all that they read."""
 
         def reads_for(case: Case) -> pb.FieldReads:

@@ -24,7 +24,7 @@ class Objections:
     """The features that the server rejects openly, and that it can conform without."""
 
     @classmethod
-    def of(cls, facet: str, sentences: Iterable[str]) -> "Objections":
+    def of(cls, facet: str, sentences: Iterable[str]) -> Objections:
         """Return the objections with some sentences about wrong answers to one facet."""
         return cls(dict.fromkeys(sentences, facet))
 
@@ -32,7 +32,7 @@ class Objections:
         """Whether there is any objection."""
         return bool(self.contradictions or self.lacks)
 
-    def add(self, other: "Objections") -> None:
+    def add(self, other: Objections) -> None:
         """Take over other objections."""
         self.contradictions |= other.contradictions
         self.errors |= other.errors

@@ -69,7 +69,7 @@ class Program:
                 with suppress(ProcessLookupError, PermissionError):
                     os.killpg(process.pid, SIGKILL)
 
-    def _start(self) -> "subprocess.Popen[bytes]":
+    def _start(self) -> subprocess.Popen[bytes]:
         try:
             return subprocess.Popen(  # noqa: S603 - the user's own command, without a shell
                 self._command, stdin=subprocess.PIPE, stdout=subprocess.PIPE, bufsize=0, start_new_session=True
@@ -110,7 +110,7 @@ class Program:
         return bytes(line)
 
 
-def _describe_end(process: "subprocess.Popen[bytes]") -> str:
+def _describe_end(process: subprocess.Popen[bytes]) -> str:
     try:
         status = process.wait(2)
     except subprocess.TimeoutExpired:

@@ -156,7 +156,7 @@ def replay_on_server(
     case: Case,
     facets: list[str],
     server: Call,
-    cross_check: Callable[[CaseResult, Sequence[Exchange]], "Objections"],
+    cross_check: Callable[[CaseResult, Sequence[Exchange]], Objections],
 ) -> CaseResult:
     """Like :func:`replay_on_service`, but also judge the other fields and calls that belong to the facets."""
     calls = ServiceCalls(server, case)

@@ -7,7 +7,7 @@ cannot see all of it. So ``cases replay``, ``cases record`` and ``rules diff`` a
 import re
 from collections.abc import Callable
 from contextlib import suppress
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from podlaw.analysis.node_aliases import with_aliases
 from podlaw.analysis.own_notes import without_notes
@@ -19,8 +19,6 @@ from podlaw.conformance.case_files.format import Case
 from podlaw.conformance.typed_objects import restore_typed_objects
 from podlaw.engine import Policy, Request, RequestError, Verdict
 from podlaw.v1 import policy_pb2 as pb
-
-_Result = TypeVar("_Result")
 
 
 class Exchange(NamedTuple):
@@ -69,7 +67,7 @@ class ServiceCalls:
         """Return the verdict on a request, for the facets of a case."""
         return self.verdict(request, read_verdict)
 
-    def verdict(self, request: Request, convert: Callable[[pb.Verdict], _Result]) -> _Result | Verdict:
+    def verdict[Result](self, request: Request, convert: Callable[[pb.Verdict], Result]) -> Result | Verdict:
         """Return the converted verdict of the service, or that of the rules if ``Evaluate`` cannot express the request.
 
         A call cannot have as many LimitRanges as a case, nor podlaw's own notes on the Pods of a logged question.

@@ -31,7 +31,7 @@ from podlaw.engine.runtime.field_readers import has_only, is_text, is_text_map
 class Members(NamedTuple):
     """What matters of an object."""
 
-    by_name: Mapping[str, "Selection"]
+    by_name: Mapping[str, Selection]
     keeps_all_keys: bool = False
     """If so, the other members become null; else they are left out."""
     detects_keys_besides: tuple[str, ...] = ()
@@ -41,7 +41,7 @@ class Members(NamedTuple):
 class Elements(NamedTuple):
     """What matters of each object in a list."""
 
-    element: "Selection"
+    element: Selection
 
 
 Validator = Callable[[Any], bool]
@@ -94,7 +94,7 @@ def apply_changes(whole: Any, reduced: Any, changed: Any) -> Any:
     if reduced is whole:
         return changed  # nothing was left out
     if type(reduced) is list:
-        return list(map(apply_changes, whole, reduced, changed))
+        return list(map(apply_changes, whole, reduced, changed, strict=False))
     if type(reduced) is not dict:
         return whole  # the projection has a stand-in here
     # Rules have removed a member if they saw it, and it is gone.

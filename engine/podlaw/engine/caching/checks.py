@@ -35,13 +35,13 @@ class Checks:
         self._source = source
         self._results: dict[str, SoundPolicy] = {}
 
-    def check(self, names: Sequence[str]) -> "dict[str, SoundPolicy]":
+    def check(self, names: Sequence[str]) -> dict[str, SoundPolicy]:
         """Check the named policies, and return them by name."""
         if unchecked := [name for name in names if name not in self._results]:
             self._results |= self._check_changed_rules(unchecked)
         return {name: self._results[name] for name in names}
 
-    def check_affected(self) -> "dict[str, SoundPolicy]":
+    def check_affected(self) -> dict[str, SoundPolicy]:
         """Check everything, but return only the main policy and the subpolicies that the folder touches.
 
         For an untouched subpolicy it is enough to know that it has passed before, which is much faster to look up.
@@ -57,7 +57,7 @@ class Checks:
             cache.write(self._has_passed_key(name), lambda: True)
         return {name: results[name] for name in affected}
 
-    def _check_changed_rules(self, names: Sequence[str]) -> "dict[str, SoundPolicy]":
+    def _check_changed_rules(self, names: Sequence[str]) -> dict[str, SoundPolicy]:
         from podlaw.engine.compiler import check_trees
 
         cache = self._source.cache

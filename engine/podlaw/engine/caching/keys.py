@@ -60,7 +60,7 @@ class PolicyKeys:
     """Whether this is a shipped subpolicy that the folder does not change."""
 
     @classmethod
-    def of(cls, files: RuleFiles) -> "PolicyKeys":
+    def of(cls, files: RuleFiles) -> PolicyKeys:
         """Return the keys of the main policy of a folder.
 
         They cover the name and the bytes of each file, rather than its meaning, because answers name files and lines.
@@ -86,7 +86,7 @@ class PolicyKeys:
             is_shipped=files.is_shipped,
         )
 
-    def of_subpolicy(self, name: str, *, is_untouched: bool) -> "PolicyKeys":
+    def of_subpolicy(self, name: str, *, is_untouched: bool) -> PolicyKeys:
         """Return the keys of a subpolicy.
 
         The rules of an untouched one come from shipped files alone (see ``_is_untouched`` in ``loader.py``).
@@ -148,7 +148,7 @@ class SharedModuleKeys:
     :meth:`PolicyKeys.module`, this key needs the parsed rules, which are slow to load.
     """
 
-    def __init__(self, tree: "PolicyTree") -> None:
+    def __init__(self, tree: PolicyTree) -> None:
         self._tree = tree
 
     def module(self, minor: str, question: Question | None, operation: str) -> str | None:
@@ -217,7 +217,7 @@ def _digest_files(files: Iterable[RuleFile]) -> str:
     return hashlib.sha256(b"".join(map(file_key, files))).hexdigest()
 
 
-def _digest_settings(tree: "PolicyTree") -> bytes:
+def _digest_settings(tree: PolicyTree) -> bytes:
     """Return a digest of what the compiler reads from ``facts.yaml`` and ``policy.yaml``, whatever their layout."""
     inputs_of_stages = [(stage.name, stage.of) for stage in tree.policy.stages if stage.of]
     # A handover says how an admitted object gets to a subpolicy, as a Pod joins those of a node.

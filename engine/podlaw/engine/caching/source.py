@@ -18,18 +18,18 @@ if TYPE_CHECKING:
 class RuleSource:
     """Where the results about a policy or subpolicy come from: the cache, or else its tree."""
 
-    def __init__(self, load_tree: "Callable[[], PolicyTree]", cache: Cache, keys: PolicyKeys) -> None:
+    def __init__(self, load_tree: Callable[[], PolicyTree], cache: Cache, keys: PolicyKeys) -> None:
         self.cache = cache
         self.keys = keys
         self._load_tree = load_tree
 
     @cached_property
-    def tree(self) -> "PolicyTree":
+    def tree(self) -> PolicyTree:
         """The tree of rules."""
         return self._load_tree()
 
 
-def load_tree(files: RuleFiles, cache: Cache, dropping: "Dropping | None" = None) -> "PolicyTree":
+def load_tree(files: RuleFiles, cache: Cache, dropping: Dropping | None = None) -> PolicyTree:
     """Return what ``tree_of`` does, but take the unchanged files from the cache."""
     from podlaw.engine.loader import tree_of
     from podlaw.engine.loading.released_copies import Dropping
@@ -37,7 +37,7 @@ def load_tree(files: RuleFiles, cache: Cache, dropping: "Dropping | None" = None
     root = _ParsedFiles(cache, parsed_root_key(files))
     additions = _ParsedFiles(cache, parsed_additions_key(files))
 
-    def parse(file: RuleFile) -> "ParsedFile":
+    def parse(file: RuleFile) -> ParsedFile:
         is_in_root = not files.extends or file.name.startswith(f"{files.extends}/")
         return root.parse(file) if is_in_root else additions.parse(file)
 
@@ -60,7 +60,7 @@ class _ParsedFiles:
         self._stored: dict[bytes, bytes] = cache.read(key) or {}
         self._used: dict[bytes, ParsedFile] = {}
 
-    def parse(self, file: RuleFile) -> "ParsedFile":
+    def parse(self, file: RuleFile) -> ParsedFile:
         """Return a file from the entry, or parse it."""
         from podlaw.engine.loading.packing import unpack
         from podlaw.engine.loading.parsed_files import parse_file

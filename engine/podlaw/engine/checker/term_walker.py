@@ -2,16 +2,13 @@
 
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterable, Mapping
-from typing import Generic, TypeVar
 
 from podlaw.engine.checker.base import CheckedDefinition
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.terms import Term
 
-Result = TypeVar("Result")
 
-
-class TermWalker(ABC, Generic[Result]):
+class TermWalker[Result](ABC):
     """Visits each term, and keeps what is ``known`` about variables by their slots.
 
     A subclass has a method ``_OPERATION(term, known)`` for each operation that it cares about; it must visit the parts.

@@ -32,7 +32,7 @@ class BlockWriter:
         """The local variables of the whole function, by what they hold."""
 
     @classmethod
-    def for_function(cls, generator: ExpressionCode) -> "BlockWriter":
+    def for_function(cls, generator: ExpressionCode) -> BlockWriter:
         """Return a writer for the empty body of a function."""
         return cls(CodeBlock(), generator, local_names={})
 
@@ -53,7 +53,7 @@ class BlockWriter:
         self.block.values[variable] = expression
         return variable
 
-    def with_inputs(self, names: Iterable[str]) -> "BlockWriter":
+    def with_inputs(self, names: Iterable[str]) -> BlockWriter:
         """Assign inputs to variables, and return a writer for the same block that uses them."""
         inputs = {name: self.assign(self.generator.input(name)) for name in names}
         return BlockWriter(self.block, replace(self.generator, inputs=inputs), self._local_names)
@@ -64,18 +64,18 @@ class BlockWriter:
             variable = self.assign(self.format_term(term))
             self.generator = replace(self.generator, computed={**self.generator.computed, term.identity(): variable})
 
-    def open_for(self, binding: CheckedBinding, elements: str, level: int) -> "BlockWriter":
+    def open_for(self, binding: CheckedBinding, elements: str, level: int) -> BlockWriter:
         """Open a loop. Its ``level`` keeps the variables of two nested loops over the same elements apart."""
         variable = self._name_local(f"element {level} of {elements}")
         iterable = f"reversed({elements})" if binding.backwards else elements
         generator = replace(self.generator, variables={**self.generator.variables, binding.slot: variable})
         return self._open(f"for {variable} in {iterable}", generator)
 
-    def open_if(self, condition: str) -> "BlockWriter":
+    def open_if(self, condition: str) -> BlockWriter:
         """Open an `if` with the code of a condition."""
         return self._open(f"if {condition}", self.generator)
 
-    def open_test(self, test: Test) -> "BlockWriter":
+    def open_test(self, test: Test) -> BlockWriter:
         """Open an `if` whose body relies on the result of a test."""
         condition = self.format_term(test.term)
         if test.must_hold:
@@ -100,7 +100,7 @@ class BlockWriter:
         output.line(0, f"else: {' = '.join(values)} = None")
         return "\n".join(output.lines)
 
-    def _open(self, header: str, generator: ExpressionCode) -> "BlockWriter":
+    def _open(self, header: str, generator: ExpressionCode) -> BlockWriter:
         body = self.block.blocks.setdefault(header, CodeBlock())
         return BlockWriter(body, generator, self._local_names)
 

@@ -55,7 +55,7 @@ class Influence(NamedTuple):
         """Whether the change is about the presence of the amount, rather than its size."""
         return self.change.move in (Move.ADDED, Move.REMOVED)
 
-    def with_change(self, **attributes: Any) -> "Influence":
+    def with_change(self, **attributes: Any) -> Influence:
         """Return a copy in which some attributes of the change are replaced."""
         return self._replace(change=replace(self.change, **attributes))
 

@@ -63,7 +63,7 @@ class Value(NamedTuple):
     """What makes a list longer or shorter."""
     facts: frozenset[FactPath] = frozenset()
     """The facts of an object that it can be."""
-    fields: frozenset[tuple[str, "Value"]] = frozenset()
+    fields: frozenset[tuple[str, Value]] = frozenset()
     """The fields of a fact that a rule has made."""
     constants: frozenset[str | Fraction | Unknown] = ANY_CONSTANT
     """The texts or numbers that it can be, such as {"cpu", "memory"}."""
@@ -80,7 +80,7 @@ class Value(NamedTuple):
         """The resources that it can name, as the key of a resource list."""
         return [text if isinstance(text, str) else ANY_RESOURCE for text in self.constants]
 
-    def influenced_by(self, influences: Influences) -> "Value":
+    def influenced_by(self, influences: Influences) -> Value:
         """Return a value with these further influences, which is therefore not known to be constant."""
         return merge(self, Value(influences=influences))
 

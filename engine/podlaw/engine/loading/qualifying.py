@@ -105,7 +105,7 @@ def rewritten(node: Any, changes: Callable[[object], dict[str, Any]]) -> Any:
     """
     if type(node) is tuple:
         parts = tuple([rewritten(part, changes) for part in node])
-        return node if all(map(is_, parts, node)) else parts
+        return node if all(map(is_, parts, node, strict=False)) else parts
     names = _list_rewritten_fields(node.__class__)
     if not names:
         return node

@@ -16,7 +16,7 @@ For example, a copied file may have these four definitions:
 from collections.abc import Iterable, Iterator, Set
 from dataclasses import replace
 from enum import Enum, auto
-from typing import Final, NamedTuple, TypeVar
+from typing import Final, NamedTuple
 
 from podlaw.engine.loading.declarations import list_definitions
 from podlaw.engine.loading.digest_format import published_digest
@@ -33,8 +33,6 @@ RELEASED: Final = Record[dict[str, dict[str, list[str]]]]("released_definitions.
 
 _DROPPED_ALTHOUGH_INTERNAL: Final = frozenset(("countedLimits", "limitOfMemory", "memoryCap", "memoryLimit"))
 """A word in the old text of these definitions has changed its meaning, so only their new text does what that did."""
-
-Declared = TypeVar("Declared", Definition, Table)
 
 
 class Dropping(Enum):
@@ -128,7 +126,9 @@ def _keeps_its_meaning(shipped: Definition | Table) -> bool:
     return not shipped.internal_to or shipped.name in _DROPPED_ALTHOUGH_INTERNAL
 
 
-def _keep_declarations(declarations: Iterable[Declared], unedited: Set[str], dropped: Set[str]) -> Iterator[Declared]:
+def _keep_declarations[Declared: (Definition, Table)](
+    declarations: Iterable[Declared], unedited: Set[str], dropped: Set[str]
+) -> Iterator[Declared]:
     for declared in declarations:
         name = unqualified(declared.name)
         is_replacement = isinstance(declared, Definition) and declared.replaces

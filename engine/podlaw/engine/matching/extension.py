@@ -8,7 +8,7 @@ from typing import Final
 
 
 def _load() -> ModuleType:
-    """Import it with lazy binding: its callbacks, which podlaw never sets, need a function that Python 3.13 lacks."""
+    """Import it with lazy binding: its callbacks, which podlaw never sets, need a function that Python lacks."""
     flags = sys.getdlopenflags()
     sys.setdlopenflags(flags & ~os.RTLD_NOW | os.RTLD_LAZY)
     try:

@@ -3,7 +3,6 @@
 from collections.abc import Iterable
 from dataclasses import replace
 from functools import cached_property, partial
-from typing import TypeVar
 
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.checker.rules import RuleChecker
@@ -19,8 +18,6 @@ from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.minors import unlike
 from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet, Source, definitions_in
 from podlaw.engine.values.minors import covers
-
-_Part = TypeVar("_Part")
 
 
 def declare_paths(tree: PolicyTree, rule_sets: Iterable[RuleSet]) -> PolicyTree:
@@ -126,8 +123,8 @@ class _Search:
                 checker.check_rule(Source("", rule_set, rule), minor)
         return self._apply_findings(rule)
 
-    def _apply_findings(self, part: _Part) -> _Part:
+    def _apply_findings[Part](self, part: Part) -> Part:
         if not self._findings.by_node:
             return part
-        result: _Part = rewritten(part, self._findings.rewrite)
+        result: Part = rewritten(part, self._findings.rewrite)
         return result

@@ -36,7 +36,7 @@ class AmountField(msgspec.Struct):
     key: str | None
 
     @property
-    def main(self) -> "AmountField":
+    def main(self) -> AmountField:
         """The field by which the verdict names the amount. Without aliases, that is this one."""
         return self
 
@@ -78,7 +78,7 @@ class AmountField(msgspec.Struct):
         return self.owner.at(effects.fact_schema.kinds[self.owner.kind].fields[self.field].path, self.key)
 
 
-def find_target(effects: Effects, action: Action, owner: FactRecord, key: str | None) -> "AmountField | AliasedAmount":
+def find_target(effects: Effects, action: Action, owner: FactRecord, key: str | None) -> AmountField | AliasedAmount:
     """Return the amount that an action sets or removes. Usually it has no aliases."""
     target = AmountField(owner, action.field, key)
     return AliasedAmount(effects, target, action.shared) if action.shared else target

@@ -29,7 +29,7 @@ class FactIndex:
         if len(self.groups) < len(keys):
             groups = defaultdict[Any, list[FactRecord]](list)
             # This is `groups[key].append(element)` for each fact, but the loop runs in C.
-            deque(map(list.append, map(groups.__getitem__, keys), elements), 0)
+            deque(map(list.append, map(groups.__getitem__, keys), elements, strict=False), 0)
             self.groups = dict(zip(groups, map(tuple, groups.values()), strict=True))
 
     def positions(self) -> dict[int, int]:

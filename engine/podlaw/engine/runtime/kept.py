@@ -1,9 +1,7 @@
 """JSON objects that cache what is computed from them. The Pods of a node are such: many evaluations read them."""
 
 from collections.abc import Callable, Hashable
-from typing import Any, TypeVar
-
-Value = TypeVar("Value")
+from typing import Any
 
 
 class CachedObject(dict[str, Any]):
@@ -20,7 +18,7 @@ class CachedObject(dict[str, Any]):
         self.derived: dict[Hashable, Any] = {}
 
 
-def derived(source: object, name: Hashable, others: tuple[object, ...], make: Callable[[], Value]) -> Value:
+def derived[Value](source: object, name: Hashable, others: tuple[object, ...], make: Callable[[], Value]) -> Value:
     """Return ``make()``, which may depend only on the JSON object ``source`` and on ``others``.
 
     If ``source`` is a :class:`CachedObject`, it keeps the result under ``name`` until ``others`` change.
@@ -28,7 +26,11 @@ def derived(source: object, name: Hashable, others: tuple[object, ...], make: Ca
     if type(source) is not CachedObject:
         return make()
     last_others, value = source.derived.get(name) or (None, None)
-    if last_others is None or len(last_others) != len(others) or not all(map(_is_same, last_others, others)):
+    if (
+        last_others is None
+        or len(last_others) != len(others)
+        or not all(map(_is_same, last_others, others, strict=False))
+    ):
         value = make()
         source.derived[name] = others, value
     return value  # type: ignore[return-value]

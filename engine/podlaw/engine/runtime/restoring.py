@@ -82,7 +82,7 @@ class Restorer:
         else:
             new = [self.restore(fact) for fact in value]
             has_same_length = type(in_request) is list and len(in_request) == len(new)
-            is_unchanged = has_same_length and all(map(is_, new, in_request))
+            is_unchanged = has_same_length and all(map(is_, new, in_request, strict=False))
         return result if is_unchanged else _with_field(result, field.path, new)
 
 

@@ -3,12 +3,10 @@
 import json
 from functools import cached_property
 from pathlib import Path
-from typing import Generic, TypeVar, cast
-
-Content = TypeVar("Content")
+from typing import cast
 
 
-class Record(Generic[Content]):
+class Record[Content]:
     """A JSON file in ``schema/``."""
 
     def __init__(self, file_name: str) -> None:

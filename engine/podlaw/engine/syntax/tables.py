@@ -51,7 +51,7 @@ class Table:
     otherwise: Any
     place: Place
     internal_to: str = ""
-    columns: tuple["Table", ...] = ()
+    columns: tuple[Table, ...] = ()
     written: YamlMapping | None = None
     is_offered: bool = False
 
@@ -72,7 +72,7 @@ class Table:
         """Whether its ``gives`` could be read. If not, it has no values, and that is among the reader's problems."""
         return all(column.gives != NOTHING for column in self.columns or (self,))
 
-    def named_columns(self) -> list["Table"]:
+    def named_columns(self) -> list[Table]:
         """Return the columns with their whole names, such as ``parameters.maxLimits``."""
         return [replace(column, name=self.name + column.name) for column in self.columns]
 

@@ -16,9 +16,9 @@ class Type:
     """
 
     name: str
-    of: "Type | None" = None
+    of: Type | None = None
     kind: bool = False
-    entry: "Type | None" = None
+    entry: Type | None = None
 
     def __str__(self) -> str:
         if self.entry:

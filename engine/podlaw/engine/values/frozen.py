@@ -5,10 +5,7 @@ an object begins as a draft that allows them, and gets its class when it is comp
 """
 
 from collections.abc import Callable
-from typing import Any, ParamSpec, TypeVar
-
-Fields = ParamSpec("Fields")
-Frozen = TypeVar("Frozen")
+from typing import Any
 
 
 def draft_of(cls: Any) -> Any:
@@ -17,7 +14,7 @@ def draft_of(cls: Any) -> Any:
     return type(f"{cls.__name__}Draft", (cls,), {"__slots__": (), **plain})
 
 
-def constructor(cls: Callable[Fields, Frozen]) -> Callable[Fields, Frozen]:
+def constructor[**Fields, Frozen](cls: Callable[Fields, Frozen]) -> Callable[Fields, Frozen]:
     """Return a function that does what calling a frozen dataclass with slots does; all fields must be given."""
     fields = vars(cls)["__slots__"]
     body = "".join(f"_new.{name} = {name}; " for name in fields)

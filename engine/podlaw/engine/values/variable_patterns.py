@@ -39,11 +39,11 @@ class _Position(NamedTuple):
 
 
 class _Group(NamedTuple):
-    alternatives: tuple["_Parts", ...]
+    alternatives: tuple[_Parts, ...]
 
 
 class _Repeat(NamedTuple):
-    part: "_Part"
+    part: _Part
     least: int
     most: int | None
 
@@ -72,7 +72,7 @@ def match_all_values(written_pattern: str, known_parts: tuple[str, ...]) -> bool
         return None
     try:
         results = _Matcher(body, flags).list_results(known_parts)
-    except (_TooComplexError, RecursionError, ValueError):
+    except _TooComplexError, RecursionError, ValueError:
         return None
     return results.pop() if len(results) == 1 else None
 

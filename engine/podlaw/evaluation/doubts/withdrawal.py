@@ -135,7 +135,7 @@ def withdraw_rejection(verdict: pb.Verdict, *, keep_only: Sequence[str] | None =
         verdict.CopyFrom(pb.Verdict(allowed=True, kubernetes=verdict.kubernetes, **kept))
 
 
-def fit_in_doubt(fits: "pb.Decision") -> "pb.Decision":
+def fit_in_doubt(fits: pb.Decision) -> pb.Decision:
     """Return whether a Pod fits if one of the checks could not run: a yes becomes unknown, and a no stands."""
     return pb.DECISION_UNKNOWN if fits == pb.DECISION_YES else fits
 

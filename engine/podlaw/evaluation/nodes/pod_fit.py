@@ -48,7 +48,7 @@ def find_fit_unknowns(fit: FitConclusions, node: NodeConclusions) -> list[Unknow
     return [unknown for unknown in node.fit_doubts if unknown.input not in defaults("known when absent")]
 
 
-def _fit_by_rules(fit: FitConclusions, node: NodeConclusions) -> "pb.Decision":
+def _fit_by_rules(fit: FitConclusions, node: NodeConclusions) -> pb.Decision:
     if node.obstacle is not None:
         return pb.DECISION_NO
     return pb.DECISION_UNKNOWN if find_missing_input(fit) else DECISIONS[fit.fits]

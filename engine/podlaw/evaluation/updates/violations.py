@@ -57,7 +57,7 @@ class Violation(NamedTuple):
         return self.finding.name, *sorted(self.bindings.items())
 
 
-def house_findings(verdict: pb.Verdict, kind: str, severity: "pb.Severity" = pb.SEVERITY_REFUSED) -> list[pb.Finding]:
+def house_findings(verdict: pb.Verdict, kind: str, severity: pb.Severity = pb.SEVERITY_REFUSED) -> list[pb.Finding]:
     """Return what house rules find in an object of some kind."""
     findings = findings_of(verdict, severity, is_limit=kind in LIMITING)
     return [finding for finding in findings if finding.rule.house and finding.name != ASSUMED.finding]

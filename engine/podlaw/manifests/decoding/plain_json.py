@@ -56,7 +56,7 @@ def _decode_plain(data: bytes) -> dict[str, Any] | None:
 
     try:
         value = _decode(data)
-    except (ValueError, msgspec.DecodeError):
+    except ValueError, msgspec.DecodeError:
         return None
 
     # Encoding it again shows what msgspec has dropped: {"a":1,"a":2} loses a colon, and {"a":-0} its sign.

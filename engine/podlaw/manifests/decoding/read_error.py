@@ -22,6 +22,6 @@ class ReadError(str):
         return self.place, self.reason
 
     @classmethod
-    def of(cls, error: str) -> "ReadError":
+    def of(cls, error: str) -> ReadError:
         """Return the parts of an error; a plain string has no place."""
         return error if isinstance(error, ReadError) else cls("", error)

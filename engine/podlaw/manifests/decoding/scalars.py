@@ -58,7 +58,7 @@ class Number(Decimal):
 
     literal: str
 
-    def __new__(cls, literal: str) -> "Number":
+    def __new__(cls, literal: str) -> Number:
         """Take the literal."""
         number = super().__new__(cls, literal)
         number.literal = literal

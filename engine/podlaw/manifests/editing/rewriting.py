@@ -59,7 +59,7 @@ def rewritten(data: bytes, changes: FileChanges) -> bytes:
         expected = applied(text_of(data, FILE), text_edits)
         if _LINE_END.split(text_of(result, FILE)) != _LINE_END.split(expected):
             raise RewriteError(_UNUSUAL)
-    except (ManifestError, UnicodeError):
+    except ManifestError, UnicodeError:
         raise RewriteError(_UNUSUAL) from None
     return result
 

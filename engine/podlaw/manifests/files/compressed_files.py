@@ -11,7 +11,6 @@ from importlib import import_module
 from typing import Any, Final, NamedTuple
 
 from podlaw.engine.syntax.encodings import text_stream
-from podlaw.installation import missing_extra
 
 
 class Compression(NamedTuple):
@@ -52,7 +51,7 @@ def decompressed(stream: Any) -> Iterator[io.BufferedIOBase]:
         yield stream
         return
 
-    module = import_module("gzip") if compression is GZIP else _import_zstd()
+    module = import_module("gzip" if compression is GZIP else "compression.zstd")
     damage = module.BadGzipFile if compression is GZIP else module.ZstdError
     try:
         with module.open(stream) as content:
@@ -71,13 +70,3 @@ def read_lines(stream: Any, max_length: int = -1) -> Iterator[bytes]:
     with decompressed(stream) as content, text_stream(content, "surrogateescape", newline="") as text:
         while line := text.readline(max_length):
             yield line.lstrip("\ufeff").encode(errors="surrogateescape")  # joining files leaves their marks
-
-
-def _import_zstd() -> Any:
-    """Return Python's module for Zstandard: it is a package of its own before Python 3.14."""
-    for name in ("compression.zstd", "backports.zstd"):
-        try:
-            return import_module(name)
-        except ModuleNotFoundError:
-            continue
-    raise OSError(missing_extra("reading Zstandard", "fleet"))

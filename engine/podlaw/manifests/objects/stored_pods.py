@@ -25,7 +25,7 @@ def last_applied(stored: Any) -> Any:
     """Return the manifest that kubectl applied last, None if it is not known."""
     try:
         return json.loads(text_at(stored, "metadata", "annotations", LAST_APPLIED))
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None
 
 

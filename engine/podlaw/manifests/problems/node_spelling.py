@@ -45,7 +45,7 @@ class MisspeltField(NamedTuple):
     path: Steps
     meant: str
 
-    def below(self, *steps: str | int) -> "MisspeltField":
+    def below(self, *steps: str | int) -> MisspeltField:
         """Return the same field, with ``steps`` before its path."""
         return MisspeltField((*steps, *self.path), self.meant)
 

@@ -38,7 +38,7 @@ class SharedNamespace(NamedTuple):
     """Units that deploy distinct objects into a namespace with ResourceQuotas."""
 
     name: str
-    units: list["Documents"]
+    units: list[Documents]
 
 
 class DoubtfulConstraints(NamedTuple):
@@ -121,7 +121,7 @@ class Documents:
     """Whether a chart was rendered: it may give other objects for another Kubernetes version."""
 
     @property
-    def units(self) -> list["Documents"]:
+    def units(self) -> list[Documents]:
         """Only this unit, so that callers can loop over it as over a ``UnitSum``."""
         return [self]
 
@@ -130,7 +130,7 @@ class Documents:
         """Empty, because it takes two units to share a namespace."""
         return []
 
-    def with_state(self, state: ClusterState, subjects: list[Subject]) -> "Documents":
+    def with_state(self, state: ClusterState, subjects: list[Subject]) -> Documents:
         """Return a copy with other objects. It shares the remarks, warnings and counts."""
         unit = copy(self)
         unit.state = state

@@ -49,7 +49,7 @@ class Place:
     release_namespace: str = ""
     """The namespace of its Helm release, if the file is the output of Helm."""
 
-    def item(self, index: int, key: str = "items") -> "Place":
+    def item(self, index: int, key: str = "items") -> Place:
         """Return the place of an item of a list."""
         return replace(self, path=(*self.path, key, index))
 

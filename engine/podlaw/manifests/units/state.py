@@ -95,7 +95,7 @@ class ClusterState:
     user: Mapping[str, Any] | None = None
     """Who applies the objects; None if that is not known. The Pods of workloads come from their controllers."""
 
-    other_units: Sequence["ClusterState"] = field(default=(), repr=False, compare=False)
+    other_units: Sequence[ClusterState] = field(default=(), repr=False, compare=False)
     """The states of the whole input, whose StorageClasses may be in the same cluster."""
     listed_classes: set[str] = field(default_factory=set)
     """The kinds of classes that a cluster has listed in full."""

@@ -90,7 +90,7 @@ def _as_list(sent: pb.KubernetesObject) -> bytes:
         return b""
     try:
         return data if "items" in _MEMBERS.decode(data) else b""
-    except (msgspec.DecodeError, RecursionError, UnicodeDecodeError):
+    except msgspec.DecodeError, RecursionError, UnicodeDecodeError:
         # It is not plain JSON, but it may be YAML.
         try:
             value = decode(data)

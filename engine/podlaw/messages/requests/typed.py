@@ -127,7 +127,7 @@ def _build_item_reader(field: FieldDescriptor) -> Reader:
 def _format_time(seconds: int) -> str:
     try:
         return datetime.datetime.fromtimestamp(seconds, datetime.UTC).strftime("%Y-%m-%dT%H:%M:%SZ")
-    except (ValueError, OverflowError, OSError):
+    except ValueError, OverflowError, OSError:
         return str(seconds)
 
 

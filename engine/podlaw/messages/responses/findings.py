@@ -85,7 +85,7 @@ def name_objects(response: pb.EvaluateResponse, inputs: Mapping[str, Any], skipp
         restore_positions(response, skipped)
 
 
-def add_changes(findings: Sequence[pb.Finding], fix: "Fix") -> None:
+def add_changes(findings: Sequence[pb.Finding], fix: Fix) -> None:
     """Add the changes of a fix to the findings that they solve; without changes, say why there is no fix."""
     rejections = rejections_among(findings)
     first_rejections: dict[tuple[str, str], pb.Finding] = {}
@@ -104,7 +104,7 @@ def add_changes(findings: Sequence[pb.Finding], fix: "Fix") -> None:
         carrier.no_fix = readable_sizes("; ".join(dict.fromkeys(finding.summary for finding in fix.conflict)))
 
 
-def _choose_note_carrier(rejections: Sequence[pb.Finding], fix: "Fix") -> pb.Finding:
+def _choose_note_carrier(rejections: Sequence[pb.Finding], fix: Fix) -> pb.Finding:
     """Return the rejection that gets the notes about the fix as a whole."""
     for finding in rejections:
         if finding.changes:

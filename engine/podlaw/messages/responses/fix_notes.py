@@ -48,7 +48,7 @@ class AdviceLine(NamedTuple):
         return f"{self.label}: {self.text}"
 
 
-def add_notes(finding: pb.Finding, fix: "Fix") -> None:
+def add_notes(finding: pb.Finding, fix: Fix) -> None:
     """Add the notes on a fix to a finding."""
     contradiction = ""
     if len(fix.conflict) > 1:

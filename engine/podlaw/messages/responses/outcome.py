@@ -76,7 +76,7 @@ def is_own(name: str, root: str) -> bool:
 
 
 def findings_of(
-    verdict: pb.Verdict | None, severity: "pb.Severity" = pb.SEVERITY_REFUSED, *, is_limit: bool = False
+    verdict: pb.Verdict | None, severity: pb.Severity = pb.SEVERITY_REFUSED, *, is_limit: bool = False
 ) -> list[pb.Finding]:
     """Return the findings of a severity that are about the evaluated object itself.
 

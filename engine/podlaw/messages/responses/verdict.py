@@ -74,7 +74,7 @@ def add_digest(message: pb.Verdict, verdict: Verdict, *, has_doubts: bool = Fals
         message.digest = digest(verdict, message if has_doubts else None)
 
 
-def answer_message(answer: "QuestionResult", asked_message: pb.EvaluateRequest) -> pb.Answer:
+def answer_message(answer: QuestionResult, asked_message: pb.EvaluateRequest) -> pb.Answer:
     """Return the message with the answer to one question about a node."""
     refused = str(to_proto_fields(RequestError(list(answer.refused)))) if answer.refused else ""
     message = pb.Answer(question=answer.question, about=answer.about, refused=refused)
@@ -97,7 +97,7 @@ def _add_decision(message: pb.Verdict, verdict: Verdict, wants: Wanted) -> None:
         _set_conclusion(message.conclusions, name, verdict.conclusions[name])
 
 
-def _add_values(entries: "RepeatedCompositeFieldContainer[pb.Value]", values: Iterable[Value]) -> None:
+def _add_values(entries: RepeatedCompositeFieldContainer[pb.Value], values: Iterable[Value]) -> None:
     """Add amounts with their origins to a field of a message."""
     for path, subject, requirement, resource, value, origin in values:
         entry = entries.add(path=path, subject=subject, list=requirement, resource=resource, value=value)

@@ -22,7 +22,7 @@ class AdmittedTemplate(NamedTuple):
     """The Pod if admission does not lower its requests again."""
 
     @classmethod
-    def unchanged(cls, template: Subject) -> "AdmittedTemplate":
+    def unchanged(cls, template: Subject) -> AdmittedTemplate:
         """Return a template that admission leaves as it is."""
         return cls(template, template, template)
 

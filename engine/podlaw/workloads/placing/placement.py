@@ -93,7 +93,7 @@ def _can_place(answer: Answer) -> bool:
     return answer.subject.kind == POD and answer.verdict is not None and not answer.subject.unknown_resources
 
 
-def _add_to_answer(answer: Answer, on_node: pb.PodOnNode, nodes: "KnownNodes", ignored: Container[str]) -> Answer:
+def _add_to_answer(answer: Answer, on_node: pb.PodOnNode, nodes: KnownNodes, ignored: Container[str]) -> Answer:
     findings = [one for one in _select_findings(on_node, nodes) if not is_ignored(one.name, ignored)]
     answer = answer.with_findings(one for one in findings if one not in answer.findings)
 
@@ -108,7 +108,7 @@ def _add_to_answer(answer: Answer, on_node: pb.PodOnNode, nodes: "KnownNodes", i
     return answer
 
 
-def _select_findings(on_node: pb.PodOnNode, nodes: "KnownNodes") -> Iterator[pb.Finding]:
+def _select_findings(on_node: pb.PodOnNode, nodes: KnownNodes) -> Iterator[pb.Finding]:
     """Yield the findings to add to an answer. One about the node's files goes only to the first Pod."""
     for finding in on_node.findings:
         if is_node_note(finding):

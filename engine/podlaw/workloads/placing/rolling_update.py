@@ -126,7 +126,7 @@ class RollingUpdate:
     def _start_new_pod(self, cluster: _Cluster) -> Iterator[_Cluster]:
         for host in set(cluster):
             if host.is_open and _fits(self._requests, host.free):
-                free = tuple(map(sub, host.free, self._requests))
+                free = tuple(map(sub, host.free, self._requests, strict=False))
                 yield _swap(cluster, host, host._replace(free=free, new_pods=host.new_pods + 1))
 
     def _count_slots(self, cluster: _Cluster) -> int:
@@ -153,7 +153,7 @@ def _start_old_pod(cluster: _Cluster) -> Iterator[_Cluster]:
     if not hosts:
         yield cluster
     for host in hosts:
-        free = tuple(map(sub, host.free, pod.requests))
+        free = tuple(map(sub, host.free, pod.requests, strict=False))
         yield _swap(cluster, host, host._replace(free=free, old_pods=(*host.old_pods, pod)))
 
 
@@ -165,7 +165,7 @@ def _stop_old_pod(cluster: _Cluster) -> Iterator[_Cluster]:
         if _rank(host, pod) == highest:
             left = list(host.old_pods)
             left.remove(pod)
-            free = tuple(map(add, host.free, pod.requests))
+            free = tuple(map(add, host.free, pod.requests, strict=False))
             after = host._replace(free=free, old_pods=tuple(left), just_stopped=host.just_stopped + 1)
             yield _swap(cluster, host, after)
 
@@ -187,7 +187,7 @@ def _swap(cluster: _Cluster, before: Host, after: Host) -> _Cluster:
 
 
 def _fits(requests: Amounts, free: Amounts) -> bool:
-    return all(map(le, requests, free))
+    return all(map(le, requests, free, strict=False))
 
 
 def _count_old_pods(cluster: _Cluster) -> int:

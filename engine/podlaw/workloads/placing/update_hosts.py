@@ -93,7 +93,7 @@ class UpdatePlanner(NamedTuple):
         room = {row.resource: parse(row.free).exact - self.room.taken(result.node_name, row.resource) for row in rows}
         free = self._to_amounts(room)
         for pod in old_pods:
-            free = tuple(map(sub, free, pod.requests))
+            free = tuple(map(sub, free, pod.requests, strict=False))
 
         # A node that only lacks room stays open, because the update counts room itself. Any other cause closes it.
         is_too_small = any(parse(row.requested).exact > parse(row.free).exact for row in rows)

@@ -80,5 +80,5 @@ def qualified_name(pod: pb.PodOnNode) -> str:
     return f"{pod.object.namespace or 'default'}/{pod.object.name}"
 
 
-def _word(decision: "pb.Decision") -> str:
+def _word(decision: pb.Decision) -> str:
     return _DECISIONS.get(decision, "unknown")

@@ -96,7 +96,7 @@ def _receive() -> Entry | Gap | bytes | None:
     """Return the next call or gap, or the pickled files of new rules; None when the server has closed the socket."""
     try:
         message = pickle.load(sys.stdin.buffer)  # noqa: S301 - from the server that started this process
-    except (EOFError, OSError, pickle.UnpicklingError):
+    except EOFError, OSError, pickle.UnpicklingError:
         return None
     return message if isinstance(message, bytes | Gap) else Entry(*message)
 

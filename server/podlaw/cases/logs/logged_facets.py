@@ -87,7 +87,7 @@ def _read_verdict_facets(logged: LoggedRequest) -> dict[str, Any]:
     for facet in _list_facets(logged):
         try:
             answer = evaluator.answer(facet)
-        except (CaseError, RequestError, UnsupportedRequest):
+        except CaseError, RequestError, UnsupportedRequest:
             continue
         if answer is not None and _is_repeatable(facet, logged):
             expect[facet] = answer

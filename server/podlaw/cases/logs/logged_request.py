@@ -95,7 +95,7 @@ def _answer_as_replayed(
     request.MergeFrom(completed)
     try:
         return evaluate(request, policy)
-    except (EvaluationFault, RequestError, UnsupportedRequest):
+    except EvaluationFault, RequestError, UnsupportedRequest:
         return None
 
 

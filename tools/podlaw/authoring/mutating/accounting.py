@@ -137,6 +137,6 @@ def _make_evaluator(case: Case, policy: Policy) -> CaseEvaluator:
 def _answers_as_recorded(evaluator: CaseEvaluator, case: Case, facet: str, *, by_value: bool = False) -> bool:
     try:
         answered = evaluator.answer(facet)
-    except (UnsupportedRequest, CaseError, RequestError, EvaluationFault, Cancelled):
+    except UnsupportedRequest, CaseError, RequestError, EvaluationFault, Cancelled:
         return False
     return not differences(facet, case.expect[facet], answered, case.expect, by_value=by_value)

@@ -12,7 +12,7 @@ import re
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, fields, is_dataclass, replace
 from itertools import pairwise
-from typing import Any, Final, TypeVar
+from typing import Any, Final
 
 from podlaw.engine.errors import Place
 from podlaw.engine.syntax.effects import Conclude
@@ -37,7 +37,6 @@ LEFT_ALONE: Final = frozenset(
 _AMOUNT: Final = re.compile(r"(-?)([0-9]+)((?:\.[0-9]+)?[A-Za-z]*)")
 """The sign, the whole part and the rest of an amount: ``-``, ``1`` and ``.5Gi``."""
 
-_Item = TypeVar("_Item")
 
 Neighbours = Mapping[tuple[Place, str], tuple[str, ...]]
 """For each amount that is read, by place and text: similar fields or definitions declared next to it."""
@@ -68,7 +67,7 @@ def of_value(value: Any) -> Iterator[Any]:
         yield from (value + 1, value - 1)
 
 
-def splice(items: tuple[_Item, ...], index: int, *replacements: _Item) -> tuple[_Item, ...]:
+def splice[Item](items: tuple[Item, ...], index: int, *replacements: Item) -> tuple[Item, ...]:
     """Return a tuple in which one item is replaced by any number of others."""
     return (*items[:index], *replacements, *items[index + 1 :])
 

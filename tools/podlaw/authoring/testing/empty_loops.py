@@ -69,7 +69,7 @@ class _Probes:
         request = Request(inputs, self._minor, operation, subresource, question=example.question, trace=True)
         try:
             verdict = self._policy.evaluate(request)
-        except (RequestError, UnsupportedRequest, EvaluationFault):  # the example reports these itself
+        except RequestError, UnsupportedRequest, EvaluationFault:  # the example reports these itself
             return 0
         return len(self._names.intersection(firing.rule.rule for firing in verdict.trace))
 

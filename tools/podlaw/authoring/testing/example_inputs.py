@@ -34,7 +34,7 @@ def given_inputs(fact_schema: FactSchema, given: Keys) -> tuple[dict[str, Any], 
             return {}, node.place.problem(f"`{node.value}` is not a time", hint, written=node.value)
         try:
             put(inputs, steps, plain_value(node, decimals=True), bases)
-        except (TypeError, ValueError):
+        except TypeError, ValueError:
             message = f"`{key.value}` does not fit what is there already: a mapping, a list and a text cannot be merged"
             return {}, key.place.problem(message, written=key.value)
     return inputs, None

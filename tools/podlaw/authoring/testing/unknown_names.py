@@ -52,12 +52,12 @@ class _SchemaCursor:
     def is_map(self) -> bool:
         return self.is_resource_list or any(type_.entry for type_ in self.types)
 
-    def element(self) -> "_SchemaCursor | None":
+    def element(self) -> _SchemaCursor | None:
         """Step into a list; None if this is no list."""
         element_types = [type_.of for type_ in self.types if type_.of]
         return _SchemaCursor(self._fact_schema, *element_types) if element_types else None
 
-    def children(self) -> dict[str, "_SchemaCursor"]:
+    def children(self) -> dict[str, _SchemaCursor]:
         """Step to each key that rules can read in this object."""
         below = list(self.below)
         for type_ in self.types:

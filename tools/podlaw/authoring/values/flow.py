@@ -98,15 +98,15 @@ class FlowValue:
     """The set that this text is declared to belong to, such as the QoS classes."""
     is_choice: bool = False
     """Whether it can only be one of the texts in a list or an ``if``."""
-    origins: tuple["FlowValue", ...] = ()
+    origins: tuple[FlowValue, ...] = ()
     """The values that it can come from."""
 
     amounts: tuple[WrittenAmount, ...] = ()
     unit: str = ""
-    resource: "FlowValue | None" = None
+    resource: FlowValue | None = None
     """The key by which an amount was read. It tells the unit if none is declared."""
 
-    map_keys: "FlowValue | None" = None
+    map_keys: FlowValue | None = None
     """The keys of a map."""
     cells: Cells | None = None
     """The part of a table that it comes from."""
@@ -116,7 +116,7 @@ class FlowValue:
         """Whether it is a text that is written in an expression."""
         return bool(self.texts) and not self.texts[0].is_in_table
 
-    def sources(self) -> Iterator["FlowValue"]:
+    def sources(self) -> Iterator[FlowValue]:
         """Yield this value and those that it can come from, each once."""
         seen: set[FlowValue] = set()
         waiting = [self]

@@ -3,21 +3,19 @@
 import pickle
 from collections.abc import Iterator
 from tempfile import SpooledTemporaryFile
-from typing import Final, Generic, TypeVar
-
-_Item = TypeVar("_Item")
+from typing import Final
 
 _IN_MEMORY_BYTES: Final = 16 * 1024 * 1024
 
 
-class Spool(Generic[_Item]):
+class Spool[Item]:
     """Keeps items in a temporary file without a name. They can be read any number of times once all were added."""
 
     def __init__(self) -> None:
         self._file = SpooledTemporaryFile(_IN_MEMORY_BYTES)  # noqa: SIM115 - until `close`
         self._count = 0
 
-    def append(self, item: _Item) -> None:
+    def append(self, item: Item) -> None:
         """Add an item."""
         pickle.dump(item, self._file)
         self._count += 1
@@ -29,7 +27,7 @@ class Spool(Generic[_Item]):
     def __len__(self) -> int:
         return self._count
 
-    def __iter__(self) -> Iterator[_Item]:
+    def __iter__(self) -> Iterator[Item]:
         position = 0
         for _ in range(self._count):
             self._file.seek(position)  # another loop may have run meanwhile

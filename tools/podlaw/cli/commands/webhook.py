@@ -54,7 +54,7 @@ def _log_failure(call: Call) -> None:
         CallLog()(call)
 
 
-def _create_webhook(options: argparse.Namespace) -> "Webhook":
+def _create_webhook(options: argparse.Namespace) -> Webhook:
     """Return the webhook; raise :class:`ValueError` if its packages are missing, which are optional."""
     try:
         from podlaw.webhook.process import Webhook

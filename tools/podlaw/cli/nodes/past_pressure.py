@@ -53,5 +53,5 @@ def _time_of(manifest: Any, name: str) -> str:
 def _is_long_before(eviction_time: str, condition_time: str) -> bool:
     try:
         return datetime.fromisoformat(condition_time) - datetime.fromisoformat(eviction_time) > _STATUS_DELAY
-    except (TypeError, ValueError):  # a time is missing, or only one has a zone
+    except TypeError, ValueError:  # a time is missing, or only one has a zone
         return False

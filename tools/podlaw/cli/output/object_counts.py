@@ -50,7 +50,7 @@ class Tally:
     """Whether one of the objects fails the run."""
 
     @classmethod
-    def of(cls, answers: Iterable[Answer], unchecked: Iterable[Notice]) -> "Tally":
+    def of(cls, answers: Iterable[Answer], unchecked: Iterable[Notice]) -> Tally:
         """Count the objects that have answers, and the objects and files that were not checked."""
         answers_by_object: dict[tuple[str, ...], list[Answer]] = {}
         tally = cls()

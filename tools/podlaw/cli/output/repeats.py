@@ -15,7 +15,7 @@ class Once(NamedTuple):
     """Lines that are shown the first time that their key occurs. After that, ``instead`` is shown."""
 
     key: str
-    lines: Sequence["Line"]
+    lines: Sequence[Line]
     instead: Sequence[str] = ()
 
 

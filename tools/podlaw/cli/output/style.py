@@ -30,7 +30,7 @@ class Style:
     signs: bool = True
 
     @classmethod
-    def of(cls, stream: TextIO) -> "Style":
+    def of(cls, stream: TextIO) -> Style:
         """Return the style that a stream supports."""
         if not stream.isatty():
             return cls(signs=_can_show_signs(stream))
@@ -77,6 +77,6 @@ class Style:
 def _can_show_signs(stream: TextIO) -> bool:
     try:
         "".join(_SIGNS.values()).encode(stream.encoding or "ascii")
-    except (UnicodeEncodeError, LookupError):
+    except UnicodeEncodeError, LookupError:
         return False
     return True

@@ -67,4 +67,4 @@ def _escape_for_shell(character: str) -> str:
 def align_columns(rows: list[list[str]]) -> list[str]:
     """Return a line for each row, with each cell padded to the width of its column."""
     widths = [max(map(len, column)) for column in zip(*rows, strict=True)]
-    return ["  ".join(map(str.ljust, row, widths)) for row in rows]
+    return ["  ".join(map(str.ljust, row, widths, strict=False)) for row in rows]

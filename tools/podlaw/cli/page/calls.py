@@ -44,7 +44,8 @@ def answer_evaluate(job: Job, policies: Sequence[Policy], is_cancelled: IsCancel
 
     answers, message = answered.answers, answered.message(documents)
     advice = _ADD_LIMIT_RANGE if limit_range_advice(answers, documents) else ""
-    data = page_data(message, answers, documents, advice) | {"namespace": request.namespace}
+    data = page_data(message, answers, documents, advice)
+    data["namespace"] = request.namespace
     obstacles = find_unwritable("".join(file.text for file in request.files), answers, range(len(answers)))
     for index, card in enumerate(data["objects"]):
         card.update(storedAsYaml=_write_stored(message.objects[index]), obstacle=obstacles.get(index))

@@ -265,7 +265,7 @@ def _read_id(line: Line) -> str:
     """Return the id in a line; "" if it has none, which parsing it then explains."""
     try:
         return _HEAD.decode(line.text).id
-    except (msgspec.DecodeError, ValueError, RecursionError):
+    except msgspec.DecodeError, ValueError, RecursionError:
         return ""
 
 

@@ -72,7 +72,7 @@ def _unmask_old(old: Any, new: Any) -> Any:
     if isinstance(old, dict) and isinstance(new, dict):
         return {name: _unmask_old(inner, new.get(name)) for name, inner in old.items()}
     if isinstance(old, list) and isinstance(new, list):
-        return [*map(_unmask_old, old, new), *old[len(new) :]]
+        return [*map(_unmask_old, old, new, strict=False), *old[len(new) :]]
     is_only_old_masked = set(mask_flags(old)) == {True} and set(mask_flags(new)) == {False}
     return new if is_only_old_masked else old
 

@@ -35,7 +35,7 @@ def certain_fields(
 
     try:
         answers = [CaseEvaluator(inputs, minor, ask).answer("admission") for inputs in variants]
-    except (RequestError, UnsupportedRequest):
+    except RequestError, UnsupportedRequest:
         raise NotComparableError(
             "the rules cannot tell whether the order of the LimitRanges and quotas matters"
         ) from None

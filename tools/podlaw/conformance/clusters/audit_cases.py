@@ -256,7 +256,7 @@ def _read_admitted(event: Event) -> dict[str, Any]:
         raise NotComparableError(_NO_BODY)
     try:
         return admitted_facets(event.response_object)
-    except (AttributeError, TypeError, ValueError):
+    except AttributeError, TypeError, ValueError:
         raise NotComparableError("the logged object is damaged") from None
 
 

@@ -109,7 +109,7 @@ def requested_object(event: Event, stored: Any) -> Any:
         return event.response_object
     try:
         patched = _apply_json_patch(stored, body) if isinstance(body, list) else _apply_merge_patch(stored, body)
-    except (LookupError, TypeError, ValueError, RecursionError):
+    except LookupError, TypeError, ValueError, RecursionError:
         patched = None
     if not is_object(patched) or text_at(body, "kind"):  # server-side apply also removes fields
         raise NotComparableError("a rejected patch whose result the log does not tell")

@@ -48,7 +48,7 @@ class _Kind(NamedTuple):
     has_limit_ranges: bool
 
     @classmethod
-    def of(cls, case: Case) -> "_Kind":
+    def of(cls, case: Case) -> _Kind:
         return cls(case.file, case.kubernetes, frozenset(case.expect), bool(case.input.get("limitRanges")))
 
 

@@ -11,7 +11,7 @@ import random
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
 from functools import cache, partial
-from typing import Final, TypeVar
+from typing import Final
 
 from podlaw.conformance.call_forms import FORMS, PLAIN, Form, Service, with_facets
 from podlaw.conformance.case_files.field_selectors import find_compared_facet
@@ -41,8 +41,6 @@ from podlaw.conformance.servers.variations import NODE_VARIATIONS, check_class_a
 from podlaw.conformance.service_calls import Exchange
 from podlaw.manifests.decoding.decoder import encode
 from podlaw.v1 import policy_pb2 as pb
-
-_Item = TypeVar("_Item")
 
 _FORMS_PER_CALL: Final = 2
 _MAIN_CALL_TURNS: Final = 3
@@ -193,7 +191,7 @@ class _CaseCheck:
         is_wrong = facet in answered and differences(facet, expect[facet], answered[facet], expect, by_value=True)
         return facet not in self.result.unanswered and not is_wrong
 
-    def draw(self, turns: Sequence[_Item], count: int) -> list[_Item]:
+    def draw[Item](self, turns: Sequence[Item], count: int) -> list[Item]:
         """A case always gets the same turns, so that it fails in the same way if it is replayed alone."""
         seed = encode([self.case.kubernetes, self.case.input])
         return random.Random(seed).sample(turns, count)  # noqa: S311 - nothing is secret

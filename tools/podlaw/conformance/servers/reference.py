@@ -57,7 +57,7 @@ class Reference:
             return None
         try:
             objections = check(Service(local_call(self._policy), _reject_batch))
-        except (EvaluationFault, PolicyError, RequestError, UnsupportedRequest):
+        except EvaluationFault, PolicyError, RequestError, UnsupportedRequest:
             return None
         is_trusted = not objections or replay_on_service(case, sorted(case.expect), self._policy).agrees
         return objections if is_trusted else None

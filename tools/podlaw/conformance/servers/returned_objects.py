@@ -63,7 +63,7 @@ def written_like(expected: Any, answered: Any) -> Any:
     if expected == answered:
         return expected
     if isinstance(expected, list) and isinstance(answered, list):
-        return [*map(written_like, expected, answered), *answered[len(expected) :]]
+        return [*map(written_like, expected, answered, strict=False), *answered[len(expected) :]]
     if not isinstance(expected, dict) or not isinstance(answered, dict):
         return expected if _decodes_to(answered, expected) else answered
 

@@ -42,7 +42,7 @@ class Route(NamedTuple):
         """Whether it deploys anything. The selector of an ApplicationSet can filter it out."""
         return self.target.omission is not Omission.EVERYTHING
 
-    def may_meet(self, other: "Route") -> bool:
+    def may_meet(self, other: Route) -> bool:
         """Whether both may lead to the same namespace."""
         return self.target.namespace == other.target.namespace or not (self.names_namespace and other.names_namespace)
 

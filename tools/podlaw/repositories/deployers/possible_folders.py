@@ -61,7 +61,7 @@ class PossibleFolders:
     def _match(self, pattern: str) -> list[str]:
         names = PurePosixPath(pattern).parts
         equally_deep = (folder for folder in self._folders if len(folder.parts) == len(names))
-        return [str(folder) for folder in equally_deep if all(map(fnmatchcase, folder.parts, names))]
+        return [str(folder) for folder in equally_deep if all(map(fnmatchcase, folder.parts, names, strict=False))]
 
     def _find_holders(self, pattern: str) -> Iterator[str]:
         """Yield the folders with a file that matches. As in ``git ls-files``, ``*`` also matches slashes."""

@@ -43,21 +43,21 @@ class Tenant:
         """The folder of the example that the unit belongs to; "" if it is none, or if a cluster gets it."""
         return "" if self.unit.clusters else example_of(self.unit.name)
 
-    def is_variant_of(self, other: "Tenant") -> bool:
+    def is_variant_of(self, other: Tenant) -> bool:
         """Whether both deploy the same workload, so that a cluster can only have one of them."""
         if self.workloads & other.workloads or self.origins & other.origins:
             return True
         # A chart may give the workloads of its dependency other names.
         return self.includes(other) or other.includes(self)
 
-    def includes(self, other: "Tenant") -> bool:
+    def includes(self, other: Tenant) -> bool:
         """Whether this unit renders the templates of the other, a chart that ``podlaw.yaml`` does not list."""
         if other.unit.tried_chart:
             return any(PurePosixPath(file).is_relative_to(other.unit.tried_chart) for file in self.files)
         templates = PurePosixPath(other.unit.name, "templates")
         return not other.is_declared and any(file.startswith(f"{templates}/") for file in self.files & other.files)
 
-    def can_share_cluster(self, other: "Tenant") -> bool:
+    def can_share_cluster(self, other: Tenant) -> bool:
         """Whether both can be in one cluster, so that they count against the same quotas."""
         if self.is_variant_of(other) or are_apart(self.unit, other.unit) or self.stands_alone or other.stands_alone:
             return False

@@ -161,7 +161,7 @@ def _may_refer_to_schema(file: Path) -> bool:
     pairs: list[tuple[str, Any]] = []  # the keys and values at any depth
     try:
         json.loads(Files.data(file), object_pairs_hook=pairs.extend)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return True
 
     built_in = ("#", "http://json-schema.org/", "https://json-schema.org/")

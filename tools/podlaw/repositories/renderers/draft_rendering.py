@@ -29,7 +29,7 @@ class DraftRenderer(Renderer):
         self._names = names
         self._draft = draft
 
-    def render(self, jobs: Sequence[RenderJob]) -> Generator[Result, None, None]:
+    def render(self, jobs: Sequence[RenderJob]) -> Generator[Result]:
         """Yield the objects of each job, or why there are none."""
         renderings = self._draft.renderings
         keys = [self._key_of(job) for job in jobs]
@@ -90,7 +90,7 @@ class DraftRenderer(Renderer):
             else:
                 yield [copies.trace_to_originals(source) for source in result]
 
-    def _copy_inputs(self, jobs: Sequence[RenderJob], copies: "_Copies") -> None:
+    def _copy_inputs(self, jobs: Sequence[RenderJob], copies: _Copies) -> None:
         """Copy what jobs read, with the changes of the draft."""
 
         def copy_file(source: Path | str, target: Path | str) -> None:

@@ -94,7 +94,7 @@ class Renderer:
             return [job.file, *(path for kustomization in job.kustomizations for path in kustomization.paths)]
         return [*with_local_dependencies(job.folder, self._files), *map(real, job.settings.values)]
 
-    def render(self, jobs: Sequence[RenderJob]) -> Generator[list[Source] | RenderError, None, None]:
+    def render(self, jobs: Sequence[RenderJob]) -> Generator[list[Source] | RenderError]:
         """Yield the objects of each job, or why there are none."""
         from concurrent.futures import ThreadPoolExecutor
 
