@@ -17,7 +17,7 @@ define:
   areSeparate:
     about: >-
       Whether statistics are of different file systems. The free space of one changes between two measurements, so it
-      counts only if it differs by more than 1Gi and more than a twentieth of the capacity.
+      counts only if it differs by more than a twentieth of the capacity, taken as at least 1Gi and at most 10Gi.
     given: {left: FileSystem, right: FileSystem}
     let:
       gap: >-
@@ -25,4 +25,4 @@ define:
         else larger(left.available, right.available) - smaller(left.available, right.available)
     is: >-
       left.capacity is present and right.capacity is present
-      and (left.capacity != right.capacity or gap > larger(left.capacity div 20, 1073741824))
+      and (left.capacity != right.capacity or gap > smaller(larger(left.capacity div 20, 1073741824), 10737418240))

@@ -222,8 +222,11 @@ def test_the_keys_of_a_map_are_no_fields(policy):
     assert not evaluate(pb.EvaluateRequest(pod=sent(written)), policy).verdict.findings
 
 
-@pytest.mark.parametrize(("free_for_images", "first"), [(9 * GI, "builder"), (54 * GI, "cache")])
-def test_two_disks_of_one_size_differ_in_their_free_space(policy, free_for_images, first):
+@pytest.mark.parametrize(
+    ("size", "free_for_images", "first"),
+    [(100, 9, "builder"), (100, 54, "cache"), (2000, 9, "builder"), (2000, 50, "cache")],
+)
+def test_two_disks_of_one_size_differ_in_their_free_space(policy, size, free_for_images, first):
     """With a disk for images, the kubelet ranks by writable layers alone; with one disk, volumes count too."""
 
     def usage(name, layer, volume):
@@ -234,9 +237,9 @@ def test_two_disks_of_one_size_differ_in_their_free_space(policy, free_for_image
     pods = [pod(name=name, volumes=[{"name": "tmp", "emptyDir": {}}]) for name in ("cache", "builder")]
     for one in pods:
         one["metadata"]["uid"] = one["metadata"]["name"]
-    disk = {"capacityBytes": 100 * GI, "availableBytes": 55 * GI}
+    disk = {"capacityBytes": size * GI, "availableBytes": 55 * GI}
     summary = {
-        "node": {"fs": disk, "runtime": {"imageFs": disk | {"availableBytes": free_for_images}}},
+        "node": {"fs": disk, "runtime": {"imageFs": disk | {"availableBytes": free_for_images * GI}}},
         "pods": [usage("cache", 0, 40 * GI), usage("builder", 30 * GI, 0)],
     }
     state = pb.NodeState(pods=list(map(sent, pods)), summary=json.dumps(summary), signal="imagefs.available")
