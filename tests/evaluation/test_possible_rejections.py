@@ -180,7 +180,8 @@ def test_manifests(podlaw, tmp_path, objects, outcome):
     text = "\n---\n".join(map(json.dumps, objects))
     response = evaluate_manifests(text)
     (answer,) = (answer for answer in response.objects if answer.kind == "Pod")
-    assert (response.outcome, answer.outcome) == (outcome, outcome)
+    assert answer.outcome == outcome
+    assert response.outcome == (pb.ADMISSION_REJECTED if "random order" in answer.reason else outcome)
     assert answer.verdict.allowed == (outcome == pb.ADMISSION_ADMITTED)
     assert answer.verdict.findings
 
@@ -195,7 +196,7 @@ def test_a_text_without_a_namespace_is_tried_under_the_limit_range_beside_it(cpu
     assert evaluate_manifests("\n---\n".join(map(json.dumps, [unplaced, *CAP]))).outcome == outcome
 
 
-@pytest.mark.parametrize(("ignored", "outcome"), [("order/random", "admitted"), ("storage/lone-limit", "not checked")])
+@pytest.mark.parametrize(("ignored", "outcome"), [("order/random", "admitted"), ("storage/lone-limit", "rejected")])
 def test_settings_can_settle_the_order(podlaw, tmp_path, ignored, outcome):
     (tmp_path / "all.yaml").write_text("\n---\n".join(map(json.dumps, [WEB, *defaults("1", "200m")])))
     (tmp_path / "settings").write_text(json.dumps({"ignore": [{"finding": ignored, "reason": "known"}]}))

@@ -300,7 +300,8 @@ def failures(ran):
 def test_the_run_fails_but_its_near_miss_does_not(repository, case):
     ran = repository(case.files, "-o", "json")
     assert (ran.status, failures(ran), ran.err) == (1, {case.finding}, "")
-    assert json.loads(ran.out)["outcome"] == ("rejected" if case.finding.startswith("quota-room/") else "not checked")
+    loses_some_pods = case.finding.startswith(("quota-room/", "order/random"))
+    assert json.loads(ran.out)["outcome"] == ("rejected" if loses_some_pods else "not checked")
 
     ran = repository(case.near_miss)
     assert ran.status == 0, ran

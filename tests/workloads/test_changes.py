@@ -136,7 +136,7 @@ def test_a_workload_does_not_hide_the_shortage_of_a_hook(podlaw, tmp_path, repli
     assert ran.status == status, ran.out
 
 
-def test_compare_with_gives_both_versions_the_same_options(policy):
+def test_compare_with_takes_no_advice_for_a_difference(policy):
     """Only with advice does the answer warn of the order of the LimitRanges."""
     orders = limit_range("a", default={"cpu": "500m"}, max={"cpu": "1"}), limit_range("b", default={"cpu": "900m"})
     files = [{"text": json.dumps(value)} for value in (*orders, pod(container(requests={"cpu": "700m"})))]

@@ -105,7 +105,7 @@ def answer_files(
     comparisons = []
     if request.compare_with:
         other_options = comparable_request(minor_of(policy.outline, request.compare_with))
-        other_options.advice, other_options.orders = request.advice, request.orders
+        other_options.orders = request.orders
         other = run_pipeline(documents, other_options, client, node=node)
         changes = compare_runs(Run(documents, results), other).changes
         comparisons = [_comparison_message(change, other_options.kubernetes) for change in changes]

@@ -8,6 +8,7 @@ from dataclasses import replace
 from typing import Final
 
 from podlaw.analysis.comparison import VerdictComparison, compare
+from podlaw.analysis.orders import RANDOM_ORDER
 from podlaw.engine.verdict import REFUSED, WARNING, Finding, Firing, Origin, Value, Verdict
 from podlaw.messages.responses.findings import read_rule
 from podlaw.messages.responses.outcome import is_rejected, rejections_among
@@ -33,14 +34,15 @@ def compare_messages(before: pb.Verdict, after: pb.Verdict) -> VerdictComparison
 
 
 def read_verdict(message: pb.Verdict) -> Verdict:
-    """Return the parts of a verdict that are compared; advice is not among them."""
+    """Return the parts of a verdict that are compared; advice, with its warning of the order, is not among them."""
     # If admission has let the object pass, the check of its namespace may still reject it.
     later_rejections = [] if message.stage else rejections_among(message.findings)
+    findings = (finding for finding in message.findings if finding.name != RANDOM_ORDER.finding)
     return Verdict(
         allowed=not is_rejected(message),
         stage=later_rejections[0].stage if later_rejections else message.stage,
         code=message.code,
-        findings=tuple(_read_finding(finding, finding in later_rejections) for finding in message.findings),
+        findings=tuple(_read_finding(finding, finding in later_rejections) for finding in findings),
         values=tuple(map(_read_value, message.values)),
         removed=tuple(map(_read_value, message.removed)),
         conclusions=conclusions_json(message.conclusions),
