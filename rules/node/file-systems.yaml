@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: file-systems
-version: 0.2.0
+version: 0.2.1
 about: >-
   Which file systems of a node are separate. The kubelet compares devices (stats.HasDedicatedImageFs), which its
   summary does not name. Without `diskInfo`, file systems count as separate if their capacities differ,
