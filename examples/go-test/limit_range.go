@@ -13,15 +13,9 @@ func AdmitPod(pod *v1.Pod, ranges []v1.LimitRange, kubernetes string) bool {
 	if kubernetes < "1.34" {
 		pod.Spec.Resources = nil
 	}
-	var containers []*v1.ResourceRequirements
-	for _, list := range [][]v1.Container{pod.Spec.Containers, pod.Spec.InitContainers} {
-		for i := range list {
-			containers = append(containers, &list[i].Resources)
-		}
-	}
 
 	allowed := true
-	for _, container := range containers {
+	for _, container := range resourcesOfContainers(pod) {
 		setDefaults(container, itemsOf(ranges, v1.LimitTypeContainer))
 		for name, limit := range container.Limits {
 			allowed = allowed && limit.Cmp(container.Requests[name]) >= 0
@@ -31,8 +25,7 @@ func AdmitPod(pod *v1.Pod, ranges []v1.LimitRange, kubernetes string) bool {
 		}
 	}
 
-	options := resource.PodResourcesOptions{ExcludeOverhead: true}
-	totals := v1.ResourceRequirements{Requests: resource.PodRequests(pod, options), Limits: resource.PodLimits(pod, options)}
+	totals := totalsOf(pod)
 	for _, item := range itemsOf(ranges, v1.LimitTypePod) {
 		allowed = allowed && meets(item, totals, kubernetes)
 	}
@@ -48,6 +41,32 @@ func AdmitClaim(claim *v1.PersistentVolumeClaim, ranges []v1.LimitRange) bool {
 		}
 	}
 	return true
+}
+
+// totalsOf adds up the limits of a Pod in the same way as its requests, as the LimitRanger does.
+// resource.PodLimits differs: it leaves out a CPU or memory limit unless every container has one.
+func totalsOf(pod *v1.Pod) v1.ResourceRequirements {
+	limitsAsRequests := pod.DeepCopy()
+	for _, container := range resourcesOfContainers(limitsAsRequests) {
+		container.Requests = container.Limits
+	}
+	if podLevel := limitsAsRequests.Spec.Resources; podLevel != nil {
+		podLevel.Requests = podLevel.Limits
+	}
+	options := resource.PodResourcesOptions{ExcludeOverhead: true}
+	return v1.ResourceRequirements{
+		Requests: resource.PodRequests(pod, options),
+		Limits:   resource.PodRequests(limitsAsRequests, options),
+	}
+}
+
+func resourcesOfContainers(pod *v1.Pod) (found []*v1.ResourceRequirements) {
+	for _, list := range [][]v1.Container{pod.Spec.Containers, pod.Spec.InitContainers} {
+		for i := range list {
+			found = append(found, &list[i].Resources)
+		}
+	}
+	return found
 }
 
 func itemsOf(ranges []v1.LimitRange, kind v1.LimitType) (items []v1.LimitRangeItem) {

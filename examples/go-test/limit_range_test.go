@@ -38,7 +38,7 @@ func TestLimitRange(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, line := range strings.Split(strings.TrimSpace(string(data)), "\n") {
+	for line := range strings.SplitSeq(strings.TrimSpace(string(data)), "\n") {
 		var c recordedCase
 		if err := json.Unmarshal([]byte(line), &c); err != nil {
 			t.Fatal(err)
