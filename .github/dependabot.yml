@@ -1,4 +1,4 @@
-# One pull request a month for each language. The recorder and examples/go-test are left out: their modules are those of a Kubernetes release.
+# One pull request a month for each language. The recorder is left out: its modules are those of a Kubernetes release.
 version: 2
 updates:
 - package-ecosystem: pip
@@ -6,11 +6,10 @@ updates:
   schedule: {interval: monthly}
   versioning-strategy: increase-if-necessary # users of the library rely on the lower bounds in pyproject.toml
   groups: {python: {patterns: ["*"]}}
-  ignore: # constraints.txt gives these two a version for each platform
-  - dependency-name: google-re2
+  ignore: # constraints.txt gives it a version for each platform
   - dependency-name: cryptography
 - package-ecosystem: gomod
-  directories: [/clients/go, /clients/go-webhook, /tests/go_client]
+  directories: [/clients/go, /clients/go-webhook, /examples/go-test, /tests/go_client]
   schedule: {interval: monthly}
   groups: {go: {patterns: ["*"]}}
 - package-ecosystem: maven

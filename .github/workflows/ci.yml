@@ -25,6 +25,9 @@ jobs:
     - uses: actions/setup-python@v6
       with:
         python-version-file: .python-version
+    - uses: actions/setup-node@v6
+      with:
+        node-version: "26"
     - uses: actions/setup-go@v6
       with:
         go-version: "1.27"

@@ -44,8 +44,9 @@ jobs:
       with:
         init-shell: none
     - run: scripts/conda_forge.sh "python=$(cat .python-version)" >>"$GITHUB_PATH" # Debian's is too old
-    - run: scripts/conda_forge.sh maven=3.10 >>"$GITHUB_PATH"
-      if: matrix.stage == 'clients'
+    - uses: stCarolas/setup-maven@v5
+      with:
+        maven-version: 3.10.3
     - run: .ci/run ${{ matrix.stage }}
   vulnerabilities:
     runs-on: ubuntu-24.04

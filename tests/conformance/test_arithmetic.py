@@ -16,6 +16,7 @@ from tests.versions import MINORS
 ROUNDED = "Math.round(digits * units[unit])"
 EXACT_RATIO = "BigInt(l.n) * 1000n > BigInt(ratio) * BigInt(q.n)"
 DECIMAL = 'Decimal(one.rstrip("kKMGTi"))'
+UNIT = '(DECIMAL | BINARY)[one.lstrip("0123456789.")]'
 VOLUME_USAGE = 'figure(measured, volume["name"], "usedBytes")'
 POD_USAGE = 'figure(entry, STORAGE, "usedBytes")'
 CONTAINER_USAGE = 'sum(figure(container, part, "usedBytes") for part in parts)'
@@ -35,7 +36,7 @@ BUGS = {
     "a class from floats": ("qos", ROUNDED, "digits * units[unit]"),
     "a class in whole Mi": ("qos", "q === l", f"(l > 1e9 ? Math.floor(q / {MI}) === Math.floor(l / {MI}) : @)"),
     "a class in 32 bits": ("qos", "q === l", "q % 2 ** 32 === l % 2 ** 32"),
-    "a limit as a float": ("local-storage", DECIMAL, "float(@)"),
+    "a limit as a float": ("local-storage", f"{DECIMAL} * {UNIT}", f"int(float({DECIMAL}) * {UNIT})"),
     "a volume in 32 bits": ("local-storage", VOLUME_USAGE, "@ % 2**32"),
     "a Pod in whole Ki": ("local-storage", POD_USAGE, "@ // 1024 * 1024"),
     "a container in 32 bits": ("local-storage", CONTAINER_USAGE, "@ % 2**32"),
