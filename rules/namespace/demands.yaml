@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: demands
-version: 0.3.2
+version: 0.3.3
 about: What each object needs of the ResourceQuotas, with all that its controller creates.
 
 # The first four rules note autoscalers and claims. The last one uses these notes to work out the demand of each object.
@@ -332,8 +332,11 @@ define:
     is: >-
       if object.isIdle then 0
       else if object.kind = "DaemonSet" then object.nodes otherwise 1
-      else if object.autoscaler is present then smaller(larger(template.copies, object.autoscaler.least), object.autoscaler.most)
-      else template.copies
+      else withinScaler(object.autoscaler, template.copies)
+  withinScaler:
+    about: A number of replicas within the bounds of an autoscaler, if there is one.
+    given: {scaler: optional Autoscaler, count: int64}
+    is: if scaler is present then smaller(larger(count, scaler.least), scaler.most) else count
   created:
     about: The Pods and claims that a controller creates for an object.
     given: {object: Object}
