@@ -40,6 +40,7 @@ from podlaw.conformance.servers.response_fields import FIELDS, ExpectedFrom, Fac
 from podlaw.conformance.servers.variations import NODE_VARIATIONS, check_class_after_defaults, check_varied_node
 from podlaw.conformance.service_calls import Exchange
 from podlaw.manifests.decoding.decoder import encode
+from podlaw.messages.requests.facets import OFFERED
 from podlaw.v1 import policy_pb2 as pb
 
 _FORMS_PER_CALL: Final = 2
@@ -99,6 +100,8 @@ class _CaseCheck:
         objections = self._compare_with_podlaw(first, fields) if self.case.is_shipped else Objections()
 
         usual_facets = list_usual_facets(first.request, fields)
+        if not self.case.is_shipped and not first.response.verdict.conclusions.qos_class:  # own rules may have none
+            usual_facets = [facets for facets in usual_facets if facets[0] in OFFERED]
         for facets in usual_facets:
             objections.add(self._repeat(first, fields, facets, PLAIN, self.server))
 
