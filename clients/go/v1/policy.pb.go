@@ -4765,8 +4765,7 @@ type Verdict struct {
 	// message.
 	JsonPatch string `protobuf:"bytes,12,opt,name=json_patch,json=jsonPatch,proto3" json:"json_patch,omitempty"`
 	// A SHA-256 hash in hexadecimal, with which you can compare two answers. It does not depend on `facets`, `trace` or
-	// `advice`, except that it is empty with the facet "decision". It is also empty if a typed message leaves the object
-	// not checked.
+	// `advice`, except that it is empty with the facet "decision". It can also be empty if the object is not checked.
 	// The hashed text is a JSON object in UTF-8, with sorted keys and no whitespace. Its keys are allowed, stage, code,
 	// findings, values (by path), conclusions (by name, with numbers and booleans as strings), kubernetes and
 	// policyDigest. Each finding is the list [name, "refused" or "warning", field, message]. The findings order/random,
