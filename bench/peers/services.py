@@ -165,7 +165,8 @@ class Cerbos(Service):
 
     def request(self, items: list[Item]) -> bytes:
         """Return a serialized message; the server must run, because it describes the type."""
-        request: Any = GetMessageClass(self._method.input_type)(principal={"id": "bench", "roles": ["user"]})
+        request_class: Any = GetMessageClass(self._method.input_type)
+        request = request_class(principal={"id": "bench", "roles": ["user"]})
         for number, item in enumerate(items):
             entry = request.resources.add(
                 actions=("admit", *self._CLASSES), resource={"kind": "pod", "id": str(number)}

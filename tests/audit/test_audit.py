@@ -6,12 +6,10 @@ import os
 import shutil
 import subprocess
 import sys
-from datetime import datetime
 from itertools import islice
 from multiprocessing import active_children
 from signal import SIGKILL
 from threading import Thread
-from types import SimpleNamespace
 
 import pytest
 import yaml
@@ -420,8 +418,8 @@ def test_the_result_does_not_depend_on_processes_or_interruptions(podlaw, small_
 @pytest.mark.long
 def test_an_audit_resumes_only_on_the_same_day(small_fleet, cut_off, monkeypatch):
     """By the next day, an exception of a rule may have expired."""
-    times = map(datetime.fromisoformat, ("2027-03-30T00:00Z", "2027-03-30T23:59Z", "2027-03-31T00:00Z"))
-    monkeypatch.setattr(command, "datetime", SimpleNamespace(now=lambda _: next(times)))
+    times = iter(("2027-03-30T00:00:00Z", "2027-03-30T23:59:59Z", "2027-03-31T00:00:00Z"))
+    monkeypatch.setattr(command, "now", lambda: next(times))
     for _ in range(3):
         cut_off("audit", "-f", small_fleet)
     assert cut_off.counts == [10, 7, 10]
@@ -553,6 +551,11 @@ def test_nothing_is_left_of_input_that_ends_with_the_audit(cut_off, small_fleet,
     assert not cut_off.journals.exists()
 
 
+def workers_of(process):
+    """They are the children of its fork server."""
+    return [worker for child in children(process.pid) for worker in children(child)]
+
+
 @pytest.mark.long
 def test_processes_end_with_the_first(tmp_path):
     """They hold its output open, so this waits for them."""
@@ -560,7 +563,7 @@ def test_processes_end_with_the_first(tmp_path):
     file.write_text("\n".join(fleet(5000, 500, 3, 1)))
     command = [sys.executable, "-m", "podlaw", "audit", "-f", file, "--processes", "2"]
     with subprocess.Popen(command, cwd=ROOT, stdout=subprocess.PIPE) as process:
-        wait_until(lambda: children(process.pid))
+        wait_until(lambda: workers_of(process))
         process.kill()
         process.communicate(timeout=DEADLINE)
 
@@ -572,8 +575,7 @@ def test_a_process_that_is_killed(tmp_path):
     file.write_text("\n".join(fleet(5000, 500, 3, 1)))
     command = [sys.executable, "-m", "podlaw", "audit", "-f", file, "--processes", "2"]
     with subprocess.Popen(command, cwd=ROOT, stderr=subprocess.PIPE, text=True) as process:
-        wait_until(lambda: children(process.pid))
-        os.kill(children(process.pid)[0], SIGKILL)
+        os.kill(wait_until(lambda: workers_of(process))[0], SIGKILL)
         _, errors = process.communicate(timeout=DEADLINE)
     assert process.returncode == 2
     assert "--processes" in errors

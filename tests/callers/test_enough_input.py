@@ -77,4 +77,7 @@ def test_the_shipped_rules_say_what_the_api_server_did(policy, name):
 def test_the_rules_of_the_library_decide_too(name):
     outcomes = {key: response.outcome for key, response in responses(CLUSTER["kinds"][name], known(LIBRARY)).items()}
     assert outcomes.pop("binding", pb.ADMISSION_ADMITTED) == pb.ADMISSION_ADMITTED
-    assert set(outcomes.values()) in ({pb.ADMISSION_ADMITTED}, {pb.ADMISSION_REJECTED})
+    if name == "above-the-default-limit":  # admitted only if a webhook applies a default of the library
+        assert outcomes == {"mutating": pb.ADMISSION_NOT_CHECKED}
+    else:
+        assert set(outcomes.values()) in ({pb.ADMISSION_ADMITTED}, {pb.ADMISSION_REJECTED})

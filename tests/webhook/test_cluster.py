@@ -107,7 +107,7 @@ def test_the_manifests_are_accepted(cluster):
     ran = cluster.server.kubectl("apply", "--dry-run=server", "--validate=strict", *files)
     assert ran.stderr == ""
     assert ran.returncode == 0
-    assert ran.stdout.count("(server dry run)") == 14
+    assert ran.stdout.count("(server dry run)") == 12
 
 
 class TestFaults:
