@@ -8,7 +8,11 @@ cd -- "$(dirname -- "$0")/.."
 base=localhost/podlaw-base
 image=localhost/podlaw:test
 
-podman image exists "$base" || mmdebstrap --quiet --variant=minbase --include=python3 stable - | podman import --quiet - "$base"
+if ! podman image exists "$base"; then
+    python=$(scripts/conda_forge.sh "python=$(<.python-version)") # Debian's own is too old
+    mmdebstrap --quiet --variant=minbase --customize-hook="cp -a '$python/../.' \"\$1/usr/local\"" stable - |
+        podman import --quiet - "$base"
+fi
 trusted=/usr/local/share/ca-certificates # authorities that this machine trusts in addition
 make image BUILDER=podman BASE="$base" IMAGE="$image" \
     BUILD_OPTIONS="--quiet --isolation chroot --network host --volume $trusted:$trusted:ro"
