@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: outlook
-version: 0.8.5
+version: 0.8.6
 about: For each Pod, whether the kubelet evicts it now, and its place in each eviction order with the reason.
 
 # Words from other files:
@@ -267,5 +267,6 @@ define:
         else if criterion = "usage" then message "uses {place.usage as bytes}"
         else if place.isAboveRequest then message "is {place.excess as bytes} above its request"
         else if criterion = "aboveRequest" then "is within its request"
+        else if place.excess = 0 then "uses exactly its request"
         else message "is {-place.excess as bytes} below its request"
     is: keyInWords(place, criterion) otherwise byUsage
