@@ -1,7 +1,8 @@
 """Reads the findings of the rules about whole namespaces."""
 
 import re
-from collections.abc import Iterable
+from collections import Counter
+from collections.abc import Iterable, Mapping
 from typing import Final, NamedTuple
 
 from podlaw.engine.values.quantity import parse
@@ -42,6 +43,24 @@ def is_shortage(finding: pb.Finding) -> bool:
 def shortages_among(findings: Iterable[pb.Finding]) -> list[str]:
     """Return what findings say about room for all replicas, without the advice that follows."""
     return [finding.explanation.more[_SHORTAGE] for finding in findings if _SHORTAGE in finding.explanation.more]
+
+
+def add_lacking_quota(finding: pb.Finding, needs: Iterable[Mapping[str, str]]) -> None:
+    """If a shortage does not say how much it lacks, take that from ``needs``, the conclusion ``quotaNeeds``."""
+    explanation, more = finding.explanation, finding.explanation.more
+    if more.get(TOPIC) not in _ABOUT_ROOM or "lacks" in more:
+        return
+    lacking = Counter[str]()
+    for need in needs:
+        if "hard" in need:
+            lacking[f"{need['quota']}/{need['resource']}"] = parse(need["atRest"]).milli - parse(need["hard"]).milli
+
+    first = f"{explanation.subject}/{explanation.resource}"
+    if "keys" in more and explanation.at_least and explanation.bound:  # a Helm hook needs nothing at rest
+        lacking[first] = parse(explanation.at_least).milli - parse(explanation.bound).milli
+    keys = more.get("keys", "").split() or list(+lacking)
+    if first in keys and all(lacking[key] > 0 for key in keys):
+        more["lacks"] = " ".join(f"{key}={lacking[key]}m" for key in keys)
 
 
 def measure_lacking_quota(finding: pb.Finding) -> dict[str, int]:

@@ -15,6 +15,7 @@ from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.state import EVERYWHERE
 from podlaw.manifests.units.subjects import CLAIM, QUOTA, Subject
 from podlaw.workloads.answer import Answer, Ask, RefusedQuestion, read_conclusion
+from podlaw.workloads.namespace_findings import add_lacking_quota
 from podlaw.workloads.namespace_members import Member, MemberIndex
 from podlaw.workloads.namespace_question import NamespaceQuestion
 from podlaw.workloads.namespace_routing import report_finding, route_finding, set_aside_malformed
@@ -112,11 +113,13 @@ class Namespaces:
             _mark_all_unchecked(question.members, refused)
             return []
 
+        needs = list(read_conclusion(verdict, _NEEDS, []))
         for finding in verdict.findings:
+            add_lacking_quota(finding, needs)
             if member := route_finding(finding, question, self._members):
                 report_finding(finding, member, self._ignored)
         check_resizes(question, verdict)
-        return list(read_conclusion(verdict, _NEEDS, []))
+        return needs
 
 
 def _note_sidecars(members: Iterable[Member]) -> None:
