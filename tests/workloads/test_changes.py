@@ -136,6 +136,22 @@ def test_a_workload_does_not_hide_the_shortage_of_a_hook(podlaw, tmp_path, repli
     assert ran.status == status, ran.out
 
 
+@pytest.mark.parametrize(
+    ("now", "cpu", "status"),
+    [("1", "1500m", 1), ("1500m", "1900m", 1), ("1900m", "1500m", 0), ("1", "1300m", 0)],
+    ids=["it begins", "it gets worse", "it eases", "there is room"],
+)
+def test_a_hook_does_not_hide_the_shortage_of_a_workload(podlaw, tmp_path, now, cpu, status):
+    """The hook lacks 2 cpu under every default, which is more than the Deployment ever lacks."""
+    template = {"spec": pod(container(limits={"cpu": "2"}), restartPolicy="Never")["spec"]}
+    job = manifest("Job", "migrate", "batch/v1", spec={"parallelism": 3, "template": template})
+    hook = changed(job, ("metadata", "annotations"), {"helm.sh/hook": "pre-install"})
+    objects = limit_range(default={"cpu": now}), quota({"limits.cpu": "4"}), deployment(replicas=3), hook
+    proposed = save(tmp_path / "new.yaml", limit_range(default={"cpu": cpu}))
+    ran = podlaw("audit", "-f", save(tmp_path / "all.yaml", *objects), "--limit-ranges", proposed)
+    assert ran.status == status, ran.out
+
+
 def test_compare_with_takes_no_advice_for_a_difference(policy):
     """Only with advice does the answer warn of the order of the LimitRanges."""
     orders = limit_range("a", default={"cpu": "500m"}, max={"cpu": "1"}), limit_range("b", default={"cpu": "900m"})

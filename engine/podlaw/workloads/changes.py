@@ -19,6 +19,7 @@ from typing import Any, NamedTuple
 
 from podlaw.analysis.comparison import VerdictComparison
 from podlaw.engine.verdict import Outcome
+from podlaw.manifests.objects.delivery import is_helm_hook
 from podlaw.manifests.problems.empty_amounts import documents_as_applied
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import KINDS
@@ -160,10 +161,16 @@ def _list_shortages(answer: Answer) -> list[pb.Finding]:
 
 
 def _measure_shortages(answers: Iterable[Answer]) -> dict[tuple[str, str], Counter[str]]:
-    """Return the most that each unit lacks in each namespace. An eased shortage can be reported with other objects."""
+    """Return the most that each unit lacks in each namespace. An eased shortage can be reported with other objects.
+
+    A Helm hook runs at another time than those, so what it lacks is kept apart, under its title.
+    """
     lacking: dict[tuple[str, str], Counter[str]] = defaultdict(Counter)
     for answer in answers:
+        subject = answer.subject
+        hook = subject.title if is_helm_hook((subject.owner or subject).value) else ""
         if not answer.may_count_twice:
             for warning in answer.warnings:
-                lacking[answer.unit, answer.subject.namespace] |= Counter(measure_lacking_quota(warning))
+                amounts = {hook + key: amount for key, amount in measure_lacking_quota(warning).items()}
+                lacking[answer.unit, subject.namespace] |= Counter(amounts)
     return lacking

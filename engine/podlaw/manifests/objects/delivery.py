@@ -49,6 +49,11 @@ class Omission(Enum):
 _OF_FLUX: Final = frozenset({Omission.NOTHING, Omission.HELM_TESTS})
 
 
+def is_helm_hook(manifest: Any) -> bool:
+    """Whether an object asks Helm to create it in a phase of its own."""
+    return bool(_read_hooks(manifest, _HELM_HOOK))
+
+
 def _read_hooks(manifest: Any, annotation: str) -> set[str]:
     names = text_at(manifest, "metadata", "annotations", annotation).split(",")
     return {name.strip() for name in names} - {""}
