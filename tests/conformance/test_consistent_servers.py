@@ -353,6 +353,24 @@ def test_a_fault_outside_the_calls_of_the_cases_fails(policy, server, complaint)
     assert fails_with(server(policy), profile("limit-range"), complaint)
 
 
+def ignoring_ranges_for(facet, request):
+    if request.facets == [facet]:
+        del request.limit_ranges[:]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("facet", ["qosClass", "podRequests"])
+def test_the_facets_of_other_profiles_must_not_change_the_decision(policy, facet):
+    server = changing(policy, partial(ignoring_ranges_for, facet))
+    assert fails_with(server, profile("limit-range"), f'with facets [{facet}], outcome is "ADMISSION_ADMITTED"')
+
+
+@pytest.mark.long
+def test_a_server_may_reject_the_facets_of_other_profiles(policy):
+    server = changing(policy, rejecting(lambda request: request.facets[:] in (["qosClass"], ["podRequests"])))
+    assert all(result.agrees and not result.lacks for result in replay(server, profile("limit-range")[:60]))
+
+
 class Overlapping(Honest):
     """A call from a thread of the replay waits for a second one, so the two overlap on any machine."""
 

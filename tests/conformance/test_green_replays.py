@@ -116,6 +116,25 @@ def test_a_server_must_admit_what_a_case_allows(podlaw, policy, tmp_path, server
         assert bool(replay(read_cases(file)[0], Server(address))) == bool(status)
 
 
+class Silent(Honest):
+    def ask(self, _):
+        return pb.EvaluateResponse()
+
+
+@pytest.mark.parametrize(("server", "status"), [(Honest, 0), (Silent, 1)])
+@pytest.mark.parametrize(
+    ("given", "expect"),
+    [
+        ({"pod": pod(container(requests={"cpu": "2"}, limits={"cpu": "1"}))}, {"admission": {"allowed": False}}),
+        ({"limitRanges": [{"metadata": {"name": "none"}, "spec": {"limits": []}}]}, {"limitRangeValidation": [[]]}),
+    ],
+)
+def test_an_empty_response_answers_no_case(podlaw, policy, tmp_path, given, expect, server, status):  # noqa: PLR0913, PLR0917 - fixtures
+    write(tmp_path, {"cases.jsonl": json.dumps({"id": "one", "kubernetes": "1.35", "input": given, "expect": expect})})
+    with listening(server(policy)) as address:
+        assert podlaw("cases", "replay", tmp_path / "cases.jsonl", "--server", address).status == status
+
+
 class AdmitsWithObject(Honest):
     def ask(self, request):
         if request.facets == ["decision", "object"]:
@@ -293,6 +312,17 @@ def test_a_rule_test_has_the_doubts_of_a_replay(policy, tmp_path, given, doubt):
     case = {"id": "web", "kubernetes": "1.35", "input": given, "expect": ADMITTED}
     write(tmp_path, {"cases.jsonl": json.dumps(case)})
     assert bool(replay(read_cases(tmp_path / "cases.jsonl")[0])) == bool(doubt)
+
+
+def test_not_checked_also_fails_a_case_that_is_too_large_for_a_call(podlaw, tmp_path, undecided):
+    ranges = [limit_range(f"range-{number}", "Container") for number in range(257)]
+    case = {"id": "web", "kubernetes": "1.35", "input": {"pod": pod(container()), "limitRanges": ranges}}
+    file = write(tmp_path, {"cases.jsonl": json.dumps(case | {"expect": ADMITTED})}) / "cases.jsonl"
+    assert podlaw("cases", "replay", file).status == 0
+    assert podlaw("cases", "replay", file, "--rules", undecided).out.endswith("0 passed, 1 failed; 1 not checked\n")
+
+    assert '1 case is recorded as "not checked"' in accept(podlaw, file, undecided).err
+    assert podlaw("cases", "replay", file, "--rules", undecided).status == 0
 
 
 @pytest.fixture(scope="module")

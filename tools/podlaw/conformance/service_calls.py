@@ -18,6 +18,7 @@ from podlaw.cases.answering.whole_call import Call, local_call
 from podlaw.conformance.case_files.format import Case
 from podlaw.conformance.typed_objects import restore_typed_objects
 from podlaw.engine import Policy, Request, RequestError, Verdict
+from podlaw.messages.responses.outcome import why_not_checked
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -44,14 +45,8 @@ class ServiceCalls:
         self.exchanges: list[Exchange] = []
         self.supplied_time = ""
         """The time that the rules have read, if it is not among the inputs."""
-
-    @property
-    def reason(self) -> str:
-        """Why one of the responses so far leaves its object unchecked; "" if none does."""
-        for exchange in self.exchanges:
-            if exchange.response.outcome == pb.ADMISSION_NOT_CHECKED:
-                return exchange.response.reason or "the response gives no reason"
-        return ""
+        self.reason = ""
+        """Why one of the answers so far leaves its object unchecked; "" if none does."""
 
     def call(self, message: pb.EvaluateRequest) -> pb.EvaluateResponse:
         """Fill in the typed objects and the time of a message, and return the response to it."""
@@ -59,7 +54,10 @@ class ServiceCalls:
         message.time = message.time or self.supplied_time
         response = self._send(message)
         if response.time:  # the rules read the time, so the service has filled in the present one
-            response = self._repeat_at(self._logged_time or response.time, message)
+            self.supplied_time = message.time = self._logged_time or response.time  # further calls get it, too
+            response = self._send(message)
+        if response.outcome == pb.ADMISSION_NOT_CHECKED and not self.reason:
+            self.reason = response.reason or "the response gives no reason"
         self.exchanges.append(Exchange(message, response, self._send, self._has_own_facets))
         return response
 
@@ -79,9 +77,7 @@ class ServiceCalls:
         if not has_internal_notes:
             with suppress(RequestError):
                 return convert(self.call(request_message(request)).verdict)
-        return self._policy.evaluate(with_aliases(self._policy, request))
-
-    def _repeat_at(self, time: str, message: pb.EvaluateRequest) -> pb.EvaluateResponse:
-        """Evaluate a message again at a fixed time, which all further calls for the case get, too."""
-        self.supplied_time = message.time = time
-        return self._send(message)
+        verdict = self._policy.evaluate(with_aliases(self._policy, request))
+        if not request.question and not self.reason:  # the answer to a question has no outcome
+            self.reason = why_not_checked(verdict)
+        return verdict

@@ -45,8 +45,8 @@ def find_contradictions(
 
 def _check_decision(exchange: Exchange) -> Iterator[str]:
     """Compare ``outcome`` and ``allowed`` with the findings."""
-    response = exchange.response
-    if not response.HasField("verdict") and not response.outcome:  # the request has only a node
+    request, response = exchange.request, exchange.response
+    if not (object_field(request) or request.limit_ranges or request.resource_quotas):  # there is nothing to admit
         return
     decision = ADMISSIONS[outcome_of(response.verdict)]
     # Another implementation may explain its doubt in `reason` alone. That contradicts only a recorded outcome.

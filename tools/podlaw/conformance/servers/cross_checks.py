@@ -4,7 +4,7 @@
 2. For a shipped case, it is compared with podlaw's own response.
 3. The call is repeated with the facets that callers use and, for a shipped case, in other forms.
 4. A shipped case is varied, to reach the answers that no case records.
-5. Some shipped cases are sent together with others, and are followed by input that nobody can read.
+5. Some shipped cases are also sent in groups and with further facets, and are followed by input that nobody can read.
 """
 
 import random
@@ -79,6 +79,7 @@ class CrossChecker:
         if not objections.contradictions and check.draw(range(_GROUP_TURNS), 1) == [0]:
             first = exchanges[0]
             objections.add(self._groups.check(case, facet, first, check.select_fields(first.request)))
+            objections.add(check.repeat_with_further_facets(first))
             objections.add(check_unreadable_input(self.server, first.request, facet))
         objections.add(self._check_first_call(facet))
         return objections
@@ -109,6 +110,16 @@ class _CaseCheck:
             objections.add(self._repeat_in_forms(first, fields, [tuple(first.request.facets), *usual_facets]))
             objections.add(self._vary(first, fields))
         return objections
+
+    def repeat_with_further_facets(self, first: Exchange) -> Objections:
+        """Ask for the facets that the case is not about. A server may reject them, but must not decide otherwise."""
+        fields = self.select_fields(first.request)
+        form = PLAIN._replace(optional_feature="further facets")
+        objections = Objections()
+        for facets in list_usual_facets(first.request, FIELDS):
+            if not first.request.question and facets not in list_usual_facets(first.request, fields):
+                objections.add(self._repeat(first, fields, facets, form, self.server))
+        return Objections(objections.contradictions)
 
     def select_fields(self, request: pb.EvaluateRequest) -> ComparedFields:
         facet_by_field = {}
