@@ -33,7 +33,9 @@ def file_with(folder, *objects):
     ("path", "value", "status"),
     [
         (("spec", "initcontainers"), [container("setup")], 1),
+        (("spec", "init_containers"), [container("setup")], 1),
         (("initContainers",), [container("setup")], 1),
+        (("spec", "dns_policy"), "Default", 0),
         (("spec", "nodeselector"), {"pool": "web"}, 0),
         (("metadata", "annotation"), {"team": "shop"}, 0),
     ],
@@ -43,6 +45,11 @@ def test_an_unknown_field_of_a_template(podlaw, tmp_path, path, value, status):
     ran = podlaw("evaluate", "-f", file)
     assert (ran.status, ran.out.count(".".join(path)) > 0) == (status, True), ran
     assert podlaw("evaluate", "--strict", "-f", file).status == 1
+
+
+def test_a_field_in_snake_case_excuses_no_other_misspelling(podlaw, tmp_path):
+    workload = deployment(restart_policy="Always", initcontainers=[container("setup")])
+    assert podlaw("evaluate", "-f", file_with(tmp_path, workload)).status == 1
 
 
 def test_the_own_fields_of_a_custom_template_are_known(podlaw, tmp_path):

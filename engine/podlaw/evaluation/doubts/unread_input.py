@@ -19,7 +19,7 @@ from podlaw.manifests.files.kubelet_files import unread_thresholds
 from podlaw.manifests.json_path import path_text, text_at
 from podlaw.manifests.objects.kinds import shipped_kinds
 from podlaw.manifests.problems.missing_constraints import misspelt_constraint
-from podlaw.manifests.problems.misspellings import misspellings
+from podlaw.manifests.problems.misspellings import UNKNOWN_FIELD, misspellings
 from podlaw.manifests.problems.node_spelling import find_misspelt_field
 from podlaw.messages.requests.constraints import CONSTRAINT_KINDS, Skipped
 from podlaw.messages.requests.request import admission_inputs, proto_path
@@ -31,7 +31,7 @@ from podlaw.messages.requests.snake_case import (
     snake_case_on_node,
 )
 from podlaw.messages.responses.findings import finding_message
-from podlaw.messages.responses.outcome import warning_message
+from podlaw.messages.responses.outcome import CAUSE, warning_message
 from podlaw.messages.responses.topics import FIELD_PROBLEM, mark_as_node_note
 from podlaw.v1 import policy_pb2 as pb
 
@@ -83,7 +83,8 @@ def _find_misspelling(kind: str, value: Any) -> str:
 def check_object(call: Call, _: pb.EvaluateResponse) -> Iterator[Doubt]:
     """Doubt the admission of an object if the rules overlook a part of it, or of its constraints."""
     if call.unread:
-        yield Doubt(finding_message(new_warning(call.unread.reason, NOT_CHECKED, {})), Claim.ADMISSION)
+        explanation = {CAUSE: UNKNOWN_FIELD} if call.unread.field else {}
+        yield Doubt(finding_message(new_warning(call.unread.reason, NOT_CHECKED, explanation)), Claim.ADMISSION)
 
 
 def check_object_on_node(call: Call, _: pb.EvaluateResponse) -> Iterator[Doubt]:
