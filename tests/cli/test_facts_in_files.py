@@ -3,9 +3,12 @@
 import json
 
 import pytest
+from google.rpc import code_pb2, status_pb2
 
 from podlaw.api import evaluate
+from podlaw.cli.remote_client import RemoteClient
 from podlaw.manifests.json_path import changed
+from podlaw.workloads.answer import RefusedQuestion
 from tests.builders import container, deployment, manifest, pod, quota
 from tests.rule_folders import HOUSE_POLICY, write
 from tests.serving import serving
@@ -97,3 +100,12 @@ def test_the_simulation_of_a_server_gets_a_warning(podlaw, tmp_path, server):
     assert ran.err.count("this is a simulation") == 1
     assert "limit-range/maximum" in ran.err
     assert "simulation" not in podlaw("evaluate", "--server", server.address, "-f", file).err
+
+
+def test_a_server_that_is_too_busy_to_describe_its_rules_gets_a_warning(podlaw, tmp_path, server, monkeypatch):
+    def be_busy(*_):
+        raise RefusedQuestion(status_pb2.Status(code=code_pb2.RESOURCE_EXHAUSTED, message="the server is busy"))
+
+    monkeypatch.setattr(RemoteClient, "describe", be_busy)
+    ran = podlaw("evaluate", "--server", server.address, "-f", file_with(tmp_path, pod()))
+    assert (ran.status, "may be a simulation" in ran.err) == (0, True), ran
