@@ -48,7 +48,7 @@ def read_limit(sent: pb.KubernetesObject, path: str, kind: str, errors: list[Fie
     return read(sent, path, kind, errors)
 
 
-@lru_cache(256)
+@lru_cache(1024)  # a request can hold those of a whole cluster
 def _read_cached_limit(data: bytes, kind: str) -> Any:
     """Return a decoded object; None if it has errors, which the caller must report with their paths."""
     errors: list[FieldViolation] = []
