@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: values-in-force
-version: 0.1.0
+version: 0.1.1
 about: The values that a cluster uses where a manifest says less. House rules get them through `seen as` in facts.yaml.
 
 internal: true
@@ -77,7 +77,7 @@ define:
   labelsOfOwner:
     about: The labels of a workload.
     given: {workload: optional Owner, written: optional map of text}
-    is: if workload is present and inheritsLabels(workload.kind, written otherwise {}) then workload.templateLabels else written
+    is: if workload is present and inheritsLabels(workload.ownKind, written otherwise {}) then workload.templateLabels else written
   inheritsLabels:
     about: Whether an object gets the labels of its Pod template.
     given: {kind: text, labels: map of text}

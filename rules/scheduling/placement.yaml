@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: placement
-version: 0.5.0
+version: 0.5.1
 about: >-
   Which Pods count as being on the node, each once, with the QoS class and the priority that the API server stores. A request may
   list Pods of other nodes, duplicates, or the Pod that it asks about.
@@ -72,7 +72,7 @@ rules:
     uid: if pod.uid is empty then twin.uid else absent
     mirror: if not twinRuns or (twin.mirrorAnnotation otherwise "") is empty then absent else twin.mirrorAnnotation
     priority: pod.priority otherwise (if pod.priorityClassName is empty then twin.writtenPriority else pod.priorityOfClass)
-    isDaemon: if (owner.kind otherwise "") = "DaemonSet" then true else absent
+    isDaemon: if (owner.ownKind otherwise "") = "DaemonSet" then true else absent
     ofClass: if pod.getsClassSelector and pod.usesRuntimeClass then runtimeClass.addedTolerations otherwise [] else []
   conclude:
     arrival: >-

@@ -26,6 +26,7 @@ OF_THE_GUIDE = {
     "sidecar-budget": {"large-sidecar"},
     "team-memory": LARGE_PODS,
     "gpu-owner": set(),
+    "job-deadline": set(),
     "cpu-advice": WITHOUT_REQUEST | {"zero-limit", "zero-request"},
     "memory-default": WITHOUT_REQUEST,
 }

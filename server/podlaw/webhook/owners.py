@@ -8,12 +8,13 @@ save them by removing "Pod" and "PersistentVolumeClaim" from the first line of t
 """
 
 import asyncio
+from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from enum import Enum, auto
 from typing import Any, Final
 
 from podlaw.cluster.errors import ClusterError, NoReadAccessError
-from podlaw.manifests.json_path import changed, items_at, text_at
+from podlaw.manifests.json_path import at, changed, items_at, text_at
 from podlaw.manifests.objects.creators import SYSTEM_ACCOUNTS, creator_of
 from podlaw.manifests.objects.workloads import CONTROLLERS, subjects_of
 from podlaw.manifests.units.subjects import POD, Owner, Subject
@@ -34,6 +35,12 @@ def controller_user(subject: Subject) -> pb.User:
     owner_kind = subject.owner.kind if subject.owner else ""
     creator = creator_of(subject, owner_kind) or {}
     return pb.User(**creator)
+
+
+def without_unconfirmed_owner(inputs: Mapping[str, Any]) -> Mapping[str, Any]:
+    """Hide the references of the input ``owner``. The webhook has already followed those that it can confirm."""
+    path = ("owner", "metadata", "ownerReferences")
+    return changed(inputs, path, None) if at(inputs, path) else inputs
 
 
 class Trust(Enum):
@@ -114,9 +121,11 @@ async def _read_owners(review: Review, view: View) -> Ownership:
                 if not manifest or manifest["metadata"].get("uid") != reference.get("uid"):
                     break  # the workload is gone, or another one has taken its name
 
+                pod = next(subjects_of(Subject(reference["kind"], manifest, "", review.namespace)))
+                if controller and controller_of(pod.value).get("kind") != controller_of(review.value)["kind"]:
+                    break  # no controller has set this reference: a DaemonSet, for example, creates no Jobs
                 controller = controller or manifest
-                workload = Subject(reference["kind"], manifest, "", review.namespace)
-                owner = next(subjects_of(workload)).owner
+                owner = pod.owner
     except (TimeoutError, ClusterError) as error:
         if not isinstance(error, NoReadAccessError):
             failure = f"its workload could not be read: {str(error) or 'it took too long'}"

@@ -104,6 +104,12 @@ class Kinds:
         kind = self.find(text_at(reference, "kind"), reference)
         return kind is not None and kind.is_built_in and kind.is_workload
 
+    def list_owner_kinds(self) -> tuple[str, ...]:
+        """Return the names of the kinds that are known to create Pods. A name can be a pattern."""
+        described = [kind.name for kind in self.by_group.values() if kind.is_workload or "notChecked" in kind.entry]
+        others = sorted({pattern.rpartition("/")[2] for pattern in self._create_pods} - {"*"})
+        return tuple(dict.fromkeys((*described, *others)))
+
     def seems_to_hold_constraints(self, name: str, value: Any) -> bool:
         """Whether an object looks like a LimitRange or ResourceQuota."""
         return any(at(value, path) for path in self._limit_fields) and not _matches(name, value, self._harmless)
@@ -180,7 +186,7 @@ def shipped_kinds() -> Kinds:
 
 def kinds_of(policy: Policy) -> Kinds:
     """Return the shipped table with the entries of a policy, which need not have any."""
-    return _extend_shipped_kinds(policy.outline.kinds)
+    return extend_shipped_kinds(policy.outline.kinds)
 
 
 def load_kinds(folder: Path) -> Kinds:
@@ -189,5 +195,6 @@ def load_kinds(folder: Path) -> Kinds:
 
 
 @lru_cache(maxsize=8)
-def _extend_shipped_kinds(tables: tuple[str, ...]) -> Kinds:
+def extend_shipped_kinds(tables: tuple[str, ...]) -> Kinds:
+    """Return the shipped table with further ones, each given as JSON."""
     return Kinds((*shipped_kinds().tables, *map(json.loads, tables)))

@@ -87,11 +87,17 @@ def scheduled_time(job_name: str) -> datetime | None:
     return time if time.year in _SCHEDULED_YEARS else None
 
 
-def owner_of(pod: Any) -> dict[str, Any] | None:
-    """Return the workload that the metadata of a Pod names, as far as it is known from there; None if it names none."""
+def owner_of(pod: Any, job: Any = None) -> dict[str, Any] | None:
+    """Return the workload that the metadata of a Pod names, as far as it is known from there; None if it names none.
+
+    Without the manifest of the Pod's ``job``, only the name of that Job tells whether it belongs to a CronJob.
+    """
     if not at(pod, ("metadata", "ownerReferences")):
         return None
     workload = workload_name(pod, "Pod")
+    if job:
+        parent = object_name(job, "Job")
+        workload = parent if parent.kind == "CronJob" else object_name(pod, "Pod")
     return None if workload.kind == "Pod" else {"kind": workload.kind, "metadata": {"name": workload.name}}
 
 

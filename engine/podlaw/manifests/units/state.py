@@ -21,7 +21,7 @@ from podlaw.engine.input_adapter import NOT_CHECKED as NOT_CHECKED_RULE
 from podlaw.manifests.json_path import at, changed, items_at, text_at
 from podlaw.manifests.objects.creators import creator_of
 from podlaw.manifests.objects.kinds import group_of
-from podlaw.manifests.objects.names import owner_of
+from podlaw.manifests.objects.names import ObjectName, object_name, owner_of
 from podlaw.manifests.objects.stored_pods import as_created, is_stored
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE as EVERYWHERE  # noqa: PLC0414 - it belongs to the interface of the state
 from podlaw.manifests.problems.missing_constraints import may_be_same
@@ -90,6 +90,7 @@ class ClusterState:
     """The objects that updates replace."""
     unknown_users: dict[str, list[Subject]] = field(default_factory=lambda: defaultdict(list))
     """The workloads whose Pods cannot be evaluated, but may use up a quota; by the namespace of these Pods."""
+    _jobs: dict[ObjectName, Any] = field(default_factory=dict, repr=False, compare=False)
     _default_classes: dict[str, str] = field(default_factory=dict, repr=False, compare=False)
     _variable_namespaces: set[str] = field(default_factory=set, repr=False, compare=False)
     user: Mapping[str, Any] | None = None
@@ -118,6 +119,8 @@ class ClusterState:
             self._default_classes.clear()
         elif subject.kind in LIMITING and is_of(subject.value, ("",)):
             self._add_constraint(subject)
+        elif subject.kind == "Job":
+            self._jobs[ObjectName(subject.kind, subject.namespace, subject.name)] = subject.value
 
     def _add_constraint(self, constraint: Subject) -> None:
         replaced = self.replaced_by(constraint)
@@ -224,11 +227,14 @@ class ClusterState:
 
         if subject.owner is not None:
             inputs["owner"] = subject.owner.as_input
-        elif subject.kind == POD and (owner := owner_of(value)):
+        elif subject.kind == POD and (owner := owner_of(value, job=self._find_job(subject))):
             inputs["owner"] = owner
         if self.user and subject.kind in OBJECT_INPUTS:
             inputs["user"] = creator_of(subject, text_at(inputs, "owner", "kind")) or self.user
         return inputs
+
+    def _find_job(self, pod: Subject) -> Any:
+        return self._jobs.get(object_name(pod.value, POD)._replace(namespace=pod.namespace))
 
     def _storage_inputs(self, subject: Subject) -> dict[str, Any]:
         """Return what is known about the default StorageClass, if a claim or an ephemeral volume may get it."""

@@ -13,6 +13,7 @@ from typing import Final
 from podlaw.authoring.hints.default_limits import default_limit_hints
 from podlaw.authoring.hints.ephemeral_containers import ephemeral_container_hints
 from podlaw.authoring.hints.fallbacks import fallback_hints
+from podlaw.authoring.hints.owner_kinds import owner_kind_hints
 from podlaw.authoring.hints.path_reads import path_read_hints
 from podlaw.authoring.values.flow import Flow, FlowValue, Uses, WrittenAmount, WrittenText
 from podlaw.authoring.values.sets import ValueSets
@@ -79,8 +80,12 @@ def hints_in(lowered: Lowered) -> Iterator[Problem]:
     definitions = [source for source in lowered.checker.sources.values() if tree.is_added(source.place.file)]
     written = (*((rule.rule, rule.rule_set.explain) for rule in rules), *definitions)
     hints += fallback_hints(expressions(written, Tree))
+    nodes = list_nodes(written)
     for uses in all_uses:
-        hints += _check_set_members(uses, sets, tree)
+        expected = list(_list_expectations(uses, sets, tree))
+        kinds = [text for text, value_set in expected if value_set.name == sets.owner_kinds.name]
+        hints += owner_kind_hints(kinds, nodes, lowered.checker.tables)
+        hints += _check_set_members(expected, sets)
         hints += _check_choices(uses)
         hints += _check_units(uses, sets, tree)
     yield from (hint for hint in hints if tree.is_own(hint.file))
@@ -121,10 +126,10 @@ def _in_both_directions(pairs: list[tuple[FlowValue, FlowValue]]) -> Iterator[tu
         yield right, left
 
 
-def _check_set_members(uses: Uses, sets: ValueSets, tree: PolicyTree) -> Iterator[Problem]:
+def _check_set_members(expected: list[tuple[WrittenText, ValueSet]], sets: ValueSets) -> Iterator[Problem]:
     """Yield a hint for each text that is not in the set that it should be in."""
     missing_from: dict[WrittenText, ValueSet] = {}
-    for written, value_set in _list_expectations(uses, sets, tree):
+    for written, value_set in expected:
         if not sets.has(value_set, written.text):
             missing_from.setdefault(written, value_set)
 
@@ -133,6 +138,8 @@ def _check_set_members(uses: Uses, sets: ValueSets, tree: PolicyTree) -> Iterato
         if written.is_fallback and not correction:
             continue  # a text such as "none" is outside the set on purpose
         advice = correction or f"such as {', '.join(sets.offered(value_set))}"
+        if value_set.name == sets.owner_kinds.name and not correction:
+            advice = "write one such as Deployment, or describe a custom kind in your kinds.yaml"
         yield _make_hint(written, f"`{written.text}` is not {value_set.name}", advice)
 
 

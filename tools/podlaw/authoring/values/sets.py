@@ -10,6 +10,7 @@ from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.shipped_facts import shipped_facts
 from podlaw.engine.syntax.facts import ValueSet
 from podlaw.engine.values.own_names import unqualified
+from podlaw.manifests.objects.kinds import extend_shipped_kinds
 
 
 class ValueSets:
@@ -19,7 +20,8 @@ class ValueSets:
         self._schema = tree.fact_schema
         self._operations = tree.policy.operations
         self.resources = ValueSet("a resource", (*self._schema.unit_of, "*/*"))
-        self._sets_by_word: dict[str, ValueSet | None] = {}
+        self.owner_kinds = ValueSet("a known kind of workload", extend_shipped_kinds(tree.kinds).list_owner_kinds())
+        self._sets_by_word: dict[str, ValueSet | None] = {"kindOfOwner": self.owner_kinds}
 
     def all(self) -> list[ValueSet]:
         """Return the declared sets, then the resources."""

@@ -1,0 +1,155 @@
+"""A workload, the workloads that it creates and all their Pods have the same ``owner``."""
+
+import json
+
+import pytest
+
+from podlaw.engine import Policy
+from podlaw.evaluation.call import evaluate
+from podlaw.messages.requests.request_builder import request_with
+from podlaw.v1 import policy_pb2 as pb
+from tests.builders import namespace
+from tests.rule_folders import house
+from tests.webhook.in_process import View, answered, review_of
+
+pytestmark = pytest.mark.long
+
+SHOW_OWNER = {
+    "name": "owner",
+    "when": "pod.containers is not empty",
+    "deny": 'of {owner.kind otherwise "nobody"} {owner.name otherwise "at all"}.',
+}
+VERSIONS = {"Pod": "v1", "Job": "batch/v1", "CronJob": "batch/v1", "Rollout": "argoproj.io/v1alpha1", "Db": "a.b/v1"}
+CONTROLLER = {"username": "system:kube-controller-manager"}
+
+
+def made(kind, name, by=None, **reference):
+    """Return a Pod or workload, which the workload ``by`` controls."""
+    containers = [{"name": "app", "image": "app:1"}]
+    spec = {"containers": containers, "restartPolicy": "Never" if kind in ("Job", "CronJob") else "Always"}
+    if kind != "Pod":
+        spec = {"template": {"metadata": {"labels": {"app": "a"}}, "spec": spec}}
+    if kind == "CronJob":
+        spec = {"schedule": "0 * * * *", "jobTemplate": {"spec": spec}}
+    elif kind not in ("Pod", "Job"):
+        spec["selector"] = {"matchLabels": {"app": "a"}}
+
+    metadata = {"name": name, "namespace": "shop", "uid": f"{kind}-{name}"}
+    if by:
+        names = {"apiVersion": by["apiVersion"], "kind": by["kind"], "name": by["metadata"]["name"]}
+        metadata["ownerReferences"] = [names | {"uid": by["metadata"]["uid"], "controller": True} | reference]
+    return {"apiVersion": VERSIONS.get(kind, "apps/v1"), "kind": kind, "metadata": metadata, "spec": spec}
+
+
+NIGHTLY = made("CronJob", "nightly")
+SCHEDULED = made("Job", "nightly-29450880", NIGHTLY)
+BY_HAND = made("Job", "by-hand", NIGHTLY)  # as from `kubectl create job --from=cronjob/nightly`
+NUMBERED = made("Job", "order-29450880")
+WEB = made("Deployment", "web")
+AGENT = made("DaemonSet", "agent")
+WORKLOADS = [
+    (NIGHTLY, "of CronJob nightly."),
+    (SCHEDULED, "of CronJob nightly."),
+    (BY_HAND, "of CronJob nightly."),
+    (NUMBERED, "of Job order-29450880."),
+    (made("Job", "once", NIGHTLY, controller=False), "of Job once."),
+    (made("Job", "once", AGENT), "of Job once."),
+    (made("ReplicaSet", "web-1", WEB), "of Deployment web."),
+    (made("ReplicaSet", "canary-1", made("Rollout", "canary")), "of Rollout canary."),
+    (made("StatefulSet", "data", made("Db", "orders")), "of StatefulSet data."),
+]
+
+
+@pytest.fixture(scope="module")
+def folder(tmp_path_factory):
+    return house(tmp_path_factory.mktemp("owners") / "house", SHOW_OWNER)
+
+
+@pytest.fixture(scope="module")
+def rules(folder):
+    return Policy.load(folder)
+
+
+@pytest.fixture
+def run(podlaw, folder, tmp_path):
+    def run_on(command, *objects):
+        (tmp_path / "all.yaml").write_text("\n---\n".join(map(json.dumps, objects)))
+        ran = podlaw(command, "--rules", folder, "-f", tmp_path / "all.yaml")
+        assert ran.out, ran.err
+        return " ".join(ran.out.split()).replace("Of ", "of ")
+
+    return run_on
+
+
+@pytest.mark.parametrize(("workload", "expected"), WORKLOADS)
+def test_a_workload_in_a_file(run, workload, expected):
+    assert expected in run("evaluate", workload)
+
+
+@pytest.mark.parametrize(("workload", "expected"), WORKLOADS)
+def test_the_owner_that_a_caller_sends(rules, workload, expected):
+    request = request_with({"pod": made("Pod", "one"), "owner": workload}, pb.EvaluateRequest())
+    assert expected in evaluate(request, rules).reason
+
+
+@pytest.mark.parametrize(
+    ("objects", "expected", "wrong"),
+    [
+        ([made("Pod", "one", SCHEDULED)], "of CronJob nightly.", "of Job"),
+        ([made("Pod", "one", BY_HAND), BY_HAND], "of CronJob nightly.", "of Job"),
+        ([made("Pod", "one", BY_HAND), BY_HAND, NIGHTLY], "of CronJob nightly.", "of Job"),
+        ([made("Pod", "one", NUMBERED), NUMBERED], "of Job order-29450880.", "of CronJob"),
+    ],
+)
+def test_a_pod_in_an_export(run, objects, expected, wrong):
+    printed = run("evaluate", *objects)
+    assert expected in printed
+    assert wrong not in printed
+
+
+def running(pod):
+    return pod | {"spec": pod["spec"] | {"nodeName": "a"}, "status": {"phase": "Running"}}
+
+
+def test_an_audit_tells_equal_pods_of_different_owners_apart(run):
+    printed = run("audit", running(made("Pod", "one", SCHEDULED)), running(made("Pod", "two", AGENT)))
+    assert "of CronJob nightly." in printed
+    assert "of DaemonSet agent." in printed
+
+
+class Cluster(View):
+    def __init__(self, *workloads):
+        super().__init__(namespace())
+        self._workloads = {(one["kind"], one["metadata"]["name"]): one for one in workloads}
+
+    async def stored(self, kind, name, _):
+        return self._workloads.get((kind, name), {})
+
+
+@pytest.mark.parametrize(
+    ("workloads", "expected"),
+    [
+        ([SCHEDULED, NIGHTLY], "of CronJob nightly."),
+        ([BY_HAND, NIGHTLY], "of CronJob nightly."),
+        ([NUMBERED], "of Job order-29450880."),
+        pytest.param([BY_HAND], "of Job by-hand.", id="no such CronJob"),
+        pytest.param([made("Job", "once", NIGHTLY, uid="other"), NIGHTLY], "of Job once.", id="another CronJob"),
+        pytest.param([made("Job", "once", AGENT), AGENT], "of Job once.", id="a DaemonSet creates no Jobs"),
+        pytest.param([made("ReplicaSet", "a", made("Rollout", "b"))], "of ReplicaSet a.", id="a custom kind"),
+    ],
+)
+def test_the_webhook_follows_the_references_that_it_can_confirm(rules, workloads, expected):
+    review = review_of(made("Pod", "one", workloads[0]), user=CONTROLLER)
+    assert expected in answered(rules, review, Cluster(*workloads)).denied
+
+
+@pytest.mark.parametrize(
+    ("value", "expected"),
+    [
+        (made("Pod", "one", SCHEDULED), "of nobody at all."),
+        (made("ReplicaSet", "a", made("Rollout", "b")), "of ReplicaSet a."),
+        (NIGHTLY, "of CronJob nightly."),
+    ],
+)
+def test_the_webhook_ignores_the_references_that_a_user_writes(rules, value, expected):
+    assert expected in answered(rules, review_of(value), Cluster(SCHEDULED, NIGHTLY)).denied
