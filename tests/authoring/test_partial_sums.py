@@ -8,9 +8,9 @@ import pytest
 from podlaw.authoring.hints.partial_sums import partial_sum_hints
 from podlaw.engine import Policy, Request
 from tests.builders import container, pod
-from tests.engine.annotated_policy import MANIFEST
+from tests.paths.houses import write_rules
 from tests.places import ROOT
-from tests.rule_folders import edit, write
+from tests.rule_folders import edit
 
 pytestmark = pytest.mark.long
 
@@ -76,16 +76,6 @@ PODS = [
     (pod(container(limits={"memory": "0"})), False),
     (pod(BARE, resources={"limits": {"memory": "0"}}), False),
 ]
-
-
-def write_rules(folder, rules, **more):
-    for name, rule in rules.items():
-        rule_set = {"ruleset": f"our-{name}", "version": "1.0.0", "stage": "houseRules"}
-        effect = {} if "first" in rule else {"deny": "no limit"}
-        write(folder, {f"{name}.yaml": json.dumps(rule_set | {"rules": [{"name": "a", **rule, **effect}]})})
-    if more:
-        write(folder, {"words.yaml": json.dumps({"ruleset": "words", "version": "1.0.0", **more})})
-    return write(folder, {"policy.yaml": MANIFEST})
 
 
 def test_only_the_mistakes_get_a_hint(tmp_path):

@@ -25,8 +25,10 @@ OF_THE_GUIDE = {
     "memory-cap": UNLIMITED | LARGE_PODS,
     "sidecar-budget": {"large-sidecar"},
     "team-memory": LARGE_PODS,
+    "sidecar-limits": {"large-sidecar"},
     "gpu-owner": set(),
     "job-deadline": set(),
+    "limit-required": UNLIMITED,
     "cpu-advice": WITHOUT_REQUEST | {"zero-limit", "zero-request"},
     "memory-default": WITHOUT_REQUEST,
 }
@@ -37,7 +39,6 @@ OF_THE_REFERENCE = {
     "privileged": set(),
     "half of the limit": {"small", "one-unlimited", "large-sidecar", "zero-size"},
     "memory maximum": UNLIMITED | LARGE_PODS,
-    "memory limit": UNLIMITED,
     "no shrinking": set(),
     "no CPU limit": PODS.keys() - {"no-resources", "zero-limit"},
 }

@@ -1,5 +1,6 @@
 """Writes folders whose rules read fields by their paths, and objects for them."""
 
+import json
 import re
 from pathlib import Path
 
@@ -35,6 +36,17 @@ def rule(when, name="wrong", **loops):
 
 def house(parent, *rules, files=None, **more):
     return write(parent / "house", {"policy.yaml": MANIFEST, "own.yaml": rule_set(*rules, **more), **(files or {})})
+
+
+def write_rules(folder, rules, **more):
+    """Write each rule into a file of its name, and any definitions into ``words.yaml``."""
+    for name, rule in rules.items():
+        rule_set = {"ruleset": f"our-{name}", "version": "1.0.0", "stage": "houseRules"}
+        effect = {} if "first" in rule else {"deny": "no limit"}
+        write(folder, {f"{name}.yaml": json.dumps(rule_set | {"rules": [{"name": "a", **rule, **effect}]})})
+    if more:
+        write(folder, {"words.yaml": json.dumps({"ruleset": "words", "version": "1.0.0", **more})})
+    return write(folder, {"policy.yaml": MANIFEST})
 
 
 def house_of_wishes(parent):

@@ -216,6 +216,7 @@ def test_the_server_fills_in_the_time_returns_it_and_logs_it(house, policy):
     [
         ({"runtimeClassName": "kata"}, "memory", NOT_CHECKED),
         ({"runtimeClassName": "kata"}, "pods", ADMITTED),
+        ({"runtimeClassName": "kata"}, "limits.ephemeral-storage", ADMITTED),
         ({"overhead": {"cpu": "1"}}, "pods", NOT_CHECKED),
         ({"priority": 1000}, "pods", NOT_CHECKED),
         ({"priority": 2000001000}, "pods", REJECTED),
@@ -225,6 +226,12 @@ def test_the_server_fills_in_the_time_returns_it_and_logs_it(house, policy):
 def test_a_class_that_was_not_sent(policy, spec, hard, outcome, facets):
     given = pod(container(requests={"memory": "1Mi"}), **spec)
     assert asked(policy, facets, pod=given, resourceQuotas=[quota({hard: "1G"})]).outcome == outcome
+
+
+def test_overhead_can_raise_a_limit_above_its_quota(policy):
+    given = pod(container(limits={"ephemeral-storage": "1Mi"}), runtimeClassName="kata")
+    limited = quota({"limits.ephemeral-storage": "1G"})
+    assert asked(policy, (), pod=given, resourceQuotas=[limited]).outcome == NOT_CHECKED
 
 
 def test_a_rejection_does_not_mention_what_it_does_not_need(policy):

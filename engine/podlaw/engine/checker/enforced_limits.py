@@ -18,7 +18,7 @@ def write_enforced_limit(term: Term, listed: ListedValues, policy: PolicyTree) -
     """Return the enforced limit for a declared one; "" if there is none that the author can write in its place."""
     limit = named(term)
     if limit.operation == "field" and listed.is_size_limit(limit):
-        volume = _find_owner(limit, "Volume")
+        volume = find_owner(limit, "Volume")
         return write_call("size limit of the emptyDir", policy, volume=volume.tree) if volume else ""
     if limit.operation != "index":  # such as a definition, whose parameters mean nothing outside it
         return ""
@@ -26,13 +26,13 @@ def write_enforced_limit(term: Term, listed: ListedValues, policy: PolicyTree) -
         return ""
 
     amounts, resource = limit.parts
-    pod = _find_owner(amounts, "Pod")
+    pod = find_owner(amounts, "Pod")
     if pod and listed.find_entry(limit, "sums of limits"):
         return write_call("limit of the Pod", policy, pod=pod.tree, resource=resource.tree)
 
-    container = _find_owner(amounts, "Container")
+    container = find_owner(amounts, "Container")
     loop_source = listed.presence.loop_sources.get(container.data) if container else None
-    pod = _find_owner(loop_source, "Pod") if loop_source else None
+    pod = find_owner(loop_source, "Pod") if loop_source else None
     if container and pod and listed.find_entry(limit, "maps of limits"):
         arguments = {"pod": pod.tree, "container": container.tree, "resource": resource.tree}
         return write_call("limit of the container", policy, **arguments)
@@ -49,7 +49,7 @@ def write_call(advice: str, policy: PolicyTree, **arguments: object) -> str:
     return template.format(**arguments)
 
 
-def _find_owner(term: Term, kind: str) -> Term | None:
+def find_owner(term: Term, kind: str) -> Term | None:
     """Return the input or variable of a kind from which a term reads."""
     owners = (part for part in term.all() if part.operation in ("input", "variable") and part.type.name == kind)
     return next(owners, None)

@@ -47,17 +47,18 @@ def list_known_comparisons(condition: Term, holds: bool) -> Iterator[KnownCompar
             yield KnownComparison(right, MIRRORED[word], left)
 
 
-def strip_conversions(amount: Term) -> str:
-    """Return the identity that `request`, `amount(request)` and `request otherwise 0` have in common."""
+def without_conversions(amount: Term) -> Term:
+    """Return the term that `request`, `amount(request)` and `request otherwise 0` have in common."""
     amount = named(amount)
     if amount.operation == "call" and amount.data in _KEEPING_ZERO:
-        return strip_conversions(amount.parts[0])
-    if amount.operation == "otherwise" and _is_zero(amount.parts[1]):
-        return strip_conversions(amount.parts[0])
-    return amount.identity()
+        return without_conversions(amount.parts[0])
+    if amount.operation == "otherwise" and is_zero(amount.parts[1]):
+        return without_conversions(amount.parts[0])
+    return amount
 
 
-def _is_zero(term: Term) -> bool:
+def is_zero(term: Term) -> bool:
+    """Whether a term is the literal 0."""
     return term.operation == "constant" and _as_number(term.data) == 0
 
 

@@ -1,10 +1,12 @@
 """Rewrites definitions without their named values, for the code generator and the cache key."""
 
 from collections import Counter
-from collections.abc import Container, Iterator, Mapping
+from collections.abc import Callable, Container, Iterator, Mapping
 from dataclasses import replace
 
 from podlaw.engine.checker.base import CheckedDefinition
+from podlaw.engine.checker.definitions import DefinitionChecker
+from podlaw.engine.checker.reachability import named
 from podlaw.engine.checker.terms import Term
 from podlaw.engine.syntax.expression_tree import Loop
 
@@ -40,6 +42,16 @@ def _list_uses(term: Term, *, is_in_loop: bool = False) -> Iterator[str]:
     for subterm in term.below():
         is_repeated = bool(term.loops) and subterm is not term.loops[0].source
         yield from _list_uses(subterm, is_in_loop=is_in_loop or is_repeated)
+
+
+def expand(term: Term, checker: DefinitionChecker, looks_into: Callable[[str], bool]) -> Term:
+    """Return what a named value stands for, or a definition in a file that it ``looks_into``; else the term itself."""
+    term = named(term)
+    if term.operation != "apply" or not looks_into(checker.sources[term.data].place.file):
+        return term
+    definition = checker.definition(term.data, term.tree)
+    body = write_out(definition.body, arguments=dict(zip(definition.slots, term.parts, strict=True)))
+    return expand(body, checker, looks_into)
 
 
 def write_out(term: Term, kept_slots: Container[str] = (), arguments: Mapping[str, Term] | None = None) -> Term:

@@ -3,13 +3,19 @@
 from collections.abc import Iterator
 
 from podlaw.engine import Problem
+from podlaw.engine.checker.dependencies import DefinitionIndex, words_in
 from podlaw.engine.loading.policy_tree import PolicyTree
-from podlaw.engine.syntax.expression_tree import Tree
+from podlaw.engine.syntax.expression_tree import Tree, list_nodes
 
 
 def single_violation_hints(tree: PolicyTree) -> Iterator[Problem]:
     """Yield a hint for each such condition. An update may keep an old violation, so it could add a second one."""
+    definitions = tree.definitions(tree.policy.minors[0]).values()
+    own_definitions = DefinitionIndex([source for source in definitions if tree.is_added(source.place.file)])
     for rule in filter(tree.is_house, tree.rules()):
+        nodes = list_nodes((rule, *own_definitions.list_used(words_in(rule))))
+        if any(node.form == "aggregate" and node.word in ("sum", "max") for node in nodes):
+            continue  # a cap on a total is one violation, and needs `any` to find an unlimited container
         conditions = [(rule.when, case.when) for case in rule.cases if case.effect.kind == "deny"]
         for node in (node for pair in conditions for when in pair if when for node in _list_operands(when)):
             if node.form == "quantifier" and node.word == "any" and "container" in node.loops[0].source.word.lower():
