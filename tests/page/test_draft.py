@@ -202,6 +202,24 @@ def test_undoing_a_paste_by_key_keeps_both_texts(tab):
     assert recent_texts(tab) == [OTHER, MINE]
 
 
+def test_undoing_a_paste_over_an_example_by_key_keeps_the_pasted_text(tab):
+    example = text_of(tab)
+    write_mine(tab)
+    tab.get_by_label("Manifests").press("Control+z")
+    assert text_of(tab) == example
+    tab.reload()
+    heading(tab, "Deployment shop/checkout")
+    assert MINE in recent_texts(tab)
+
+
+def test_undoing_a_key_adds_no_text_to_the_menu(tab):
+    write_mine(tab)
+    tab.get_by_label("Manifests").press("Control+Home")
+    tab.get_by_label("Manifests").press("#")
+    tab.get_by_label("Manifests").press("Control+z")
+    assert recent_texts(tab) == [MINE]
+
+
 def test_typing_examples_and_links_push_no_text_out_of_the_menu(tab, url):
     write_mine(tab)
     tab.get_by_label("Manifests").press_sequentially("# one entry")

@@ -113,15 +113,20 @@ function undoByKey(event) {
   event.target.focus({ preventScroll: true });
 }
 
+function isMostSelected() {
+  return 2 * (editor.selectionEnd - editor.selectionStart) >= editor.value.length;
+}
+
 function watchEditor() {
   let replacesMost = false;
   editor.addEventListener("beforeinput", () => {
-    replacesMost = 2 * (editor.selectionEnd - editor.selectionStart) >= editor.value.length;
+    replacesMost = isMostSelected();
   });
   editor.addEventListener("input", ({ inputType }) => {
-    const returnsToKeptText = /^history/.test(inputType) && isKept(editor.value);
+    // If the browser's own Undo brings back what was overwritten, such as an example, it selects that again.
+    const returnsToEarlierText = /^history/.test(inputType) && (isKept(editor.value) || isMostSelected());
     if (replacesMost) state.usage = ""; // it was entered for other Pods, even if they have the same names
-    edit(replacesMost || returnsToKeptText);
+    edit(replacesMost || returnsToEarlierText);
     page.changed();
   });
   editor.addEventListener("paste", (event) => {
