@@ -12,12 +12,13 @@ from podlaw.manifests import documents
 from podlaw.manifests.decoding import decoder
 from podlaw.manifests.decoding.decoder import ManifestError, decode_all
 from podlaw.manifests.decoding.least_counts import JSON_STRING
-from tests.builders import container, limit_range, pod
+from tests.builders import container, limit_range, manifest, pod
 
 LIMITS = replace(documents.FILE, nodes=100, documents=100)
 PADDING = "\n" * (decoder.REQUEST.size + 1)
 """Only a large file is counted in advance."""
 PODS = [pod() | {"metadata": {"name": f"pod-{number}"}} for number in range(3)]
+LONG_DATA = [*PODS[:1], *(manifest("ConfigMap", name, data={"a": "b" * 200}) for name in "ab")]
 LIST = {"apiVersion": "v1", "kind": "List", "items": PODS[:2]}
 
 
@@ -39,6 +40,7 @@ def nothing_is_parsed(monkeypatch):
         pytest.param("a: [" + "1," * 100 + "1]", "100 values", id="flow"),
         pytest.param(json.dumps({"a": [[1]] * 50}), "100 values", id="JSON"),
         pytest.param("---\n" * 101, "100 documents", id="documents"),
+        pytest.param("{}\n" * 101, "100 documents", id="JSON documents"),
         pytest.param("# a\nb\n" + "---\n" * 100, "100 documents", id="first document without a marker"),
     ],
 )
@@ -74,6 +76,12 @@ def test_a_file_within_the_limits(text):
     assert len(list(decode_all((text + PADDING).encode(), LIMITS))) == 1
 
 
+@pytest.mark.long
+def test_as_many_json_documents_as_the_limit():
+    text = '{"a": [\n{},\n{}]}\n' * 100
+    assert len(list(decode_all((text + PADDING).encode(), replace(LIMITS, nodes=400)))) == 100
+
+
 each_form = pytest.mark.parametrize(
     "text",
     [
@@ -85,6 +93,7 @@ each_form = pytest.mark.parametrize(
         pytest.param(json.dumps(LIST, indent=2), id="JSON list"),
         pytest.param(yaml.safe_dump_all(json.loads(json.dumps(PODS)), default_style='"'), id="quoted keys"),
         pytest.param("".join(f"--- {json.dumps(value)}\n" for value in PODS), id="on the line of the marker"),
+        pytest.param("\n".join(json.dumps(value, sort_keys=True) for value in LONG_DATA), id="JSON with a late kind"),
     ],
 )
 
@@ -115,10 +124,11 @@ def test_an_extension_in_capitals(podlaw, tmp_path, command, name):
     assert podlaw(command, "-f", tmp_path).status == 1
 
 
-def test_a_file_of_other_data_does_not_count(podlaw, tmp_path, monkeypatch):
+@pytest.mark.parametrize("kind", ["click", "Click"])
+def test_a_file_of_other_data_does_not_count(podlaw, tmp_path, monkeypatch, kind):
     monkeypatch.setattr(documents, "MAX_OBJECTS", 3)
     (tmp_path / "pod.json").write_text(json.dumps(pod()))
-    (tmp_path / "events.json").write_text('{"kind": "click", "n": 1}\n' * 9)
+    (tmp_path / "events.json").write_text(f'{{"kind": "{kind}", "n": 1}}\n' * 9)
     assert podlaw("evaluate", "-f", tmp_path).status == 0
 
 

@@ -36,7 +36,7 @@ _NO_ENTRY: Final = re.compile(r"[\[{,]\s*+[\]}]")
 _NO_ITEM: Final = re.compile(r"[\[,](?:\s*+[\]}]|[^,\[\]{}:]*+:)")
 """A bracket or comma that the end of a collection follows, or a key."""
 
-_OBJECT: Final = re.compile(rb"""\n(?:--- +)?(?:["']?|\{.{0,100}?\b)kind["']? ?:\s*["']?[A-Z]""", re.DOTALL)
+_OBJECT: Final = re.compile(rb"""\n(?:--- +)?(?:["']?|\{.{0,100}?\b)apiVersion["']? ?:\s*["']?\w""", re.DOTALL)
 _LIST_KIND: Final = re.compile(rb'kind"? ?: ?"?\w*List\b')
 _YAML_ITEMS: Final = re.compile(rb"\nitems:\r?(?=(?:\n[#\r].*+|\n){0,99}?(\n *- ))(?>(?:\n[- #\r].*|\n){1,1000})+")
 """The items of a list. The group is what each of them begins with."""
@@ -50,7 +50,7 @@ def check_counts(text: str, limits: Limits) -> None:
     """Raise :class:`TooLarge` if a text has too many documents or values. In YAML, keys count as values."""
     first_line = re.search(r"(?m)^[^\s#%]", text)  # it begins a document, with or without `---`
     documents = 1 + len(_MARKER.findall(text, first_line.end() if first_line else 0))
-    if documents > limits.documents:
+    if max(documents, 1 + text.count("}\n{")) > limits.documents:  # documents in JSON need no marker
         raise TooLarge(f"holds more than {limits.documents} documents: split it into several files")
 
     is_json = documents == 1 and _JSON_START.match(text)
