@@ -18,6 +18,7 @@ SITUATIONS = {
     "admitted in either namespace": (deployment() + limit_range("shop", "400m"), "were not checked against"),
     "variable as namespace": (deployment("${TEAM}") + limit_range("shop", "300m"), "Replace the variable"),
     "variable as limit": (deployment("shop").replace("350m", "'${CPU}'") + limit_range("shop", 1), "replace it"),
+    "template": (deployment("shop", replicas="{{ .Values.replicas }}"), "render it"),
 }
 
 
