@@ -386,7 +386,7 @@ kinds:
         type: quantities
         path: status.usedByReplacements
         internal: true
-        about: What the running Pods would use with new defaults. podlaw adds it to preview LimitRanges.
+        about: What the running Pods use once they are replaced. podlaw adds it for an export or a cluster.
   ScopeExpression:
     about: A condition of a ResourceQuota on the objects that count.
     fields:

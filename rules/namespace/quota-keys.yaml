@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: quota-keys
-version: 0.2.3
+version: 0.3.0
 about: Limits of a ResourceQuota that do not do what their author expects.
 for each: {quota: resourceQuotas, name: keys of quota.hard}
 explain:
@@ -42,7 +42,7 @@ rules:
     silent: true
 
 - name: outgrown
-  about: A new default applies only to new Pods, so the usage grows as the running ones are replaced.
+  about: A new default or a lower limit affects only new Pods, so the shortage shows when the running ones are replaced.
   let:
     # `outgrownKeys` go above their limit as the Pods are replaced, and `restNeed` is what all objects need: see quota-needs.yaml.
     short: list of key for key in outgrownKeys where quotaOf(key) = quota.name
@@ -59,6 +59,12 @@ rules:
   examples:
   - about: the running Pods have no amounts
     given: {hard: {cpu: 2}, used: {cpu: 0}, template: {copies: 3}, status: {replicas: 3}}
+    warns:
+    - >-
+      once the running Pods are replaced, the namespace needs 3 cpu, but ResourceQuota q allows 2. Raise cpu of quota q to 4 (with
+      updates and scaling)
+  - about: the limit has been lowered
+    given: {hard: {cpu: 2}, used: {cpu: 3}, template: {copies: 3}, status: {replicas: 3}}
     warns:
     - >-
       once the running Pods are replaced, the namespace needs 3 cpu, but ResourceQuota q allows 2. Raise cpu of quota q to 4 (with
@@ -81,7 +87,8 @@ rules:
   source: resourcequota.CheckRequest
   let:
     step: if quota.hard[name] = 0 then "" else message ". Raise it to at least {amountOf(quota.used, name)}"
-  when: quota.used[name] is present and quota.used[name] > quota.hard[name]
+    isOutgrown: (quota.name + "/" + name) in outgrownKeys  # the rule above says more
+  when: quota.used[name] is present and quota.used[name] > quota.hard[name] and not isOutgrown
   warn: "it allows {quota.hard[name]} {name}, but the namespace uses {quota.used[name]}. What is deleted cannot be created again{step}"
   examples:
   - given: {hard: {cpu: 1}, used: {cpu: 2}}

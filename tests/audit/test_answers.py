@@ -4,8 +4,8 @@ import json
 
 import pytest
 
-from podlaw.audit.old_defaults import without_defaults
 from podlaw.engine import Policy
+from podlaw.workloads.old_defaults import without_defaults
 from tests.cli.situations import pod
 from tests.places import CASES
 

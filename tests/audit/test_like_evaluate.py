@@ -166,7 +166,7 @@ def test_trimmed_pods_count_against_a_quota_without_usage(podlaw, export, comman
 
 def test_running_pods_without_uids_are_not_new_in_an_audit(podlaw, export):
     pods = [changed(replica(name, {"phase": "Running"}), ("metadata", "uid"), None) for name in "ab"]
-    assert podlaw("audit", "-f", export([quota({"pods": "1"}), *pods])).status == 0
+    assert podlaw("audit", "-f", export([quota({"pods": "2"}, {"pods": "2"}), *pods])).status == 0
 
 
 def test_a_damaged_pod_that_was_killed_is_an_error(podlaw, export):

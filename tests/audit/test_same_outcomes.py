@@ -110,7 +110,6 @@ def test_the_exit_status(podlaw, tmp_path, objects, status):
 
 OWNER = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "uid": "2", "controller": True}
 INTENDED = {
-    "the replacement of a Pod gets new defaults": [BOUNDS, stored(ANNOTATED_POD)],
     "nothing replaces a finished Pod": [BOUNDS, stored(pod(LARGE)) | {"status": {"phase": "Succeeded"}}],
     "the template of its Deployment has replaced that of a ReplicaSet without Pods": [
         BOUNDS,
@@ -127,14 +126,9 @@ def test_an_intended_difference(podlaw, tmp_path, reason):
     assert (podlaw("evaluate", "-f", file).status, podlaw("audit", "-f", file).status) == (1, 0)
 
 
-def test_an_audit_alone_fails_for_a_harmless_constraint_without_a_namespace(podlaw, tmp_path):
-    """An export is read by namespace, so the constraint is not tried in each. The settings can accept that."""
+def test_a_harmless_constraint_without_a_namespace_passes(podlaw, tmp_path):
     file = save(tmp_path / "all.yaml", within("", BOUNDS), stored(pod()))
-    assert (podlaw("evaluate", "-f", file).status, podlaw("audit", "-f", file).status) == (0, 1)
-    settings = save(
-        tmp_path / "podlaw.yaml", {"ignore": [{"finding": "unit/unknown-namespace", "reason": "it is for default"}]}
-    )
-    assert podlaw("audit", "-f", file, "--config", settings).status == 0
+    assert (podlaw("evaluate", "-f", file).status, podlaw("audit", "-f", file).status) == (0, 0)
 
 
 WIDE = limit_range(max={"memory": "16Gi"})
@@ -238,7 +232,6 @@ def test_the_advice_to_name_the_namespace_works(podlaw, tmp_path):
 @pytest.mark.parametrize(
     ("objects", "unchecked"),
     [
-        pytest.param([within("", BOUNDS), stored(pod(LARGE))], 1, id="a LimitRange"),
         pytest.param([stored(BOUNDS), within("", deployment(LARGE))], 1, id="a workload"),
         pytest.param([within("", BOUNDS), within("default", stored(pod()))], 0, id="all Pods are in default"),
         pytest.param([stored(pod()), within("", deployment())], 0, id="there are no constraints"),

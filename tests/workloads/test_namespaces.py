@@ -74,7 +74,9 @@ def test_the_audit_counts_the_pods_of_a_rollout_once(run, present):
 def test_the_audit_sees_a_quota_below_its_usage(run):
     shrunk = quota({"cpu": 1}) | {"status": {"hard": {"cpu": 1}, "used": {"cpu": 2}}}
     running = deployment({"requests": {"cpu": "500m"}}, replicas=4) | {"status": {"replicas": 4}}
-    assert "quota-keys/below-usage" in run("audit", shrunk, running).out
+    assert "quota-keys/outgrown" in run("audit", shrunk, running).out
+    smaller = deployment({"requests": {"cpu": "250m"}}, replicas=4) | {"status": {"replicas": 4}}
+    assert "quota-keys/below-usage" in run("audit", shrunk, smaller).out
 
 
 def test_a_malformed_object_does_not_hide_the_others(run):

@@ -9,9 +9,10 @@ from dataclasses import replace
 from typing import Any, NamedTuple
 
 from podlaw.manifests.json_path import text_at
+from podlaw.manifests.objects.stored_pods import is_stored
 from podlaw.manifests.problems.variable_marks import SIGN_OF_VARIABLE
 from podlaw.manifests.units.state import ClusterState
-from podlaw.manifests.units.subjects import LIMITING, Subject
+from podlaw.manifests.units.subjects import LIMITING, POD, Subject
 from podlaw.messages.requests.request_builder import request_for
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
@@ -39,7 +40,8 @@ class NamespaceQuestion(NamedTuple):
 
     def send(self, objects: Sequence[pb.NamespaceObject]) -> pb.Verdict:
         """Return the verdict on the result of :meth:`build_objects`, or raise :class:`RefusedQuestion`."""
-        request = namespace_request(self.state, self.namespace, self._with_unknown_usage(objects), self.kubernetes)
+        sent = self._with_unknown_usage(objects)
+        request = namespace_request(self.state, self.namespace, sent, self.kubernetes, self._list_replacements())
         request.node_count = self.node_count
         has_manifests = any(member.subject.source and not member.subject.source.is_live for member in self.members)
         if has_manifests and SIGN_OF_VARIABLE in request.SerializeToString():
@@ -51,6 +53,20 @@ class NamespaceQuestion(NamedTuple):
     def admit(self, subject: Subject) -> pb.Verdict | None:
         """Return the verdict of admission on a Pod or claim; None if the request has errors."""
         return self._try_admission(subject, self.state.inputs_for_creation(subject))
+
+    def _list_replacements(self) -> list[dict[str, str]]:
+        """Return the usage of the Pods that replace running ones, unless a member brings them along as new."""
+        usages = self.state.used_by_replacements.get(self.namespace, {})
+        new = {member.subject.title for member in self.members if usages and self._is_new(member)}
+        return [
+            usage
+            for (workload, pod), usage in usages.items()
+            if workload not in new and f"{POD} {self.namespace}/{pod}" not in new
+        ]
+
+    def _is_new(self, member: Member) -> bool:
+        exists = is_stored(member.subject.value) or member.subject.object_key in self.state.previous
+        return bool(member.answers) and not exists and not any(answer.subject.may_exist for answer in member.answers)
 
     def _build_object(self, member: Member) -> pb.NamespaceObject:
         templates = [

@@ -1,8 +1,10 @@
 """Builds the question about a whole namespace from the verdicts on its Pods and claims."""
 
-from collections.abc import Iterable, Mapping
+from collections import defaultdict
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Final
 
+from podlaw.engine.values.quantity import Quantity, parse, sum_of
 from podlaw.engine.verdict import PARTIAL_LIMITS
 from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.json_path import changed
@@ -26,7 +28,7 @@ def evaluated_template(subject: Subject, verdict: pb.Verdict, alone: pb.Verdict 
     """Return a Pod or claim with its verdict; ``alone`` is its verdict without LimitRanges."""
     rejections = rejections_among(verdict.findings)
     conclusions = verdict.conclusions
-    amounts = read_conclusion(verdict, AMOUNTS, [])
+    quota_usage = read_quota_usage(verdict)
     partial_limits = read_conclusion(verdict, PARTIAL_LIMITS, {})
 
     returned = verdict.pod if subject.kind == POD else verdict.persistent_volume_claim
@@ -41,12 +43,17 @@ def evaluated_template(subject: Subject, verdict: pb.Verdict, alone: pb.Verdict 
         copies=1 if subject.owner is None else min(subject.owner.wanted, _MAX_INT32),
         pod_requests=conclusions.pod_requests,
         pod_limits={**conclusions.pod_limits, **partial_limits},
-        quota_usage={f"{amount['quota']}/{amount['resource']}": amount["requested"] for amount in amounts},
+        quota_usage=quota_usage,
         rejection=rejections[0].name if rejections and not subject.counts_anyway else "",
         errors=rejections_among(alone.findings) if alone is not None else (),
-        defaults=(value for value in verdict.values if amounts and value.origin.source.startswith("limitRanges")),
+        defaults=(value for value in verdict.values if quota_usage and value.origin.source.startswith("limitRanges")),
         skipped_limit_ranges=skipped_ranges(verdict),
     )
+
+
+def read_quota_usage(verdict: pb.Verdict) -> dict[str, str]:
+    """Return what a Pod or claim takes of its quotas, by keys such as ``budget/requests.cpu``."""
+    return {f"{item['quota']}/{item['resource']}": item["requested"] for item in read_conclusion(verdict, AMOUNTS, [])}
 
 
 def namespace_object(
@@ -70,9 +77,16 @@ def _trim_metadata(value: Any) -> Any:
 
 
 def namespace_request(
-    state: ClusterState, namespace: str, objects: Iterable[pb.NamespaceObject], kubernetes: str
+    state: ClusterState,
+    namespace: str,
+    objects: Iterable[pb.NamespaceObject],
+    kubernetes: str,
+    replacements: Sequence[Mapping[str, str]],
 ) -> pb.EvaluateRequest:
-    """Return the question about objects that are applied to a namespace in this order."""
+    """Return the question about objects that are applied to a namespace in this order.
+
+    ``replacements`` has the usage of each Pod that will replace a running one.
+    """
     request = pb.EvaluateRequest(question=QUESTION, kubernetes=kubernetes, objects=objects, facets=["quotaNeeds"])
     if (NAMESPACE, namespace) in state.surroundings:
         request.objects.append(namespace_object(NAMESPACE, state.surroundings[NAMESPACE, namespace]))
@@ -82,9 +96,20 @@ def namespace_request(
     # The rules read two figures of our own from the status of a quota.
     for quota in state.constraints_in(namespace, QUOTA):
         value = quota.value
-        if usage := state.used_by_replacements.get((namespace, quota.name)):
+        if usage := _add_up(replacements, quota.name):
             value = changed(value, ("status", "usedByReplacements"), usage)
         if finished := state.finished_pods.get(namespace):
             value = changed(value, ("status", "finishedPods"), finished)
         request.resource_quotas.add(manifest=encode(value))
     return request
+
+
+def _add_up(usages: Iterable[Mapping[str, str]], quota: str) -> dict[str, str]:
+    """Return what some Pods take of one quota together, by resource."""
+    by_resource: dict[str, list[Quantity]] = defaultdict(list)
+    for usage in usages:
+        for key, amount in usage.items():
+            name, _, resource = key.partition("/")
+            if name == quota:
+                by_resource[resource].append(parse(amount))
+    return {resource: sum_of(amounts).text for resource, amounts in by_resource.items()}

@@ -3,7 +3,8 @@
 Suppose that the files have a Deployment of three replicas, a LimitRange, a ResourceQuota and a Node. Each *subject*,
 here the Pod template, the LimitRange and the quota, gets an answer, which passes through these steps:
 
-1. :mod:`single_objects` asks whether one Pod of the Deployment is admitted.
+1. :mod:`single_objects` asks whether one Pod of the Deployment is admitted. For a Pod that runs already,
+   :mod:`replacements` asks about the one that will replace it.
 2. :mod:`placing` adds whether its three replicas fit on the Node.
 3. :mod:`namespace_answers` adds whether the quota has room for all three.
 4. :mod:`tool_comparison` repeats those steps if an amount has no value, because tools differ in what they send then.
@@ -15,8 +16,10 @@ here the Pod template, the LimitRange and the quota, gets an answer, which passe
 """
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from dataclasses import replace
 
 from podlaw.engine import FieldViolation, RequestError
+from podlaw.manifests.problems.empty_amounts import documents_as_applied
 from podlaw.manifests.units.contents import Documents
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask, Client, RefusedQuestion
@@ -24,11 +27,13 @@ from podlaw.workloads.constraint_trials import with_constraint_trials
 from podlaw.workloads.double_counting import with_double_counting_notes
 from podlaw.workloads.failures import mark_failures
 from podlaw.workloads.namespace_answers import with_namespaces
+from podlaw.workloads.owned_pods import count_owned_pods
 from podlaw.workloads.placing.placement import with_nodes
+from podlaw.workloads.replacements import is_running, with_replacements
 from podlaw.workloads.single_objects import single_answers
 from podlaw.workloads.statuses import with_statuses
 from podlaw.workloads.tool_comparison import ToolComparison
-from podlaw.workloads.trimmed_pods import with_trimmed_pods_running
+from podlaw.workloads.trimmed_pods import find_running_trimmed_pods
 
 
 def answers(  # noqa: PLR0913 - the options are named
@@ -58,17 +63,20 @@ def answers(  # noqa: PLR0913 - the options are named
     if node is not None and node.assumed_usage:
         _check_assumed_usage(node, wanted, ask)
 
+    def replace_pods(singles: Iterable[Answer], sent: Documents) -> Iterable[Answer]:
+        return singles if counted is documents else with_replacements(singles, sent, wanted, ask, node)
+
     def evaluate_for_other_tool(sent: Documents) -> Iterator[Answer]:
-        alone = single_answers(sent, wanted, ask, node=node)
+        alone = replace_pods(single_answers(sent, wanted, ask, node=node), sent)
         return with_namespaces(with_nodes(alone, sent, ask, node, wanted=wanted) if places_pods else alone, sent, ask)
 
     def evaluate_alone(unit: Documents, kubernetes: str) -> Iterator[Answer]:
         return single_answers(unit, pb.EvaluateRequest(kubernetes=kubernetes), ask)
 
-    counted = documents if knows_cluster else with_trimmed_pods_running(documents, wanted, ask)
+    counted = documents if knows_cluster else _with_running_pods(documents, wanted, ask)
     tools = ToolComparison(counted)
 
-    alone = observe(single_answers(tools.applied, wanted, ask, later, node))
+    alone = replace_pods(observe(single_answers(tools.applied, wanted, ask, later, node)), tools.applied)
     placed = with_nodes(alone, tools.applied, ask, node, report=report, wanted=wanted) if places_pods else alone
     together = with_namespaces(placed, tools.applied, ask)
     results = tools.compare(together, evaluate_for_other_tool)
@@ -77,6 +85,17 @@ def answers(  # noqa: PLR0913 - the options are named
     results = with_constraint_trials(results, tools.applied, evaluate_alone, ask)
     reported = with_statuses(results, counted, ask, explains_deaths=not knows_cluster)
     return mark_failures(reported, documents, client.has_rejecting_house_rules)
+
+
+def _with_running_pods(documents: Documents, wanted: pb.EvaluateRequest, ask: Ask) -> Documents:
+    """Return a copy in which the Pods of an export count as existing; the same documents if no Pod runs."""
+    if not any(is_running(item) for unit in documents.units for item in unit.state.objects):
+        return documents
+    revised = {}  # by `id`, because units can have equal Pods under different quotas
+    for unit in documents.units:
+        revised |= {id(pod): replace(pod, may_exist=True) for pod in find_running_trimmed_pods(unit, wanted, ask)}
+        revised |= count_owned_pods(unit)
+    return documents_as_applied(documents, lambda subject: revised.get(id(subject), subject))
 
 
 def _check_assumed_usage(node: pb.NodeState, wanted: pb.EvaluateRequest, ask: Ask) -> None:

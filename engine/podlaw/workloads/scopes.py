@@ -63,6 +63,7 @@ def _join_units(namespace: SharedNamespace) -> Documents:
         joined.subjects += (subject for subject in unit.subjects if subject.namespace == name)
         state.objects += (item for item in unit.state.objects if item.namespace == name or item.kind == "Node")
         state.unknown_users[name] += unit.state.unknown_users.get(name, ())
+        state.used_by_replacements.setdefault(name, {}).update(unit.state.used_by_replacements.get(name, {}))
         state.missing_objects |= unit.state.missing_objects
         joined.state.surroundings |= unit.state.surroundings
         for kind in LIMITING:

@@ -20,17 +20,6 @@ from podlaw.workloads.namespace_request import evaluated_template
 from podlaw.workloads.single_objects import single_answers
 
 
-def with_trimmed_pods_running(documents: Documents, options: pb.EvaluateRequest, ask: Ask) -> Documents:
-    """Return documents in which such Pods exist already; the same documents if they have none."""
-    # By `id`, because units can have equal Pods under different quotas.
-    running = {id(pod) for unit in documents.units for pod in find_running_trimmed_pods(unit, options, ask)}
-
-    def mark(subject: Subject) -> Subject:
-        return replace(subject, may_exist=True) if id(subject) in running else subject
-
-    return documents_as_applied(documents, mark) if running else documents
-
-
 def find_running_trimmed_pods(unit: Documents, options: pb.EvaluateRequest, ask: Ask) -> list[Subject]:
     """Return the trimmed Pods of a unit that all their quotas have counted."""
     trimmed = {id(pod): pod for pod in (*unit.subjects, *unit.state.objects) if _is_trimmed(pod)}

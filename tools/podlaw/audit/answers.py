@@ -1,6 +1,7 @@
 """Answers about the objects that an audit reads one by one: the Pods that exist, and logged calls."""
 
 import hashlib
+import json
 from collections import Counter
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, replace
@@ -10,7 +11,6 @@ from typing import TYPE_CHECKING, Any, Final, NamedTuple
 from podlaw.audit.answer_rows import Label, change_between, count_rows, find_error, needs_trace
 from podlaw.audit.decoding import TOO_DEEP
 from podlaw.audit.objects import Found
-from podlaw.audit.old_defaults import keep_defaults, without_defaults
 from podlaw.audit.rows import RUNNING, RowKind, Tally
 from podlaw.audit.sides import OBJECT_ERRORS, Sides, with_proposed_ranges
 from podlaw.engine import Policy, Request, RequestError
@@ -28,6 +28,8 @@ from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask
 from podlaw.workloads.failures import mark_failures
 from podlaw.workloads.ignoring import drop_ignored
+from podlaw.workloads.namespace_request import AMOUNTS, read_quota_usage
+from podlaw.workloads.old_defaults import keep_defaults, without_defaults
 from podlaw.workloads.single_objects import answers_for_versions
 from podlaw.workloads.tool_comparison import ToolComparison
 from podlaw.workloads.unit_versions import versions_of_units
@@ -37,7 +39,7 @@ if TYPE_CHECKING:
 
 _MAX_CACHED: Final = 100_000
 _POD: Final = "pod"
-_COUNTED: Final = ("qosClass", "podRequests")
+_COUNTED: Final = ("qosClass", "podRequests", AMOUNTS)
 """The conclusions that the rows about one side need."""
 
 
@@ -47,6 +49,8 @@ class Result:
 
     rows: Tally
     error: str = ""
+    quota_usage: tuple[str, ...] = ()
+    """What a Pod under quotas takes of them on each side, as JSON."""
 
 
 class _Setup(NamedTuple):
@@ -100,7 +104,7 @@ class Answers:
             return self._count(found, cluster)
         subject = Subject(POD, found.value, "", found.namespace)
         reads = [
-            find_read_parts(subject, setup.namespace, setup.policy, setup.options.kubernetes)
+            _find_read_parts(subject, setup.namespace, setup.policy, setup.options.kubernetes)
             for setup in self._find_setups(cluster, found.namespace, with_trace=False)
         ]
         return self._recall((cluster, found.workload, found.may_be_resized, reads), self._count, found, cluster)
@@ -124,7 +128,10 @@ class Answers:
         rows = count_rows(label, change, self.sides)
         if not found.is_logged and not change.new.reason:
             rows[RowKind.IN_NAMESPACE, cluster, found.namespace, RUNNING] = 1
-        return Result(rows)
+        if found.is_logged or found.kind != POD or not change.new.quotas:
+            return Result(rows)
+        usages = (read_quota_usage(answer.verdict or pb.Verdict()) for answer in answers)
+        return Result(rows, quota_usage=tuple(map(json.dumps, usages)))
 
     def _ask_sides(self, found: Found, cluster: str, *, with_trace: bool = False) -> list[Answer]:
         if not found.is_logged:
@@ -180,7 +187,7 @@ def _ask(setup: _Setup, found: Found) -> Answer:
     return answer
 
 
-def find_read_parts(pod: Subject, namespace: Documents, policy: Policy, kubernetes: str) -> Any:
+def _find_read_parts(pod: Subject, namespace: Documents, policy: Policy, kubernetes: str) -> Any:
     """Return what the answer about a Pod depends on, apart from its namespace. It can be encoded as a key."""
     # The other inputs follow from the Pod. None stands for each, so that the rules which need them count.
     inputs = dict.fromkeys((*namespace.state.inputs_for(pod), "time")) | {_POD: pod.value}

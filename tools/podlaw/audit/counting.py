@@ -6,13 +6,13 @@ from typing import Any, Final
 from podlaw.audit.answers import Answers, Result
 from podlaw.audit.decoding import decoded, items
 from podlaw.audit.files import Part, Record, records_and_gaps
-from podlaw.audit.objects import Found, found, is_existing_pod, namespace_of, workload_title
+from podlaw.audit.objects import Found, found, namespace_of
 from podlaw.audit.rows import RowKind, Tally, TroubledWorkload, in_cluster
 from podlaw.engine.cache import no_garbage
 from podlaw.manifests.decoding.decoder import DuplicateKey, ManifestError
 from podlaw.manifests.json_path import text_at
-from podlaw.manifests.objects.names import workload_name
-from podlaw.manifests.objects.stored_pods import reports_trouble
+from podlaw.manifests.objects.names import workload_name, workload_title
+from podlaw.manifests.objects.stored_pods import is_existing_pod, reports_trouble
 from podlaw.manifests.problems.misspellings import DUPLICATE_KEY
 from podlaw.manifests.units.subjects import POD
 from podlaw.server.decision_gaps import Gap
@@ -66,7 +66,7 @@ class _Counting:
                 self._add_status(value)
             for created in found(value, kind):
                 if isinstance(created, Found):
-                    self._add_object(created, place)
+                    self._add_object(created, text_at(value, "metadata", "name"), place)
                 elif created.is_error:
                     self.tally[RowKind.ERROR, place, "", created.reason] += 1
                 else:
@@ -83,10 +83,13 @@ class _Counting:
         if warning is not None and not is_ignored(warning.name, self._question.ignored):
             self.tally[RowKind.SAVED, in_cluster(workload_title(pod, POD), cluster), warning.summary] += 1
 
-    def _add_object(self, created: Found, place: str) -> None:
+    def _add_object(self, created: Found, name: str, place: str) -> None:
         result = self._answers.about(created, self._part.cluster)
         if result.error:
             self.tally[RowKind.ERROR, place, in_cluster(created.workload, self._part.cluster), result.error] += 1
+        if result.quota_usage:  # by name, because two files can have the same Pod
+            pod = self._part.cluster, created.namespace, created.workload, name
+            self.tally[RowKind.REPLACED, *pod, *result.quota_usage] = 1
         self._waiting[result] += 1
         if len(self._waiting) >= _MAX_WAITING:
             self.add_up()

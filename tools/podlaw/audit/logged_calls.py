@@ -9,7 +9,6 @@ from functools import cache
 from typing import Any, NamedTuple
 
 from podlaw.audit.objects import Found
-from podlaw.audit.old_defaults import without_defaults
 from podlaw.audit.sides import Sides
 from podlaw.cases.answering.request_messages import request_message
 from podlaw.conformance.case_files.format import Case
@@ -31,6 +30,7 @@ from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
 from podlaw.workloads.failures import mark_failures
 from podlaw.workloads.ignoring import drop_ignored
+from podlaw.workloads.old_defaults import without_defaults
 from podlaw.workloads.versions import read_verdict
 
 

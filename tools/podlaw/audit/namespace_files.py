@@ -14,6 +14,7 @@ from podlaw.manifests.decoding.decoder import ManifestError
 from podlaw.manifests.documents import MAX_OBJECTS, Place, Reader
 from podlaw.manifests.json_path import Steps
 from podlaw.manifests.objects.kinds import Kinds
+from podlaw.manifests.reach.clusters import require_one_cluster
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import Source
 
@@ -81,7 +82,7 @@ class ObjectWriter:
 def read_objects(objects: Objects, namespace: str, kinds: Kinds) -> Documents:
     """Return the documents of some objects of a namespace.
 
-    :raises ManifestError: if they are too many.
+    :raises ManifestError: if they are too many, or from two clusters.
     """
     reader = Reader("", kinds=kinds)
     for number, entry in enumerate(objects):
@@ -89,6 +90,7 @@ def read_objects(objects: Objects, namespace: str, kinds: Kinds) -> Documents:
         reader.add(entry.value, Place(source, entry.line, (number,)), entry.kind)
     if reader.is_over_limit:
         raise ManifestError(f"namespace {namespace} has too many objects, over {MAX_OBJECTS:,}: audit fewer at a time")
+    require_one_cluster(reader.documents)
     return reader.documents
 
 

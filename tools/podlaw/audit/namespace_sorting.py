@@ -4,7 +4,7 @@ The objects of a namespace can be anywhere in the input, which may not fit into 
 """
 
 from collections import Counter
-from collections.abc import Collection, Container, Iterator, Sequence
+from collections.abc import Collection, Container, Iterable, Iterator, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
@@ -18,6 +18,7 @@ from podlaw.audit.secret_data import without_data
 from podlaw.manifests.json_path import at
 from podlaw.manifests.objects.stored_pods import is_exported_pod, is_stored
 from podlaw.manifests.units.subjects import LIMITING, POD, QUOTA
+from podlaw.workloads.owned_pods import find_count_path
 from podlaw.workloads.saved_failures import is_rejection_event
 
 
@@ -30,11 +31,12 @@ class SortedObjects(NamedTuple):
 
 
 def sort_objects(
-    parts: Sequence[Part], folder: Path, unit_files: Container[str], *, with_running: bool = False
+    parts: Sequence[Part], folder: Path, unit_files: Container[str], with_pods: Iterable[NamespaceKey]
 ) -> SortedObjects:
     """Write the objects of each namespace to a file in ``folder``, in the order of the input.
 
     The objects in ``unit_files`` are evaluated with their repository, and serve here only as evidence of past failures.
+    The namespaces ``with_pods`` are evaluated even if they have no other object.
     """
     result = SortedObjects({}, Counter())
     writer = ObjectWriter()
@@ -50,22 +52,24 @@ def sort_objects(
 
     with_events, with_usage, with_manifests = set(), set(), set()
     for part in parts:
-        for entry in _read_entries(part, with_running=with_running):
+        for entry in _read_entries(part, with_running=False):
             write(part, entry)
             namespace = part.cluster, namespace_of(entry.value)
             if is_rejection_event(entry.value, entry.kind):
                 with_events.add(namespace)
             if entry.kind == QUOTA and at(entry.value, ("status", "used")):
                 with_usage.add(namespace)
-            if entry.kind not in LIMITING and not is_stored(entry.value):
+            may_be_new = not is_stored(entry.value) or find_count_path(entry.kind, entry.value)
+            if entry.kind not in LIMITING and may_be_new:
                 with_manifests.add(namespace)
 
     # Only the running Pods show whether such an event is out of date, and whether that usage is the manifests' own.
-    lacking_pods = set() if with_running else with_events | (with_usage & with_manifests)
+    lacking_pods = with_events | (with_usage & with_manifests)
     for part, entry in _read_running_pods(parts, lacking_pods):
         write(part, entry)
 
     writer.flush()
+    result.files.update((key, file_of(key, folder)) for key in with_pods if not file_of(key, folder).exists())
     return result
 
 

@@ -12,22 +12,18 @@ from typing import Any, Final, NamedTuple
 
 from podlaw.conformance.case_files.mask_repairs import with_quota_namespaces
 from podlaw.manifests.json_path import at, items_at, text_at
-from podlaw.manifests.objects.names import workload_name
+from podlaw.manifests.objects.names import workload_title
 from podlaw.manifests.objects.pod_groups import has_ended
 from podlaw.manifests.objects.stored_pods import (
-    as_created,
-    is_bound_replica,
-    is_exported_pod,
+    as_replaced,
+    is_existing_pod,
     is_stored,
     may_have_been_resized,
 )
 from podlaw.manifests.objects.workloads import ephemeral_claims
 from podlaw.manifests.problems.skipped import NO_NEW_OBJECT
-from podlaw.manifests.units.subjects import CLAIM, POD, Subject, generated_name
+from podlaw.manifests.units.subjects import CLAIM, POD, Subject
 from podlaw.messages.requests.request import admission_inputs
-
-_SERVER_METADATA: Final = ("uid", "resourceVersion", "creationTimestamp", "managedFields", "generation")
-"""What the API server adds to the metadata of an object."""
 
 _KINDS_BY_INPUT: Final = {"pod": POD, "persistentVolumeClaim": CLAIM}
 """The inputs of rules that are the object itself, with their kinds."""
@@ -79,15 +75,6 @@ def found(value: Any, kind: str) -> Iterator[Found | Left]:
         yield _from_log_entry(value)
 
 
-def is_existing_pod(value: Any, kind: str) -> bool:
-    """Whether an object is a Pod from a cluster. An export may lack its UID, and its owner or its status."""
-    is_pod = kind == POD and isinstance(value, dict) and value.get("apiVersion", "v1") == "v1"
-    if not is_pod:
-        return False
-    has_run = bool(text_at(value, "spec", "nodeName") and text_at(value, "status", "phase"))
-    return has_run or is_exported_pod(value) or is_bound_replica(value)
-
-
 def is_logged_call(value: dict[str, Any]) -> bool:
     """Whether an object is an entry of a decision log."""
     return "input" in value and "expect" in value
@@ -103,23 +90,14 @@ def _has_ephemeral_volumes(pod: dict[str, Any]) -> bool:
 
 
 def _replacement_for(pod: dict[str, Any]) -> Found | Left:
-    """Return the Pod that replaces a stored one: it gets another name, and a node later."""
-    metadata = pod["metadata"]
-    namespace = metadata.get("namespace") or "default"
+    """Return the Pod that replaces a stored one."""
+    namespace = pod["metadata"].get("namespace") or "default"
     if has_ended(pod) and is_stored(pod):
         return Left(FINISHED)
     if not isinstance(namespace, str):
         return Left("has a namespace that is not a text", is_error=True)
 
-    new_metadata = {name: value for name, value in metadata.items() if name not in _SERVER_METADATA}
-    if prefix := text_at(metadata, "generateName"):
-        new_metadata["name"] = generated_name(prefix)
-    spec = as_created(pod).get("spec")
-    if isinstance(spec, dict):
-        spec = {name: value for name, value in spec.items() if name != "nodeName"}
-
-    replacement = {"metadata": new_metadata, "spec": spec}
-    return Found(POD, replacement, namespace, workload_title(pod, POD), may_be_resized=may_have_been_resized(pod))
+    return Found(POD, as_replaced(pod), namespace, workload_title(pod, POD), may_be_resized=may_have_been_resized(pod))
 
 
 def _from_log_entry(entry: dict[str, Any]) -> Found | Left:
@@ -150,9 +128,3 @@ def _from_log_entry(entry: dict[str, Any]) -> Found | Left:
         typed=tuple(map(str, typed)) if isinstance(typed, list) else (),
         has_old_defaults=kind == POD and not is_template and at(entry, ("expect", "allowed")) is not False,
     )
-
-
-def workload_title(value: Any, kind: str) -> str:
-    """Return the title of the workload that an object belongs to; without one, its own title."""
-    workload = workload_name(value, kind)
-    return f"{workload.kind} {namespace_of(value)}/{workload.name}"

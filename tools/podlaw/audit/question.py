@@ -46,3 +46,5 @@ class Question:
     """The version that the settings name for plain files. It stands for their kubelets too."""
     server_versions: Mapping[str, str] = field(default_factory=dict)
     """What the API server of each live cluster reports."""
+    replaced: Mapping[NamespaceKey, list[tuple[str, ...]]] = field(default_factory=dict)
+    """The other fields of each ``REPLACED`` row of a namespace, once all Pods are counted."""

@@ -78,6 +78,12 @@ def workload_name(value: Any, kind: str) -> ObjectName:
     return owner
 
 
+def workload_title(value: Any, kind: str, namespace: str = "") -> str:
+    """Return the title of the workload that an object belongs to; without one, its own title."""
+    workload = workload_name(value, kind)
+    return f"{workload.kind} {namespace or workload.namespace or 'default'}/{workload.name}"
+
+
 def scheduled_time(job_name: str) -> datetime | None:
     """Return when a CronJob would have scheduled a Job of this name; None for other numbers, such as 20261230."""
     match = _JOB_OF_CRON_JOB.fullmatch(job_name)

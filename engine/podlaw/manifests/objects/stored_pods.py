@@ -10,9 +10,12 @@ from typing import Any, Final
 from podlaw.manifests.json_path import at, changed, items_at, text_at
 from podlaw.manifests.objects.names import controller_references
 from podlaw.manifests.objects.pod_groups import condition, has_ended
-from podlaw.manifests.units.subjects import POD, Subject
+from podlaw.manifests.units.subjects import POD, Subject, generated_name
 
 LAST_APPLIED: Final = "kubectl.kubernetes.io/last-applied-configuration"
+_SERVER_METADATA: Final = ("uid", "resourceVersion", "creationTimestamp", "managedFields", "generation")
+"""What the API server adds to the metadata of an object."""
+
 _SET_BY_CLASSES: Final = {"runtimeClass": "overhead", "priorityClass": "priority"}
 
 
@@ -39,6 +42,15 @@ def is_bound_replica(pod: Any) -> bool:
     """Whether a Pod has a controller, a name and a node. It may then be running, even without a UID."""
     has_controller = bool(controller_references(pod))
     return has_controller and bool(text_at(pod, "metadata", "name") and text_at(pod, "spec", "nodeName"))
+
+
+def is_existing_pod(value: Any, kind: str) -> bool:
+    """Whether an object is a Pod from a cluster. An export may lack its UID, and its owner or its status."""
+    is_pod = kind == POD and isinstance(at(value, ("metadata",)), dict) and value.get("apiVersion", "v1") == "v1"
+    if not is_pod:
+        return False
+    has_run = bool(text_at(value, "spec", "nodeName") and text_at(value, "status", "phase"))
+    return has_run or is_exported_pod(value) or is_bound_replica(value)
 
 
 def has_finished(subject: Subject) -> bool:
@@ -71,6 +83,17 @@ def without_empty_overhead(pod: Any) -> Any:
 def as_created(pod: Any) -> Any:
     """Return a stored Pod without what its creation cannot have had. A new Pod stays as it is."""
     return without_empty_overhead(without_ephemeral_containers(pod)) if is_stored(pod) else pod
+
+
+def as_replaced(pod: Any) -> dict[str, Any]:
+    """Return the Pod that replaces an existing one: it gets another name, and a node later."""
+    metadata = {name: value for name, value in pod["metadata"].items() if name not in _SERVER_METADATA}
+    if prefix := text_at(metadata, "generateName"):
+        metadata["name"] = generated_name(prefix)
+    spec = as_created(pod).get("spec")
+    if isinstance(spec, dict):
+        spec = {name: value for name, value in spec.items() if name != "nodeName"}
+    return {"metadata": metadata, "spec": spec}
 
 
 def without_class_values(pod: Any, inputs: Container[str]) -> Any:

@@ -5,7 +5,6 @@
 
 from collections import defaultdict
 from collections.abc import Callable, Mapping
-from copy import deepcopy
 from dataclasses import replace
 from typing import Any
 
@@ -69,7 +68,7 @@ def state_as_applied(state: ClusterState, send: _Tool = as_applied) -> ClusterSt
         objects=list(map(send, state.objects)),
         limit_ranges=_constraints_as_applied(state.limit_ranges, send),
         quotas=_constraints_as_applied(state.quotas, send),
-        used_by_replacements=deepcopy(state.used_by_replacements),  # an audit adds to each state
+        used_by_replacements={name: dict(usage) for name, usage in state.used_by_replacements.items()},
     )
 
 

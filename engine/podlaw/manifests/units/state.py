@@ -102,8 +102,8 @@ class ClusterState:
     """The kinds of classes that a cluster has listed in full."""
 
     # What callers learn from a cluster and pass on to later steps. This class does not read it.
-    used_by_replacements: dict[tuple[str, str], dict[str, str]] = field(default_factory=dict)
-    """What the running Pods would use with the defaults of new LimitRanges, by namespace and ResourceQuota."""
+    used_by_replacements: dict[str, dict[tuple[str, str], dict[str, str]]] = field(default_factory=dict)
+    """What the replacement of each running Pod takes of the quotas: by namespace, then by workload title and Pod."""
     finished_pods: dict[str, int] = field(default_factory=dict)
     """How many Pods have finished in the namespaces of a cluster, where a ResourceQuota counts them."""
     as_admitted: dict[ObjectKey, list[Subject]] = field(default_factory=dict)

@@ -11,7 +11,6 @@ from itertools import chain
 from pathlib import Path
 from typing import Any, Final, NamedTuple
 
-from podlaw.audit.objects import is_existing_pod
 from podlaw.audit.secret_data import without_data
 from podlaw.cli.audits.plain_files import AUDITED_SUFFIXES
 from podlaw.cli.cluster_version import common_minors
@@ -20,7 +19,8 @@ from podlaw.cli.project import settings_for
 from podlaw.cli.rules_folder import named_folders
 from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.json_path import changed
-from podlaw.manifests.objects.stored_pods import is_stored
+from podlaw.manifests.objects.stored_pods import is_existing_pod, is_stored
+from podlaw.manifests.reach.clusters import require_one_cluster
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.state import is_surrounding
 from podlaw.manifests.units.subjects import LIMITING
@@ -71,6 +71,7 @@ def read_repository(options: argparse.Namespace) -> Repository:
 
     names = [str(path) for path in paths if listings[path]]
     documents, upgraded = _read_units(names, settings, options)
+    require_one_cluster(documents)
     has_gitops_objects = any(map(is_deployer, documents.state.objects))  # such as an Application of Argo CD
     # The constraints of an export must reach the plain files, which matters more than their doubts.
     depends_on_reading = bool(documents.doubtful_constraints or options.namespace) and not has_export

@@ -1,0 +1,110 @@
+"""Judges each unfinished Pod of an export by the Pod that will replace it.
+
+Suppose that three replicas run with a memory limit of 256Mi that a LimitRange gave them, and that the default is now
+512Mi. The old default is taken out, and one of them is evaluated as a new Pod. A quota must then have room for 1536Mi.
+"""
+
+from collections.abc import Iterable, Iterator
+from copy import deepcopy
+from dataclasses import replace
+from itertools import islice
+from typing import Any, Final
+
+from podlaw.engine.cache_key.relevance import encode_key
+from podlaw.engine.policy import shipped_policy
+from podlaw.manifests.objects.names import workload_title
+from podlaw.manifests.objects.stored_pods import (
+    as_replaced,
+    has_finished,
+    is_existing_pod,
+    may_have_been_resized,
+    without_class_values,
+)
+from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import POD, Subject
+from podlaw.messages.requests.cluster_versions import ClusterVersions
+from podlaw.v1 import policy_pb2 as pb
+from podlaw.workloads.answer import Answer, Ask
+from podlaw.workloads.namespace_request import read_quota_usage
+from podlaw.workloads.old_defaults import keep_defaults, without_defaults
+from podlaw.workloads.single_objects import answers_for_versions
+from podlaw.workloads.unit_versions import versions_of_units
+
+WITHOUT_DEFAULTS: Final = "Stored Pods count without the defaults that they once got."
+
+
+def with_replacements(
+    singles: Iterable[Answer], documents: Documents, options: pb.EvaluateRequest, ask: Ask, node: pb.NodeState | None
+) -> Iterator[Answer]:
+    """Yield the single answers. That about a running Pod becomes its replacement's, if the outcome differs."""
+    remaining = iter(list(singles))
+    for unit, versions in zip(documents.units, versions_of_units(documents, options, node), strict=True):
+        replacements = Replacements(unit, versions, options, ask)
+        for answer in islice(remaining, len(unit.subjects)):
+            pod = answer.subject
+            if answer.verdict is None or not is_running(pod) or replacements.is_counted(pod):
+                yield answer
+                continue
+
+            new = replacements.count(pod, as_stored=answer)
+            # A Pod that no quota has counted yet takes its room as a new Pod, so the new amounts must be in its answer.
+            if new is answer or (new.outcome is answer.outcome and pod.may_exist):
+                yield answer
+                continue
+            if WITHOUT_DEFAULTS not in documents.remarks:
+                documents.remarks.append(WITHOUT_DEFAULTS)
+            yield replace(new, subject=pod, verdict=deepcopy(new.verdict), later=answer.later)
+
+
+def is_running(subject: Subject) -> bool:
+    """Whether a subject is a Pod of a cluster that has not finished."""
+    return subject.owner is None and is_existing_pod(subject.value, subject.kind) and not has_finished(subject)
+
+
+class Replacements:
+    """Evaluates the Pods that replace those of one unit. Equal replicas share one answer."""
+
+    def __init__(self, unit: Documents, versions: ClusterVersions, options: pb.EvaluateRequest, ask: Ask) -> None:
+        self._unit = unit
+        self._versions = versions
+        self._options = options
+        self._ask = ask
+        self._answers: dict[bytes, Answer] = {}
+
+    def is_counted(self, pod: Subject) -> bool:
+        """Whether the state of the unit has the usage of a Pod's replacement. An audit finds that in advance."""
+        return pod.may_exist and _identify(pod) in self._unit.state.used_by_replacements.get(pod.namespace, ())
+
+    def count(self, pod: Subject, as_stored: Answer | None = None) -> Answer:
+        """Return the answer about the replacement of a Pod, and note in the unit's state what that takes of quotas.
+
+        The answer about the Pod ``as_stored`` serves if admission has added nothing to it.
+        """
+        new = replace(pod, value=as_replaced(pod.value), may_exist=False)
+        without_added = self._remove_added(new, new.value)
+        answer = as_stored if as_stored and without_added == new.value else self._evaluate(pod, without_added)
+        if answer.refused and answer.limit_ranges and may_have_been_resized(pod.value):
+            # A resized request can exceed today's default limit, but a new Pod does not have it.
+            resized = self._evaluate(pod, self._remove_added(new, keep_defaults(new.value, shipped_policy())))
+            answer = answer if resized.refused else resized
+
+        usage = self._unit.state.used_by_replacements.setdefault(pod.namespace, {})
+        usage[_identify(pod)] = read_quota_usage(answer.verdict or pb.Verdict())
+        return answer
+
+    def _remove_added(self, new: Subject, value: Any) -> Any:
+        """Return a Pod without what LimitRanges and classes once gave it."""
+        value = without_class_values(value, self._unit.state.inputs_for(new))
+        return without_defaults(value, shipped_policy(), self._versions.control_plane.minor)
+
+    def _evaluate(self, pod: Subject, value: Any) -> Answer:
+        key = encode_key((pod.namespace, pod.may_exist, pod.unchecked, value))
+        if key not in self._answers:
+            new = replace(pod, value={"apiVersion": "v1", "kind": POD, **value})
+            alone = self._unit.with_state(replace(self._unit.state), [new])
+            (self._answers[key],) = answers_for_versions(alone, [self._versions], self._options, self._ask)
+        return self._answers[key]
+
+
+def _identify(pod: Subject) -> tuple[str, str]:
+    return workload_title(pod.value, POD, pod.namespace), pod.name
