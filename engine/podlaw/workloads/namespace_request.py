@@ -19,6 +19,7 @@ from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import read_conclusion
 
 AMOUNTS: Final = "quotaAmounts"
+NEEDS: Final = "quotaNeeds"
 
 _MAX_INT32: Final = 2**31 - 1
 _SENT_FIELDS: Final = ("apiVersion", "metadata", "spec", "status", OWN_NOTES)
@@ -87,7 +88,7 @@ def namespace_request(
 
     ``replacements`` has the usage of each Pod that will replace a running one.
     """
-    request = pb.EvaluateRequest(question=QUESTION, kubernetes=kubernetes, objects=objects, facets=["quotaNeeds"])
+    request = pb.EvaluateRequest(question=QUESTION, kubernetes=kubernetes, objects=objects, facets=[NEEDS])
     if (NAMESPACE, namespace) in state.surroundings:
         request.objects.append(namespace_object(NAMESPACE, state.surroundings[NAMESPACE, namespace]))
     for limit_range in state.constraints_in(namespace, LIMIT_RANGE):

@@ -8,7 +8,6 @@ against the quota. Each finding then goes back to the member that it is about (:
 from collections.abc import Collection, Iterable, Iterator
 from copy import deepcopy
 from itertools import chain
-from typing import Final
 
 from podlaw.manifests.objects.stored_pods import is_stored
 from podlaw.manifests.units.contents import Documents
@@ -18,10 +17,9 @@ from podlaw.workloads.answer import Answer, Ask, RefusedQuestion, read_conclusio
 from podlaw.workloads.namespace_findings import add_lacking_quota
 from podlaw.workloads.namespace_members import Member, MemberIndex
 from podlaw.workloads.namespace_question import NamespaceQuestion
+from podlaw.workloads.namespace_request import NEEDS
 from podlaw.workloads.namespace_routing import report_finding, route_finding, set_aside_malformed
 from podlaw.workloads.resize_check import check_resizes
-
-_NEEDS: Final = "quotaNeeds"
 
 
 class Namespaces:
@@ -113,7 +111,7 @@ class Namespaces:
             _mark_all_unchecked(question.members, refused)
             return []
 
-        needs = list(read_conclusion(verdict, _NEEDS, []))
+        needs = list(read_conclusion(verdict, NEEDS, []))
         for finding in verdict.findings:
             add_lacking_quota(finding, needs)
             if member := route_finding(finding, question, self._members):

@@ -8,7 +8,7 @@ Deployment, which runs on ``a``.
 2. :mod:`node_choice` begins with the DaemonSet, which :mod:`daemon_placement` puts on both Nodes, if
    :mod:`node_eligibility` allows them. One replica of the Deployment is its running Pod (:mod:`running_replicas`,
    :mod:`replica_placement`), and the other two fill ``a`` and then ``b`` (:mod:`rollout`, :mod:`node_filling`). They
-   get what admission gave to that Pod (:mod:`admitted_template`).
+   get what admission gave to that Pod (:mod:`admitted_template`). An autoscaler can add more (:mod:`autoscaled`).
 3. For each of these tries, :mod:`node_trials` asks the rules. They see one new Pod at a time, so :mod:`node_room` adds
    up what the new Pods take together.
 4. If the Deployment has been edited (:mod:`stored_templates`, :mod:`template_changes`), :mod:`rolling_update` checks

@@ -114,7 +114,7 @@ class DaemonPlacer:
         may_share = len(nodes) > 1 and not has_runtime_class and self._trials.shortcuts.may_share_fits
         fits = find_fits(nodes, partial(self._trials.try_on, pod), may_share=may_share)
         for node, result in zip(nodes, fits, strict=True):
-            placed = room.take(result, count=1)
+            placed = room.take_new(result, count=1)
             if placed:
                 nodes_with_room.append(node)
             elif is_definite(result):

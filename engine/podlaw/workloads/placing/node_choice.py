@@ -32,7 +32,7 @@ class NodeChooser:
     def __init__(self, nodes: KnownNodes, trials: NodeTrials) -> None:
         self._nodes = nodes
         self._trials = trials
-        room = SharedRoom()
+        room = SharedRoom(trials.find_pressure)
         self._running = RunningReplicas(nodes, trials)
         self._filler = NodeFiller(nodes, trials, room)
         self._daemons = DaemonPlacer(self._running, self._filler, trials, room)

@@ -171,7 +171,7 @@ class NodeFiller:
         hosts = []
         missing = count
         while missing and (result := next(results, None)):
-            if replicas := self._room.take(result, missing):
+            if replicas := self._room.take_new(result, missing):
                 hosts.append(result)
                 missing -= replicas
         return hosts, missing

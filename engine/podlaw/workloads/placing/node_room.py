@@ -1,9 +1,11 @@
 """Adds up what new Pods take on nodes. The rules say what each requests, and what is free without the others."""
 
+from bisect import bisect_left
 from collections import defaultdict
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from fractions import Fraction
+from functools import cache
 from typing import Final
 
 from podlaw.engine.values.quantity import parse
@@ -15,6 +17,7 @@ from podlaw.v1 import policy_pb2 as pb
 TOGETHER: Final = "node-room/together"
 PODS: Final = "pods"
 """The resource of which each Pod takes 1."""
+_USERS: Final = "Pods with the assumed usage"
 PINNED: Final = (
     ". With spec.nodeName there is no scheduler: the kubelet fails each Pod that does not fit, and its controller "
     "makes another. Use a nodeSelector instead"
@@ -51,8 +54,9 @@ def make_room_warning(pod: pb.PodOnNode, text: str) -> pb.Finding:
 class SharedRoom:
     """What new Pods have taken so far, by node and resource."""
 
-    def __init__(self) -> None:
-        """Start without new Pods."""
+    def __init__(self, find_pressure: Callable[[str, int], str] = lambda _node, _count: "") -> None:
+        """``find_pressure`` returns what a node runs short of if a number of Pods have the assumed usage, or ""."""
+        self._find_pressure = cache(find_pressure)
         self._taken: dict[tuple[str, str], Fraction] = defaultdict(Fraction)
 
     def take(self, pod: pb.PodOnNode, count: int) -> int:
@@ -62,6 +66,20 @@ class SharedRoom:
         placed = min([count, *(self._replicas(pod, row) for row in pod.fit.resources)])
         for row in pod.fit.resources:
             self._taken[pod.node_name, row.resource] += placed * parse(row.requested).exact
+        return placed
+
+    def take_new(self, pod: pb.PodOnNode, count: int) -> int:
+        """Like :meth:`take`, for Pods that replace none. A node gets only as many as can have the assumed usage."""
+        if not has_room(pod):
+            return 0
+
+        def is_too_many(total: int) -> bool:
+            return total > 1 and bool(self._find_pressure(pod.node_name, total))  # the rules warn about a single Pod
+
+        before = int(self._taken[pod.node_name, _USERS])
+        fitting = min([count, *(self._replicas(pod, row) for row in pod.fit.resources)])
+        placed = self.take(pod, bisect_left(range(before + 1, before + fitting + 1), True, key=is_too_many))
+        self._taken[pod.node_name, _USERS] += placed
         return placed
 
     def taken(self, node_name: str, resource: str) -> Fraction:
@@ -92,6 +110,12 @@ class SharedRoom:
         """Return the warning about a Pod that fits on its own; ``is_pinned`` if its workload names the node."""
         lacking = ", ".join(row.resource for row in pod.fit.resources if not self._replicas(pod, row))
         which = f"{count - placed} of its {count} replicas" if count > 1 else "it"
+        if not lacking:
+            users = int(self._taken[pod.node_name, _USERS]) + 1
+            cause = f"node {pod.node_name} runs short of {self._find_pressure(pod.node_name, users)}"
+            advice = "Add a node, or make the Pods use less"
+            text = f"with the assumed usage for {users} new Pods, {cause}, so {which} would cause an eviction. {advice}"
+            return make_room_warning(pod, text)
         packing = f". The {nodes} nodes were filled in order; the scheduler may pack them differently"
         text = (
             f"the Pod fits only on its own: with all new Pods, {which} would not fit; "

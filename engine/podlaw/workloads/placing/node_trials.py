@@ -4,8 +4,10 @@ from collections.abc import Mapping, Sequence
 from copy import deepcopy
 from dataclasses import replace
 from functools import cached_property, partial
-from typing import Any
+from typing import Any, Final
 
+from podlaw.engine.values.quantity import parse, sum_of
+from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import Subject
@@ -17,6 +19,13 @@ from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
 from podlaw.workloads.placing.known_nodes import KnownNodes, Node, ask_for_report
 from podlaw.workloads.placing.pod_identity import PodNames, pod_key
 from podlaw.workloads.placing.shortcuts import Shortcuts, shortcuts_for
+
+_ALL_NEW_PODS: Final = {
+    "metadata": {"name": "all-new-pods"},
+    "spec": {"containers": [{"name": "all", "image": "all"}], "tolerations": [{"operator": "Exists"}]},
+}
+"""Stands for the new Pods of a node together. It has no limit, so that only the node can stop its usage."""
+_SOME_RESOURCE: Final = "a resource"
 
 
 class NodeTrials:
@@ -94,6 +103,21 @@ class NodeTrials:
             requests_by_path = {pod.about: dict(pod.requests) for pod in report.pods}
             node.pod_requests = [requests_by_path.get(f"nodePods[{index}]", {}) for index in range(len(node.pods))]
         return node.pod_requests[node.pods.index(running_pod)]
+
+    def find_pressure(self, node_name: str, count: int) -> str:
+        """Return the signal for which a node evicts Pods if ``count`` new ones have the assumed usage; "" if none."""
+        node = self._nodes.by_name.get(node_name)
+        if node is None or not node.state.assumed_usage:
+            return ""
+        request = pb.EvaluateRequest(pod={"manifest": encode(_ALL_NEW_PODS)}, node=node.state, facets=["onNode"])
+        request.MergeFrom(self._settings)
+        for resource, amount in node.state.assumed_usage.items():
+            request.node.assumed_usage[resource] = sum_of([parse(amount)] * count).text
+        try:
+            eviction = self._ask(request).verdict.on_node.eviction
+        except RefusedQuestion:  # the state has passed with one Pod, so the sum is above all that the rules accept
+            return _SOME_RESOURCE
+        return eviction.signal or (_SOME_RESOURCE if eviction.victims else "")
 
     def _with_name(self, subject: Subject) -> Subject:
         """Return a subject with the namespace and name by which a node would list its Pod."""

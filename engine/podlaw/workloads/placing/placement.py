@@ -50,6 +50,7 @@ def with_nodes(  # noqa: PLR0913 - the options are named
             continue
 
         # These take long to import, and most inputs have no node.
+        from podlaw.workloads.placing.autoscaled import Autoscalers
         from podlaw.workloads.placing.known_nodes import NodeCollector
         from podlaw.workloads.placing.node_choice import NodeChooser
         from podlaw.workloads.placing.node_trials import NodeTrials
@@ -67,9 +68,10 @@ def with_nodes(  # noqa: PLR0913 - the options are named
                 shared_nodes = nodes
         chooser = NodeChooser(nodes, NodeTrials(unit, pods, nodes, ask, settings))
 
+        autoscalers = Autoscalers(unit, ask)
         placed = {}
         for answer in chooser.sort(pods):
-            on_node = chooser.place(answer)
+            on_node = chooser.place(autoscalers.scale(answer))
             placed[id(answer)] = _add_to_answer(answer, on_node, nodes, unit.ignored)
             on_placed(placed[id(answer)])
         yield from (placed.get(id(answer), answer) for answer in answers)
