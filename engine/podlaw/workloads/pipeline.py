@@ -10,7 +10,8 @@ here the Pod template, the LimitRange and the quota, gets an answer, which passe
 4. :mod:`tool_comparison` repeats those steps if an amount has no value, because tools differ in what they send then.
 5. :mod:`double_counting` and :mod:`constraint_trials` deal with what files alone cannot show about the cluster.
 6. :mod:`statuses` adds what the status of an exported object reports.
-7. :mod:`failures` marks the doubts that fail the run.
+7. :mod:`unknown_creators` adds the objects whose Pods are unknown.
+8. :mod:`failures` marks the doubts that fail the run.
 
 :mod:`verdict` then derives the verdict on the whole set from these answers.
 """
@@ -34,6 +35,7 @@ from podlaw.workloads.single_objects import single_answers
 from podlaw.workloads.statuses import with_statuses
 from podlaw.workloads.tool_comparison import ToolComparison
 from podlaw.workloads.trimmed_pods import find_running_trimmed_pods
+from podlaw.workloads.unknown_creators import note_unknown_creators
 
 
 def answers(  # noqa: PLR0913 - the options are named
@@ -83,7 +85,13 @@ def answers(  # noqa: PLR0913 - the options are named
     if not knows_cluster:
         results = with_double_counting_notes(results, counted)
     results = with_constraint_trials(results, tools.applied, evaluate_alone, ask)
-    reported = with_statuses(results, counted, ask, explains_deaths=not knows_cluster)
+    reported = list(with_statuses(results, counted, ask, explains_deaths=not knows_cluster))
+
+    def has_other_limits(namespace: str) -> bool:
+        is_unread = knows_cluster and namespace not in documents.used_namespaces  # nobody has asked for its constraints
+        return is_unread or client.has_rejecting_house_rules()
+
+    note_unknown_creators(documents, has_other_limits)
     return mark_failures(reported, documents, client.has_rejecting_house_rules)
 
 

@@ -82,7 +82,7 @@ def _parse_node(node: Node, path: str) -> ParsedFile:
         fact_schema = _read_sound_facts(node) if schema == "facts" and not problems else None
         return ParsedFile(node=node, digest=digest, problems=problems, fact_schema=fact_schema)
 
-    if "kinds" in keys and "ruleset" not in keys:
+    if ("kinds" in keys or "harmless" in keys) and "ruleset" not in keys:
         problems = tuple(schema_errors.problems(node, "kinds"))
         return ParsedFile(digest=digest, problems=problems, kinds=json.dumps(plain_value(node)))
     return parse_rule_set(node, digest)

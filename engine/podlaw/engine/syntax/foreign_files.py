@@ -20,6 +20,7 @@ _TOP_KEY: Final = re.compile(rb"""\n\{?["']?([A-Za-z][\w -]{0,63})["']?:""")
 """A key without indentation, such as `stage:`."""
 _OWN_KEYS: Final = frozenset(
     {b"ruleset", b"about", b"stage", b"define", b"tables", b"cases", b"kinds", b"facts", b"policy", b"examples of"}
+    | {b"harmless"}  # a table of kinds may have nothing else
 )
 _OWN_LIST: Final = re.compile(rb"^(?:rules:\s*(?:- |\[\{?)name:|tests: *\w)", re.MULTILINE)
 """`rules:` followed by `- name:`, or `tests: limits`."""

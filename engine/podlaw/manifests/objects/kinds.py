@@ -1,9 +1,10 @@
 """The table of kinds, ``kinds.yaml`` in the rules: which kinds create Pods, and where they keep their templates."""
 
 import json
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
-from fnmatch import fnmatchcase
+from fnmatch import fnmatchcase, translate
 from functools import cache, lru_cache
 from pathlib import Path
 from typing import Any, Final
@@ -73,11 +74,11 @@ class Kinds:
         self.field_types = {step: tree for step, tree in types.items() if step not in self.field_types_by_kind}
 
         # What an object may do if its kind has no entry.
-        self._pod_fields = {steps_of(path) for path in self._join_lists("podFields")}
         self._limit_fields = {steps_of(path) for path in self._join_lists("limitFields")}
         self._create_constraints = self._join_maps("createLimits")
-        self._create_pods = set(self._join_lists("createPods"))
-        self._harmless = set(self._join_lists("harmless"))
+        self._harmless = re.compile("|".join(map(translate, self._join_lists("harmless"))) or "(?!)")
+        served = (pair for _, apis in self._join_maps("apis") for pair in apis.items())
+        self._served = {f"{group_of(api)}/{name}" for api, names in served for name in names}
 
     def _join_lists(self, section: str) -> list[Any]:
         return [entry for table in self.tables for entry in table.get(section, ())]
@@ -112,26 +113,18 @@ class Kinds:
 
     def seems_to_hold_constraints(self, name: str, value: Any) -> bool:
         """Whether an object looks like a LimitRange or ResourceQuota."""
-        return any(at(value, path) for path in self._limit_fields) and not _matches(name, value, self._harmless)
+        return any(at(value, path) for path in self._limit_fields) and not self.is_harmless(name, value)
 
     def seems_to_create_constraints(self, name: str, value: Any) -> bool:
         """Whether an object tells a controller to create LimitRanges or ResourceQuotas."""
-        keys = (key for pattern, key in self._create_constraints if _matches(name, value, [pattern]))
+        keys = (key for pattern, key in self._create_constraints if fnmatchcase(_qualify(name, value), pattern))
         texts = (str(mapping[key]).lower() for key in keys for mapping in _walk_mappings(value) if key in mapping)
         return any(kind.lower() in text for text in texts for kind in LIMITING)
 
-    def seems_to_create_pods(self, name: str, value: Mapping[str, Any]) -> bool:
-        """Whether an object that has no entry looks like a workload."""
-        if _matches(name, value, self._harmless):
-            return False
-        if _matches(name, value, self._create_pods):
-            return True
-
-        for mapping in _walk_mappings(value):
-            for path in self._pod_fields:
-                if path[0] in mapping and at(mapping, path):
-                    return True
-        return False
+    def is_harmless(self, name: str, value: Any) -> bool:
+        """Whether an object that has no entry is known to create no Pods. Kubernetes' own workloads all have one."""
+        qualified = _qualify(name, value)
+        return qualified in self._served or bool(self._harmless.match(qualified))
 
     def may_hide_amounts(self, path: Steps, value: Any) -> bool:
         """Whether an unknown field of a Pod was probably meant to be one of the ``amountFields``, or contains one."""
@@ -171,10 +164,9 @@ def _walk_mappings(value: Any) -> Iterator[dict[str, Any]]:
             pending += (current[key] for key in current.keys() - {"metadata", "status", "selector", "matchLabels"})
 
 
-def _matches(name: str, value: Any, patterns: Iterable[str]) -> bool:
-    """Whether ``group/Kind`` of an object matches one of the patterns, such as ``kubeadm.k8s.io/*``."""
-    qualified = f"{group_of(text_at(value, 'apiVersion'))}/{name}"
-    return any(fnmatchcase(qualified, pattern) for pattern in patterns)
+def _qualify(name: str, value: Any) -> str:
+    """Return ``group/Kind`` of an object, for patterns such as ``kubeadm.k8s.io/*``."""
+    return f"{group_of(text_at(value, 'apiVersion'))}/{name}"
 
 
 @cache

@@ -3,7 +3,7 @@
     the object is                                   result
     a Pod, claim, LimitRange or ResourceQuota       evaluated
     a workload, such as a Deployment                its Pods and claims are evaluated
-    a workload whose Pod template is elsewhere      not checked, and its usage of quotas is unknown
+    a workload whose Pod template is elsewhere      not checked, and its usage of quotas is unknown, until that is read
     a patch that was discovered in a folder         not checked
     anything else                                   skipped
 
@@ -167,7 +167,7 @@ def _why_pods_are_unknown(kind: ObjectKind, value: dict[str, Any]) -> str:
     reference = kind.entry.get("templateReference")
     version = text_at(value, "apiVersion")
     if reference and at(value, steps_of(reference)):
-        return f"its Pod template is in the object that {reference} names"
+        return f"its Pod template is in the object that {reference} names: add that object to its files"
     if kind.is_workload and not kind.is_built_in and version not in kind.api_versions:
         return f"the table of kinds has {kind.api_versions[0]}, not {version[:100]}"
     return str(kind.entry.get("notChecked", ""))

@@ -5,12 +5,12 @@ a Namespace, class or Node with a wrong type     error
 a Namespace or class                             stored for the objects that refer to it
 of a misspelt kind, such as `Deploymnet`         not checked, with a warning
 likely to hold or create LimitRanges or quotas   not checked, and these constraints are missing
-likely to create Pods                            not checked, and its usage of quotas is unknown
-anything else                                    skipped
+harmless                                         skipped
+anything else                                    skipped, unless something could reject its Pods (unknown_creators.py)
 """
 
 from dataclasses import replace
-from typing import Any, Final
+from typing import Any
 
 from podlaw.manifests.files.file_types import is_object
 from podlaw.manifests.json_path import text_at
@@ -23,11 +23,6 @@ from podlaw.manifests.problems.undecodable import is_cluster_input, undecodable
 from podlaw.manifests.units.read_results import Place, ReadResult
 from podlaw.manifests.units.state import is_surrounding
 from podlaw.manifests.units.subjects import LIMITING, Subject
-
-_CREATES_PODS: Final = (
-    "it seems to create Pods, but its kind is not in the table of kinds (kinds.yaml). "
-    "In a cluster, `podlaw why` checks them"
-)
 
 
 def read_unknown_kind(
@@ -62,11 +57,9 @@ def _guess_purpose(subject: Subject, place: Place, kinds: Kinds, written_namespa
         )
     elif holds_constraints:
         reason = "it looks like a LimitRange or ResourceQuota, but is not one of apiVersion v1"
-    elif subject.kind and api_version and kinds.seems_to_create_pods(subject.kind, subject.value):
-        notice = place.make_notice(subject.title, _CREATES_PODS, subject.identity)
-        return ReadResult(stored=subject, unchecked=[notice], unknown_usage=[subject.namespace])
     else:
-        return ReadResult(stored=subject, skipped=subject.kind or NO_KIND)
+        may_create_pods = bool(subject.kind and api_version) and not kinds.is_harmless(subject.kind, subject.value)
+        return ReadResult(stored=replace(subject, may_create_pods=may_create_pods), skipped=subject.kind or NO_KIND)
 
     missing = []
     if holds_constraints or creates_constraints or (misspelling and misspelling.meant in LIMITING):
