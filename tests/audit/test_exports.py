@@ -63,6 +63,7 @@ def screen(ran):
         pytest.param(running(OPERATOR, is_defaulted=True), id="an operator's"),
         pytest.param(running(is_defaulted=True, phase="Pending"), id="pending"),
         pytest.param([*running(is_defaulted=True), *running(OPERATOR, phase="Failed")], id="beside finished ones"),
+        pytest.param([*running(is_defaulted=True), node(nodeInfo={"kubeletVersion": "v1.28.1"})], id="an old cluster"),
         pytest.param(running(is_defaulted=True) * 2, id="exported twice"),
     ],
 )
@@ -95,12 +96,14 @@ def test_pods_with_limits_of_their_own_do_not_grow(podlaw, tmp_path, command):
 
 @BOTH
 @pytest.mark.parametrize(("hard", "status"), [("2Gi", 1), ("3Gi", 0)])
-@pytest.mark.parametrize("layout", ["files", "units", "no namespace", "no UIDs"])
+@pytest.mark.parametrize("layout", ["files", "units", "no namespace", "no UIDs", "no UIDs or usage"])
 def test_the_pods_and_their_constraints_can_be_in_several_files(podlaw, tmp_path, command, layout, hard, status):  # noqa: PLR0913, PLR0917
     constraints, pods = [defaults("1Gi"), budget(hard)], running(is_defaulted=True)
     if layout == "no namespace":
         constraints = [within("", item) for item in constraints]
-    if layout == "no UIDs":
+    if layout == "no UIDs or usage":
+        constraints[1] = changed(constraints[1], ("status",), None)
+    if layout.startswith("no UIDs"):
         pods = [changed(changed(item, ("metadata", "uid"), None), ("status",), None) for item in pods]
     files = [export(tmp_path / "a/limits.json", *constraints)]
     files += [export(tmp_path / f"a/pod-{number}.json", item) for number, item in enumerate(pods)]

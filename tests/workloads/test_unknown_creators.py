@@ -57,8 +57,9 @@ def test_a_quota_beside_only_an_unknown_kind_passes(podlaw, tmp_path):
     assert (ran.status, UNKNOWN in screen(ran)) == (0, True), ran
 
 
-def test_an_object_without_a_namespace_may_create_pods_in_any(podlaw, tmp_path):
-    assert UNKNOWN in screen(podlaw("evaluate", "-f", save(tmp_path / "all.yaml", BUDGET, WEB, within("", MODEL))))
+@BOTH
+def test_an_object_without_a_namespace_may_create_pods_in_any(podlaw, tmp_path, command):
+    assert UNKNOWN in screen(podlaw(command, "-f", save(tmp_path / "all.yaml", BUDGET, WEB, within("", MODEL))))
 
 
 def test_the_quota_can_be_in_another_unit(podlaw, tmp_path):

@@ -82,7 +82,7 @@ def namespace_request(
     namespace: str,
     objects: Iterable[pb.NamespaceObject],
     kubernetes: str,
-    replacements: Sequence[Mapping[str, str]],
+    replacements: Sequence[Mapping[str, str]] = (),
 ) -> pb.EvaluateRequest:
     """Return the question about objects that are applied to a namespace in this order.
 

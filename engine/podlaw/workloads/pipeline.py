@@ -22,6 +22,7 @@ from dataclasses import replace
 from podlaw.engine import FieldViolation, RequestError
 from podlaw.manifests.problems.empty_amounts import documents_as_applied
 from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.subjects import Subject
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask, Client, RefusedQuestion
 from podlaw.workloads.constraint_trials import with_constraint_trials
@@ -48,6 +49,7 @@ def answers(  # noqa: PLR0913 - the options are named
     report: pb.NodeReport | None = None,
     observe: Callable[[Iterable[Answer]], Iterable[Answer]] = iter,
     knows_cluster: bool = False,
+    knows_replacements: bool = False,
     places_pods: bool = True,
 ) -> list[Answer]:
     """Return the answers for all subjects, in order; in each unit, those for other objects with findings follow.
@@ -59,6 +61,7 @@ def answers(  # noqa: PLR0913 - the options are named
     :param report: is filled with the report on ``node``.
     :param observe: sees the answers for single objects, and passes them on to the later steps.
     :param knows_cluster: whether the manifests were compared with the stored objects, so that none counts twice.
+    :param knows_replacements: whether the documents already say what the replacements of their Pods use.
     :param places_pods: whether to check that Pods fit on the nodes. Otherwise, Nodes only give the version.
     """
     ask = client.ask
@@ -66,7 +69,9 @@ def answers(  # noqa: PLR0913 - the options are named
         _check_assumed_usage(node, wanted, ask)
 
     def replace_pods(singles: Iterable[Answer], sent: Documents) -> Iterable[Answer]:
-        return singles if counted is documents else with_replacements(singles, sent, wanted, ask, node)
+        if counted is documents:
+            return singles
+        return with_replacements(singles, sent, wanted, ask, node=node, are_counted=knows_replacements)
 
     def evaluate_for_other_tool(sent: Documents) -> Iterator[Answer]:
         alone = replace_pods(single_answers(sent, wanted, ask, node=node), sent)
@@ -99,7 +104,7 @@ def _with_running_pods(documents: Documents, wanted: pb.EvaluateRequest, ask: As
     """Return a copy in which the Pods of an export count as existing; the same documents if no Pod runs."""
     if not any(is_running(item) for unit in documents.units for item in unit.state.objects):
         return documents
-    revised = {}  # by `id`, because units can have equal Pods under different quotas
+    revised: dict[int, Subject] = {}  # by `id`, because units can have equal Pods under different quotas
     for unit in documents.units:
         revised |= {id(pod): replace(pod, may_exist=True) for pod in find_running_trimmed_pods(unit, wanted, ask)}
         revised |= count_owned_pods(unit)

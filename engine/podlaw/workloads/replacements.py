@@ -33,16 +33,25 @@ from podlaw.workloads.unit_versions import versions_of_units
 WITHOUT_DEFAULTS: Final = "Stored Pods count without the defaults that they once got."
 
 
-def with_replacements(
-    singles: Iterable[Answer], documents: Documents, options: pb.EvaluateRequest, ask: Ask, node: pb.NodeState | None
+def with_replacements(  # noqa: PLR0913 - the options are named
+    singles: Iterable[Answer],
+    documents: Documents,
+    options: pb.EvaluateRequest,
+    ask: Ask,
+    *,
+    node: pb.NodeState | None,
+    are_counted: bool,
 ) -> Iterator[Answer]:
-    """Yield the single answers. That about a running Pod becomes its replacement's, if the outcome differs."""
+    """Yield the single answers. That about a running Pod becomes its replacement's, if the outcome differs.
+
+    If the Pods ``are_counted`` already, as in an audit, only those remain that the quotas take as new.
+    """
     remaining = iter(list(singles))
     for unit, versions in zip(documents.units, versions_of_units(documents, options, node), strict=True):
         replacements = Replacements(unit, versions, options, ask)
         for answer in islice(remaining, len(unit.subjects)):
             pod = answer.subject
-            if answer.verdict is None or not is_running(pod) or replacements.is_counted(pod):
+            if answer.verdict is None or not is_running(pod) or (are_counted and pod.may_exist):
                 yield answer
                 continue
 
@@ -71,10 +80,6 @@ class Replacements:
         self._ask = ask
         self._answers: dict[bytes, Answer] = {}
 
-    def is_counted(self, pod: Subject) -> bool:
-        """Whether the state of the unit has the usage of a Pod's replacement. An audit finds that in advance."""
-        return pod.may_exist and _identify(pod) in self._unit.state.used_by_replacements.get(pod.namespace, ())
-
     def count(self, pod: Subject, as_stored: Answer | None = None) -> Answer:
         """Return the answer about the replacement of a Pod, and note in the unit's state what that takes of quotas.
 
@@ -88,14 +93,16 @@ class Replacements:
             resized = self._evaluate(pod, self._remove_added(new, keep_defaults(new.value, shipped_policy())))
             answer = answer if resized.refused else resized
 
-        usage = self._unit.state.used_by_replacements.setdefault(pod.namespace, {})
-        usage[_identify(pod)] = read_quota_usage(answer.verdict or pb.Verdict())
+        by_pod = self._unit.state.used_by_replacements.setdefault(pod.namespace, {})
+        workload = workload_title(pod.value, POD, pod.namespace)
+        by_pod[workload, pod.name] = read_quota_usage(answer.verdict or pb.Verdict())
         return answer
 
     def _remove_added(self, new: Subject, value: Any) -> Any:
         """Return a Pod without what LimitRanges and classes once gave it."""
         value = without_class_values(value, self._unit.state.inputs_for(new))
-        return without_defaults(value, shipped_policy(), self._versions.control_plane.minor)
+        policy, minor = shipped_policy(), self._versions.control_plane.minor
+        return without_defaults(value, policy, minor if minor in policy.minors else "")
 
     def _evaluate(self, pod: Subject, value: Any) -> Answer:
         key = encode_key((pod.namespace, pod.may_exist, pod.unchecked, value))
@@ -104,7 +111,3 @@ class Replacements:
             alone = self._unit.with_state(replace(self._unit.state), [new])
             (self._answers[key],) = answers_for_versions(alone, [self._versions], self._options, self._ask)
         return self._answers[key]
-
-
-def _identify(pod: Subject) -> tuple[str, str]:
-    return workload_title(pod.value, POD, pod.namespace), pod.name

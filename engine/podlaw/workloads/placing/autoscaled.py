@@ -33,7 +33,7 @@ class Autoscalers:
         workload = namespace_object(owner.kind, owner.manifest, [evaluated_template(subject, answer.verdict)])
         objects = [workload, *autoscalers]
         try:
-            request = namespace_request(ClusterState(), subject.namespace, objects, answer.verdict.kubernetes, ())
+            request = namespace_request(ClusterState(), subject.namespace, objects, answer.verdict.kubernetes)
             needs = read_conclusion(self._ask(request).verdict, NEEDS, [])
         except RefusedQuestion:  # the check of the namespace reports the malformed object
             return answer
