@@ -11,9 +11,9 @@ COMPONENT = "apiVersion: kustomize.config.k8s.io/v1alpha1\nkind: Component\n"
 
 
 def test_an_unknown_neighbour_leaves_only_the_sum_open(repository):
-    unknown = manifest("Portal", "p", "example.com/v1", spec={"web": {"requests": {"cpu": "1"}}})
+    unknown = manifest("HelmRelease", "p", "helm.toolkit.fluxcd.io/v2", spec={})
     ran = repository({"all.yaml": yaml.dump_all([deployment(), deployment(name="b"), quota({"pods": "9"}), unknown])})
-    assert words(ran).count("Portal p uses an unknown part") == 1
+    assert words(ran).count("HelmRelease p uses an unknown part") == 1
     assert "? 1 not checked, 2 admitted, 1 ResourceQuota not checked" in words(ran)
 
 
@@ -112,7 +112,7 @@ def test_an_unused_component_is_not_checked(repository, components, status):
 
 @pytest.mark.renderers
 def test_an_open_sum_is_not_put_on_a_neighbour(repository):
-    unknown = manifest("Portal", "p", "example.com/v1", spec={"web": {"requests": {"cpu": "1"}}})
+    unknown = manifest("HelmRelease", "p", "helm.toolkit.fluxcd.io/v2", spec={})
     files = {"quota.yaml": yaml.dump(quota({"pods": "9"}))}
     for name, value in (("a", deployment()), ("b", unknown)):
         files |= {f"{name}/kustomization.yaml": "resources: [app.yaml]", f"{name}/app.yaml": yaml.dump(value)}

@@ -112,7 +112,7 @@ PAIRS = {
     "quota on devices": uncounted(
         "gpu.deviceclass.resource.k8s.io/devices", named("ResourceClaim", "a", {}, "resource.k8s.io/v1")
     ),
-    "quota on a custom kind": uncounted("count/redis.example.com", named("Redis", "a", {}, "example.com/v1")),
+    "quota on a custom kind": uncounted("count/redis.traefik.io", named("Redis", "a", {}, "traefik.io/v1")),
     "quota on the autoscaler of KEDA": uncounted("count/horizontalpodautoscalers.autoscaling", scaled_object()),
     "quota on the Secrets of Helm": uncounted(
         "secrets", WEB | {"metadata": {"name": "a", "labels": {"app.kubernetes.io/managed-by": "Helm"}}}

@@ -84,7 +84,8 @@ def test_a_malformed_object_does_not_hide_the_others(run):
     ran = run("evaluate", quota({"pods": 1}), named("Service", "front", {"ports": 80}), custom, deployment({}))
     assert "✗ Service default/front" in ran.out
     assert "spec.ports must be a list" in " ".join(ran.out.split())
-    assert "? Widget" not in ran.out
+    assert "✗ Widget" not in ran.out
+    assert "its kind is unknown" in ran.out
     assert "gets stuck" in ran.out
 
 

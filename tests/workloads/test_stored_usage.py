@@ -52,10 +52,6 @@ NOTHING_REJECTED = {
         stored(JOB, active=1),
         recreated(replicas=1),
     ],
-    "nothing replaces a Pod by itself": [
-        quota({"cpu": "1"}),
-        *(stored(pod(APP, name=name), phase="Running") for name in "ab"),
-    ],
     "a StatefulSet keeps its claims": [
         quota({"requests.storage": "2Gi"}, {"requests.storage": "1536Mi"}),
         stored(with_claims(), replicas=3),
@@ -80,6 +76,12 @@ def test_larger_replacements_fail_a_strict_run(run):
     ran = run("evaluate", quota({"cpu": "2"}, {"cpu": "900m"}), RUNNING)
     assert "the namespace needs 3 cpu" in words(ran)
     assert ran.status == 1
+
+
+@pytest.mark.parametrize(("allowed", "status"), [("1", 1), ("2", 0)])
+def test_pods_without_a_controller_are_replaced_too(run, allowed, status):
+    pods = [stored(pod(APP, name=name), phase="Running") for name in "ab"]
+    assert run("evaluate", quota({"cpu": allowed}), *pods).status == status
 
 
 def test_a_ban_on_what_is_needed_fails_a_strict_run(run):

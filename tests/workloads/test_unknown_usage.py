@@ -6,10 +6,9 @@ import pytest
 
 from tests.workloads.namespaces import ONE_CPU, WEB, deployment, knative, named, quota, template
 
-DATABASE = named("Cluster", "other", {"instances": 3}, "postgresql.cnpg.io/v1")
+DATABASE = named("HelmRelease", "other", {}, "helm.toolkit.fluxcd.io/v2")
 UNKNOWN = [
-    pytest.param(DATABASE, id="unknown kind"),
-    pytest.param(named("HelmRelease", "other", {}, "helm.toolkit.fluxcd.io/v2"), id="HelmRelease"),
+    pytest.param(DATABASE, id="HelmRelease"),
     pytest.param(deployment({"requests": {"cpu": "${CPU}"}}, "other"), id="variable cpu"),
     pytest.param(
         deployment({"requests": {"cpu": "${CPU}", "memory": "1Gi"}}, "other"), id="variable cpu beside known memory"
