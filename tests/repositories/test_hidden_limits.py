@@ -120,7 +120,7 @@ def test_a_quota_that_rejects_a_service_applies_to_something(repository):
 
 def test_flagger_runs_a_second_copy_of_a_workload(repository):
     canary = custom("flagger.app/v1beta1", "Canary", targetRef={"kind": "Deployment", "name": "web"})
-    assert "? Canary" in words(repository(WEB | canary | {"limits.yaml": limit_range("1Gi", "shop")}))
+    assert "? Canary" in words(repository(WEB | canary | {"limits.yaml": limit_range("1Gi", "system")}))
 
 
 @pytest.mark.renderers

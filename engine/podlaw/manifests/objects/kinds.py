@@ -5,7 +5,7 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from fnmatch import fnmatchcase, translate
-from functools import cache, lru_cache
+from functools import cache, cached_property, lru_cache
 from pathlib import Path
 from typing import Any, Final
 
@@ -76,9 +76,12 @@ class Kinds:
         # What an object may do if its kind has no entry.
         self._limit_fields = {steps_of(path) for path in self._join_lists("limitFields")}
         self._create_constraints = self._join_maps("createLimits")
-        self._harmless = re.compile("|".join(map(translate, self._join_lists("harmless"))) or "(?!)")
         served = (pair for _, apis in self._join_maps("apis") for pair in apis.items())
         self._served = {f"{group_of(api)}/{name}" for api, names in served for name in names}
+
+    @cached_property
+    def _harmless(self) -> re.Pattern[str]:
+        return re.compile("|".join(map(translate, self._join_lists("harmless"))) or "(?!)")
 
     def _join_lists(self, section: str) -> list[Any]:
         return [entry for table in self.tables for entry in table.get(section, ())]

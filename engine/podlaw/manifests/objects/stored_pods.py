@@ -46,8 +46,8 @@ def is_bound_replica(pod: Any) -> bool:
 
 def is_existing_pod(value: Any, kind: str) -> bool:
     """Whether an object is a Pod from a cluster. An export may lack its UID, and its owner or its status."""
-    is_pod = kind == POD and isinstance(at(value, ("metadata",)), dict) and value.get("apiVersion", "v1") == "v1"
-    if not is_pod:
+    is_pod = kind == POD and isinstance(value, dict) and value.get("apiVersion", "v1") == "v1"
+    if not is_pod or not isinstance(value.get("metadata"), dict):
         return False
     has_run = bool(text_at(value, "spec", "nodeName") and text_at(value, "status", "phase"))
     return has_run or is_exported_pod(value) or is_bound_replica(value)
