@@ -91,6 +91,72 @@ def test_a_folder_with_a_lock_names_the_command_for_a_new_version_after_an_inher
         served_digest(team)
 
 
+def reload(folder, served, locks=Locks.ENFORCE):
+    (version,), _ = load_versions([folder], [served.files], locks, locked_by=[served.locked_by])
+    return version
+
+
+def test_a_folder_that_was_locked_does_not_reload_without_its_lock(folder):
+    (served,), _ = load_versions([folder], [])
+    (folder / "policy.lock").unlink()
+    with pytest.raises(PolicyError, match=r"policy\.lock.* is missing, but the rules in use had one"):
+        reload(folder, served)
+    assert reload(folder, served, Locks.IGNORE).files == served.files
+    assert reload(lock(folder), served).files == served.files
+
+
+def test_a_folder_that_never_had_a_lock_reloads_without_one(folder):
+    (folder / "policy.lock").unlink()
+    (served,), _ = load_versions([folder], [])
+    assert reload(write(folder, files("1.0.0", highest=50)), served).files != served.files
+
+
+def test_the_lock_of_an_extended_folder_does_not_replace_a_lost_one(chain):
+    _, _, team = chain
+    (served,), _ = load_versions([lock(team)], [])
+    (team / "policy.lock").unlink()
+    with pytest.raises(PolicyError, match=r"team.policy\.lock.* is missing"):
+        reload(team, served)
+
+
+def test_an_extended_folder_cannot_lose_its_lock_unless_the_served_one_has_its_own(chain):
+    company, _, team = chain
+    (served,), _ = load_versions([team], [])
+    (company / "policy.lock").unlink()
+    with pytest.raises(PolicyError, match=r"company.policy\.lock.* is missing"):
+        reload(team, served)
+    assert reload(lock(team), served).files == served.files
+
+
+def test_a_folder_still_needs_its_lock_after_another_has_reloaded(tmp_path):
+    first, second = (lock(write(tmp_path / version, files(version, highest=100))) for version in ("1.0.0", "2.0.0"))
+    served, _ = load_versions([first, second], [])
+    (first / "policy.lock").unlink()
+    for version in ("3.0.0", "4.0.0"):
+        lock(write(second, files(version, highest=50)))
+        served, (problem,) = load_versions(
+            [first, second], [one.files for one in served], locked_by=[one.locked_by for one in served]
+        )
+        assert [one.policy.version for one in served] == ["1.0.0", version]
+        assert "the lock file is missing" in problem.message
+
+
+@pytest.mark.long
+def test_a_half_copied_folder_drops_no_house_rule(podlaw, tmp_path):
+    folder = tmp_path / "house"
+    podlaw("rules", "init", folder, "--only", "max-limits")
+    whole = {file.name: file.read_text() for file in lock(folder).iterdir() if file.is_file()}
+    text = "{kind: Pod, spec: {containers: [{name: app, image: app, resources: {limits: {memory: 1Ti}}}]}}"
+    request = pb.EvaluateRequest(pod=pb.KubernetesObject(text=text))
+    with started(rules=folder) as server, server.channel() as channel:
+        for name in sorted(whole.keys() - {"policy.yaml"}, key=lambda name: name != "policy.lock"):
+            (folder / name).unlink()
+        assert "the lock file is missing" in server.wait_for("rules not loaded")[0]["message"]
+        assert PolicyServiceStub(channel).Evaluate(request, timeout=DEADLINE).outcome == pb.ADMISSION_REJECTED
+        write(folder, whole)
+        assert server.wait_for("serving", 2)[1]["houseRules"] > 0
+
+
 @pytest.mark.long
 def test_a_reload_keeps_the_last_rules_until_the_new_version_is_recorded(podlaw, folder):
     request = pb.EvaluateRequest(pod=pb.KubernetesObject(text="{kind: Pod, spec: {priority: 70}}"))

@@ -14,6 +14,7 @@ import hashlib
 import json
 from collections.abc import Callable
 from dataclasses import replace
+from functools import partial
 from typing import Any, Final, NamedTuple
 
 from podlaw.engine.codegen.digest import summary
@@ -26,6 +27,7 @@ from podlaw.engine.syntax.yaml_nodes import plain_value
 from podlaw.engine.values.own_names import unqualified
 
 POLICY: Final = "the policy"
+RULE_SET: Final = "rule set"
 COPIES: Final = "copies"
 """A further key in the entry of a policy that has copied rules. It tells that the lock has them as written."""
 _EXTENDED: Final = "the extended policy"
@@ -55,8 +57,8 @@ class RuleGroup(NamedTuple):
     """Their rules in the order in which they run, which affects answers."""
 
 
-def digest_as_written(policy: Policy, files: RuleFiles) -> Lock:
-    """Return the lock of a folder."""
+def digest_as_written(policy: Policy, files: RuleFiles, *, with_copies: bool = True) -> Lock:
+    """Return the lock of a folder, or the one that it had before it got its copies."""
     main = policy.rules.tree
     trees = {_MAIN: main, **main.parts}
     if main.extends:
@@ -70,11 +72,11 @@ def digest_as_written(policy: Policy, files: RuleFiles) -> Lock:
         rule_sets = [LockedRuleSet(rule_set.name, rule_set) for rule_set in added[subpolicy]]
         run_order = [source for source in tree.sources() if tree.is_own(source.rule_set.place.file)]
         groups.append(RuleGroup(rule_sets, run_order))
-    locked_copies = [LockedRuleSet(copy.name, copy, is_copy=True) for copy in copies]
+    locked_copies = [LockedRuleSet(copy.name, copy, is_copy=True) for copy in copies if with_copies]
     groups.append(RuleGroup(locked_copies, run_order=[]))  # a copy runs where its original did
 
-    lock = make_lock(policy, files, groups, digest_extended=digest_as_written)
-    if copies:
+    lock = make_lock(policy, files, groups, digest_extended=partial(digest_as_written, with_copies=with_copies))
+    if locked_copies:
         lock[POLICY][COPIES] = "as written"
     return lock
 
@@ -93,7 +95,7 @@ def make_lock(
             entry = make_entry(rule_set.content)
             rules.append(entry["digest"])
             if not rule_set.is_copy:
-                rule_set_entries[f"rule set {rule_set.name}"] = entry
+                rule_set_entries[f"{RULE_SET} {rule_set.name}"] = entry
         rules += [(unqualified(source.stage), unqualified(source.rule_set.name)) for source in group.run_order]
 
     content = [_read_declarations(files), *extended_digests, *rules, *_read_own_kinds(policy.rules.tree)]

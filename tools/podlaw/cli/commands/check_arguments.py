@@ -18,7 +18,7 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     lock.add_argument(
         "--renew-lock",
         action="store_true",
-        help="rewrite policy.lock after an upgrade of podlaw, without requiring higher versions",
+        help="rewrite a policy.lock from before 0.7.0 that an upgrade of podlaw has outdated",
     )
 
 
