@@ -10,7 +10,7 @@ from datetime import date, timedelta
 from itertools import product
 from typing import Any, Final, NamedTuple
 
-from podlaw.authoring.diff.request_values import Steps, leaves_of, parse_amounts, quantity
+from podlaw.authoring.diff.request_values import Steps, changed, leaves_of, parse_amounts, quantity
 from podlaw.authoring.diff.search_space import MAX_FACTOR, TIME, SearchSpace
 from podlaw.engine.syntax.types import BOOL, INT64, QUANTITY, TEXT, Type, entry_of, innermost
 from podlaw.engine.values.quantity import Quantity, parse
@@ -20,6 +20,8 @@ _INCREMENTS: Final = ((parse("1Gi"), parse("1Mi")), (parse("1Mi"), parse("1Ki"))
 """The distance to a neighbouring amount: from 1Gi upwards it is 1Mi, and so on."""
 _SMALLEST_INCREMENT: Final = parse("1m")
 _MAX_PATH_DEPTH: Final = 12
+_OTHER_ROW: Final = "other"
+"""A key that is taken to select the ``otherwise`` of a table."""
 
 
 class Slot(NamedTuple):
@@ -46,6 +48,26 @@ def list_slots(space: SearchSpace, request: Request) -> list[Slot]:
         elif steps not in read_values:
             leaf_values[steps] = [*space.texts, *_list_prefixes(value), None]
     return [Slot(steps, values) for steps, values in (read_values | leaf_values).items()]
+
+
+def put_at_bounds(space: SearchSpace, request: Request) -> Iterator[Request]:
+    """Yield the request with each of its amounts at an old or new bound, or next to it."""
+    amounts = {steps: value for steps, value in leaves_of(request.inputs) if quantity(value) is not None}
+    for bound, steps in product(space.bounds, amounts):
+        limit = parse_amounts([bound.text])
+        multiples = _list_multiples(parse_amounts(amounts.values()), limit & space.factors)
+        target = (*steps[:-1], bound.key) if bound.key else steps
+        for value in (*multiples, *_add_neighbours(limit)):
+            yield changed(request, target, value, space.bases)
+
+
+def put_into_rows(space: SearchSpace, request: Request) -> Iterator[Request]:
+    """Yield the request with each text, such as its namespace, set so that it may select the row of a bound."""
+    rows = [bound.row or (_OTHER_ROW,) for bound in space.bounds if bound.row is not None]
+    keys = dict.fromkeys(key for row in rows for key in row)
+    for key, (steps, values) in product(keys, list_slots(space, request)):
+        if any(text in values for text in space.texts):
+            yield changed(request, steps, key, space.bases)
 
 
 def _list_element_slots(space: SearchSpace, request: Request) -> list[Slot]:

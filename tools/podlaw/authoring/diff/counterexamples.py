@@ -1,18 +1,17 @@
 """Finds requests that two policies answer differently because of one change.
 
-The search starts from seeds, which are mostly the examples of the changed rules. It replaces one value at a time,
-then two, by the constants in these rules and the amounts next to them. The clearest find is then made as small as
-possible.
+The search starts from seeds, which are mostly the examples of the changed rules. It first gives them the old and the
+new bounds. Then it replaces one value at a time, then two, by the constants in these rules and the amounts next to
+them. The clearest find is made as small as possible.
 """
 
-import math
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from dataclasses import dataclass, replace
 from itertools import chain, combinations, islice, product, zip_longest
 from typing import Any, Final
 
 from podlaw.analysis.policy_differences import Difference, PolicyResult, answer, are_alike, difference
-from podlaw.authoring.diff.boundaries import list_slots
+from podlaw.authoring.diff.boundaries import list_slots, put_at_bounds, put_into_rows
 from podlaw.authoring.diff.realistic import realistic
 from podlaw.authoring.diff.reducing import reduced
 from podlaw.authoring.diff.request_values import changed
@@ -20,7 +19,7 @@ from podlaw.authoring.diff.rule_changes import RuleChange
 from podlaw.authoring.diff.search_space import build_search_space
 from podlaw.authoring.diff.seeds import copy_between_resources, lengthen_lists, list_seeds, transplant_elements
 from podlaw.engine.policy import Policy
-from podlaw.engine.verdict import Request
+from podlaw.engine.verdict import Outcome, Request
 
 MAX_REQUESTS: Final = 1000
 """The most requests that one round of the search tries."""
@@ -81,30 +80,46 @@ class _Search:
         seeds, *seeds_of_other_minors = (list(list_seeds(self._space, minor)) for minor in self._new.minors)
         # The rounds are lazy, so each one sees the promising requests that were found before it.
         rounds = (
+            self._propose_bounds(seeds),
             self._propose_simple_requests(seeds),
             chain(*seeds_of_other_minors, self._vary_minor()),
             _interleave(self._vary_one_value, self._select_at_bounds(chain(*seeds_of_other_minors))),
             _interleave(self._vary_two_values, chain(self._promising, seeds)),
         )
-        for requests in rounds:
-            if example := self._find_clearest(requests):
-                return self._minimize(example)
-        return None
-
-    def _find_clearest(self, requests: Iterable[Request]) -> Counterexample | None:
-        """Return the counter-example with the least noise, among as many requests as the limits allow."""
         clearest = None
-        least_noise = math.inf
+        for requests in rounds:
+            clearest = self._find_clearest(requests, clearest)
+            if clearest and not self._may_hide_more(clearest.difference):
+                break
+        return clearest and self._minimize(clearest)
+
+    def _find_clearest(self, requests: Iterable[Request], clearest: Counterexample | None) -> Counterexample | None:
+        """Return a clearer counter-example than the one so far, if the limits allow finding one; else that one."""
         limit = self.tried + MAX_REQUESTS
         for request in requests:
             diff = self._compare(request)
-            if diff is not None and self._rate_noise(diff) < least_noise:
+            if diff is not None and (clearest is None or self._rank(diff) < self._rank(clearest.difference)):
                 clearest = Counterexample(request, diff)
-                least_noise = self._rate_noise(diff)
-                limit = min(limit, self.tried + MAX_PREFERRED)
-            if least_noise == 0 or self.tried >= limit:
+                if not any(self._rank(diff)):
+                    break
+                if not self._may_hide_more(diff):
+                    limit = min(limit, self.tried + MAX_PREFERRED)
+            if self.tried >= limit:
                 break
         return clearest
+
+    def _rank(self, diff: Difference) -> tuple[bool, int, bool]:
+        """Return the sort key of a difference. If several bounds have moved, one that got tighter is first."""
+        may_hide_tighter_bound = self._space.moves_several_bounds and diff.old.outcome != Outcome.ADMITTED
+        return self._may_hide_more(diff), self._rate_noise(diff), may_hide_tighter_bound
+
+    def _may_hide_more(self, diff: Difference) -> bool:
+        """Whether the search must go on, because neither policy admits the object, or only its messages differ."""
+        old, new = diff.old, diff.new
+        if old.outcome != new.outcome or self._space.is_reworded:
+            return False
+        only_messages_differ = all(rule in old.findings & new.findings for rule, _ in (*old.texts, *new.texts))
+        return only_messages_differ or old.outcome != Outcome.ADMITTED
 
     def _rate_noise(self, diff: Difference) -> int:
         """Return how poorly a difference shows the change: 0 if the change alone alters the outcome or the order."""
@@ -164,9 +179,15 @@ class _Search:
         request = realistic(request, self._space.fact_schema.unit_of, lambda other: still_differs(other.inputs))
         return Counterexample(request, self._compare(request) or original)
 
-    def _propose_simple_requests(self, seeds: list[Request]) -> Iterator[Request]:
-        """Yield the seeds as they are, then rearranged, then with one other value."""
+    def _propose_bounds(self, seeds: list[Request]) -> Iterator[Request]:
+        """Yield the seeds as they are, then with the bounds, then also with the keys of these bounds in a table."""
         yield from seeds
+        in_rows = (request for seed in seeds for request in put_into_rows(self._space, seed))
+        for request in chain(seeds, in_rows):
+            yield from put_at_bounds(self._space, request)
+
+    def _propose_simple_requests(self, seeds: list[Request]) -> Iterator[Request]:
+        """Yield the seeds rearranged, then with one other value."""
         yield from islice(transplant_elements(self._space, seeds), MAX_TRANSPLANTED)
         yield from islice(copy_between_resources(self._space, seeds), MAX_TRANSPLANTED)
         yield from islice(lengthen_lists(self._space, seeds), MAX_TRANSPLANTED)

@@ -4,14 +4,16 @@ Suppose that ``container.limits["memory"] > 2Gi`` becomes ``container.limits["me
 ``limits``, the only map key is ``memory``, and the amounts are 2Gi, 4Gi and a few that are always tried.
 """
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from typing import Any, Final
+from typing import Any, Final, NamedTuple
 
-from podlaw.authoring.diff.request_values import parse_amounts
+from podlaw.authoring.diff.request_values import parse_amounts, quantity
 from podlaw.authoring.diff.rule_changes import RuleChange
 from podlaw.authoring.testing.example_files import all_examples
 from podlaw.engine.checker.dependencies import DefinitionIndex, words_in
+from podlaw.engine.loading.plain_data import meaning
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.effects import Rank, names_left
@@ -24,12 +26,23 @@ from podlaw.engine.values.quantity import Quantity
 
 _IGNORED_FIELDS: Final = ("examples", "explain", "message")
 """The fields of a rule that do not decide when it applies."""
+_WORDING: Final = frozenset(("Deny.message", "Case.explain", "Rule.examples", "RuleSet.version"))
 TIME: Final = "time"
 """The input that exceptions read."""
 _USUAL_AMOUNTS: Final = ("0", "1", "1Gi")
 """Amounts that are tried for every rule."""
 MAX_FACTOR: Final = 100
 """The largest constant of a rule that is tried as a ratio, or as the length of a list."""
+
+
+class Bound(NamedTuple):
+    """A number in a rule or table."""
+
+    text: str
+    row: tuple[str, ...] | None = None
+    """In a table, the keys of its row; none for ``otherwise``."""
+    key: str = ""
+    """If the table has maps, its key there, such as ``memory``."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -51,6 +64,9 @@ class SearchSpace:
     map_keys: list[str]
     texts: list[str]
     amounts: set[Quantity]
+    bounds: list[Bound]
+    """The numbers that only one version of the rules has; all numbers if these are the same."""
+    moves_several_bounds: bool
     factors: set[Quantity]
     """The amounts that may be ratios. There are none unless the rules multiply or divide."""
     expiry_days: list[str]
@@ -60,6 +76,8 @@ class SearchSpace:
     """Whether a rule puts things in order, such as Pods for eviction."""
     is_counting: bool
     """Whether a rule counts the elements of a list."""
+    is_reworded: bool
+    """Whether the two versions differ in nothing but messages and explanations, so that no outcome can differ."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,6 +90,8 @@ class _RuleVersion:
     definition_nodes: list[Tree]
     tables: list[Table]
     is_ranking: bool
+    logic: bytes
+    """A digest of all that decides when the rules apply, and what they do."""
 
 
 def build_search_space(old: Policy, new: Policy, change: RuleChange) -> SearchSpace:
@@ -88,7 +108,9 @@ def build_search_space(old: Policy, new: Policy, change: RuleChange) -> SearchSp
         words.add(TIME)
 
     fact_schema = new.rules.tree.fact_schema
-    amounts = _collect_amounts(nodes, tables)
+    old_bounds, new_bounds = Counter(_list_bounds(before)), Counter(_list_bounds(now))
+    bounds = list(old_bounds | new_bounds)
+    amounts = parse_amounts([*(bound.text for bound in bounds), *_USUAL_AMOUNTS])
     has_ratio = any(node.word in ("/", "*") for node in nodes if node.form != "text")
     return SearchSpace(
         fact_schema=fact_schema,
@@ -100,9 +122,12 @@ def build_search_space(old: Policy, new: Policy, change: RuleChange) -> SearchSp
         map_keys=_collect_map_keys(nodes, tables, fact_schema),
         texts=_collect_texts(nodes, tables),
         amounts=amounts,
+        bounds=[bound for bound in bounds if old_bounds[bound] != new_bounds[bound]] or bounds,
+        moves_several_bounds=(new_bounds - old_bounds).total() > 1,
         factors=amounts if has_ratio else set(),
         expiry_days=sorted(expiry_days),
         is_ranking=now.is_ranking or before.is_ranking,
+        is_reworded=now.logic == before.logic,
         is_counting=any(node.word == "count" and node.loops for node in nodes),
     )
 
@@ -119,6 +144,8 @@ def _read_rules(tree: PolicyTree, change: RuleChange) -> _RuleVersion:
         if name in words:
             tables += [table, *table.columns]
 
+    used_definitions = [item for item in definitions_in(tree.visible_rule_sets) if item.name in words]
+    settings = [(source.stage, replace(source.rule_set, rules=(), definitions=(), tables=())) for source in sources]
     return _RuleVersion(
         seed_rules=list(_list_seed_rules(tree, sources)),
         words=words,
@@ -126,6 +153,7 @@ def _read_rules(tree: PolicyTree, change: RuleChange) -> _RuleVersion:
         definition_nodes=list_nodes(tuple(definitions.list_used(words)), _IGNORED_FIELDS),
         tables=tables,
         is_ranking=any(isinstance(case.effect, Rank) for rule in rules for case in rule.cases),
+        logic=meaning(rules, used_definitions, tables, settings, without=_WORDING),
     )
 
 
@@ -145,7 +173,7 @@ def _collect_map_keys(nodes: list[Tree], tables: list[Table], fact_schema: FactS
     subscripts = [node.parts[1] for node in nodes if node.form == "index"]
     keys = [subscript.word for subscript in subscripts if subscript.form == "text"]
     keys = list(dict.fromkeys(keys or resources))
-    for value in _list_table_values(tables):
+    for _, value in _list_rows(tables):
         if isinstance(value, dict | tuple):
             keys += [name for name in value if name in resources and name not in keys]
     return keys
@@ -159,17 +187,15 @@ def _collect_texts(nodes: list[Tree], tables: list[Table]) -> list[str]:
     return texts + [key for row in rows for key in row if key not in texts]
 
 
-def _collect_amounts(nodes: list[Tree], tables: list[Table]) -> set[Quantity]:
-    literals = [node.word for node in nodes if node.form in ("number", "quantity")]
-    for value in _list_table_values(tables):
-        if isinstance(value, dict):
-            literals += map(str, value.values())
-        else:
-            literals.append(str(value))
-    return parse_amounts([*literals, *_USUAL_AMOUNTS])
+def _list_bounds(version: _RuleVersion) -> Iterator[Bound]:
+    nodes = [*version.rule_nodes, *version.definition_nodes]
+    yield from (Bound(node.word) for node in nodes if node.form in ("number", "quantity"))
+    for row, value in _list_rows(version.tables):
+        entries = value if isinstance(value, dict) else {"": value}
+        yield from (Bound(str(entry), row, key) for key, entry in entries.items() if quantity(str(entry)) is not None)
 
 
-def _list_table_values(tables: list[Table]) -> Iterator[object]:
+def _list_rows(tables: list[Table]) -> Iterator[tuple[tuple[str, ...], object]]:
     for table in tables:
-        yield from table.rows.values()
-        yield table.otherwise
+        yield from table.rows.items()
+        yield (), table.otherwise
