@@ -10,11 +10,13 @@ from dataclasses import dataclass
 
 from podlaw.authoring.testing.example_inputs import default_operation
 from podlaw.engine.checker.rules import ANY_FIELD, NO_ANSWER
-from podlaw.engine.compiler import SoundPolicy
+from podlaw.engine.compiler import NEEDS, SoundPolicy
 from podlaw.engine.loading.plain_data import meaning
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.rule_tree import Example, Rule, Source
+from podlaw.engine.syntax.types import innermost
 from podlaw.engine.syntax.yaml_nodes import Mapping as Keys
+from podlaw.engine.values.finding_names import NOT_CHECKED
 from podlaw.engine.values.minors import covers
 from podlaw.engine.values.own_names import qualified
 
@@ -76,6 +78,24 @@ class Influences:
             self._influence_cache[key] = self._follow_dependencies(*key)
         return self._influence_cache[key]
 
+    def on_tests(self, given: Collection[str], *, with_warnings: bool) -> set[int]:
+        """Return the numbers of the rules that can change the result of tests which give only these inputs.
+
+        These are all except the built-in rules that need another object and, unless ``with_warnings``, mere advice.
+        """
+        objects = [one for one in self._tree.fact_schema.inputs.values() if innermost(one.type).kind]
+        # The service derives the internal inputs from others, so a test can have them without giving them.
+        missing = {(NEEDS, one.name) for one in objects if one.name not in given and not one.internal_to}
+        for_questions = {stage.name for stage in self._tree.policy.stages if stage.for_questions}
+
+        needed = set(self.all_rules)
+        for number, rule in enumerate(self._rules):
+            if not self._tree.is_shipped(rule.source.rule.place.file) or rule.source.stage in for_questions:
+                continue
+            if missing & rule.touched or (_is_advice(rule.source) and not with_warnings):
+                needed.remove(number)
+        return needed
+
     def state(self, numbers: frozenset[int], minor: str) -> bytes:
         """Return a digest of how some rules behave on a minor version.
 
@@ -108,6 +128,13 @@ class Influences:
 
     def _find_writers(self, names: Collection[tuple[str, str]]) -> set[int]:
         return {writer for name in names for writer in self._writers.get(name, ())}
+
+
+def _is_advice(source: Source) -> bool:
+    """Whether a built-in rule only warns, and cannot leave an object "not checked"."""
+    rule = source.rule
+    only_warns = all(case.effect.kind == "warn" for case in rule.cases)
+    return only_warns and not rule.with_decision and rule.finding(source.rule_set.name) != NOT_CHECKED
 
 
 def _list_expected_names(example: Example) -> Iterator[tuple[str, str]]:
