@@ -93,9 +93,7 @@ def folder(tmp_path_factory):
             write(folder, {f"{name}.yaml": json.dumps(rule_set)})
             continue
         original = find_original(re.search("Copy the rule (?:set )?`(.+?)`", recipe)[1])
-        file = folder / next(iter(original.files))
-        if not file.exists():
-            copy_into(folder, original)
+        file, *_ = copy_into(folder, original)
         for old, new in pairs:
             edit(file, old, new)
     return folder
@@ -150,6 +148,5 @@ def test_the_check_passes_once_the_contradicted_examples_are_updated(podlaw, fol
     edit(copy / "node/eviction-settings.yaml", "100Mi", "500Mi")
     edit(copy / "limit-range.yaml", "1Gi", "2Gi")
     edit(copy / "limit-range-injection.yaml", "fills: {container.limits.cpu: 300m}", "silent: true")
-    edit(copy / "limit-range-injection.yaml", "cpu, memory limit", "memory limit")
     ran = podlaw("rules", "check", copy)
     assert ran.status == 0, ran.out

@@ -27,6 +27,10 @@ class LocalClient:
         """Whether a house rule may reject a Pod or claim."""
         return self.policy.has_rejecting_house_rules()
 
+    def is_simulation(self) -> bool:
+        """Whether the rules change what Kubernetes does."""
+        return bool(self.policy.rules.simulations)
+
     def ask(self, request: pb.EvaluateRequest) -> pb.EvaluateResponse:
         """Return the answer, or raise :class:`RefusedQuestion`."""
         try:

@@ -17,6 +17,7 @@ from podlaw.engine.copies.fingerprints import (
     find_differing_minors,
     find_source,
     group_variants,
+    has_changed_since,
 )
 from podlaw.engine.loading.declarations import list_definitions
 from podlaw.engine.loading.policy_tree import PolicyTree
@@ -40,8 +41,13 @@ class CopiedDeclaration:
     """Empty if only an earlier release had this definition or table."""
     edited_minors: tuple[str, ...]
     """The Kubernetes versions for which the author has changed its text."""
-    is_outdated: bool = False
-    """Whether it is unedited, but its original has changed since it was copied."""
+    original_has_changed: bool = False
+    """Whether it lacks a change that its original has had since it was copied."""
+
+    @property
+    def is_outdated(self) -> bool:
+        """Whether it is unedited, but its original has changed."""
+        return self.original_has_changed and not self.edited_minors
 
     @property
     def is_rule(self) -> bool:
@@ -103,7 +109,8 @@ def _compare_copy(
             yield CopiedDeclaration(name, copy, variants, originals, ())
         elif originals or is_released_name(name):
             edited_minors = find_differing_minors(variants, source, minors)
-            yield CopiedDeclaration(name, copy, variants, originals, edited_minors, is_outdated=not edited_minors)
+            has_changed = not edited_minors or has_changed_since(originals, copy, original, minors)
+            yield CopiedDeclaration(name, copy, variants, originals, edited_minors, has_changed)
 
 
 def _compare_namesakes(

@@ -68,10 +68,10 @@ def _check_lost_scopes(tree: PolicyTree) -> Iterator[Problem]:
 
 
 def _check_omissions(tree: PolicyTree, copy: RuleSet, merged: RuleSet) -> Iterator[Problem]:
-    """Yield a hint if a file seems to be a whole copy with parts deleted: it repeats a rule unchanged, or has none."""
+    """Yield a hint if a file seems to be a whole copy with parts deleted: it has no rule, or some that are unedited."""
     originals = {_digest(rule) for off in tree.switched_off for rule in off.originals}
     has_only_edited_rules = bool(copy.rules) and originals.isdisjoint(map(_digest, explained_rules(copy)))
-    if has_only_edited_rules:
+    if has_only_edited_rules or len({rule.name for rule in copy.rules}) == 1:
         return  # the author has picked these rules, and expects the others to stay
     if staying := staying_rules(tree, merged):
         message = f"hint: what this file leaves out stays in force: {', '.join(staying)}"

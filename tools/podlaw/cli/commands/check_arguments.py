@@ -10,6 +10,7 @@ from podlaw.cli.command import Command
 def add_arguments(parser: argparse.ArgumentParser) -> None:
     """Add the arguments to the parser."""
     options.folder(parser)
+    options.strict(parser, "also fail for a hint, a warning, or a copy whose original has changed")
     lock = parser.add_mutually_exclusive_group()
     lock.add_argument("--lock", action="store_true", help="record the current rules and their versions in policy.lock")
     lock.add_argument(

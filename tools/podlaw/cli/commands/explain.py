@@ -4,7 +4,7 @@ import argparse
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from functools import partial
-from typing import Final
+from typing import TYPE_CHECKING, Final
 
 from podlaw.analysis.comparison import kubernetes_message
 from podlaw.cli.evaluation import client_for, show
@@ -34,6 +34,10 @@ from podlaw.workloads.answer import Answer, Ask, RefusedQuestion
 from podlaw.workloads.outcomes import input_warnings
 from podlaw.workloads.unit_versions import describe_versions
 
+if TYPE_CHECKING:
+    from podlaw.cli.remote_client import RemoteClient
+    from podlaw.workloads.local_client import LocalClient
+
 _OPPOSITES: Final = {"<": ">=", ">=": "<", ">": "<=", "<=": ">", "=": "!=", "!=": "="}
 
 
@@ -58,7 +62,7 @@ def _text_lines(
         with client_for(options) as client:
             for answer in answered:
                 kubelet_config = kubelet_configs.get(answer.unit, "")
-                yield from _overview(answer, documents, client.ask, style, kubelet_config)
+                yield from _overview(answer, documents, client, style, kubelet_config)
 
     yield from notice_lines("warning", input_warnings(documents), style, detail=1)
     yield from unchecked_lines((), documents, style, detail=1)
@@ -77,14 +81,18 @@ def _heading(answer: Answer, documents: Documents, style: Style) -> str:
     return style.heading(sign, answer.label, answer.subject.place)
 
 
-def _overview(answer: Answer, documents: Documents, ask: Ask, style: Style, kubelet_config: str) -> Iterator[str]:
+def _overview(
+    answer: Answer, documents: Documents, client: LocalClient | RemoteClient, style: Style, kubelet_config: str
+) -> Iterator[str]:
     """Yield how an object gets its amounts, its class and the verdict."""
+    ask = client.ask
     verdict = answer.verdict or pb.Verdict()
     kind = answer.subject.kind
     yield _heading(answer, documents, style)
 
     if kind not in LIMITING:
-        yield from amount_tables(answer, verdict, style, stored_defaults(answer.subject, verdict, ask))
+        defaults = stored_defaults(answer.subject, verdict, ask)
+        yield from amount_tables(answer, verdict, style, defaults, is_simulation=client.is_simulation())
     if kind == POD and not verdict.values:
         yield "  No requests or limits, written or added"
     if kind == LIMIT_RANGE and not answer.refused:

@@ -1,11 +1,11 @@
-"""``podlaw rules copy``: copies the file of a built-in rule into a rules folder, where it replaces the original."""
+"""``podlaw rules copy``: copies a built-in rule or rule set into a rules folder, where it replaces the original."""
 
 import argparse
 import sys
 from collections.abc import Iterator
 from pathlib import Path
 
-from podlaw.authoring.copying import Original, copy_into, find_original
+from podlaw.authoring.copying import Original, copy_into, find_original, list_rules
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.text import printable, quoted, write_lines
 
@@ -22,12 +22,11 @@ def _report_lines(original: Original, written: list[Path], folder: Path) -> Iter
     for file in written:
         yield f"Wrote {printable(str(file))}"
 
-    if original.repeated_in:
+    copied = list_rules(folder)
+    if missing := [rule for rule in original.repeated_in if rule not in copied]:
         text = "Other rules set the same default at other steps, and need the same edit. Copy them too:"
         yield from Style.of(sys.stdout).paragraph(text, 0)
-        for rule_set, rules in original.repeated_in.items():
-            yield f"  podlaw rules copy {rule_set} {quoted(str(folder))}"
-            yield from (f"    {rule}" for rule in rules)
+        yield from (f"  podlaw rules copy {rule} {quoted(str(folder))}" for rule in missing)
 
     subject = f"the rule `{original.rule}`" if original.rule else "the rules"
     yield f"Edit {subject}, then run:"

@@ -68,11 +68,12 @@ class _Amount:
 
 
 def amount_tables(
-    answer: Answer, verdict: pb.Verdict, style: Style, stored_defaults: Container[str] = ()
+    answer: Answer, verdict: pb.Verdict, style: Style, stored_defaults: Container[str], *, is_simulation: bool
 ) -> Iterator[str]:
     """Yield a table for each container, for the object itself and for totals, and where added values come from.
 
     ``stored_defaults`` are the paths of the amounts that a LimitRange gave a Pod when it was created.
+    If the answer ``is_simulation``, any rule may have been edited, so no value is said to come from Kubernetes.
     """
     tables = _Tables(answer.subject.kind)
     tables.add_values(verdict, stored_defaults)
@@ -91,11 +92,11 @@ def amount_tables(
         for row, amount in zip(rows, amounts, strict=True):
             sign = _choose_sign(amount, answer, style, has_other_cause=has_other_cause)
             yield from _row_lines(row, sign, printable(readable_sizes(_describe_checks(amount))), style)
-        yield from _origin_lines(amounts, style)
+        yield from _origin_lines(amounts, style, is_simulation=is_simulation)
 
     for value in verdict.removed:
         removed = f"{value.resource} {value.list.removesuffix('s')} of {value.subject}, {readable_sizes(value.value)}"
-        yield from style.paragraph(f"{_describe_origin(value.origin)}: {removed}", 2, 2)
+        yield from style.paragraph(f"{_describe_origin(value.origin, is_simulation=is_simulation)}: {removed}", 2, 2)
 
 
 class _Tables:
@@ -253,18 +254,18 @@ def _describe_bounds(amount: _Amount, results: Sequence[pb.Finding | pb.Check]) 
     return ", ".join(phrases)
 
 
-def _origin_lines(amounts: list[_Amount], style: Style) -> Iterator[str]:
+def _origin_lines(amounts: list[_Amount], style: Style, *, is_simulation: bool) -> Iterator[str]:
     """Yield where the amounts that nobody wrote come from."""
     names_by_origin: dict[str, list[str]] = defaultdict(list)
     for amount in amounts:
         if amount.origin is not None and amount.origin.kind != pb.ORIGIN_KIND_DECLARED:
-            names_by_origin[_describe_origin(amount.origin)].append(amount.name)
+            names_by_origin[_describe_origin(amount.origin, is_simulation=is_simulation)].append(amount.name)
 
     for origin, names in names_by_origin.items():
         yield from style.paragraph(f"{origin}: {', '.join(names)}", 4, 2)
 
 
-def _describe_origin(origin: pb.Origin) -> str:
+def _describe_origin(origin: pb.Origin, *, is_simulation: bool) -> str:
     if origin is _STORED_DEFAULT:
         return "Added by a LimitRange when the Pod was created"
 
@@ -277,6 +278,8 @@ def _describe_origin(origin: pb.Origin) -> str:
     source_amount = _PATH.fullmatch(origin.source)
     if origin.kind == pb.ORIGIN_KIND_COPIED and source_amount:
         return f"Copied from the {source_amount['list']}"
+    if is_simulation:
+        return f"{verb} by rule {finding_name(origin.rule.ruleset, origin.rule.rule)}"
     return f"{verb} by Kubernetes ({origin.rule.rule})"
 
 
