@@ -83,7 +83,7 @@ def test_near_misses_get_no_hint(tmp_path):
         f'{KIND} in ["Job", "CronJob"]',
         f'{KIND} = "Job" or {KIND} = "CronJob"',
         f'{KIND} = "CronJob"',
-        f'{KIND} not in ["Deployment", "StatefulSet", "DaemonSet", "Rollout", "Workflow", "Batch"]',
+        f'{KIND} not in ["Deployment", "StatefulSet", "DaemonSet", "Rollout", "Batch"]',
         '(owner.kind otherwise "none") = "none"',
         '(owner.name otherwise "") = "Job"',
         'pod.labels["kind"] = "Job"',

@@ -109,10 +109,9 @@ class Kinds:
         return kind is not None and kind.is_built_in and kind.is_workload
 
     def list_owner_kinds(self) -> tuple[str, ...]:
-        """Return the names of the kinds that are known to create Pods. A name can be a pattern."""
+        """Return the names of the kinds that are known to create Pods."""
         described = [kind.name for kind in self.by_group.values() if kind.is_workload or "notChecked" in kind.entry]
-        others = sorted({pattern.rpartition("/")[2] for pattern in self._create_pods} - {"*"})
-        return tuple(dict.fromkeys((*described, *others)))
+        return tuple(dict.fromkeys(described))
 
     def seems_to_hold_constraints(self, name: str, value: Any) -> bool:
         """Whether an object looks like a LimitRange or ResourceQuota."""
