@@ -89,7 +89,7 @@ def answers(  # noqa: PLR0913 - the options are named
     results = tools.compare(together, evaluate_for_other_tool)
     if not knows_cluster:
         results = with_double_counting_notes(results, counted)
-    results = with_constraint_trials(results, tools.applied, evaluate_alone, ask)
+    results = with_constraint_trials(results, tools.applied, evaluate_alone, client)
     reported = list(with_statuses(results, counted, ask, explains_deaths=not knows_cluster))
 
     def has_other_limits(namespace: str) -> bool:
