@@ -36,7 +36,7 @@ def repository(podlaw, tmp_path, monkeypatch):
 
 def built(folder, root):
     """Yield the resources of a kustomization, each with its origin."""
-    for name in yaml.safe_load((folder / "kustomization.yaml").read_text())["resources"]:
+    for name in yaml.safe_load((folder / "kustomization.yaml").read_text()).get("resources", ()):
         path = (folder / name).resolve()
         if path.is_dir():
             yield from built(path, root)

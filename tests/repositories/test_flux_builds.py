@@ -106,8 +106,8 @@ def test_an_unapplied_patch_of_a_limit_range_in_another_folder(repository, clust
 
 
 @pytest.mark.renderers
-@pytest.mark.parametrize(("settings", "expected"), [(sized("2Gi"), "not checked"), ({}, "admitted")])
-def test_an_unapplied_patch_beside_a_folder_that_does_not_render(repository, settings, expected):
+@pytest.mark.parametrize(("settings", "expected"), [(sized("2Gi"), "rejected"), ({}, "admitted")])
+def test_a_patch_beside_a_folder_that_does_not_render(repository, settings, expected):
     files = cluster("flux", "limits", deploy("web", **settings)) | {"web/crds/kustomization.yaml": dump(REMOTE)}
     files |= {"web/all.yaml": dump(web("1Gi")), "limits/all.yaml": dump(LIMITS)}
     assert outcomes(repository, files) == [expected]
@@ -124,13 +124,13 @@ def unrendered(constraint, **fields):
 @pytest.mark.parametrize(
     ("limits", "workload", "expected"),
     [
-        (unrendered(LIMITS), web("2Gi"), "not checked"),
-        (unrendered(LIMITS, namespace="other"), web("2Gi"), "not checked"),
-        (unrendered(LIMITS), web("1Gi"), "admitted"),
+        (unrendered(LIMITS), web("2Gi"), "rejected"),
+        (unrendered(LIMITS, namespace="other"), web("2Gi"), "rejected"),
+        (unrendered(LIMITS), web("1Gi"), "not checked"),
         (unrendered(LIMITS), web("2Gi", "blog"), "admitted"),
-        (unrendered(LIMITS, patches=[SMALLER_MAXIMUM]), web("1Gi"), "not checked"),
-        (unrendered(QUOTA), web("9Gi"), "not checked"),
-        (unrendered(QUOTA), web("1Gi"), "admitted"),
+        (unrendered(LIMITS, patches=[SMALLER_MAXIMUM]), web("1Gi"), "rejected"),
+        (unrendered(QUOTA), web("9Gi"), "rejected"),
+        (unrendered(QUOTA), web("1Gi"), "not checked"),
         (unrendered(manifest("v1", "ConfigMap", "notes", "", {})), web("2Gi"), "admitted"),
     ],
 )
@@ -143,7 +143,7 @@ def test_a_folder_that_does_not_render_gets_the_target_namespace(repository, lim
 def test_the_limit_range_applies_once_its_folder_renders(repository):
     files = cluster("flux", "web", deploy("limits", targetNamespace="shop")) | unrendered(LIMITS)
     ran = repository(files | {"web/all.yaml": dump(web(), deployment("small", "shop", "1Gi"))})
-    assert "LimitRange bounds in limits/all.yaml may apply to it" in words(ran)
+    assert "the LimitRanges or quotas in Kustomization limits were not" in words(ran)
     assert ran.status == 1
     assert repository({}, "--strict", command="audit").status == 1
     assert outcomes(repository, {"limits/kustomization.yaml": "resources: [all.yaml]"}) == ["admitted", "rejected"]
@@ -158,8 +158,15 @@ def test_a_folder_that_does_not_render_in_another_cluster(repository, is_bootstr
 
 
 @pytest.mark.renderers
-@pytest.mark.parametrize(("namespace", "expected"), [("shop", "not checked"), ("blog", "admitted")])
-@pytest.mark.parametrize("obstacle", [{"tools/kustomization.yaml": dump(REMOTE)}, FORK], ids=["remote", "fork"])
+@pytest.mark.parametrize(
+    ("obstacle", "namespace", "expected"),
+    [
+        ({"tools/kustomization.yaml": dump(REMOTE)}, "shop", "rejected"),
+        ({"tools/kustomization.yaml": dump(REMOTE)}, "blog", "admitted"),
+        (FORK, "shop", "not checked"),
+        (FORK, "blog", "admitted"),
+    ],
+)
 def test_a_component_that_is_not_built_has_a_limit_range(repository, obstacle, namespace, expected):
     files = cluster("flux", "web", deploy("tools", components=["../limits"], targetNamespace=namespace))
     files |= unrendered(LIMITS, **COMPONENT, resources=["all.yaml"])
@@ -235,13 +242,13 @@ UNRENDERED_CRDS = {"crds/kustomization.yaml": dump(REMOTE)}
 @pytest.mark.renderers
 @pytest.mark.parametrize(("cause", "status"), [("quota", 1), ("limit range", 1), ("namesakes", 1), ("fork", 0)])
 def test_a_doubt_fails_the_run_if_a_constraint_could_reject(repository, cause, status):
-    files = DOUBTED[cause] | UNRENDERED_CRDS | {"web/all.yaml": dump(web("9Gi"))}
+    files = DOUBTED[cause] | UNRENDERED_CRDS | {"web/all.yaml": dump(web("9Gi" if cause == "namesakes" else "1Gi"))}
     assert outcomes(repository, files) == ["not checked"]
     ran = repository({})
     assert (ran.status, ran.err) == (status, "")
     assert repository({}, "--strict").status == 1
     audit = repository({}, command="audit")
-    assert (audit.status, "shop/web" in audit.out) == (status, True), audit
+    assert (audit.status, "not checked" in audit.out) == (status, True), audit
 
 
 @pytest.mark.renderers
@@ -274,9 +281,9 @@ ELSEWHERE = {"limits/all.yaml": dump(LIMITS | {"metadata": {"name": "bounds", "n
     ("spec", "memory", "expected"),
     [
         ({"targetNamespace": "shop"}, "2Gi", "not checked"),
-        ({"targetNamespace": "shop"}, "1Gi", "admitted"),
+        ({"targetNamespace": "shop"}, "1Gi", "not checked"),
         ({"patches": [MOVE]}, "2Gi", "not checked"),
-        ({"patches": [SMALLER_MAXIMUM]}, "2Gi", "admitted"),
+        ({"patches": [SMALLER_MAXIMUM]}, "2Gi", "not checked"),
         ({"timeout": "5m"}, "2Gi", "admitted"),
     ],
 )
@@ -289,7 +296,9 @@ def test_an_unapplied_patch_moves_the_limit_range_of_a_child(repository, limits,
 
 
 @pytest.mark.renderers
-@pytest.mark.parametrize("limits", [ELSEWHERE | FORK, unrendered(LIMITS, namespace="base")], ids=["fork", "unrendered"])
+@pytest.mark.parametrize(
+    "limits", [ELSEWHERE | FORK, unrendered(LIMITS, namespace="base") | FORK], ids=["read", "unrendered"]
+)
 @pytest.mark.parametrize(
     ("settings", "expected"),
     [
@@ -382,15 +391,15 @@ def test_a_patch_in_a_fork_does_not_select_a_neighbour_with_a_similar_name(repos
 @pytest.mark.renderers
 @pytest.mark.parametrize(
     ("patched", "others", "expected"),
-    [("web", [], "not checked"), ("other", [], "admitted"), ("web", ["base"], "admitted")],
+    [("web", [], ["rejected"]), ("other", [], ["not checked"]), ("web", ["base"], ["admitted", "rejected"])],
 )
 def test_a_patch_reaches_the_base_of_an_overlay_that_does_not_render(repository, patched, others, expected):
     patch = json_patch("Deployment", patched, MEMORY_PATH, resources("3Gi"))
     files = cluster("flux", "limits", deploy("web", patches=[patch]), *others) | {"limits/all.yaml": dump(LIMITS)}
     files |= {"base/kustomization.yaml": "resources: [all.yaml]", "base/all.yaml": dump(web("1Gi"))}
     files["web/kustomization.yaml"] = dump({"resources": ["../base", *REMOTE["resources"]]})
-    assert outcomes(repository, files) == [expected]
-    assert repository({}).status == (0 if expected == "admitted" else 1)
+    assert outcomes(repository, files) == expected
+    assert repository({}).status == 1
 
 
 OWN_NAMESPACE = {"name": "NAMESPACE", "valueFrom": {"fieldRef": {"fieldPath": "metadata.namespace"}}}

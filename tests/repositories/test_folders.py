@@ -33,8 +33,8 @@ def test_a_folder_with_a_kustomization(podlaw, kustomized):
     ran = podlaw("evaluate", "--no-render", "-f", kustomized)
     assert ran.err == ""
     assert ran.status == 0
-    assert "✓ 1 workload would be admitted " in ran.out
-    assert ran.out.startswith("Skipped: 1 Kustomization, 2 Kustomize patches\n")
+    assert "? Deployment default/web" in ran.out
+    assert "\nSkipped: 1 Kustomization, 2 Kustomize patches\n" in ran.out
 
 
 def test_a_patch_alone(podlaw, kustomized):

@@ -103,7 +103,7 @@ def test_limits_that_are_deployed_into_a_namespace(repository):
 
 @pytest.mark.renderers
 @pytest.mark.parametrize(
-    ("path", "options", "status"), [("prod", [], 0), ("bare", [], 1), ("prod", ["--no-render"], 1)]
+    ("path", "options", "status"), [("prod", [], 0), ("bare", [], 0), ("prod", ["--no-render"], 1)]
 )
 def test_a_kustomization(repository, path, options, status):
     files = {"bare/kustomization.yaml": "resources: [web.yaml]", "app.yaml": json.dumps(argo(path=path))}

@@ -57,11 +57,11 @@ def test_a_values_file_with_a_syntax_error_is_an_error(repository, file):
 
 
 @pytest.mark.parametrize(
-    ("text", "strict"), [("", 0), ("# memory: 3Gi\n", 0), ("{{ if .Large }}\nmemory: 3Gi\n{{ end }}\n", 1)]
+    ("text", "status"), [("", 0), ("# memory: 3Gi\n", 0), ("{{ if .Large }}\nmemory: 3Gi\n{{ end }}\n", 1)]
 )
-def test_an_empty_values_file_or_a_template_is_none(repository, text, strict):
-    assert repository(SHOP | {"chart/values-prod.yaml": text}).status == 0
-    assert repository({}, "--strict").status == strict
+def test_an_empty_values_file_is_none_and_a_template_is_a_gap(repository, text, status):
+    assert repository(SHOP | {"chart/values-prod.yaml": text}).status == status
+    assert repository({}, "--strict").status == status
 
 
 @pytest.mark.parametrize(

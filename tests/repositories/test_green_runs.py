@@ -217,7 +217,7 @@ RENDERED = {
         unrendered_chart(limits(), web("1Gi", name="api"))
         | {"chart/values.yaml": "team: shop", "chart/values-eu.yaml": "team: null", "web.yaml": dump(web("1Gi"))},
         "unit/unapplied-constraints",
-        {"web.yaml": dump(web("1Gi", "blog"))},  # the chart's own workload never runs beside that rendering
+        {"podlaw.yaml": "exclude: [chart/values-eu.yaml]"},
     ),
     "two units without a namespace exceed a quota together": Case(
         {"quota.yaml": dump(quota())} | overlay("web", web("600Mi", "")) | overlay("api", web("600Mi", "", "api")),
@@ -256,20 +256,6 @@ RENDERED = {
         overlay("web", web()) | {"web/limits.yaml": dump(limits())},
         "unit/not-deployed",
         {"podlaw.yaml": "exclude: [web/limits.yaml]"},
-    ),
-    "an overlay with a remote base moves the workload": Case(
-        LIMITS
-        | overlay("base", web(namespace="dev"))
-        | {"live/kustomization.yaml": dump({"resources": ["../base", REMOTE], "namespace": "shop"})},
-        "unit/unknown-namespace",
-        {"live/kustomization.yaml": dump({"resources": ["../base", REMOTE], "namespace": "blog"})},
-    ),
-    "a deployer beside a remote base moves the workload": Case(
-        LIMITS
-        | overlay("web", web(namespace="dev"))
-        | overlay("cluster", flux_kustomization("web", "web", targetNamespace="shop"), resources=[REMOTE]),
-        "unit/unknown-namespace",
-        {"cluster/all.yaml": dump(flux_kustomization("web", "web", targetNamespace="blog"))},
     ),
     "a patch comes after the target namespace": Case(
         LIMITS
@@ -452,7 +438,7 @@ def test_a_sidecar_hides_no_failure(repository, namespace, status):
 @pytest.mark.renderers
 @pytest.mark.parametrize(
     "files",
-    [overlay("tools", web(name="tool"), resources=[REMOTE]), chart(web("{{ .Values.size.memory }}", name="tool"))],
+    [overlay("tools", resources=[REMOTE]), chart(web("{{ .Values.size.memory }}", "blog", name="tool"))],
     ids=["remote base", "chart that needs values"],
 )
 def test_what_podlaw_does_not_render_keeps_its_question_mark(repository, files):

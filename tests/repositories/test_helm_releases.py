@@ -34,8 +34,6 @@ def test_a_chart_that_flux_gets_admitted_passes_a_strict_run(repository, command
 @pytest.mark.parametrize(
     "files",
     [
-        pytest.param({"web.yaml": release(values={"limit": "9Gi"})}, id="values"),
-        pytest.param({"web.yaml": release(values={"limit": None})}, id="removed value"),
         pytest.param({"web.yaml": release(valuesFrom=[{"kind": "Secret", "name": "a"}])}, id="valuesFrom"),
         pytest.param({"web.yaml": release(chart={"valuesFiles": ["prod.yaml"]})}, id="valuesFiles"),
         pytest.param({"web.yaml": release(targetNamespace="${TEAM}")}, id="variable"),
@@ -270,7 +268,9 @@ def test_an_unchecked_release_uses_an_unknown_part_of_a_quota(repository, quota_
 
 
 @pytest.mark.parametrize("command", ["evaluate", "audit"])
-@pytest.mark.parametrize(("spec", "status"), [({}, 0), ({"values": {"a": 1}}, 1)], ids=["checked", "own values"])
+@pytest.mark.parametrize(
+    ("spec", "status"), [({}, 0), ({"valuesFrom": [{"name": "a"}]}, 1)], ids=["checked", "unknown values"]
+)
 def test_a_release_beside_a_limit_range_has_one_answer(repository, command, spec, status):
     files = {"web.yaml": release(targetNamespace="shop", **spec), "limits.yaml": ROOMY}
     ran = repository(CHECKOUT | files, "--strict", command=command)

@@ -51,8 +51,10 @@ def kyverno(**rule):
     ],
 )
 def test_limits_that_will_be_created(repository, files):
-    text = words(repository(WEB | files, "-v"))
-    assert "✗ Deployment shop/web web.yaml:1 not checked" in text
+    ran = repository(WEB | files, "-v")
+    text = words(ran)
+    assert ran.status == 1
+    assert "Deployment shop/web web.yaml:1 not checked" in text
     assert "✓" not in text
 
 

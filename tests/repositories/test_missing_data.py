@@ -1,4 +1,4 @@
-"""The advice for an overlay that lacks a file never leads to an approval of other objects than it deploys."""
+"""An overlay that lacks a file is built all the same, but only if no answer can depend on that file."""
 
 import json
 
@@ -20,11 +20,10 @@ def overlay(fields):
 
 
 @pytest.mark.parametrize("fields", [SECRET, {"configMapGenerator": [{"name": "a", "files": ["key=settings.env"]}]}])
-def test_an_empty_file_reveals_the_rejection(repository, fields):
-    text = words(repository(overlay(fields)))
-    assert "create an empty one" in text
-    assert "prod/settings.env" in text
-    assert ABOVE_MAX in words(repository({"prod/settings.env": ""}))
+def test_a_missing_file_of_a_generator_hides_no_rejection(repository, fields):
+    ran = repository(overlay(fields))
+    assert (ran.status, ran.err) == (1, "")
+    assert ABOVE_MAX in words(ran)
 
 
 @pytest.mark.parametrize(
@@ -36,6 +35,6 @@ def test_an_empty_file_reveals_the_rejection(repository, fields):
     ],
 )
 def test_a_file_that_matters_is_not_replaced(repository, fields):
-    text = words(repository(overlay(fields)))
-    assert "correct or exclude it" in text
-    assert "create an empty one" not in text
+    ran = repository(overlay(fields))
+    assert "correct or exclude it" in words(ran)
+    assert ran.status == 2

@@ -40,14 +40,13 @@ def app(*objects, **fields):
 def patched_folders(monkeypatch):
     """The names of the folders that Kustomize has built with Flux's patches."""
     names = []
-    build = rendering.build
+    render = rendering.Renderer.render
 
-    def note_build(kustomizations, runner, roots, capabilities, flux):
-        if flux and flux.patches:
-            names.append(kustomizations[0].file.parent.name)
-        return build(kustomizations, runner, roots, capabilities, flux)
+    def note_builds(renderer, jobs):
+        names.extend(job.folder.name for job in jobs if job.flux and job.flux.patches)
+        return render(renderer, jobs)
 
-    monkeypatch.setattr(rendering, "build", note_build)
+    monkeypatch.setattr(rendering.Renderer, "render", note_builds)
     return names
 
 
@@ -119,8 +118,9 @@ def test_a_skipped_build_leaves_the_releases_of_other_folders_checked(repository
 
 def test_a_patch_gives_values_to_the_release_of_a_local_chart(repository):
     files = cluster("flux", deploy("app", patches=[merge_patch(values={"memory": "9Gi"})])) | app(LOCAL_RELEASE)
-    assert repository(files | CHART_FILES, "--strict").status == 1
-    assert repository(cluster("flux", "app"), "--strict").status == 0
+    (template,) = (name for name in CHART_FILES if "templates" in name)
+    sized_chart = CHART_FILES | {template: dump(web("{{ .Values.memory }}", ""))}
+    assert '"memory": "9Gi"' in repository(files | sized_chart, "-o", "json").out
 
 
 def test_a_patch_moves_a_release_under_a_quota(repository):

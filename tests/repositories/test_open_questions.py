@@ -69,8 +69,8 @@ def test_a_chart_whose_pods_need_other_values_is_not_checked(repository, templat
 
 
 @pytest.mark.renderers
-@pytest.mark.parametrize(("patches", "status"), [("patches: [{path: size.yaml}]", 0), ("", 1)])
-def test_a_base_is_not_rejected_for_what_a_broken_overlay_may_patch(repository, patches, status):
+@pytest.mark.parametrize(("patches", "is_rejected"), [("patches: [{path: size.yaml}]", False), ("", True)])
+def test_a_base_is_not_rejected_for_what_a_broken_overlay_may_patch(repository, patches, is_rejected):
     files = {
         "base/kustomization.yaml": "resources: [a.yaml]",
         "base/a.yaml": f"{LARGE}---\n{BOUNDS}",
@@ -78,12 +78,12 @@ def test_a_base_is_not_rejected_for_what_a_broken_overlay_may_patch(repository, 
         "other.yaml": LARGE.replace("shop", "other"),
     }
     ran = repository(files)
-    assert (ABOVE_MAX in words(ran)) == bool(status), ran.out
-    assert ran.status == status
+    assert (ABOVE_MAX in words(ran)) == is_rejected, ran.out
+    assert ran.status == 1
 
 
 @pytest.mark.renderers
-def test_a_base_is_evaluated_only_if_nothing_that_includes_it_renders(repository):
+def test_a_missing_resource_hides_no_rejection(repository):
     files = {
         "base/kustomization.yaml": "resources: [app.yaml, limits.yaml]",
         "base/app.yaml": LARGE,
@@ -91,9 +91,9 @@ def test_a_base_is_evaluated_only_if_nothing_that_includes_it_renders(repository
         "middle/kustomization.yaml": "resources: [../base, gone.yaml]",
         "prod/kustomization.yaml": "resources: [../middle]",
     }
-    assert "✗ base 1 rejected ✗ 1 error, 1 rejected" in words(repository(files))
+    assert "✗ prod 1 rejected ✗ 1 error, 1 rejected" in words(repository(files))
     text = words(repository({"dev/kustomization.yaml": "resources: [../base]"}))
-    assert "✗ dev 1 rejected ✗ 1 error, 1 rejected" in text
+    assert "✗ dev 1 rejected ✗ prod 1 rejected ✗ 1 error, 2 rejected" in text
 
 
 @pytest.mark.renderers

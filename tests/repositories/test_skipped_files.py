@@ -147,7 +147,7 @@ def test_the_data_of_tests_is_read_only_if_it_is_named(repository, folder, named
 @pytest.mark.parametrize(
     ("old", "new", "status"),
     [
-        ("image: app:1", "image: {REGISTRY}/app", 0),
+        ("image: app:1", "image: {REGISTRY}/app", 1),
         ("image: app:1", "image: {a: b}/app", 2),
         ("replicas: 1", "replicas: NUM_NODES", 1),
         ("replicas: 1", "replicas: three", 1),
@@ -156,7 +156,7 @@ def test_the_data_of_tests_is_read_only_if_it_is_named(repository, folder, named
 def test_a_placeholder_for_sed_is_not_checked(repository, old, new, status):
     files = {"a.yaml": yaml.dump(deployment()).replace(old, new), "b.yaml": yaml.dump(deployment(name="b"))}
     ran = repository(files | {"quota.yaml": yaml.dump(quota({"pods": "9"}))})
-    if status == 0:
+    if "REGISTRY" in new:
         assert "1 not checked" in words(ran)
     assert ran.status == status
 

@@ -89,6 +89,13 @@ def other_settings(value: Any, known: Collection[str], prefix: str = "") -> Iter
                 yield path[:100]
 
 
+def merged(value: Any, patch: Any) -> Any:
+    """Return a copy of a JSON value with the fields of a patch."""
+    if not isinstance(value, dict) or not isinstance(patch, dict):
+        return patch
+    return value | {key: merged(value.get(key), inner) for key, inner in patch.items()}
+
+
 def changed(value: Any, steps: Steps, new: Any) -> Any:
     """Return a copy of a value with ``new`` at a path, or with nothing there if ``new`` is None."""
     step, *rest = steps

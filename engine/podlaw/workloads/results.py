@@ -16,6 +16,7 @@ from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.advice import settle_advice
 from podlaw.workloads.answer import AFTER_ERROR, Answer
 from podlaw.workloads.change_text import fix_text
+from podlaw.workloads.gaps import is_settled
 from podlaw.workloads.namespace_findings import is_shortage
 from podlaw.workloads.outcomes import input_warnings
 from podlaw.workloads.saved_failures import SAVED_FAILURE
@@ -71,8 +72,8 @@ def answer_results(answer: Answer, documents: Documents) -> Iterator[Result]:
     if answer.reason:
         level = Level.ERROR if answer.has_error else Level.NOT_CHECKED
         notice = _object_notice(answer, answer.reason, answer.doubt or _NOT_CHECKED)
-        is_settled = level is Level.NOT_CHECKED and notice.name in documents.ignored
-        yield Result(level, notice, is_note=is_settled, fails=answer.fails_for_doubt)
+        is_ignored = level is Level.NOT_CHECKED and notice.name in documents.ignored
+        yield Result(level, notice, is_note=is_ignored, fails=answer.fails_for_doubt)
 
 
 def causes_of(answer: Answer) -> list[pb.Finding]:
@@ -112,8 +113,8 @@ def input_results(documents: Documents) -> Iterator[Result]:
     yield from (Result(Level.WARNING, notice) for notice in input_warnings(documents))
     for notice in documents.unchecked:
         name = notice.name if notice.fails else _NOT_CHECKED
-        is_settled = name in documents.ignored or notice.name in documents.ignored
-        yield Result(Level.NOT_CHECKED, replace(notice, name=name), is_note=is_settled, fails=notice.fails)
+        is_ignored = name in documents.ignored or is_settled(notice, documents)
+        yield Result(Level.NOT_CHECKED, replace(notice, name=name), is_note=is_ignored, fails=notice.fails)
 
 
 def finding_text(answer: Answer, finding: pb.Finding) -> str:

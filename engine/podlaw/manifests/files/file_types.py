@@ -8,7 +8,7 @@ from podlaw.engine.syntax.encodings import file_text
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.objects.kinds import Kinds
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE
-from podlaw.manifests.units.subjects import LIMITING
+from podlaw.manifests.units.subjects import POD
 
 _PROGRAM_SUFFIXES: Final = (".jsonnet", ".libsonnet", ".cue")
 TEMPLATE_SUFFIXES: Final = frozenset(
@@ -84,17 +84,17 @@ class UnreadableFile:
         """Whether it has a heading and code blocks. A manifest that was pasted with its fence is just broken."""
         return _MARKDOWN.match(self._text) is not None
 
-    def limited_namespaces(self, file: str) -> Iterator[str]:
-        """Yield the namespaces that its LimitRanges and ResourceQuotas may have; "" for one that names none."""
+    def list_objects(self, file: str) -> Iterator[tuple[set[str], str]]:
+        """Yield the kinds that each document mentions, with each namespace that it may have; "" if it names none."""
         for document in self._text.split("\n---"):
-            if not any(kind in LIMITING for kind in _KIND.findall(document)):
-                continue
+            kinds = set(_KIND.findall(document)) | ({POD} if "containers:" in document else set())
+            metadata, _, _ = document.partition("spec") if POD in kinds else (document, "", "")
             if file.lower().endswith(_PROGRAM_SUFFIXES):  # a program can set the namespace anywhere
-                yield EVERYWHERE
-            elif names := _NAMESPACE.findall(document):
-                yield from (name or EVERYWHERE for name in names)
+                yield kinds, EVERYWHERE
+            elif names := _NAMESPACE.findall(metadata):
+                yield from ((kinds, name or EVERYWHERE) for name in names)
             else:
-                yield ""
+                yield kinds, ""
 
     def is_template(self, error_line: int) -> bool:
         """Whether the syntax of a template language, such as Helm's or Jinja, caused the error in a line."""

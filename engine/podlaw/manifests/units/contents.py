@@ -103,6 +103,9 @@ class Documents:
     split_from: str = ""
     """``plain files`` for the unit ``plain files for prod``. That unit has kept the constraints."""
     doubtful_constraints: list[DoubtfulConstraints] = field(default_factory=list, repr=False)
+    constrained_namespaces: Collection[str] = field(default=(), repr=False)
+    occupied_namespaces: Collection[str] = field(default=(), repr=False)
+    """The namespaces that the constraints and the workloads of the whole input can be in. The units share both."""
     tried_chart: str = field(default="", repr=False)
     """The chart, if the unit only tries a values file in its folder. It never runs beside another rendering of it."""
     charts: set[Path] = field(default_factory=set, repr=False)

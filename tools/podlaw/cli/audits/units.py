@@ -79,7 +79,8 @@ def read_repository(options: argparse.Namespace) -> Repository:
         item.may_create_pods and item.has_guessed_namespace for item in documents.state.objects
     )
     depends_on_reading = bool(documents.doubtful_constraints or may_be_anywhere or options.namespace) and not has_export
-    if len(documents.units) > 1 or has_gitops_objects or settings.exclude or depends_on_reading:
+    has_gaps = any(notice.gap for notice in documents.unchecked)
+    if len(documents.units) > 1 or has_gitops_objects or has_gaps or settings.exclude or depends_on_reading:
         turn_into_errors(upgraded)
         return Repository(names, documents, upgraded)
     return Repository()

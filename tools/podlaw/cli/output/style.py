@@ -5,8 +5,9 @@ The environment variable ``NO_COLOR`` turns colours off.
 
 import os
 import shutil
+import sys
 import textwrap
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 from typing import Final, TextIO
 
@@ -72,6 +73,13 @@ class Style:
             break_on_hyphens=False,
         )
         yield from map(printable, lines)  # wrapping can move `::` to the start of a line, where CI runs it
+
+
+def write_wrapped_errors(errors: Iterable[str]) -> None:
+    """Write long errors to standard error, each in a few short lines."""
+    style = Style.of(sys.stderr)
+    for error in errors:
+        sys.stderr.writelines(f"{line}\n" for line in style.paragraph(f"podlaw: {error}", indent=0, hanging=2))
 
 
 def _can_show_signs(stream: TextIO) -> bool:

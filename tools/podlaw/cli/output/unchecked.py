@@ -10,6 +10,7 @@ from typing import Final
 
 from podlaw.cli.output.blocks import Block, Section, and_more, fitted
 from podlaw.cli.output.style import Style
+from podlaw.cli.output.text import printable
 from podlaw.manifests.problems.notices import UNUSED_CONSTRAINTS, Notice
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import LIMITING, QUOTA
@@ -94,7 +95,10 @@ def _group_lines(sign: str, group: list[Notice], style: Style, detail: int) -> I
     else:
         yield style.heading(sign, first.label + and_more(_count_objects(group) - 1), first.place)
 
-    yield from style.paragraph(first.text, 2)
+    setting = first.gap.setting.line if first.fails and first.gap and first.gap.setting else ""
+    yield from style.paragraph(first.text.removesuffix(setting), 2)
+    if setting:  # it is not wrapped, so that it can be copied
+        yield printable(f"    {setting}")
     if detail and first.name:
         yield from style.paragraph(first.name, 4)
 

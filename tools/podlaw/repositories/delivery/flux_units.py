@@ -1,8 +1,8 @@
-"""Makes a unit of each folder that Flux builds otherwise than podlaw has read it.
+"""Makes a unit of each folder that Flux or Argo CD builds otherwise than podlaw has read it.
 
-If a Flux Kustomization patches ``apps/web``, the patched rendering replaces that kustomization or its plain files. If
+If a deployer patches ``apps/web``, the patched rendering replaces that kustomization or its plain files. If
 another deployer takes the folder as it is, both remain, and the new unit gets a name like ``apps/web via shop``.
-A base that Flux deploys directly becomes a unit too, although an overlay includes it. Patches that cannot matter
+A base that is deployed directly becomes a unit too, although an overlay includes it. Patches that cannot matter
 cause no build; see ``needless_patches``.
 
 If Kustomize cannot build a folder in this way, what podlaw has read stays, and the deployer is not checked.
@@ -33,7 +33,7 @@ _MAX_NESTING: Final = 6
 
 
 class _Build(NamedTuple):
-    """A job, and the first Flux Kustomization that asks for it."""
+    """A job, and the first deployer that asks for it."""
 
     job: RenderJob
     deployer: Subject
@@ -76,22 +76,22 @@ class FluxUnits:
         self._reader.needless_overlays.clear()
         deployed = follow_deployers(units, self._planner, self._reader)
         needless, needed = set(), set()
-        for deployer, target in deployed.all_targets():
+        for _, target in deployed.all_targets():
             if not target.overlay.digest:
                 continue
-            if self._can_skip_build(deployer, target, deployed):
+            if self._can_skip_build(target, deployed):
                 needless.add(target.overlay.digest)
             else:
                 needed.add(target.overlay.digest)  # its copies in other clusters may have other paths
         self._reader.needless_overlays.update(needless - needed)
 
-    def _can_skip_build(self, deployer: Subject, target: DeployedFolder, deployed: Deployed) -> bool:
-        if "components" in target.overlay.settings or not deployed.is_own_source(target):
+    def _can_skip_build(self, target: DeployedFolder, deployed: Deployed) -> bool:
+        if not deployed.is_own_source(target):
             return False
         paths = deployed.list_target(target)
         if not paths or not all(map(self._is_in_input, paths)):  # only a build shows a folder that is partly missing
             return False
-        return self._patch_filter.are_needless(deployer.value.get("spec"), target.folder)
+        return self._patch_filter.are_needless(target.overlay, target.folder)
 
     def _note_written_deployers(self, deployed: Deployed) -> None:
         for deployer, content in deployed.deployers:
@@ -102,9 +102,10 @@ class FluxUnits:
         """Return the builds by their paths. The ``known`` paths are units or plain files already."""
         builds: dict[Path, _Build] = {}
         for deployer, target in deployed.all_targets():
-            if not target.is_flux or not deployed.is_own_source(target):
-                continue
             folder, path = target.folder, target.build_path
+            is_built_by_argo = not target.is_recursive and self._planner.discovery.kustomizations.at(folder)
+            if not (target.is_flux or is_built_by_argo) or not deployed.is_own_source(target):
+                continue
             if path not in builds and self._needs_build(target, deployed.list_target(target), known):
                 flux = describe_build(deployer, target.top, target.overlay)
                 all_kustomizations, excludes = self._planner.discovery.kustomizations, self._reader.settings.excludes
@@ -184,6 +185,5 @@ def _paths_read_by(builds: Iterable[_Build]) -> set[Path]:
 def _list_unbuilt_paths(deployed: Deployed, builds: Mapping[Path, Any]) -> Iterator[Path]:
     """Yield the paths that a deployer may take as podlaw has first read them."""
     for _, target in deployed.possible_targets():
-        has_build = target.is_flux and target.build_path in builds
-        if not has_build and deployed.may_be_from_checkout(target):
+        if target.build_path not in builds and deployed.may_be_from_checkout(target):
             yield from deployed.list_target(target)

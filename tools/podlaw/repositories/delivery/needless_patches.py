@@ -10,7 +10,7 @@ from typing import Any, Final
 
 from podlaw.manifests.json_path import at, items_at, text_at
 from podlaw.repositories.delivery.patch_entries import decode_patch, list_patched_fields, list_selectors
-from podlaw.repositories.deployers.flux_overlays import variables_of
+from podlaw.repositories.deployers.flux_overlays import FluxOverlay
 from podlaw.repositories.inputs.files import mentions
 from podlaw.repositories.renderers.discovery import Discovery
 from podlaw.repositories.renderers.kustomizations import Kustomization
@@ -34,14 +34,19 @@ class PatchFilter:
         self._list_kustomizations = cache(self._find_kustomizations)
         self._may_have = cache(self._search_for)
 
-    def are_needless(self, spec: Any, folder: Path) -> bool:
-        """Whether none of the patches and variables of a Flux Kustomization matters for its folder."""
+    def are_needless(self, overlay: FluxOverlay, folder: Path) -> bool:
+        """Whether an overlay has only patches and variables, and none of them matters for its folder."""
         kustomizations = self._list_kustomizations(folder)
-        if not kustomizations or not all(map(_shows_all_objects, kustomizations)):
+        if (
+            overlay.fields.keys() - {"patches"}
+            or not kustomizations
+            or not all(map(_shows_all_objects, kustomizations))
+        ):
             return False
-        if any(self._may_have(folder, "${" + name) for name in variables_of(spec)):
+        names = [""] if overlay.variables.are_all else overlay.variables.values
+        if any(self._may_have(folder, "${" + name) for name in names):
             return False
-        return all(self._is_needless(patch, folder) for patch in items_at(spec, "patches"))
+        return all(self._is_needless(patch, folder) for patch in items_at(overlay.fields, "patches"))
 
     def _is_needless(self, patch: Any, folder: Path) -> bool:
         if at(patch, ("target",)) is None:  # the build then fails if the object is missing

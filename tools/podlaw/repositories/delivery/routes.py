@@ -10,12 +10,11 @@ from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple
 
-from podlaw.manifests.json_path import at, text_at
 from podlaw.manifests.objects.delivery import Omission
 from podlaw.manifests.problems.variables import VARIABLE
 from podlaw.manifests.units.subjects import Subject
-from podlaw.repositories.delivery.deployed import BOOTSTRAP_SOURCE, Deployed, source_overrides
-from podlaw.repositories.deployers.gitops import DeployedFolder
+from podlaw.repositories.delivery.deployed import Deployed
+from podlaw.repositories.deployers.gitops import BOOTSTRAP_SOURCE, DeployedFolder
 from podlaw.repositories.deployers.helm_releases import Release, find_releases
 from podlaw.repositories.inputs.settings import NAME
 
@@ -77,19 +76,11 @@ def _follow_deployers(deployed: Deployed) -> Iterator[Route]:
 def _is_certain(target: DeployedFolder, deployed: Deployed) -> bool:
     """Whether the amounts that podlaw has read arrive in a namespace that it knows, if only as a variable of Flux."""
     namespace = VARIABLE.sub("x", target.namespace) if target.is_flux else target.namespace
-    if target.may_change_amounts or not re.fullmatch(NAME, namespace or "default"):
-        return False
-    if not target.is_flux and source_overrides(target.folder):
+    if target.is_guess or not re.fullmatch(NAME, namespace or "default"):
         return False
     lacks_git_repository = bool(target.source_name) and not target.url
     return lacks_git_repository or deployed.is_from_checkout(target)
 
 
 def _route_of_release(release: Release) -> Route:
-    spec = release.subject.value.get("spec")
-    namespace = text_at(spec, "targetNamespace") or release.subject.namespace
-    target = release.target or DeployedFolder(url="", revision="", path="", namespace=namespace, unapplied=())
-    omission = Omission.NOTHING if at(spec, ("test", "enable")) else Omission.HELM_TESTS
-    # Unlike a Flux Kustomization, Helm leaves an object in the namespace that it names.
-    target = target._replace(omission=omission, is_flux=False, moves_all=False)
-    return Route(release.subject, target, is_certain=release.target is not None)
+    return Route(release.subject, release.chart._replace(is_flux=False), is_certain=release.is_placed)

@@ -8,7 +8,7 @@ import re
 from pathlib import Path
 from typing import Final
 
-from podlaw.repositories.inputs.files import Files
+from podlaw.repositories.inputs.files import Files, real
 
 _REMOTE: Final = re.compile(r'^\[remote "([^"]*)"\][^\[]*?^\s*url\s*=\s*(\S+)', re.MULTILINE)
 _AROUND_ADDRESS: Final = re.compile(r"^(\w+://)?([^/]*@)?|:\d+(?=/)|(\.git)?/*$")
@@ -18,6 +18,16 @@ _AROUND_ADDRESS: Final = re.compile(r"^(\w+://)?([^/]*@)?|:\d+(?=/)|(\.git)?/*$"
 def working_tree(path: Path) -> Path | None:
     """Return the top folder of the Git repository around a path."""
     return next((folder for folder in (path, *path.parents) if os.path.lexists(folder / ".git")), None)
+
+
+def top_around(file: str) -> Path:
+    """Return the top folder of the repository that a file is in; without Git, the current folder."""
+    return working_tree(real(file)) or real(".")
+
+
+def folder_at(top: Path, path: str) -> Path:
+    """Return the real path of a folder that a deployer names."""
+    return real(top / path.lstrip("/"))
 
 
 def is_checkout_of(top: Path, url: str, revision: str) -> bool:

@@ -100,15 +100,18 @@ def render_chart(chart: Path, settings: UnitSettings, cluster: Capabilities, fil
     helm = installed("helm")
     if helm is None:
         raise RenderError("install helm, or use --no-render", is_error=True)
-    if _missing_dependencies(chart, files):
+    replaces_defaults = settings.inline is not None and settings.inline.replaces_defaults and settings.values
+    if replaces_defaults or _missing_dependencies(chart, files):
         chart = _copy_with_dependencies(chart, helm, files, runner)
+    if replaces_defaults:
+        (chart / "values.yaml").unlink(missing_ok=True)
 
     command = [helm, "template", f"--namespace={settings.namespace or 'default'}"]
     command += [f"--kube-version={cluster.version}", f"--api-versions={','.join(cluster.apis)}"]
     # Helm splits the name of a values file at commas, and fetches what looks like a URL, so it gets copies.
     values = [(name, files.data(real(name))) for name in settings.values]
     if settings.inline:
-        values.append(("the values of the Application", settings.inline.text.encode(errors="replace")))
+        values.append(("the inline values", settings.inline.text.encode(errors="replace")))
         command += settings.inline.options
     for number, (_, data) in enumerate(values):
         copy = runner.folder / f"podlaw-values-{number}.yaml"

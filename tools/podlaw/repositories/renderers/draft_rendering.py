@@ -62,7 +62,7 @@ class DraftRenderer(Renderer):
             file=job.file,
             values=job.settings.values,
             inputs=frozenset(with_link_targets(self.inputs(job))),
-            is_rendered=not isinstance(result, RenderError),
+            is_rendered=not isinstance(result, RenderError) and self.local_part(job).is_complete,
             render=partial(self._render_alone, job),
         )
 

@@ -26,6 +26,7 @@ from podlaw.repositories.renderers.charts import (
 )
 from podlaw.repositories.renderers.discovery import Discovery
 from podlaw.repositories.renderers.kustomizations import Kustomization, build
+from podlaw.repositories.renderers.local_parts import LocalPart, find_local_part
 from podlaw.termination import cleanup_on_termination, temporary_folder
 
 _MAX_PROGRAMS: Final = 4
@@ -65,6 +66,7 @@ class Renderer:
         """``names`` are the paths that the user named. ``roots`` replace the folders that jobs may read."""
         self._settings = discovery.settings
         self._files = discovery.files
+        self._scanner = discovery.kustomizations
         self._cancelled = Event()
         self._capabilities = cache(partial(capabilities, self._settings))
 
@@ -93,6 +95,10 @@ class Renderer:
         if job.kustomizations:
             return [job.file, *(path for kustomization in job.kustomizations for path in kustomization.paths)]
         return [*with_local_dependencies(job.folder, self._files), *map(real, job.settings.values)]
+
+    def local_part(self, job: RenderJob) -> LocalPart:
+        """Return what can be built of the kustomizations of a job."""
+        return find_local_part(job.kustomizations, self._scanner, allow_remote=self._settings.allow_remote)
 
     def render(self, jobs: Sequence[RenderJob]) -> Generator[list[Source] | RenderError]:
         """Yield the objects of each job, or why there are none."""
@@ -129,7 +135,23 @@ class Renderer:
         require_inside([chart for kustomization in job.kustomizations for chart in kustomization.charts], roots)
         if not runner.allow_remote and self._has_repository(job.folder):
             require_inside([real(kustomization.file) for kustomization in job.kustomizations], roots)
-        output = build(job.kustomizations, runner, roots, self._capabilities, job.flux)
+        first = job.kustomizations[0]
+        if first.is_placeholder:
+            return []
+        # From a temporary folder, a path that leaves the repository would lead to other files than were scanned.
+        if job.flux and not all(path.is_relative_to(job.flux.top) for path in (*first.paths, *first.includes)):
+            raise RenderError("it reads files outside of the repository: pipe `flux build` to `-f -`")
+
+        part = self.local_part(job)
+        edits = dict(part.files)
+        if job.flux:
+            edits[first.file] = job.flux.extend(part.kustomizations[0].fields)
+        try:
+            output = build(part.kustomizations, runner, roots, self._capabilities, edits)
+        except RenderError as error:
+            if error.detail and part.left_out:  # a patch may be for an object that was left out
+                raise part.left_out from None
+            raise
         return list(KustomizationMap(self._files, job.kustomizations, job.flux).sources(output, runner.folder))
 
     def _run_helm(self, job: RenderJob, runner: Runner, roots: Sequence[Path]) -> list[Source]:

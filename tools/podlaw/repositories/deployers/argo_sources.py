@@ -1,0 +1,50 @@
+"""Completes a source of an Application as Argo CD does: from the files in its folder, and from its variables."""
+
+import re
+from typing import Any, Final, NamedTuple
+
+from podlaw.manifests.files.file_types import has_keys
+from podlaw.manifests.json_path import merged
+from podlaw.manifests.units.subjects import Subject
+from podlaw.repositories.inputs.checkout import folder_at, top_around
+from podlaw.repositories.inputs.files import Files, real
+
+_VARIABLE: Final = re.compile(r"\$\$|\$ARGOCD_APP_(\w+)|\$\{ARGOCD_APP_(\w+)\}")
+_OVERRIDABLE: Final = ("helm", "kustomize", "directory", "plugin")
+
+
+class BuildEnvironment(NamedTuple):
+    """The variables that the files show, without the prefix ``ARGOCD_APP_``."""
+
+    NAME: str
+    NAMESPACE: str
+    PROJECT_NAME: str
+    SOURCE_PATH: str
+    SOURCE_REPO_URL: str
+    SOURCE_TARGET_REVISION: str
+
+    def expand(self, text: str) -> str:
+        """Return a text with these variables replaced (``Envsubst``). Others, such as the commit, stay variables."""
+
+        def find_value(match: re.Match[str]) -> str:
+            name = match[1] or match[2]
+            return str(self._asdict().get(name, f"${{ARGOCD_APP_{name}}}")) if name else "$"
+
+        return _VARIABLE.sub(find_value, text)
+
+
+def with_overrides(source: Any, deployer: Subject, name: str, path: str) -> tuple[Any, list[str]]:
+    """Merge the files ``.argocd-source*.yaml`` into a source (``mergeSourceParameters``). Also name unreadable ones."""
+    top = top_around(deployer.file)
+    unreadable = []
+    # Outside of Argo CD's own namespace, the name of an Application begins with its namespace.
+    for suffix in ("", f"-{name}", f"-{deployer.namespace}_{name}") if path else ():
+        file_name = f".argocd-source{suffix}.yaml"
+        file = real(folder_at(top, path) / file_name)
+        if not has_keys(Files.data(file)):
+            continue
+        if file.is_relative_to(top) and (overrides := Files().mapping(file)):
+            source = merged(source, {key: overrides[key] for key in _OVERRIDABLE if key in overrides})
+        else:
+            unreadable.append(file_name)
+    return source, unreadable

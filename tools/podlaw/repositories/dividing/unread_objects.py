@@ -1,0 +1,115 @@
+"""Finds the constraints, workloads and deployers in files that were not rendered, as far as their text shows them."""
+
+import re
+from collections.abc import Iterator, Sequence
+from enum import Enum, auto
+from pathlib import Path
+from typing import Final, NamedTuple
+
+from podlaw.manifests.files.file_types import UnreadableFile
+from podlaw.manifests.files.helm_output import with_release_namespace
+from podlaw.manifests.json_path import text_at
+from podlaw.manifests.objects.kinds import shipped_kinds
+from podlaw.manifests.problems.missing_constraints import EVERYWHERE
+from podlaw.manifests.units.subjects import CLAIM, LIMITING, POD, Source, Subject
+from podlaw.repositories.deployers.gitops import DEPLOYER_GROUPS, DEPLOYER_KINDS, is_deployer
+from podlaw.repositories.deployers.helm_releases import installs_from_git
+from podlaw.repositories.dividing.units import UnitReader
+from podlaw.repositories.inputs.files import Files, documents_in
+from podlaw.repositories.inputs.sources import SUFFIXES, inside
+from podlaw.repositories.renderers.kustomizations import PATCH_LISTS, Kustomization
+
+_AMOUNTS: Final = re.compile(r"\b(resources|replicas)\b")
+
+
+class Role(Enum):
+    """What an object means for a gap."""
+
+    CONSTRAINT = auto()
+    WORKLOAD = auto()
+    DEPLOYER = auto()
+
+
+class Unread(NamedTuple):
+    """An object that was not read as it is deployed."""
+
+    role: Role
+    namespace: str
+    """"" if it names none."""
+    file: Path
+    deployer: Subject | None = None
+    """The object itself, if it is a deployer that can be decoded."""
+
+
+def role_of(subject: Subject) -> Role:
+    """Return the role of a constraint, workload or deployer that has been read."""
+    if is_deployer(subject) or installs_from_git(subject):
+        return Role.DEPLOYER
+    return Role.CONSTRAINT if subject.kind in LIMITING else Role.WORKLOAD
+
+
+def scan_template(file: Path, data: bytes) -> Iterator[Unread]:
+    """Yield what a text seems to hold that cannot be decoded."""
+    table = shipped_kinds()
+    workload_kinds = {name for (_, name), kind in table.by_group.items() if kind.is_workload and kind.is_built_in}
+    has_deployer_group = any(group.encode() in data for group in DEPLOYER_GROUPS)
+    for kinds, namespace in UnreadableFile(data, table).list_objects(str(file)):
+        if kinds & set(LIMITING):
+            yield Unread(Role.CONSTRAINT, namespace, file)
+        elif (kinds & DEPLOYER_KINDS and has_deployer_group) or kinds >= {"HelmRelease", "GitRepository"}:
+            yield Unread(Role.DEPLOYER, namespace, file)
+        elif kinds & {POD, CLAIM, *workload_kinds}:
+            yield Unread(Role.WORKLOAD, namespace, file)
+
+
+def scan_chart(chart: Path, namespace: str, reader: UnitReader) -> Iterator[Unread]:
+    """Yield what the templates of a chart and of its subcharts seem to hold. ``namespace`` is that of its release."""
+    for file in inside(chart, {*SUFFIXES, ".tpl"}, reader.settings.excludes):
+        if "templates" in file.relative_to(chart).parts:
+            yield from scan_template(file, with_release_namespace(Files.data(file), namespace))
+
+
+def scan_kustomizations(kustomizations: Sequence[Kustomization], reader: UnitReader) -> Iterator[Unread]:
+    """Yield what the local files of a kustomization hold, each in the namespace that Kustomize gives it."""
+    may_be_moved = any(kustomization.may_move_objects for kustomization in kustomizations)
+    inherited: dict[Path, set[str]] = {}
+    for kustomization in kustomizations:
+        # The namespace of an overlay wins over those of its bases.
+        own = text_at(kustomization.fields, "namespace")
+        namespaces = {name or own for name in inherited.get(kustomization.file.parent, [""])}
+        for folder in kustomization.includes:
+            inherited.setdefault(folder, set()).update(namespaces)
+
+        for item in _scan_own_files(kustomization, reader):
+            for namespace in namespaces:
+                yield item._replace(namespace=EVERYWHERE if may_be_moved else namespace or item.namespace)
+
+
+def _scan_own_files(kustomization: Kustomization, reader: UnitReader) -> Iterator[Unread]:
+    for file in kustomization.resources:
+        yield from _scan_file(file, reader)
+    for chart in kustomization.charts:
+        yield from scan_chart(chart, "", reader)
+
+    # A patch may set the amounts of an object that is remote.
+    patches = [str(kustomization.fields.get(key.casefold())) for key in PATCH_LISTS]
+    patches += (
+        Files.data(file).decode(errors="replace") for file in kustomization.other_files if file.name in str(patches)
+    )
+    if any(kind in text for text in patches for kind in LIMITING):
+        yield Unread(Role.CONSTRAINT, "", kustomization.file)
+    if any(map(_AMOUNTS.search, patches)):
+        yield Unread(Role.WORKLOAD, "", kustomization.file)
+
+
+def _scan_file(file: Path, reader: UnitReader) -> Iterator[Unread]:
+    data = Files.data(file)
+    if not documents_in(data):
+        yield from scan_template(file, data)
+        return
+    content = reader.read([Source(str(file), data)], namespace=EVERYWHERE)
+    for subject in (*content.subjects, *content.state.objects):
+        role = role_of(subject)
+        if role is not Role.WORKLOAD or subject in content.subjects:
+            namespace = "" if subject.namespace == EVERYWHERE else subject.namespace
+            yield Unread(role, namespace, file, subject if role is Role.DEPLOYER else None)
