@@ -65,11 +65,11 @@ def test_the_workloads_have_other_names_too(repository, app, limits, large):
     assert rejected_files(repository, files) == [app.format("dev")]
 
 
-def test_other_names_choose_the_rejection_but_prove_nothing(repository):
+def test_variants_of_an_object_get_the_limits_that_are_paired_with_them(repository):
     files = {"apps/test/a.yaml": deployment(), "apps/live/a.yaml": deployment()}
     text = words(repository(files | {"limits/test/a.yaml": SMALL, "limits/live/a.yaml": LARGE}))
     assert "✗ apps/test 1 rejected" in text
-    assert "✗ apps/live 1 not checked" in text
+    assert "✓ apps/live 1 admitted" in text
 
 
 def test_a_common_folder_applies_to_all(repository):
@@ -219,9 +219,9 @@ def test_each_region_has_its_own_environments(repository):
     assert {pod["place"]: pod["outcome"] for pod in pods} == {
         "eu/apps/dev/a.yaml:1": "rejected",
         "us/apps/prod/a.yaml:1": "rejected",
-        # Nothing proves that the regions are two clusters.
-        "eu/apps/prod/a.yaml:1": "not checked",
-        "us/apps/dev/a.yaml:1": "not checked",
+        # The limits of the other region are paired with another variant of the same Deployment.
+        "eu/apps/prod/a.yaml:1": "admitted",
+        "us/apps/dev/a.yaml:1": "admitted",
     }
 
 

@@ -3,7 +3,8 @@
 import pytest
 
 from tests.builders import manifest
-from tests.repositories.deployed_shops import SHOP, argo, chart, flux, outcomes, overlay, release, sized, web
+from tests.repositories.deployed_shops import SHOP, argo, chart, flux, limits, outcomes, overlay, release, sized, web
+from tests.repositories.flux_judge.judging import GIT
 from tests.repositories.flux_judge.layouts import dump
 from tests.rule_folders import house
 
@@ -85,6 +86,16 @@ def test_each_release_of_a_chart_has_its_own_values(repository):
     assert (ran.status, outcomes(ran)) == (0, ["admitted", "admitted"]), ran
 
 
+@pytest.mark.parametrize(("memory", "expected"), [("2Gi", ["admitted", "rejected"]), ("1Gi", ["admitted", "admitted"])])
+def test_a_release_gets_the_limits_of_its_environment(repository, memory, expected):
+    files = GIT | chart() | {"limits/dev/a.yaml": dump(limits(most="8Gi")), "limits/prod/a.yaml": dump(limits())}
+    for environment, size in (("dev", "4Gi"), ("prod", memory)):
+        files |= {f"{environment}/{name}": text for name, text in release(values={"memory": size}).items()}
+    ran = repository(files, "-o", "json")
+    assert outcomes(ran) == expected
+    assert ran.status == ("rejected" in expected)
+
+
 def test_a_default_may_be_replaced_from_a_config_map(repository):
     sources = {"substitute": {"other": "a"}, "substituteFrom": [{"kind": "ConfigMap", "name": "settings"}]}
     assert repository(SHOP | overlay("web", web("${MEMORY:=512Mi}")) | flux("web", postBuild=sources)).status == 1
@@ -110,6 +121,5 @@ JOB_CHART = chart() | {"charts/web/templates/web.yaml": JOB}
 )
 def test_a_job_inherits_labels_only_if_its_installer_adds_none(repository, tmp_path, files, status):
     rule = {"name": "team", "when": 'owner is present and owner.labels["team"] is absent', "deny": "name a team"}
-    git = {name: text for name, text in SHOP.items() if name.startswith(".git")}
-    ran = repository(git | files, "--rules", house(tmp_path / "rules", rule))
+    ran = repository(GIT | files, "--rules", house(tmp_path / "rules", rule))
     assert ran.status == status, ran

@@ -4,6 +4,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 import pytest
+import yaml
 
 from tests.repositories.deployed_shops import (
     REMOTE,
@@ -28,6 +29,10 @@ from tests.rule_folders import house
 WEB = GIT | {"web/all.yaml": dump(web())}
 FROM_CONFIG_MAP = [{"kind": "ConfigMap", "name": "values"}]
 UNKNOWN = {"fileParameters": [{"name": "text", "path": "text.txt"}]}
+SWITCHED_OFF = chart() | {
+    "charts/web/templates/web.yaml": f"{{{{ if .Values.on }}}}\n{dump(web('8Gi', ''))}{{{{ end }}}}"
+}
+SOPS = {"base/sops.yaml": dump(manifest("viaduct.ai/v1", "ksops", "keys", "", None) | {"files": ["keys.enc.yaml"]})}
 TENANT_TEMPLATE = WEB | {"limits/bounds.yaml": template(limits("tenant"))}
 
 
@@ -37,6 +42,23 @@ class Case(NamedTuple):
     files: dict[str, str]
     gap: str
     near_miss: dict[str, str]
+
+
+def targeting(name):
+    (patch,) = sized("512Mi")["patches"]
+    return {"patches": [patch | {"target": {"name": name}}]}
+
+
+def for_a_list(path, **source):
+    return for_all_clusters(path, {"list": {"elements": [{"name": "web"}]}}, **source)
+
+
+def for_all_clusters(path, generator=None, **source):
+    spec = {
+        "generators": [generator or {"clusters": {}}],
+        "template": yaml.safe_load(argo(path, **source)["apps/web.yaml"]),
+    }
+    return {"apps/web.yaml": dump(manifest("argoproj.io/v1alpha1", "ApplicationSet", "web", "argocd", spec))}
 
 
 def moving_the_template(path, files=None):
@@ -71,6 +93,11 @@ PLAIN = {
     ),
     "a workload is a template": Case(
         SHOP | {"web.yaml.j2": template(web())}, "web.yaml.j2", {"web.yaml.j2": template(web(namespace="blog"))}
+    ),
+    "a template has a list of two namespaces": Case(
+        WEB | {"all.yaml.j2": template({"kind": "List", "items": [web(namespace="blog"), limits()]})},
+        "all.yaml.j2",
+        {"all.yaml.j2": template({"kind": "List", "items": [web(namespace="blog")]})},
     ),
     "a deployer is a template": Case(
         SHOP | {"sync.yaml": template(flux_kustomization("web", "web", targetNamespace="blog"))},
@@ -137,6 +164,42 @@ RENDERED = {
         "apps/web.yaml",
         argo("web", kustomize={"images": ["web:2"]}),
     ),
+    "an unknown generator deploys a patch": Case(
+        SHOP | overlay("web", web()) | for_all_clusters("web", kustomize=sized("8Gi")),
+        "apps/web.yaml",
+        for_all_clusters("web"),
+    ),
+    "a setting may replace the destination": Case(
+        SHOP | chart() | argo("charts/web", "blog", helm={"namespace": "shop"}),
+        "apps/web.yaml",
+        argo("charts/web", "blog", helm=UNKNOWN),
+    ),
+    "unknown values may switch a workload on": Case(
+        SHOP | SWITCHED_OFF | release(valuesFrom=FROM_CONFIG_MAP), "apps/web.yaml", release()
+    ),
+    "a declared chart has other values than its HelmRelease": Case(
+        SHOP | chart() | release(values={"memory": "8Gi"}) | {"podlaw.yaml": "units: [{paths: [charts/web]}]"},
+        "apps/web.yaml",
+        release(),
+    ),
+    "a generator decrypts a LimitRange": Case(
+        WEB | overlay("base", generators=["sops.yaml"]) | SOPS | {"base/keys.enc.yaml": dump(limits(most="ENC[a]"))},
+        "base/kustomization.yaml",
+        {"base/keys.enc.yaml": dump(manifest("v1", "Secret", "keys", "shop", None))},
+    ),
+    "the target of a patch has a function": Case(
+        SHOP | overlay("web", web()) | for_a_list("web", kustomize=targeting("{{ .name | lower }}")),
+        "apps/web.yaml",
+        for_a_list("web", kustomize=targeting("{{ .name }}")),
+    ),
+    "the values of a HelmRelease have a variable": Case(
+        SHOP | chart("{{ .Values.size | int }}Mi") | release(values={"size": "${SIZE}"}),
+        "apps/web.yaml",
+        release(values={"size": "512"}),
+    ),
+    "Flux ignores a template": Case(
+        SHOP | chart() | release() | {".sourceignore": "templates/"}, "apps/web.yaml", {".sourceignore": "docs/"}
+    ),
     "Flux ignores a manifest": Case(
         SHOP | WEB | flux("web") | {".sourceignore": "/*\n!/apps/"},
         "apps/web.yaml",
@@ -170,7 +233,7 @@ def test_the_printed_line_settles_a_gap(repository, case):
     lines = repository(case.files).out.splitlines()
     (line,) = (line.strip() for line in lines if line.startswith(("    exclude: ", "    ignore: ")))
     for command in ("evaluate", "audit"):
-        ran = repository({"podlaw.yaml": line}, command=command)
+        ran = repository({"podlaw.yaml": f"{case.files.get('podlaw.yaml', '')}\n{line}"}, command=command)
         assert ran.status == 0, ran
 
 
@@ -241,10 +304,21 @@ def test_a_remote_entry_stays_out_of_a_base_behind_a_link(repository, tmp_path):
     assert outcomes(repository(SHOP | files, "-o", "json")) == ["rejected"]
 
 
+@pytest.mark.renderers
+def test_an_absolute_entry_is_not_built_otherwise_than_it_was_scanned(repository, tmp_path):
+    (tmp_path / "outside.yaml").write_text(dump(web(name="outside")))
+    files = overlay("web", resources=[f"{Path.cwd()}/link/../other"], secretGenerator=[{"name": "a", "envs": [".env"]}])
+    files |= overlay("deep/other") | {
+        "deep/down/a.txt": "",
+        "other/kustomization.yaml": "resources: [../../outside.yaml]",
+    }
+    Path("link").symlink_to("deep/down")
+    assert not outcomes(repository(SHOP | files, "-o", "json"), "Deployment outside")
+
+
 # Files that decide nothing
 
 SECRET = {"secretGenerator": [{"name": "keys", "envs": ["private/.env"]}]}
-SOPS = {"base/sops.yaml": dump(manifest("viaduct.ai/v1", "ksops", "keys", "", None) | {"files": ["keys.enc.yaml"]})}
 
 
 @pytest.mark.renderers
@@ -300,6 +374,12 @@ def test_a_skipped_patch_leaves_no_tick(repository, fields, outcome):
     assert ran.status == (outcome != "admitted")
 
 
+@pytest.mark.parametrize("deployer", [argo("web", kustomize=sized("8Gi")), flux("web", **sized("8Gi"))])
+def test_a_skipped_patch_of_a_deployer_leaves_no_tick(repository, deployer):
+    ran = repository(SHOP | overlay("web", web()) | deployer, "--no-render", "-o", "json")
+    assert (ran.status, outcomes(ran)) == (1, ["not checked"])
+
+
 @pytest.mark.parametrize(
     ("files", "cause"),
     [
@@ -328,3 +408,9 @@ def test_limits_that_are_paired_with_one_variant_do_not_reach_the_other(reposito
     assert repository(files).status == 0
     assert repository(overlay(f"web/{second}", web("2Gi"))).status == 1
     assert repository(overlay(f"web/{second}", web(name="api"))).status == 1  # they are no variants
+
+
+@pytest.mark.renderers
+def test_limits_still_reach_a_variant_that_has_their_name_too(repository):
+    files = overlay("web/prod-eu", web("2Gi")) | overlay("web/prod", web()) | overlay("limits/prod", limits())
+    assert repository(files).status == 1

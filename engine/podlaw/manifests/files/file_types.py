@@ -88,12 +88,12 @@ class UnreadableFile:
         """Yield the kinds that each document mentions, with each namespace that it may have; "" if it names none."""
         for document in self._text.split("\n---"):
             kinds = set(_KIND.findall(document)) | ({POD} if "containers:" in document else set())
-            metadata, _, _ = document.partition("spec") if POD in kinds else (document, "", "")
             if file.lower().endswith(_PROGRAM_SUFFIXES):  # a program can set the namespace anywhere
                 yield kinds, EVERYWHERE
-            elif names := _NAMESPACE.findall(metadata):
-                yield from ((kinds, name or EVERYWHERE) for name in names)
-            else:
+                continue
+            yield from ((kinds, name or EVERYWHERE) for name in _NAMESPACE.findall(document))
+            # A key `namespace` in the spec of a workload is that of something else.
+            if not _NAMESPACE.search(document.partition("spec")[0] if POD in kinds else document):
                 yield kinds, ""
 
     def is_template(self, error_line: int) -> bool:

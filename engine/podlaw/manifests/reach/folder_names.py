@@ -59,7 +59,7 @@ def closeness(path: str, other: str, *, counts_words: bool = False) -> int:
 
     :param counts_words: also count the parts of names, so that ``web-prod`` belongs with ``api-production``.
     """
-    names_in = _words if counts_words else _folder_names
+    names_in = words_in if counts_words else _folder_names
     return len(names_in(path) & names_in(other))
 
 
@@ -67,5 +67,6 @@ def _folder_names(path: str) -> set[str]:
     return set(without_synonyms(path).split("/"))
 
 
-def _words(path: str) -> set[str]:
+def words_in(path: str) -> set[str]:
+    """Return the names in a path, and their parts."""
     return {word for name in split_path(path) for word in (name, *_BETWEEN_WORDS.split(name))}

@@ -6,32 +6,32 @@ that a rejection shows, but no workload of that chart counts as admitted. The ga
 
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
-from dataclasses import replace
 from functools import cache
 from itertools import chain
 from pathlib import Path
 
 from podlaw.manifests.objects.delivery import Omission
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE
-from podlaw.manifests.problems.notices import UNAPPLIED_PATCH
+from podlaw.manifests.problems.notices import UNAPPLIED_PATCH, Notice
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import Subject
 from podlaw.repositories.delivery.deployed import Deployed, unapplied_settings
 from podlaw.repositories.delivery.patched_children import may_change_deployment, may_move, may_patch
 from podlaw.repositories.deployers.gitops import (
     BOOTSTRAP_SOURCE,
+    MOVING_SETTINGS,
     Content,
     DeployedFolder,
     is_deployer,
     may_change_amounts,
 )
 from podlaw.repositories.deployers.helm_releases import find_releases
-from podlaw.repositories.deployers.settings_in_files import has_other_values
+from podlaw.repositories.deployers.settings_in_files import has_other_values, release_settings
 from podlaw.repositories.deployers.target_namespaces import may_lack_namespace
 from podlaw.repositories.dividing.gaps import note_gap, withdraw_admission
 from podlaw.repositories.dividing.planning import Planner
 from podlaw.repositories.dividing.units import UnitReader
-from podlaw.repositories.dividing.unread_objects import Role, Unread, role_of, scan_kustomizations
+from podlaw.repositories.dividing.unread_objects import Role, Unread, role_of, scan_chart, scan_kustomizations
 from podlaw.repositories.inputs.files import is_within, real
 from podlaw.repositories.inputs.sources import STANDARD_INPUT
 
@@ -68,17 +68,20 @@ class DeployerGaps:
         return files
 
     def _note(self, unit: Documents, deployer: Subject, unread: Sequence[Unread]) -> None:
-        targets, text = self._targets[id(deployer)], ""
-        clusters = {target.cluster for target in targets}
-        if not is_deployer(deployer):  # a HelmRelease
-            settings = ", ".join(unapplied_settings(targets[0], contents=())) or "its values to this chart"
-            text, clusters = f"podlaw does not apply {settings}: pipe `helm template` to `-f -`", set()
+        targets = self._targets[id(deployer)]
+        notice = next((item for item in unit.unchecked if item.title == deployer.title and item.gap is None), None)
+        unit.unchecked = [item for item in unit.unchecked if item is not notice]
 
-        for position, notice in enumerate(unit.unchecked):
-            if notice.title == deployer.title and notice.gap is None:
-                named = unit.unchecked[position] = replace(notice, name=UNAPPLIED_PATCH, text=text or notice.text)
-                note_gap(unit, named, unread, clusters=clusters)
-                return
+        if notice and is_deployer(deployer):
+            text, clusters = notice.text, {target.cluster for target in targets}
+        else:
+            settings = ", ".join(unapplied_settings(targets[0], self._list_contents(targets[0]))) or "its values"
+            text, clusters = f"podlaw does not apply {settings}: pipe `helm template` to `-f -`", set()
+        notice = Notice(
+            deployer.title, text, deployer.file, deployer.line, name=UNAPPLIED_PATCH, identity=deployer.identity
+        )
+        unit.unchecked.append(notice)
+        note_gap(unit, notice, unread, clusters=clusters)
 
     def _is_own(self, target: DeployedFolder) -> bool:
         return self._deployed.may_be_from_checkout(target) or target.source_name == BOOTSTRAP_SOURCE
@@ -96,17 +99,25 @@ class DeployerGaps:
         cause = f"podlaw does not apply {', '.join(settings) or 'its values'}"
         for content in contents:
             subjects = [item for item in _list_relevant(content) if not only_patches or self._may_patch(target, item)]
-            if not lacks_values or content.unit.name not in self._planner.declared_names:
+            if not lacks_values or not self._is_deployed_as_read(content):
                 withdraw_admission(content.unit, subjects, f"{deployer.title} may change it: {cause}")
             yield from self._describe(subjects, content, target, deployer.title)
 
-        if "components" in settings or (has_failed and not contents):  # no unit has their objects
+        # No unit has the objects that only other values switch on, or that only a build would show.
+        scanned: list[Unread] = []
+        if any(content.is_chart for content in contents):
+            scanned += scan_chart(target.folder, release_settings(target).namespace, self._reader)
+        elif "components" in settings or (has_failed and not contents):
             components = target.overlay.fields.get("components", ())
             kustomizations = self._planner.discovery.kustomizations.as_flux_builds(target.folder, components)
-            scanned = list(scan_kustomizations(kustomizations, self._reader))
-            yield from (
-                item._replace(namespace=_move(item.namespace, target)) for item in self._follow(scanned, deployer.title)
-            )
+            scanned += scan_kustomizations(kustomizations, self._reader)
+        for item in self._follow(scanned, deployer.title):
+            yield item._replace(namespace=_move(item.namespace, target))
+
+    def _is_deployed_as_read(self, chart: Content) -> bool:
+        """Whether another deployer gives a chart the values that it was rendered with."""
+        targets = (target for target in chain.from_iterable(self._targets.values()) if target.folder == chart.path)
+        return any(not has_other_values(chart.settings, target) for target in targets)
 
     def _may_patch(self, target: DeployedFolder, subject: Subject) -> bool:
         """Whether the patches of a target may change an object, or what a Flux Kustomization deploys."""
@@ -117,8 +128,15 @@ class DeployerGaps:
         return may_change_deployment(target.overlay, subject, kinds)
 
     def _list_contents(self, target: DeployedFolder) -> list[Content]:
-        """Return what was read of a target. Flux renders the chart of a HelmRelease, but none in a folder."""
-        return self._deployed.read_contents(target._replace(is_flux=False) if target.release else target)
+        """Return what was read of a target; with ``--no-render``, that includes the files of its kustomizations."""
+        # Flux renders the chart of a HelmRelease, but none in a folder.
+        as_read = target._replace(is_flux=False) if target.release else target
+        contents = self._deployed.read_contents(as_read)
+        if not self._reader.settings.render:
+            kustomizations = self._planner.discovery.kustomizations.closure(self._deployed.list_target(as_read))
+            files = (file for kustomization in kustomizations for file in kustomization.resources)
+            contents += (content for file in files for content in self._deployed.contents.get(file, ()))
+        return contents
 
     def _describe(
         self, subjects: Sequence[Subject], content: Content, target: DeployedFolder, gap: str
@@ -190,6 +208,8 @@ def _list_relevant(content: Content) -> list[Subject]:
 
 def _move(written: str, target: DeployedFolder) -> str:
     """Return the namespace that a target gives to an object; "" if neither names one."""
+    if MOVING_SETTINGS.intersection(target.unapplied):
+        return EVERYWHERE
     if not target.namespace or (written and not target.moves_all):
         return written
     return EVERYWHERE if "{{" in target.namespace else target.namespace

@@ -46,7 +46,9 @@ def has_plain_names(target: DeployedFolder) -> bool:
 
 
 def list_unknown_values(target: DeployedFolder) -> Iterator[str]:
-    """Yield a phrase if the deployer may find a values file that podlaw does not."""
+    """Yield a phrase for each way in which the deployer may have values that podlaw lacks."""
+    if target.is_flux and target.inline and "${" in target.inline.text:
+        yield "the variables in its values"
     missing = [name for name in target.values if not _find_values_file(target, name)]
     if missing and (not target.skips_missing_values or any(map(_NO_PLAIN_PATH.search, missing))):
         yield f"{'valuesFiles' if target.is_flux else 'helm.valueFiles'} that are not in this checkout"

@@ -56,7 +56,7 @@ def scan_template(file: Path, data: bytes) -> Iterator[Unread]:
     for kinds, namespace in UnreadableFile(data, table).list_objects(str(file)):
         if kinds & set(LIMITING):
             yield Unread(Role.CONSTRAINT, namespace, file)
-        elif (kinds & DEPLOYER_KINDS and has_deployer_group) or kinds >= {"HelmRelease", "GitRepository"}:
+        if (kinds & DEPLOYER_KINDS and has_deployer_group) or kinds >= {"HelmRelease", "GitRepository"}:
             yield Unread(Role.DEPLOYER, namespace, file)
         elif kinds & {POD, CLAIM, *workload_kinds}:
             yield Unread(Role.WORKLOAD, namespace, file)
@@ -90,6 +90,8 @@ def _scan_own_files(kustomization: Kustomization, reader: UnitReader) -> Iterato
         yield from _scan_file(file, reader)
     for chart in kustomization.charts:
         yield from scan_chart(chart, "", reader)
+    for file in kustomization.other_files if kustomization.has_plugin else ():
+        yield from scan_template(file, Files.data(file))
 
     # A patch may set the amounts of an object that is remote.
     patches = [str(kustomization.fields.get(key.casefold())) for key in PATCH_LISTS]

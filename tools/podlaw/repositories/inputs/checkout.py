@@ -45,7 +45,7 @@ def is_checkout_of(top: Path, url: str, revision: str) -> bool:
 def is_other_repository(top: Path, url: str) -> bool:
     """Whether a working tree has remotes, and a URL is known to be none of them."""
     addresses = remotes(top).values()
-    return bool(url and addresses) and address(url) not in addresses
+    return bool(url and addresses) and "{{" not in url and address(url) not in addresses
 
 
 def remotes(top: Path) -> dict[str, str]:

@@ -18,7 +18,9 @@ from pathlib import Path
 from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.decoding.decoder import encode
+from podlaw.manifests.files.file_types import UnreadableFile
 from podlaw.manifests.json_path import items_at, text_at
+from podlaw.manifests.objects.kinds import shipped_kinds
 from podlaw.repositories.inputs.files import Files, documents_in, mentions, real
 from podlaw.repositories.inputs.programs import RenderError
 from podlaw.repositories.renderers.kustomizations import (
@@ -55,7 +57,7 @@ def find_local_part(written: Sequence[Kustomization], scanner: Kustomizations, *
         fields = dict(kustomization.fields)
         for key, entry, error in _list_unavailable(kustomization, scanner, allow_remote=allow_remote):
             fields[key] = [other for other in fields[key] if other is not entry]
-            is_secret = key == "generators" and _generates_secrets(kustomization, entry)
+            is_secret = key == "generators" and _generates_secrets(scanner.with_fields(kustomization, {key: [entry]}))
             (harmless if is_secret and not may_copy_values() else others).append(error)
         kept.append(fields)
     left_out = max(others or harmless, key=lambda error: error.is_error, default=None)
@@ -89,16 +91,20 @@ def _list_unavailable(
                 yield key, entry, RenderError(HAS_REMOTE_RESOURCES)
             elif not all(map(os.path.isdir, alone.charts)) and not allow_remote:
                 yield key, entry, RenderError(HAS_REMOTE_CHARTS)
-            elif not all(map(os.path.exists, alone.resources)):
+            elif not all(map(os.path.exists, alone.resources)) and not kustomization.is_template:
                 detail = f"{os.path.relpath(kustomization.file)} names {entry!s:.100}, which does not exist"
                 yield key, entry, RenderError(FAILS, detail, is_error=True)
 
 
-def _generates_secrets(kustomization: Kustomization, generator: Any) -> bool:
-    """Whether the kind of a generator, which is a file or inline text, says so."""
-    text = str(generator)
-    documents = documents_in(Files.data(kustomization.file.parent / text) or text.encode(errors="replace"))
-    return bool(documents) and all(_SECRET_KIND.search(text_at(document.value, "kind")) for document in documents)
+def _generates_secrets(kustomization: Kustomization) -> bool:
+    """Whether the kind of its only generator says so, and the encrypted files show no kind that podlaw evaluates."""
+    (generator,) = map(str, kustomization.fields["generators"])
+    documents = documents_in(Files.data(kustomization.file.parent / generator) or generator.encode(errors="replace"))
+    if not documents or not all(_SECRET_KIND.search(text_at(document.value, "kind")) for document in documents):
+        return False
+    return not any(
+        UnreadableFile(Files.data(file), shipped_kinds()).has_known_kind for file in kustomization.other_files
+    )
 
 
 def _may_copy_values(kustomization: Kustomization) -> bool:
@@ -121,7 +127,9 @@ def _with_direct_paths(fields: dict[str, Any], folder: Path) -> dict[str, Any]:
     """Return fields that include others without links or detours. These would lead back to the unedited files."""
 
     def shorten(entry: Any) -> Any:
-        path = real(folder / os.path.normpath(entry)) if isinstance(entry, str) else None
-        return f"./{os.path.relpath(path, folder)}" if path and os.path.lexists(path) else entry
+        if not isinstance(entry, str) or entry.startswith("/"):  # Kustomize includes no folder by an absolute path
+            return entry
+        path = real(folder / os.path.normpath(entry))
+        return f"./{os.path.relpath(path, folder)}" if os.path.lexists(path) else entry
 
     return fields | {key: list(map(shorten, entries)) for key in INCLUDING_FIELDS if (entries := items_at(fields, key))}
