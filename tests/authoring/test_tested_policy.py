@@ -59,3 +59,16 @@ def test_a_new_test_does_not_get_the_rules_that_were_compiled_for_an_earlier_one
     assert podlaw("rules", "test", tmp_path).status == 0
     write_test(tmp_path, {"given": LARGE | {"limitRange": {"max": {"memory": "1Gi"}}}, "expect": {"allowed": True}})
     assert podlaw("rules", "test", tmp_path).status == 1
+
+
+@pytest.mark.parametrize(
+    ("quotas", "expect", "totals"),
+    [
+        ([NEW_QUOTA], {"outcome": "not checked"}, "1 passed, 0 failed; 1 not checked"),
+        ([NEW_QUOTA], {"allowed": True}, "0 passed, 1 failed; 1 not checked"),
+        ([], {"allowed": True}, "1 passed, 0 failed"),
+    ],
+)
+def test_the_totals_count_what_is_not_checked(podlaw, tmp_path, quotas, expect, totals):
+    write_test(tmp_path, {"given": LARGE | {"resourceQuotas": quotas}, "expect": expect})
+    assert podlaw("rules", "test", tmp_path).out.splitlines()[-1] == totals
