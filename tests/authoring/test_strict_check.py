@@ -71,3 +71,11 @@ def test_a_full_copy_of_the_rules_fails_if_podlaw_has_newer_ones(podlaw, tmp_pat
     ran = podlaw("rules", "check", tmp_path / "rules", "--strict")
     assert "podlaw has newer ones: limit-range" in ran.out
     assert ran.status == 1
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("resource", "expected"), [("pids", (0, 0)), ("pidz", (0, 1))], ids=["as copied", "misspelt"])
+def test_a_text_of_the_original_rule_gets_no_hint(podlaw, tmp_path, resource, expected):
+    podlaw("rules", "copy", "resource-requirements", tmp_path)
+    edit(tmp_path / "resource-requirements.yaml", '= "pids"\n', f'in ["pids", "{resource}"]\n')
+    assert statuses(podlaw, tmp_path) == expected

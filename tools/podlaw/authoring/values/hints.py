@@ -20,6 +20,7 @@ from podlaw.authoring.values.sets import ValueSets
 from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.units import is_sensible
 from podlaw.engine.compiler import Lowered, lower_needed, lower_policy
+from podlaw.engine.copies.comparison import list_copies
 from podlaw.engine.errors import Problem
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.expression_tree import Tree, expressions, list_nodes
@@ -81,11 +82,13 @@ def hints_in(lowered: Lowered) -> Iterator[Problem]:
     written = (*((rule.rule, rule.rule_set.explain) for rule in rules), *definitions)
     hints += fallback_hints(expressions(written, Tree))
     nodes = list_nodes(written)
+    copied = {(copy.file, node.word) for copy in list_copies(tree) for node in list_nodes(tuple(copy.originals))}
     for uses in all_uses:
         expected = list(_list_expectations(uses, sets, tree))
         kinds = [text for text, value_set in expected if value_set.name == sets.owner_kinds.name]
         hints += owner_kind_hints(kinds, nodes, lowered.checker.tables)
-        hints += _check_set_members(expected, sets)
+        own = [(text, value_set) for text, value_set in expected if (text.place.file, text.text) not in copied]
+        hints += _check_set_members(own, sets)
         hints += _check_choices(uses)
         hints += _check_units(uses, sets, tree)
     yield from (hint for hint in hints if tree.is_own(hint.file))
