@@ -253,3 +253,108 @@ def test_all_files_of_a_unit_are_one_export(podlaw, tmp_path, command, files, st
         export(tmp_path / name, *objects)
     ran = podlaw(command, "-f", tmp_path)
     assert ran.status == status, ran
+
+
+def write(folder, layout, objects):
+    """Return the files of an export: one List, one file of documents, or a file for each object."""
+    if layout == "list":
+        return [export(folder / "all.json", *objects)]
+    if layout == "documents":
+        return [save(folder / "all.yaml", *objects)]
+    return [save(folder / f"{number}.yaml", item) for number, item in enumerate(objects)]
+
+
+def owned_by(owner, item, **metadata):
+    reference = {key: owner[key] for key in ("apiVersion", "kind")} | {"controller": True}
+    reference |= {key: owner["metadata"][key] for key in ("name", "uid")}
+    return item | {"metadata": item["metadata"] | {"ownerReferences": [reference], **metadata}}
+
+
+def revision(number, memory, replicas):
+    value = web(memory, replicas, kind="ReplicaSet", status={"replicas": replicas})
+    annotations = {"deployment.kubernetes.io/revision": str(number)}
+    return owned_by(web(memory), value, name=f"web-{number}", uid=str(number), annotations=annotations)
+
+
+def job_spec(memory):
+    return {"template": {"spec": {"restartPolicy": "Never", "containers": [sized(memory)]}}}
+
+
+def cron_job(memory):
+    spec = {"schedule": "0 * * * *", "jobTemplate": {"spec": job_spec(memory)}}
+    return from_cluster("a", manifest("CronJob", "report", spec=spec) | {"apiVersion": "batch/v1"})[0]
+
+
+def run_of(owner, status):
+    value = manifest("Job", "report-1", spec=job_spec("256Mi"), status=status) | {"apiVersion": "batch/v1"}
+    return owned_by(owner, value, uid="run")
+
+
+FIXED, FIXED_CRON_JOB = web("200Mi", status={"replicas": 3}), cron_job("200Mi")
+COMPLETE = {"succeeded": 1, "conditions": [{"type": "Complete", "status": "True"}]}
+SUSPENDED = changed(run_of(FIXED_CRON_JOB, {}), ("spec", "suspend"), True)
+
+
+@BOTH
+@pytest.mark.parametrize("layout", ["list", "documents", "files"])
+@pytest.mark.parametrize(
+    ("objects", "status"),
+    [
+        pytest.param([FIXED, *running(phase="Succeeded")], 0, id="finished Pods"),
+        pytest.param([FIXED, *running(phase="Failed")], 0, id="failed Pods"),
+        pytest.param([FIXED, *running()], 1, id="running Pods"),
+        pytest.param([revision(1, "256Mi", 0), revision(2, "200Mi", 3)], 0, id="an old revision"),
+        pytest.param([revision(2, "200Mi", 3), revision(1, "256Mi", 0)], 0, id="it comes last"),
+        pytest.param([FIXED, revision(1, "256Mi", 0)], 0, id="it has only its Deployment"),
+        pytest.param([FIXED, revision(1, "256Mi", 1), revision(2, "200Mi", 2)], 1, id="it has a Pod"),
+        pytest.param([revision(1, "200Mi", 0), revision(2, "256Mi", 0)], 1, id="the newest revision"),
+        pytest.param([revision(2, "256Mi", 0)] * 2, 1, id="it was exported twice"),
+        pytest.param([FIXED_CRON_JOB, run_of(FIXED_CRON_JOB, COMPLETE)], 0, id="a past run"),
+        pytest.param([FIXED_CRON_JOB, run_of(FIXED_CRON_JOB, {"active": 1})], 1, id="a present run"),
+        pytest.param([FIXED_CRON_JOB, SUSPENDED], 1, id="a suspended run"),
+        pytest.param([run_of(FIXED_CRON_JOB, COMPLETE)], 1, id="only the run shows the template"),
+        pytest.param([cron_job("256Mi"), run_of(FIXED_CRON_JOB, COMPLETE)], 1, id="the next run"),
+    ],
+)
+def test_only_what_is_created_again_can_fail(podlaw, tmp_path, command, layout, objects, status):  # noqa: PLR0913, PLR0917
+    ran = podlaw(command, "-f", *write(tmp_path, layout, [limit_range(max={"memory": "200Mi"}), *objects]))
+    assert ran.status == status, ran
+
+
+@pytest.mark.parametrize("layout", ["list", "documents", "files"])
+def test_an_old_revision_is_skipped_in_every_layout(podlaw, tmp_path, layout):
+    objects = [limit_range(max={"memory": "200Mi"}), FIXED, revision(1, "256Mi", 0), revision(2, "200Mi", 3)]
+    ran = podlaw("evaluate", "-f", *write(tmp_path, layout, objects), "-o", "json")
+    assert json.loads(ran.out)["outcome"] == "admitted"
+
+
+def test_an_evicted_pod_above_a_maximum_keeps_its_explanation_and_gets_no_tick(podlaw, tmp_path):
+    evicted = {"phase": "Failed", "reason": "Evicted", "message": "The node was low on resource: memory."}
+    objects = [limit_range(max={"memory": "200Mi"}), running(count=1)[0] | {"status": evicted}]
+    ran = podlaw("evaluate", "-f", export(tmp_path / "all.json", *objects))
+    assert (ran.status, "✓" in ran.out) == (0, False), ran
+    assert "status says Evicted" in screen(ran)
+    assert "allows at most 200Mi" in screen(ran)
+
+
+@BOTH
+@pytest.mark.parametrize(
+    ("owner", "status"),
+    [
+        pytest.param(REPLICA_SET, 0, id="a ReplicaSet has replaced it already"),
+        pytest.param({"apiVersion": "apps/v1", "kind": "StatefulSet", "name": "db"}, 1, id="a StatefulSet waits"),
+    ],
+)
+def test_a_pod_that_is_being_deleted(podlaw, tmp_path, command, owner, status):
+    *pods, last = running(owner, is_defaulted=True)
+    leaving = changed(last, ("metadata", "deletionTimestamp"), "2027-01-01T00:00:00Z")
+    ran = podlaw(command, "-f", export(tmp_path / "all.json", defaults("1Gi"), budget("2Gi"), *pods, leaving))
+    assert ran.status == status, ran.out
+
+
+@BOTH
+@pytest.mark.parametrize("constraints", [[defaults("1Gi")], [budget("2Gi")], []], ids=["LimitRange", "quota", "none"])
+def test_an_unknown_object_without_a_namespace_may_create_pods_anywhere(podlaw, tmp_path, command, constraints):
+    fleet = {"apiVersion": "example.com/v1", "kind": "Fleet", "metadata": {"name": "all", "uid": "1"}}
+    ran = podlaw(command, "-f", export(tmp_path / "all.json", *constraints, *running(), fleet))
+    assert (ran.status, screen(ran).count("may create Pods")) == (0, len(constraints)), ran.out

@@ -20,7 +20,7 @@ _LISTS = ("pods", "persistentVolumeClaims", "limitRanges", "resourceQuotas", "ot
 DIFFERENCES = {
     "namespaces/injection.yaml": {"default/orders": "an audit reports a missing sidecar as a warning about namespaces"},
 }
-"""The objects of each situation whose outcome differs, with the reason. See also `test_an_intended_difference`."""
+"""The objects of each situation whose outcome differs, with the reason."""
 
 
 def name_of(title):
@@ -109,7 +109,7 @@ def test_the_exit_status(podlaw, tmp_path, objects, status):
 
 
 OWNER = {"apiVersion": "apps/v1", "kind": "Deployment", "name": "web", "uid": "2", "controller": True}
-INTENDED = {
+PAST = {
     "nothing replaces a finished Pod": [BOUNDS, stored(pod(LARGE)) | {"status": {"phase": "Succeeded"}}],
     "the template of its Deployment has replaced that of a ReplicaSet without Pods": [
         BOUNDS,
@@ -117,13 +117,13 @@ INTENDED = {
         changed(deployment(LARGE, replicas=0), ("metadata", "ownerReferences"), [OWNER]) | {"kind": "ReplicaSet"},
     ],
 }
-"""The inputs for which only `evaluate` fails, by the reason."""
+"""The inputs above a maximum that fail neither command, by the reason."""
 
 
-@pytest.mark.parametrize("reason", INTENDED)
-def test_an_intended_difference(podlaw, tmp_path, reason):
-    file = save(tmp_path / "all.yaml", *INTENDED[reason])
-    assert (podlaw("evaluate", "-f", file).status, podlaw("audit", "-f", file).status) == (1, 0)
+@pytest.mark.parametrize("reason", PAST)
+def test_the_past_fails_neither_command(podlaw, tmp_path, reason):
+    file = save(tmp_path / "all.yaml", *PAST[reason])
+    assert (podlaw("evaluate", "-f", file).status, podlaw("audit", "-f", file).status) == (0, 0)
 
 
 def test_a_harmless_constraint_without_a_namespace_passes(podlaw, tmp_path):

@@ -11,7 +11,7 @@ here the Pod template, the LimitRange and the quota, gets an answer, which passe
 5. :mod:`double_counting` and :mod:`constraint_trials` deal with what files alone cannot show about the cluster.
 6. :mod:`statuses` adds what the status of an exported object reports.
 7. :mod:`unknown_creators` adds the objects whose Pods are unknown.
-8. :mod:`failures` marks the doubts that fail the run.
+8. :mod:`failures` marks the doubts that fail the run, and :mod:`past_objects` exempts what has ended.
 
 :mod:`verdict` then derives the verdict on the whole set from these answers.
 """
@@ -30,6 +30,7 @@ from podlaw.workloads.double_counting import with_double_counting_notes
 from podlaw.workloads.failures import mark_failures
 from podlaw.workloads.namespace_answers import with_namespaces
 from podlaw.workloads.owned_pods import count_owned_pods
+from podlaw.workloads.past_objects import without_past_failures
 from podlaw.workloads.placing.placement import with_nodes
 from podlaw.workloads.replacements import is_running, with_replacements
 from podlaw.workloads.single_objects import single_answers
@@ -97,7 +98,7 @@ def answers(  # noqa: PLR0913 - the options are named
         return is_unread or client.has_rejecting_house_rules()
 
     note_unknown_creators(documents, has_other_limits)
-    return mark_failures(reported, documents, client.has_rejecting_house_rules)
+    return list(without_past_failures(mark_failures(reported, documents, client.has_rejecting_house_rules)))
 
 
 def _with_running_pods(documents: Documents, wanted: pb.EvaluateRequest, ask: Ask) -> Documents:

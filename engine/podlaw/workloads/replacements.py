@@ -17,6 +17,7 @@ from podlaw.manifests.objects.stored_pods import (
     as_replaced,
     has_finished,
     is_existing_pod,
+    is_replaced_already,
     may_have_been_resized,
     without_class_values,
 )
@@ -95,7 +96,8 @@ class Replacements:
 
         by_pod = self._unit.state.used_by_replacements.setdefault(pod.namespace, {})
         workload = workload_title(pod.value, POD, pod.namespace)
-        by_pod[workload, pod.name] = read_quota_usage(answer.verdict or pb.Verdict())
+        if not is_replaced_already(pod.value):
+            by_pod[workload, pod.name] = read_quota_usage(answer.verdict or pb.Verdict())
         return answer
 
     def _remove_added(self, new: Subject, value: Any) -> Any:

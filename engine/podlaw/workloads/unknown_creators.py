@@ -1,12 +1,13 @@
 """Leaves an object of an unknown kind unchecked, if anything could reject the Pods that it may create."""
 
 from collections import Counter
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from functools import cache
 from typing import Final
 
 from podlaw.manifests.problems.notices import Notice
 from podlaw.manifests.units.contents import Documents
+from podlaw.manifests.units.state import ClusterState
 
 _MAY_CREATE_PODS: Final = (
     "its kind is unknown, and may create Pods. In a cluster, `podlaw why` checks them. "
@@ -14,12 +15,16 @@ _MAY_CREATE_PODS: Final = (
 )
 
 
-def note_unknown_creators(documents: Documents, has_other_limits: Callable[[str], bool]) -> None:
+def note_unknown_creators(
+    documents: Documents, has_other_limits: Callable[[str], bool], others: Sequence[ClusterState] = ()
+) -> None:
     """Move such objects from ``skipped`` to ``unchecked``.
 
     ``has_other_limits`` says whether more than the constraints in the input, such as a house rule, limits a namespace.
+    ``others`` has the constraints of the input that the documents lack.
     """
-    states = [unit.state for unit in documents.units]  # a unit without workloads has not got those of the others
+    # A unit without workloads has not got the constraints of the others.
+    states = [*(unit.state for unit in documents.units), *others]
 
     @cache
     def is_limited(namespace: str, *, is_guess: bool) -> bool:

@@ -12,7 +12,7 @@ from podlaw.engine.cache import no_garbage
 from podlaw.manifests.decoding.decoder import DuplicateKey, ManifestError
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.objects.names import workload_name, workload_title
-from podlaw.manifests.objects.stored_pods import is_existing_pod, reports_trouble
+from podlaw.manifests.objects.stored_pods import is_existing_pod, is_replaced_already, reports_trouble
 from podlaw.manifests.problems.misspellings import DUPLICATE_KEY
 from podlaw.manifests.units.subjects import POD
 from podlaw.server.decision_gaps import Gap
@@ -87,8 +87,8 @@ class _Counting:
         result = self._answers.about(created, self._part.cluster)
         if result.error:
             self.tally[RowKind.ERROR, place, in_cluster(created.workload, self._part.cluster), result.error] += 1
-        if result.quota_usage:  # by name, because two files can have the same Pod
-            pod = self._part.cluster, created.namespace, created.workload, name
+        if result.quota_usage and not is_replaced_already(created.value):
+            pod = self._part.cluster, created.namespace, created.workload, name  # two files can have the same Pod
             self.tally[RowKind.REPLACED, *pod, *result.quota_usage] = 1
         self._waiting[result] += 1
         if len(self._waiting) >= _MAX_WAITING:

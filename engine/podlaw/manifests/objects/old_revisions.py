@@ -20,7 +20,8 @@ def find_old_revisions(items: Sequence[Any]) -> set[int]:
 
     old: set[int] = set()
     for positions in positions_by_owner.values():
-        *earlier, _ = sorted(positions, key=lambda position: _read_revision(items[position]))
+        latest = max(_read_revision(items[position]) for position in positions)
+        earlier = (position for position in positions if _read_revision(items[position]) < latest)
         old.update(position for position in earlier if _has_no_pods(items[position]))
     return old
 

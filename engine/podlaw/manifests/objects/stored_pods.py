@@ -10,7 +10,7 @@ from typing import Any, Final
 from podlaw.manifests.json_path import at, changed, items_at, text_at
 from podlaw.manifests.objects.names import controller_references
 from podlaw.manifests.objects.pod_groups import condition, has_ended
-from podlaw.manifests.units.subjects import POD, Subject, generated_name
+from podlaw.manifests.units.subjects import POD, REPLICA_SET, Subject, generated_name
 
 LAST_APPLIED: Final = "kubectl.kubernetes.io/last-applied-configuration"
 _SERVER_METADATA: Final = ("uid", "resourceVersion", "creationTimestamp", "managedFields", "generation")
@@ -63,6 +63,12 @@ def has_finished(subject: Subject) -> bool:
     if subject.owner is not None:
         return subject.owner.has_ended and is_stored(subject.owner.value)
     return has_ended(subject.value) and is_stored(subject.value)
+
+
+def is_replaced_already(pod: Any) -> bool:
+    """Whether a Pod is being deleted, and its controller does not wait for that before it creates the next."""
+    has_replica_set = any(owner.get("kind") == REPLICA_SET for owner in controller_references(pod))
+    return has_replica_set and bool(text_at(pod, "metadata", "deletionTimestamp"))
 
 
 def without_ephemeral_containers(pod: Any) -> Any:

@@ -9,7 +9,6 @@ from typing import Any, Final, NamedTuple
 from podlaw.manifests.files.kubelet_files import kubelet_kind
 from podlaw.manifests.json_path import ShapeError, text_at
 from podlaw.manifests.objects.kinds import Kinds
-from podlaw.manifests.objects.old_revisions import find_old_revisions
 from podlaw.manifests.objects.openshift import Templates, is_template
 from podlaw.manifests.objects.stored_pods import is_stored
 from podlaw.manifests.objects.unknown_kinds import describe_stray_objects
@@ -88,12 +87,8 @@ class Unpacker:
             self.object_count += len(content.items)  # known without reading them
             return
 
-        old_revisions = set() if place.source.is_live else find_old_revisions(content.items)
         for index, item in enumerate(content.items):
-            if index in old_revisions:
-                yield ReadResult(skipped=item["kind"])
-            else:
-                yield from self.unpack(item, place.item(index), content.kind)
+            yield from self.unpack(item, place.item(index), content.kind)
 
     def _unpack_template(
         self, template: dict[str, Any], place: Place, kind: str

@@ -74,11 +74,7 @@ def read_repository(options: argparse.Namespace) -> Repository:
     require_one_cluster(documents)
     has_gitops_objects = any(map(is_deployer, documents.state.objects))  # such as an Application of Argo CD
     # The constraints of an export must reach the plain files, which matters more than their doubts.
-    has_constraints = any(subject.kind in LIMITING for subject in documents.subjects)
-    may_be_anywhere = has_constraints and any(
-        item.may_create_pods and item.has_guessed_namespace for item in documents.state.objects
-    )
-    depends_on_reading = bool(documents.doubtful_constraints or may_be_anywhere or options.namespace) and not has_export
+    depends_on_reading = bool(documents.doubtful_constraints or options.namespace) and not has_export
     has_gaps = any(notice.gap for notice in documents.unchecked)
     if len(documents.units) > 1 or has_gitops_objects or has_gaps or settings.exclude or depends_on_reading:
         turn_into_errors(upgraded)
