@@ -47,6 +47,14 @@ def test_a_failed_check_records_no_version(podlaw, tmp_path):
 
 
 @pytest.mark.long
+def test_a_raised_version_of_a_copy_is_no_change_of_its_original(podlaw, tmp_path):
+    podlaw("rules", "copy", "limit-range/maximum", tmp_path)
+    edit(tmp_path / "limit-range.yaml", "when: max is present", 'when: max is present and resource != "x.example/y"')
+    edit(tmp_path / "limit-range.yaml", "\nversion: 0.", "\nversion: 7.")
+    assert statuses(podlaw, tmp_path) == (0, 0)
+
+
+@pytest.mark.long
 def test_a_fresh_copy_passes_before_and_after_an_edit(podlaw, tmp_path):
     podlaw("rules", "copy", "limit-range/maximum", tmp_path)
     assert statuses(podlaw, tmp_path) == (0, 0)

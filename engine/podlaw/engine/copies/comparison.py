@@ -17,7 +17,6 @@ from podlaw.engine.copies.fingerprints import (
     find_differing_minors,
     find_source,
     group_variants,
-    has_changed_since,
 )
 from podlaw.engine.loading.declarations import list_definitions
 from podlaw.engine.loading.policy_tree import PolicyTree
@@ -109,7 +108,7 @@ def _compare_copy(
             yield CopiedDeclaration(name, copy, variants, originals, ())
         elif originals or is_released_name(name):
             edited_minors = find_differing_minors(variants, source, minors)
-            has_changed = not edited_minors or has_changed_since(originals, copy, original, minors)
+            has_changed = not (edited_minors and originals) or bool(find_differing_minors(originals, source, minors))
             yield CopiedDeclaration(name, copy, variants, originals, edited_minors, has_changed)
 
 

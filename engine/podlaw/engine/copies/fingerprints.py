@@ -67,14 +67,6 @@ def find_differing_minors(variants: Sequence[Declaration], known: Set[str], mino
     return tuple(minor for minor, digest in digests.items() if known.isdisjoint((digest, f"{digest}@{minor}")))
 
 
-def has_changed_since(variants: Sequence[Declaration], copy: RuleSet, original: RuleSet, minors: Sequence[str]) -> bool:
-    """Whether a declaration of today was different in the version that a copy names; true if no release had that."""
-    released = set(RELEASED.content.get(copy.name, {}).get(copy.version, ()))
-    return copy.version != original.version and (
-        not variants or bool(find_differing_minors(variants, released, minors))
-    )
-
-
 def find_source(copy: RuleSet, original: RuleSet, minors: Sequence[str]) -> set[str]:
     """Return the fingerprints of the file from which a copy was made: today's original, or a released one."""
     by_version = {original.version: list_fingerprints(original, minors)}
