@@ -153,3 +153,13 @@ def test_the_webhook_follows_the_references_that_it_can_confirm(rules, workloads
 )
 def test_the_webhook_ignores_the_references_that_a_user_writes(rules, value, expected):
     assert expected in answered(rules, review_of(value), Cluster(SCHEDULED, NIGHTLY)).denied
+
+
+@pytest.mark.parametrize(("parent", "child"), [(NIGHTLY, BY_HAND), (WEB, made("ReplicaSet", "web-1", WEB))])
+@pytest.mark.parametrize("team", ["shop", "other"])
+def test_the_labels_are_those_of_the_topmost_workload(podlaw, tmp_path, parent, child, team):
+    rule = {"name": "team", "when": '(owner.labels["team"] otherwise "") != "shop"', "deny": "no team"}
+    labelled = parent | {"metadata": parent["metadata"] | {"labels": {"team": team}}}
+    (tmp_path / "all.yaml").write_text("\n---\n".join(map(json.dumps, (child, labelled))))
+    options = "--rules", house(tmp_path / "house", rule), "-f", tmp_path / "all.yaml"
+    assert {podlaw(command, *options).status for command in ("evaluate", "audit")} == {0 if team == "shop" else 1}

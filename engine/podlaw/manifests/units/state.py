@@ -42,6 +42,7 @@ from podlaw.manifests.units.subjects import (
     POD,
     QUOTA,
     ObjectKey,
+    Owner,
     Subject,
     awaits_status,
     reset_usage,
@@ -58,6 +59,8 @@ OBJECT_INPUTS: Final = {POD: "pod", CLAIM: "persistentVolumeClaim"}
 NOT_CHECKED: Final = NOT_CHECKED_RULE.finding
 """The warning about an input that was not applied."""
 
+_PARENTS: Final = {"CronJob": "Job", "Deployment": "ReplicaSet", "Rollout": "ReplicaSet"}
+"""The kinds of workloads that create other workloads, and the kinds of those."""
 _NAMESPACE_PATH: Final = "metadata.namespace"
 
 KindAndName = tuple[str, str]
@@ -90,7 +93,7 @@ class ClusterState:
     """The objects that updates replace."""
     unknown_users: dict[str, list[Subject]] = field(default_factory=lambda: defaultdict(list))
     """The workloads whose Pods cannot be evaluated, but may use up a quota; by the namespace of these Pods."""
-    _jobs: dict[ObjectName, Any] = field(default_factory=dict, repr=False, compare=False)
+    _controllers: dict[ObjectName, Any] = field(default_factory=dict, repr=False, compare=False)
     _default_classes: dict[str, str] = field(default_factory=dict, repr=False, compare=False)
     _variable_namespaces: set[str] = field(default_factory=set, repr=False, compare=False)
     user: Mapping[str, Any] | None = None
@@ -119,8 +122,8 @@ class ClusterState:
             self._default_classes.clear()
         elif subject.kind in LIMITING and is_of(subject.value, ("",)):
             self._add_constraint(subject)
-        elif subject.kind == "Job":
-            self._jobs[ObjectName(subject.kind, subject.namespace, subject.name)] = subject.value
+        elif subject.kind == "Job" or subject.kind in _PARENTS:
+            self._controllers[ObjectName(subject.kind, subject.namespace, subject.name)] = subject.value
 
     def _add_constraint(self, constraint: Subject) -> None:
         replaced = self.replaced_by(constraint)
@@ -226,7 +229,7 @@ class ClusterState:
         inputs |= self._storage_inputs(subject)
 
         if subject.owner is not None:
-            inputs["owner"] = subject.owner.as_input
+            inputs["owner"] = self._find_parent(subject.owner, subject.namespace) or subject.owner.as_input
         elif subject.kind == POD and (owner := owner_of(value, job=self._find_job(subject))):
             inputs["owner"] = owner
         if self.user and subject.kind in OBJECT_INPUTS:
@@ -234,7 +237,13 @@ class ClusterState:
         return inputs
 
     def _find_job(self, pod: Subject) -> Any:
-        return self._jobs.get(object_name(pod.value, POD)._replace(namespace=pod.namespace))
+        name = object_name(pod.value, POD)._replace(namespace=pod.namespace)
+        return self._controllers.get(name) if name.kind == "Job" else None
+
+    def _find_parent(self, workload: Owner, namespace: str) -> Any:
+        """Return the workload that has created a Job or ReplicaSet, if it is among the objects."""
+        name = object_name(workload.value, workload.kind)._replace(namespace=namespace)
+        return self._controllers.get(name) if _PARENTS.get(name.kind) == workload.kind else None
 
     def _storage_inputs(self, subject: Subject) -> dict[str, Any]:
         """Return what is known about the default StorageClass, if a claim or an ephemeral volume may get it."""
