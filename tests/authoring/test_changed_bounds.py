@@ -193,3 +193,62 @@ def test_the_ratio_of_a_starter_warning(tmp_path, after, warned):
 def test_a_starter_default(tmp_path, rule, before, after):
     (found,) = find_differences(*change_parameter(tmp_path, rule, ("rows", "rows"), before, after))
     assert set(found.old.texts) != set(found.new.texts)
+
+
+def write_rule(when, given, more=""):
+    return f"""\
+ruleset: bound
+version: 1.0.0
+stage: houseRules
+rules:
+- name: bound
+  when: {when}
+  deny: beyond BOUND
+  {more}
+  examples:
+  - given: {given}
+    denies: [beyond the bound]
+"""
+
+
+REQUEST, LIMIT = 'pod.totalRequests["memory"]', '(enforcedPodLimit(pod, "memory") otherwise 0)'
+LARGE = "{container: {requests: {memory: 40Gi}, limits: {memory: 90Gi, nvidia.com/gpu: 2}}}"
+PATIENT = "{container: {}, pod.spec: {terminationGracePeriodSeconds: 1000}}"
+GRACE = "(pod.spec.terminationGracePeriodSeconds otherwise 30)"
+IN_SEARCH = f'pod.metadata.labels["team"] = "search" and {REQUEST} <= BOUND'
+EXCEPTION = f"except: [{{when: '{IN_SEARCH}', until: 2099-06-30, owner: search, reason: importer}}]"
+OTHER_BOUNDS = {
+    "integer": (write_rule(f"{GRACE} > BOUND", PATIENT), "600", "300"),
+    "list of integers": (write_rule(f"{GRACE} not in [30, BOUND]", PATIENT), "60, 3000", "60"),
+    "per device": (
+        write_rule(f'{REQUEST} > plain(amount(pod.totalLimits["nvidia.com/gpu"])) * BOUND', LARGE),
+        "16Gi",
+        "15Gi",
+    ),
+    "difference": (write_rule(f"{LIMIT} - {REQUEST} > BOUND", LARGE), "2Gi", "1900Mi"),
+    "size": (write_rule("size(pod.containers) > BOUND", LARGE), "12", "11"),
+    "count": (write_rule("(count of c in pod.containers) > BOUND", LARGE), "12", "11"),
+    "percentage": (write_rule(f"{REQUEST} * 100 < {LIMIT} * BOUND", LARGE), "75", "76"),
+    "exemption": (write_rule(f"{REQUEST} > 1Gi and not ({IN_SEARCH})", LARGE), "20Gi", "10Gi"),
+    "exception": (write_rule(f"{REQUEST} > 1Gi", LARGE, EXCEPTION), "20Gi", "10Gi"),
+}
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("direction", [TIGHTER, LOOSER], ids=["tighter", "looser"])
+@pytest.mark.parametrize("name", OTHER_BOUNDS)
+def test_a_bound_that_is_an_integer_or_computed_or_behind_a_condition(tmp_path, name, direction):
+    text, loose, tight = OTHER_BOUNDS[name]
+    folders = [
+        write(tmp_path / side, {"policy.yaml": MANIFEST, "rules.yaml": text.replace("BOUND", bound)})
+        for side, bound in (("loose", loose), ("tight", tight))
+    ]
+    assert outcomes(find_differences(*(folders if direction == TIGHTER else reversed(folders)))) == [direction]
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("condition", "is_open"), [("limit > 8Gi", False), ("8Gi < limit", True)])
+def test_a_new_message_does_not_pass_for_the_whole_change(podlaw, tmp_path, condition, is_open):
+    old, new = change_rule_set(tmp_path, CAP, "needs", "must have")
+    edit(new / "rules.yaml", "limit > 8Gi", condition)
+    assert ("no other outcome found" in podlaw("rules", "diff", old, new).out) == is_open

@@ -11,7 +11,7 @@ from itertools import product
 from typing import Any, Final, NamedTuple
 
 from podlaw.authoring.diff.request_values import Steps, changed, leaves_of, parse_amounts, quantity
-from podlaw.authoring.diff.search_space import MAX_FACTOR, TIME, SearchSpace
+from podlaw.authoring.diff.search_space import TIME, SearchSpace
 from podlaw.engine.syntax.types import BOOL, INT64, QUANTITY, TEXT, Type, entry_of, innermost
 from podlaw.engine.values.quantity import Quantity, parse
 from podlaw.engine.verdict import Request
@@ -43,8 +43,7 @@ def list_slots(space: SearchSpace, request: Request) -> list[Slot]:
     for steps, value in leaves.items():
         if quantity(value) is not None:
             # A rule may compare two amounts of the request, so each is a boundary for the others.
-            multiples = _list_multiples(request_amounts, space.factors)
-            leaf_values[steps] = [*multiples, *_add_neighbours(space.amounts | request_amounts), None]
+            leaf_values[steps] = [*_add_neighbours(space.amounts | request_amounts, like=value), None]
         elif steps not in read_values:
             leaf_values[steps] = [*space.texts, *_list_prefixes(value), None]
     return [Slot(steps, values) for steps, values in (read_values | leaf_values).items()]
@@ -52,20 +51,20 @@ def list_slots(space: SearchSpace, request: Request) -> list[Slot]:
 
 def put_at_bounds(space: SearchSpace, request: Request) -> Iterator[Request]:
     """Yield the request with each of its amounts at an old or new bound, or next to it."""
-    amounts = {steps: value for steps, value in leaves_of(request.inputs) if quantity(value) is not None}
-    for bound, steps in product(space.bounds, amounts):
-        limit = parse_amounts([bound.text])
-        multiples = _list_multiples(parse_amounts(amounts.values()), limit & space.factors)
+    amounts = [(steps, value) for steps, value in leaves_of(request.inputs) if quantity(value) is not None]
+    for bound, (steps, amount) in product(space.bounds, amounts):
         target = (*steps[:-1], bound.key) if bound.key else steps
-        for value in (*multiples, *_add_neighbours(limit)):
+        for value in _add_neighbours(parse_amounts([bound.text]), like=amount):
             yield changed(request, target, value, space.bases)
 
 
-def put_into_rows(space: SearchSpace, request: Request) -> Iterator[Request]:
-    """Yield the request with each text, such as its namespace, set so that it may select the row of a bound."""
-    rows = [bound.row or (_OTHER_ROW,) for bound in space.bounds if bound.row is not None]
-    keys = dict.fromkeys(key for row in rows for key in row)
-    for key, (steps, values) in product(keys, list_slots(space, request)):
+def put_into_branches(space: SearchSpace, request: Request) -> Iterator[Request]:
+    """Yield the request with each text, such as its namespace, set so that it may select a row, branch or exception."""
+    if space.expiry_days:
+        request = changed(request, (TIME,), min(_list_times(space)), space.bases)
+        yield request
+    row_keys = [key for bound in space.bounds if bound.row is not None for key in bound.row or (_OTHER_ROW,)]
+    for key, (steps, values) in product(dict.fromkeys(row_keys + space.texts), list_slots(space, request)):
         if any(text in values for text in space.texts):
             yield changed(request, steps, key, space.bases)
 
@@ -132,8 +131,7 @@ def _list_value_slots(space: SearchSpace, type_: Type, steps: Steps) -> Iterator
     elif type_ == QUANTITY:
         yield Slot(steps, _add_neighbours(space.amounts))
     elif type_ == INT64:
-        integers = [int(text) for text in _add_neighbours(space.amounts) if text.isdecimal()]
-        yield Slot(steps, integers or [1])
+        yield Slot(steps, [value for value in _add_neighbours(space.amounts, like=1) if isinstance(value, int)])
     elif type_ == BOOL:
         yield Slot(steps, [True, False])
     elif type_ == TEXT and steps == (TIME,):
@@ -151,26 +149,15 @@ def _list_times(space: SearchSpace) -> list[str]:
     return times
 
 
-def _add_neighbours(amounts: set[Quantity]) -> list[str]:
-    """Return amounts as text, followed by those just above and below them."""
-    texts = [amount.text for amount in amounts]
+def _add_neighbours(amounts: set[Quantity], like: object = "") -> list[str | int]:
+    """Return amounts, then those just above and below them: as texts, or as integers in the place of an integer."""
+    values = list(amounts)
     for amount in amounts:
         increment = next((step for threshold, step in _INCREMENTS if amount >= threshold), _SMALLEST_INCREMENT)
-        texts.append(amount.add(increment).text)
+        values.append(amount.add(increment))
         if amount >= increment:
-            texts.append(amount.subtract(increment).text)
-    return list(dict.fromkeys(texts))
-
-
-def _list_multiples(amounts: set[Quantity], factors: set[Quantity]) -> list[str]:
-    """Return the round amounts on both sides of each amount times each factor, where a ratio crosses its bound."""
-    texts = []
-    for amount, factor in product(sorted(amounts), sorted(factors)):
-        if 1 < factor.exact <= MAX_FACTOR:
-            suffix = "Mi" if amount >= parse("1Mi") else "m"
-            count = int(amount.exact * factor.exact / parse(f"1{suffix}").exact)
-            texts += [f"{count}{suffix}", f"{count + 1}{suffix}"]
-    return texts
+            values.append(amount.subtract(increment))
+    return [int(one.exact) if isinstance(like, int) and one.exact.is_integer() else one.text for one in values]
 
 
 def _list_prefixes(value: Any) -> Iterator[str]:

@@ -1,8 +1,8 @@
 """Finds requests that two policies answer differently because of one change.
 
 The search starts from seeds, which are mostly the examples of the changed rules. It first gives them the old and the
-new bounds. Then it replaces one value at a time, then two, by the constants in these rules and the amounts next to
-them. The clearest find is made as small as possible.
+new bounds, and bisects their amounts. Then it replaces one value at a time, then two, by the constants in these rules
+and the amounts next to them. The clearest find is made as small as possible.
 """
 
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
@@ -11,14 +11,15 @@ from itertools import chain, combinations, islice, product, zip_longest
 from typing import Any, Final
 
 from podlaw.analysis.policy_differences import Difference, PolicyResult, answer, are_alike, difference
-from podlaw.authoring.diff.boundaries import list_slots, put_at_bounds, put_into_rows
+from podlaw.authoring.diff.boundaries import list_slots, put_at_bounds, put_into_branches
 from podlaw.authoring.diff.realistic import realistic
 from podlaw.authoring.diff.reducing import reduced
-from podlaw.authoring.diff.request_values import changed
+from podlaw.authoring.diff.request_values import changed, leaves_of, quantity
 from podlaw.authoring.diff.rule_changes import RuleChange
 from podlaw.authoring.diff.search_space import build_search_space
 from podlaw.authoring.diff.seeds import copy_between_resources, lengthen_lists, list_seeds, transplant_elements
 from podlaw.engine.policy import Policy
+from podlaw.engine.values.quantity import parse
 from podlaw.engine.verdict import Outcome, Request
 
 MAX_REQUESTS: Final = 1000
@@ -46,6 +47,8 @@ class Searched:
     change: RuleChange
     example: Counterexample | None
     tried: int
+    may_hide_more: bool
+    """Whether the example shows the same outcome on both sides, although more than messages has changed."""
 
 
 def counterexamples(old: Policy, new: Policy, changes: Sequence[RuleChange]) -> Iterator[Searched]:
@@ -55,7 +58,7 @@ def counterexamples(old: Policy, new: Policy, changes: Sequence[RuleChange]) -> 
         if change.rules:
             search = _Search(old, new, change, all_changed_rules)
             example = search.run()
-            yield Searched(change, example, search.tried)
+            yield Searched(change, example, search.tried, bool(example and search.may_hide_more(example.difference)))
 
 
 class _Search:
@@ -81,6 +84,7 @@ class _Search:
         # The rounds are lazy, so each one sees the promising requests that were found before it.
         rounds = (
             self._propose_bounds(seeds),
+            chain.from_iterable(map(self._bisect_amounts, self._add_branches(seeds))),
             self._propose_simple_requests(seeds),
             chain(*seeds_of_other_minors, self._vary_minor()),
             _interleave(self._vary_one_value, self._select_at_bounds(chain(*seeds_of_other_minors))),
@@ -89,7 +93,7 @@ class _Search:
         clearest = None
         for requests in rounds:
             clearest = self._find_clearest(requests, clearest)
-            if clearest and not self._may_hide_more(clearest.difference):
+            if clearest and not self.may_hide_more(clearest.difference):
                 break
         return clearest and self._minimize(clearest)
 
@@ -102,7 +106,7 @@ class _Search:
                 clearest = Counterexample(request, diff)
                 if not any(self._rank(diff)):
                     break
-                if not self._may_hide_more(diff):
+                if not self.may_hide_more(diff):
                     limit = min(limit, self.tried + MAX_PREFERRED)
             if self.tried >= limit:
                 break
@@ -111,9 +115,9 @@ class _Search:
     def _rank(self, diff: Difference) -> tuple[bool, int, bool]:
         """Return the sort key of a difference. If several bounds have moved, one that got tighter is first."""
         may_hide_tighter_bound = self._space.moves_several_bounds and diff.old.outcome != Outcome.ADMITTED
-        return self._may_hide_more(diff), self._rate_noise(diff), may_hide_tighter_bound
+        return self.may_hide_more(diff), self._rate_noise(diff), may_hide_tighter_bound
 
-    def _may_hide_more(self, diff: Difference) -> bool:
+    def may_hide_more(self, diff: Difference) -> bool:
         """Whether the search must go on, because neither policy admits the object, or only its messages differ."""
         old, new = diff.old, diff.new
         if old.outcome != new.outcome or self._space.is_reworded:
@@ -180,11 +184,29 @@ class _Search:
         return Counterexample(request, self._compare(request) or original)
 
     def _propose_bounds(self, seeds: list[Request]) -> Iterator[Request]:
-        """Yield the seeds as they are, then with the bounds, then also with the keys of these bounds in a table."""
+        """Yield the seeds as they are, then with the bounds."""
         yield from seeds
-        in_rows = (request for seed in seeds for request in put_into_rows(self._space, seed))
-        for request in chain(seeds, in_rows):
+        for request in self._add_branches(seeds):
             yield from put_at_bounds(self._space, request)
+
+    def _add_branches(self, seeds: list[Request]) -> Iterator[Request]:
+        return chain(seeds, _interleave(lambda seed: put_into_branches(self._space, seed), seeds))
+
+    def _bisect_amounts(self, seed: Request) -> Iterator[Request]:
+        """Move each amount to where the old findings change. That finds a computed bound, such as 16Gi per GPU."""
+        findings = self._ask_both(seed)[0].findings
+        for (steps, value), factor in product(leaves_of(seed.inputs), (0, 64)):
+            if (amount := quantity(value)) is None:
+                continue
+            unit = "m" if steps[-1] == "cpu" else "Mi" if amount >= parse("1Mi") else ""
+            near = int(amount.exact / parse(f"1{unit}").exact)
+            far = near * factor
+            while abs(far - near) > 1:
+                middle = (near + far) // 2
+                is_integer = isinstance(value, int) and not unit
+                request = changed(seed, steps, middle if is_integer else f"{middle}{unit}", self._space.bases)
+                yield request
+                near, far = (middle, far) if self._ask_both(request)[0].findings == findings else (near, middle)
 
     def _propose_simple_requests(self, seeds: list[Request]) -> Iterator[Request]:
         """Yield the seeds rearranged, then with one other value."""

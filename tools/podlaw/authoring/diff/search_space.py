@@ -31,8 +31,6 @@ TIME: Final = "time"
 """The input that exceptions read."""
 _USUAL_AMOUNTS: Final = ("0", "1", "1Gi")
 """Amounts that are tried for every rule."""
-MAX_FACTOR: Final = 100
-"""The largest constant of a rule that is tried as a ratio, or as the length of a list."""
 
 
 class Bound(NamedTuple):
@@ -67,8 +65,6 @@ class SearchSpace:
     bounds: list[Bound]
     """The numbers that only one version of the rules has; all numbers if these are the same."""
     moves_several_bounds: bool
-    factors: set[Quantity]
-    """The amounts that may be ratios. There are none unless the rules multiply or divide."""
     expiry_days: list[str]
     """The days on which the exceptions of the rules end."""
 
@@ -110,8 +106,6 @@ def build_search_space(old: Policy, new: Policy, change: RuleChange) -> SearchSp
     fact_schema = new.rules.tree.fact_schema
     old_bounds, new_bounds = Counter(_list_bounds(before)), Counter(_list_bounds(now))
     bounds = list(old_bounds | new_bounds)
-    amounts = parse_amounts([*(bound.text for bound in bounds), *_USUAL_AMOUNTS])
-    has_ratio = any(node.word in ("/", "*") for node in nodes if node.form != "text")
     return SearchSpace(
         fact_schema=fact_schema,
         operations=new.operations,
@@ -121,14 +115,13 @@ def build_search_space(old: Policy, new: Policy, change: RuleChange) -> SearchSp
         differing_words={node.word for node in now.rule_nodes} ^ {node.word for node in before.rule_nodes},
         map_keys=_collect_map_keys(nodes, tables, fact_schema),
         texts=_collect_texts(nodes, tables),
-        amounts=amounts,
+        amounts=parse_amounts([*(bound.text for bound in bounds), *_USUAL_AMOUNTS]),
         bounds=[bound for bound in bounds if old_bounds[bound] != new_bounds[bound]] or bounds,
         moves_several_bounds=(new_bounds - old_bounds).total() > 1,
-        factors=amounts if has_ratio else set(),
         expiry_days=sorted(expiry_days),
         is_ranking=now.is_ranking or before.is_ranking,
         is_reworded=now.logic == before.logic,
-        is_counting=any(node.word == "count" and node.loops for node in nodes),
+        is_counting=any(node.word in ("count", "size") and node.form != "text" for node in nodes),
     )
 
 

@@ -18,13 +18,14 @@ from typing import Any, Final
 
 from podlaw.authoring.diff.boundaries import list_field_slots
 from podlaw.authoring.diff.request_values import Steps, changed, leaves_of
-from podlaw.authoring.diff.search_space import MAX_FACTOR, SearchSpace
+from podlaw.authoring.diff.search_space import SearchSpace
 from podlaw.authoring.testing.example_inputs import default_operation, given_inputs
 from podlaw.engine.syntax.rule_tree import Rule
 from podlaw.engine.values.minors import covers
 from podlaw.engine.verdict import Request
 from podlaw.manifests.json_path import at
 
+_MAX_LENGTH: Final = 100
 _FIRST: Final = "0"
 """The step to the first element of a list, as in the path ``("pod", "spec", "containers", "0")``."""
 
@@ -108,7 +109,7 @@ def lengthen_lists(space: SearchSpace, seeds: Sequence[Request]) -> Iterator[Req
     """If the rules count, yield each request with as many elements in a list as they compare with, and one more."""
     if not space.is_counting:
         return
-    bounds = {int(amount.exact) for amount in space.amounts if 0 < amount.exact <= MAX_FACTOR}
+    bounds = {int(amount.exact) for amount in space.amounts if 0 < amount.exact <= _MAX_LENGTH}
     lengths = sorted(bounds | {bound + 1 for bound in bounds})
 
     for seed, length in product(seeds, lengths):
