@@ -87,3 +87,12 @@ def test_a_text_of_the_original_rule_gets_no_hint(podlaw, tmp_path, resource, ex
     podlaw("rules", "copy", "resource-requirements", tmp_path)
     edit(tmp_path / "resource-requirements.yaml", '= "pids"\n', f'in ["pids", "{resource}"]\n')
     assert statuses(podlaw, tmp_path) == expected
+
+
+@pytest.mark.long
+def test_a_copy_gets_no_advice_to_differ_from_kubernetes(podlaw, tmp_path):
+    """A default limit of a LimitRange can be below the request."""
+    podlaw("rules", "copy", "limit-range-injection/default-limit", tmp_path)
+    assert statuses(podlaw, tmp_path) == (0, 0)
+    edit(tmp_path / "limit-range-injection.yaml", "] is present", '] is present and resource != "x.example/y"')
+    assert statuses(podlaw, tmp_path) == (0, 0)

@@ -149,7 +149,7 @@ def copy_into(folder: Path, original: Original) -> list[Path]:
     }
 
     if has_rule_set and not rule:
-        raise InputError([f"{folder} already has the rule set {original.rule_set}: edit it there"])
+        raise InputError([f"{folder} already has the rule set {original.rule_set}: name a rule that it lacks"])
     if has_rule_set and f"{original.rule_set}/{rule}" in list_rules(folder):
         raise InputError([f"{folder} already has the rule {original.rule_set}/{rule}: edit it there"])
     for file in files:

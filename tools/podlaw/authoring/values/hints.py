@@ -77,7 +77,8 @@ def hints_in(lowered: Lowered) -> Iterator[Problem]:
     for rule in rules:
         hints += _check_double_braces(rule)
         hints += ephemeral_container_hints(rule, lowered)
-        hints += default_limit_hints(rule, lowered.checker)
+        if tree.adds_to_kubernetes(rule.rule_set, rule.rule):  # Kubernetes' own default can be below the request
+            hints += default_limit_hints(rule, lowered.checker)
     definitions = [source for source in lowered.checker.sources.values() if tree.is_added(source.place.file)]
     written = (*((rule.rule, rule.rule_set.explain) for rule in rules), *definitions)
     hints += fallback_hints(expressions(written, Tree))
