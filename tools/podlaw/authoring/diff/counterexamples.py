@@ -118,10 +118,12 @@ class _Search:
         return self.may_hide_more(diff), self._rate_noise(diff), may_hide_tighter_bound
 
     def may_hide_more(self, diff: Difference) -> bool:
-        """Whether the search must go on, because neither policy admits the object, or only its messages differ."""
+        """Whether the search must go on: neither policy admits the object, or only messages and reasons differ."""
         old, new = diff.old, diff.new
         if old.outcome != new.outcome or self._space.is_reworded:
             return False
+        if self._space.is_ranking:
+            return not diff.reordered
         only_messages_differ = all(rule in old.findings & new.findings for rule, _ in (*old.texts, *new.texts))
         return only_messages_differ or old.outcome != Outcome.ADMITTED
 
