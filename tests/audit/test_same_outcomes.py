@@ -344,3 +344,22 @@ def test_what_a_workload_has_made_is_skipped_as_such(podlaw, tmp_path):
     owned = changed(revision, ("metadata", "ownerReferences"), [OWNER | {"kind": "StatefulSet"}])
     file = save(tmp_path / "all.yaml", pod(), owned, changed(revision, ("metadata", "name"), "b"))
     assert "Skipped: 1 ControllerRevision, 1 ControllerRevision of a workload" in podlaw("audit", "-f", file).out
+
+
+@pytest.mark.parametrize(
+    ("namespace", "settings", "status"),
+    [
+        ("shop", "", 1),
+        ("blog", "", 0),
+        ("shop", "exclude: [in/web.yaml]", 0),
+        ("shop", "ignore: [{finding: unit/gap, reason: checked elsewhere}]", 0),
+    ],
+)
+def test_a_template_beside_a_large_export_is_a_gap(podlaw, tmp_path, monkeypatch, namespace, settings, status):  # noqa: PLR0913, PLR0917
+    monkeypatch.setattr(units, "_MAX_PLAIN_BYTES", 0)
+    monkeypatch.chdir(tmp_path)
+    save(tmp_path / "in/export.yaml", stored(BOUNDS), stored(pod()))
+    template = yaml.safe_dump(within(namespace, deployment())) + "{% if large %}\n{{ resources }}\n{% endif %}\n"
+    (tmp_path / "in/web.yaml").write_text(template)
+    (tmp_path / "podlaw.yaml").write_text(settings or "{}")
+    assert podlaw("audit", "-f", "in").status == podlaw("evaluate", "-f", "in").status == status

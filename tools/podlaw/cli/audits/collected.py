@@ -11,6 +11,7 @@ from typing import Any
 from podlaw.audit.nodes import Node
 from podlaw.audit.rows import Row
 from podlaw.cli.audits.units import Repository
+from podlaw.manifests.units.contents import Documents
 
 
 @dataclass(frozen=True, slots=True)
@@ -19,6 +20,8 @@ class Inputs:
 
     repository: Repository
     """The manifests that are evaluated together, instead of being read from ``files``."""
+    left_out: Documents
+    """What reading says about the files that were set aside, such as templates."""
     files: list[tuple[str, str]] = field(default_factory=list)
     versions: dict[str, str] = field(default_factory=dict)
     """The Kubernetes version of each cluster."""

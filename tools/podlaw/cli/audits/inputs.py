@@ -5,13 +5,23 @@ from pathlib import Path
 from typing import Final
 
 from podlaw.audit.manifest_rows import input_rows
+from podlaw.audit.question import Question
+from podlaw.audit.rows import Tally
+from podlaw.audit.sides import Sides
 from podlaw.cli.audits.collected import Inputs
 from podlaw.cli.audits.plain_files import expand_names, find_plain_files
 from podlaw.cli.audits.units import export_units, read_repository
 from podlaw.cli.nodes.files import NodeFiles
 from podlaw.manifests.decoding.decoder import ManifestError
 from podlaw.manifests.json_path import text_at
+from podlaw.manifests.problems.missing_constraints import EVERYWHERE
+from podlaw.manifests.problems.notices import GAP
 from podlaw.manifests.units.contents import Documents
+from podlaw.repositories.dividing.gaps import advise_exclusion, note_gap
+from podlaw.repositories.dividing.unread_objects import scan_template
+from podlaw.repositories.inputs.files import Files
+from podlaw.repositories.inputs.settings import Settings
+from podlaw.workloads.gaps import mark_gaps
 from podlaw.workloads.unit_versions import nodes_of_units
 
 _NO_CLUSTER: Final = ""
@@ -24,9 +34,9 @@ def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
     :raises ManifestError: if a file that should have the statistics of a node has none.
     """
     repository = read_repository(options)
-    collected = Inputs(repository)
     rendered = repository.documents or Documents()
     plain_files = find_plain_files(options.filename or (), repository.paths, folder)
+    collected = Inputs(repository, plain_files.left_out)
 
     collected.files.extend((file, _NO_CLUSTER) for file in plain_files.names)
     for file, name in export_units(rendered, folder):
@@ -35,7 +45,6 @@ def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
     for unit, nodes in zip(rendered.units, nodes_of_units(rendered), strict=True):
         collected.unit_nodes[unit.name] = nodes
 
-    collected.unanswered.extend(input_rows(plain_files.left_out, _NO_CLUSTER).elements())
     for unit in (*rendered.units, plain_files.left_out):
         for (kind, namespace), reason in unit.state.missing_objects.items():
             collected.missing_objects[unit.name, kind, namespace] = reason
@@ -47,6 +56,23 @@ def inputs(options: argparse.Namespace, folder: Path) -> Inputs:
     for file in expand_names(options.nodes or (), folder):
         collected.summaries[_NO_CLUSTER, _read_node_name(Path(file))] = Path(file)
     return collected
+
+
+def left_out_rows(left_out: Documents, question: Question, settings: Settings) -> Tally:
+    """Return the rows about the files that were set aside. Which gaps fail depends on the constraints of the others."""
+    for notice in left_out.unchecked:
+        file = Path(notice.file)
+        if notice.name == GAP and not settings.excludes(file):
+            unread = list(scan_template(file, Files.data(file)))
+            note_gap(left_out, notice, unread, advise_exclusion(file, settings))
+
+    left_out.ignored = settings.ignored
+    left_out.occupied_namespaces = [EVERYWHERE]  # the Pods have yet to be read
+    left_out.constrained_namespaces = {
+        namespace for state in question.states.values() for namespace in (*state.limit_ranges, *state.quotas)
+    }
+    left_out.unchecked = mark_gaps(left_out, Sides(question).last_policy.has_rejecting_house_rules)
+    return input_rows(left_out, _NO_CLUSTER)
 
 
 def _read_node_name(file: Path) -> str:
