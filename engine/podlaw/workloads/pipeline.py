@@ -69,14 +69,14 @@ def answers(  # noqa: PLR0913 - the options are named
     if node is not None and node.assumed_usage:
         _check_assumed_usage(node, wanted, ask)
 
-    def replace_pods(singles: Iterable[Answer], sent: Documents) -> Iterable[Answer]:
-        if counted is documents:
-            return singles
-        return with_replacements(singles, sent, wanted, ask, node=node, are_counted=knows_replacements)
+    def evaluate_together(alone: Iterable[Answer], sent: Documents, report: pb.NodeReport | None) -> Iterator[Answer]:
+        if counted is not documents:
+            alone = with_replacements(alone, sent, wanted, ask, node=node, are_counted=knows_replacements)
+        placed = with_nodes(alone, sent, ask, node, report=report, wanted=wanted) if places_pods else alone
+        return with_namespaces(placed, sent, ask)
 
     def evaluate_for_other_tool(sent: Documents) -> Iterator[Answer]:
-        alone = replace_pods(single_answers(sent, wanted, ask, node=node), sent)
-        return with_namespaces(with_nodes(alone, sent, ask, node, wanted=wanted) if places_pods else alone, sent, ask)
+        return evaluate_together(single_answers(sent, wanted, ask, node=node), sent, report=None)
 
     def evaluate_alone(unit: Documents, kubernetes: str) -> Iterator[Answer]:
         return single_answers(unit, pb.EvaluateRequest(kubernetes=kubernetes), ask)
@@ -84,9 +84,8 @@ def answers(  # noqa: PLR0913 - the options are named
     counted = documents if knows_cluster else _with_running_pods(documents, wanted, ask)
     tools = ToolComparison(counted)
 
-    alone = replace_pods(observe(single_answers(tools.applied, wanted, ask, later, node)), tools.applied)
-    placed = with_nodes(alone, tools.applied, ask, node, report=report, wanted=wanted) if places_pods else alone
-    together = with_namespaces(placed, tools.applied, ask)
+    singles = observe(single_answers(tools.applied, wanted, ask, later, node))
+    together = evaluate_together(singles, tools.applied, report)
     results = tools.compare(together, evaluate_for_other_tool)
     if not knows_cluster:
         results = with_double_counting_notes(results, counted)
