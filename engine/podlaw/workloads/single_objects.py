@@ -12,7 +12,7 @@ from podlaw.engine.verdict import UNKNOWN_VALUES
 from podlaw.evaluation.doubts.injected_sidecars import INJECTED
 from podlaw.evaluation.doubts.placeholder_containers import PLACEHOLDER
 from podlaw.evaluation.doubts.possible_rejections import drop_doubts
-from podlaw.evaluation.doubts.withdrawal import withdraw_rejection
+from podlaw.evaluation.doubts.withdrawal import withdraw_decision, withdraw_rejection
 from podlaw.manifests.units.classes import STORAGE_CLASS
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import POD, Subject
@@ -162,9 +162,7 @@ def _leave_placeholder_unchecked(response: pb.EvaluateResponse) -> None:
         return
     response.reason = doubt.summary
     response.verdict.findings.remove(doubt)
-    withdraw_rejection(response.verdict)
-    for name in ("orders", "after_changes", "without_cuts"):
-        response.ClearField(name)
+    withdraw_decision(response, with_amounts=True)
 
 
 def _drop_uncertain(response: pb.EvaluateResponse, unknown_resources: Iterable[str]) -> None:

@@ -64,7 +64,7 @@ def _withdraw_claims(doubts: Sequence[Doubt], response: pb.EvaluateResponse, pol
             case Claim.ADMISSION:
                 against_admission.append(doubt.finding)
             case Claim.DECISION | Claim.AMOUNTS:
-                _withdraw_decision(response, with_amounts=doubt.withdraws is Claim.AMOUNTS)
+                withdraw_decision(response, with_amounts=doubt.withdraws is Claim.AMOUNTS)
                 _show(doubt, response.verdict)
             case Claim.ASSURANCES:
                 for pod in (response.verdict.on_node, *response.node_report.pods):
@@ -101,7 +101,8 @@ def _withdraw_admission(verdict: pb.Verdict, findings: Sequence[pb.Finding], pol
     verdict.allowed, verdict.digest = False, ""
 
 
-def _withdraw_decision(response: pb.EvaluateResponse, *, with_amounts: bool) -> None:
+def withdraw_decision(response: pb.EvaluateResponse, *, with_amounts: bool) -> None:
+    """Take back :attr:`Claim.DECISION`, or ``with_amounts`` :attr:`Claim.AMOUNTS`."""
     withdraw_rejection(response.verdict)
     if with_amounts:
         response.ClearField("orders")
