@@ -7,7 +7,7 @@ import pytest
 
 from podlaw.engine import Request
 from podlaw.manifests.decoding.plain_json import encode_like_python
-from podlaw.messages.responses.verdict import verdict_message
+from podlaw.messages.responses.verdict import write_verdict
 from podlaw.v1 import policy_pb2 as pb
 from tests.language import small
 
@@ -27,7 +27,9 @@ rules:
 @pytest.mark.parametrize("text", ["0.5", "100.0", "0.0001", "1e-05", "-1.5e-07", "1000000000000000.0", "1e+16"])
 def test_a_response_keeps_the_spelling(tmp_path, text):
     verdict = small.load(tmp_path, FACTS, RULES).evaluate(Request({"number": float(text)}))
-    result = verdict_message(verdict, pb.EvaluateRequest()).conclusions.more["result"]
+    message = pb.Verdict()
+    write_verdict(verdict, pb.EvaluateRequest(), message)
+    result = message.conclusions.more["result"]
     assert (result.json, result.text) == (text, text)
 
 

@@ -5,7 +5,7 @@ from podlaw.engine import Request
 from podlaw.engine.verdict import Verdict
 from podlaw.evaluation.state import Call
 from podlaw.messages.responses.findings import add_changes, finding_message
-from podlaw.messages.responses.verdict import orders_message, verdict_message
+from podlaw.messages.responses.verdict import orders_message, write_verdict
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -24,8 +24,8 @@ def add_advice(call: Call, request: Request, verdict: Verdict | None, response: 
         fix = find_fix(call.policy, request, verdict, call.is_cancelled)
         add_changes(response.verdict.findings, fix)
         if call.message.advice_verdicts and fix.after_changes is not None:
-            verdict_message(fix.after_changes, call.message, response.after_changes)
+            write_verdict(fix.after_changes, call.message, response.after_changes)
         if call.message.advice_verdicts and fix.alternative.verdict is not None:
-            verdict_message(fix.alternative.verdict, call.message, response.without_cuts)
+            write_verdict(fix.alternative.verdict, call.message, response.without_cuts)
     if warning := order_finding(call.policy, request, verdict, orders, call.is_cancelled):
         response.verdict.findings.append(finding_message(warning))

@@ -11,7 +11,7 @@ from podlaw.evaluation.doubts.withdrawal import apply_doubts
 from podlaw.evaluation.state import Admission, Call
 from podlaw.evaluation.steps import read_request
 from podlaw.messages.responses.findings import name_objects
-from podlaw.messages.responses.verdict import verdict_message
+from podlaw.messages.responses.verdict import write_verdict
 from podlaw.v1 import policy_pb2 as pb
 
 
@@ -37,14 +37,14 @@ def _run_rules(call: Call) -> pb.EvaluateResponse:
 
     response = pb.EvaluateResponse()
     if not message.limit_ranges or "limitRanges" in request.inputs:
-        verdict_message(verdict, message, response.verdict)
+        write_verdict(verdict, message, response.verdict)
         add_advice(call, request, verdict, response)
     else:
         # These rules do not see the LimitRanges, so the rejections of admission become their warnings.
         message = pb.EvaluateRequest()
         message.CopyFrom(call.message)
         message.ClearField("limit_ranges")
-        verdict_message(replace(verdict, findings=(*verdict.findings, *placed.rejections)), message, response.verdict)
+        write_verdict(replace(verdict, findings=(*verdict.findings, *placed.rejections)), message, response.verdict)
 
     if placed.admission is not None:
         call.admission = Admission(admission, placed.admission)

@@ -39,12 +39,10 @@ _CONCLUSIONS = {
 """The conclusions that have a field of their own, by their names in the rules."""
 
 
-def verdict_message(verdict: Verdict, asked_message: pb.EvaluateRequest, into: pb.Verdict | None = None) -> pb.Verdict:
-    """Return the message with the parts of the verdict that the request asks for; ``into`` is an empty one to fill."""
-    message = pb.Verdict() if into is None else into
-    fill_verdict(message, verdict, asked_message)
-    add_digest(message, verdict)
-    return message
+def write_verdict(verdict: Verdict, asked_message: pb.EvaluateRequest, into: pb.Verdict) -> None:
+    """Fill an empty message with the parts of a verdict that the request asks for, and with its digest."""
+    fill_verdict(into, verdict, asked_message)
+    add_digest(into, verdict)
 
 
 def fill_verdict(message: pb.Verdict, verdict: Verdict, asked_message: pb.EvaluateRequest) -> None:
