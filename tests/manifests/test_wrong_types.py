@@ -118,4 +118,4 @@ def test_an_evicted_pod_may_have_a_container_without_a_name(evaluate):
     evicted["status"] = {"phase": "Failed", "reason": "Evicted", "message": "The node was low on resource: memory. "}
     ran = evaluate(app=[evicted])
     assert "status says Evicted" in words(ran)
-    assert ran.status == 1
+    assert ran.status == 0  # nothing creates a finished Pod again
