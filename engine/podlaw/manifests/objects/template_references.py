@@ -33,7 +33,9 @@ class TemplateReferences:
             borrowers = self._borrowers.get(lender, [])
             self._templates[lender] = at(subject.value, steps_of(kind.entry["pods"][0]["template"]))
 
-        for borrower_kind, borrower in borrowers if self._templates.get(lender) else ():
+        if not self._templates.get(lender):
+            return
+        for borrower_kind, borrower in borrowers:
             entry = borrower_kind.entry
             value = changed(borrower.value, steps_of(entry["templateReference"]), None)
             value = changed(value, steps_of(entry["pods"][0]["template"]), self._templates[lender])

@@ -200,7 +200,11 @@ class _Search:
         for (steps, value), factor in product(leaves_of(seed.inputs), (0, 64)):
             if (amount := quantity(value)) is None:
                 continue
-            unit = "m" if steps[-1] == "cpu" else "Mi" if amount >= parse("1Mi") else ""
+            unit = ""
+            if steps[-1] == "cpu":
+                unit = "m"
+            elif amount >= parse("1Mi"):
+                unit = "Mi"
             near = int(amount.exact / parse(f"1{unit}").exact)
             far = near * factor
             while abs(far - near) > 1:

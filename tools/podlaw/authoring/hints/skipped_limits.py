@@ -79,7 +79,8 @@ class SkippedLimits:
             for limit in filter(None, map(self._read_limit, self._list_operands(element))):
                 yield aggregate, limit
         elif total.operation in _CALCULATIONS:
-            for part in total.parts[:1] if total.data in ("-", "/", "div") else total.parts:
+            increasing_parts = total.parts[:1] if total.data in ("-", "/", "div") else total.parts
+            for part in increasing_parts:
                 yield from self._find_aggregates(part)
 
     def _list_operands(self, calculation: Term) -> list[Term]:

@@ -35,10 +35,12 @@ class BuildEnvironment(NamedTuple):
 
 def with_overrides(source: Any, deployer: Subject, name: str, path: str) -> tuple[Any, list[str]]:
     """Merge the files ``.argocd-source*.yaml`` into a source (``mergeSourceParameters``). Also name unreadable ones."""
+    if not path:
+        return source, []
     top = top_around(deployer.file)
     unreadable = []
     # Outside of Argo CD's own namespace, the name of an Application begins with its namespace.
-    for suffix in ("", f"-{name}", f"-{deployer.namespace}_{name}") if path else ():
+    for suffix in ("", f"-{name}", f"-{deployer.namespace}_{name}"):
         file_name = f".argocd-source{suffix}.yaml"
         file = real(folder_at(top, path) / file_name)
         if not has_keys(Files.data(file)):

@@ -58,9 +58,11 @@ def is_ignored_by_flux(target: DeployedFolder, files: Iterable[Path]) -> bool:
     """Whether a ``.sourceignore``, or ``ignore`` in the GitRepository, keeps one of these files from Flux."""
     for file in files:
         folders = [folder for folder in reversed(file.parents) if folder.is_relative_to(target.top)]
+        if not folders:
+            continue
         texts = [(folder, Files.data(folder / ".sourceignore").decode(errors="replace")) for folder in folders]
         is_ignored = False
-        for folder, text in [*texts, (target.top, target.ignored)] if folders else ():
+        for folder, text in [*texts, (target.top, target.ignored)]:
             for line in map(str.strip, text.splitlines()):
                 if _matches(file.relative_to(folder), line.removeprefix("!")):  # the last match counts
                     is_ignored = not line.startswith("!")

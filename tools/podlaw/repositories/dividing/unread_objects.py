@@ -90,8 +90,9 @@ def _scan_own_files(kustomization: Kustomization, reader: UnitReader) -> Iterato
         yield from _scan_file(file, reader)
     for chart in kustomization.charts:
         yield from scan_chart(chart, "", reader)
-    for file in kustomization.other_files if kustomization.has_plugin else ():
-        yield from scan_template(file, Files.data(file))
+    if kustomization.has_plugin:
+        for file in kustomization.other_files:
+            yield from scan_template(file, Files.data(file))
 
     # A patch may set the amounts of an object that is remote.
     patches = [str(kustomization.fields.get(key.casefold())) for key in PATCH_LISTS]

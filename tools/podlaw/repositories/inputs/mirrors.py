@@ -12,7 +12,9 @@ def mirror(top: Path, files: Mapping[Path, bytes], copy: Path) -> Path:
     try:
         for folder in sorted(folders):
             (copy / folder.relative_to(top)).mkdir()
-            for entry in set(folder.iterdir()) - folders if folder.is_dir() else ():
+            if not folder.is_dir():
+                continue
+            for entry in set(folder.iterdir()) - folders:
                 (copy / entry.relative_to(top)).symlink_to(entry)
         for file, data in files.items():
             edited = copy / file.relative_to(top)
