@@ -69,7 +69,8 @@ def screen(ran):
 )
 def test_a_higher_default_outgrows_the_quota(podlaw, tmp_path, command, objects, hard, status):  # noqa: PLR0913, PLR0917
     ran = podlaw(command, "-f", export(tmp_path / "all.json", defaults("1Gi"), budget(hard), *objects))
-    assert (ran.status, "the namespace needs 3Gi limits.memory" in screen(ran)) == (status, bool(status)), ran.out
+    assert ran.status == status, ran.out
+    assert ("the namespace needs 3Gi limits.memory" in screen(ran)) == bool(status), ran.out
 
 
 @pytest.mark.parametrize(("hard", "status"), [("2Gi", 1), ("3Gi", 0)])
@@ -86,7 +87,8 @@ def test_the_pods_of_a_live_cluster_outgrow_the_quota(podlaw, tmp_path, hard, st
     }
     with recorded_cluster(tmp_path, **answers) as (kubeconfig, _):
         ran = podlaw("audit", "--context", "admin", "--kubeconfig", kubeconfig)
-    assert (ran.status, "the namespace needs 3Gi limits.memory" in screen(ran)) == (status, bool(status)), ran
+    assert ran.status == status, ran
+    assert ("the namespace needs 3Gi limits.memory" in screen(ran)) == bool(status), ran
 
 
 @BOTH
@@ -118,7 +120,8 @@ def test_the_pods_and_their_constraints_can_be_in_several_files(podlaw, tmp_path
 @pytest.mark.parametrize("objects", [running(), [web("256Mi", status={"replicas": 3})]], ids=["Pods", "Deployment"])
 def test_a_quota_that_was_lowered_below_its_pods(podlaw, tmp_path, command, objects, hard, status):  # noqa: PLR0913, PLR0917
     ran = podlaw(command, "-f", export(tmp_path / "all.json", budget(hard), *objects))
-    assert (ran.status, "the namespace needs 768Mi" in screen(ran)) == (status, bool(status)), ran.out
+    assert ran.status == status, ran.out
+    assert ("the namespace needs 768Mi" in screen(ran)) == bool(status), ran.out
 
 
 @BOTH
@@ -173,7 +176,8 @@ def test_a_deployment_without_a_status_keeps_its_place_in_a_full_quota(podlaw, t
     replica_set = web("256Mi") | {"kind": "ReplicaSet", "metadata": {"namespace": "shop", "uid": "1", **REPLICA_SET}}
     replica_set["metadata"] |= {"ownerReferences": [{"apiVersion": "apps/v1", "kind": "Deployment", "name": "web"}]}
     ran = podlaw(command, "-f", export(tmp_path / "all.json", budget("768Mi"), *running(), web("256Mi"), replica_set))
-    assert (ran.status, "not checked" in screen(ran)) == (0, False), ran.out
+    assert ran.status == 0, ran.out
+    assert "not checked" not in screen(ran), ran.out
 
 
 @BOTH
@@ -229,7 +233,8 @@ def test_an_object_with_two_uids_stops_the_run(podlaw, tmp_path, command, names,
     first, second = from_cluster("a", shared, pod(name="other")), from_cluster(cluster, shared)
     contents = [first + second] if len(names) == 1 else [first, second]
     ran = podlaw(command, "-f", *(save(tmp_path / name, *items) for name, items in zip(names, contents, strict=True)))
-    assert (ran.status, "check each cluster separately" in screen(ran)) == (status, bool(status)), ran
+    assert ran.status == status, ran
+    assert ("check each cluster separately" in screen(ran)) == bool(status), ran
 
 
 REJECTING = [*from_cluster("a", budget("4Gi", "0")), web(None, replicas=1, status={"replicas": 1})]
@@ -332,7 +337,8 @@ def test_an_evicted_pod_above_a_maximum_keeps_its_explanation_and_gets_no_tick(p
     evicted = {"phase": "Failed", "reason": "Evicted", "message": "The node was low on resource: memory."}
     objects = [limit_range(max={"memory": "200Mi"}), running(count=1)[0] | {"status": evicted}]
     ran = podlaw("evaluate", "-f", export(tmp_path / "all.json", *objects))
-    assert (ran.status, "✓" in ran.out) == (0, False), ran
+    assert ran.status == 0, ran
+    assert "✓" not in ran.out, ran
     assert "status says Evicted" in screen(ran)
     assert "allows at most 200Mi" in screen(ran)
 

@@ -56,7 +56,8 @@ def test_a_live_workload_without_replicas(podlaw, tmp_path, app, status):
     }
     with recorded_cluster(tmp_path, **answers) as (kubeconfig, _):
         ran = podlaw("audit", "--context", "admin", "--kubeconfig", kubeconfig)
-    assert (ran.status, "Deployment shop/web" in ran.out) == (status, bool(status)), ran
+    assert ran.status == status, ran
+    assert ("Deployment shop/web" in ran.out) == bool(status), ran
 
 
 def revision(number, app, replicas):

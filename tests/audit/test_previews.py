@@ -51,7 +51,8 @@ def test_the_replacements_of_running_pods_count_once(preview, tmp_path, folders,
 def test_a_shortage_that_changes_is_a_new_failure(preview, default, status):
     five = changed(deployment(container()), ("spec", "replicas"), 5)
     ran = preview([BOUNDS, quota({"limits.memory": "1Gi"}), five], limit_range(default={"memory": default}))
-    assert (ran.status, "allows 2 of 5 replicas" in " ".join(ran.out.split())) == (status, bool(status)), ran.out
+    assert ran.status == status, ran.out
+    assert ("allows 2 of 5 replicas" in " ".join(ran.out.split())) == bool(status), ran.out
 
 
 def save_export(folder, default):
@@ -67,7 +68,8 @@ def save_export(folder, default):
 @pytest.mark.parametrize(("default", "status"), [("512Mi", 1), ("300Mi", 0)])
 def test_an_export_fails_once_its_replicas_have_outgrown_the_quota(podlaw, tmp_path, command, default, status):
     ran = podlaw(command, "-f", save_export(tmp_path, default))
-    assert (ran.status, "✗" in ran.out) == (status, bool(status)), ran.out
+    assert ran.status == status, ran.out
+    assert ("✗" in ran.out) == bool(status), ran.out
 
 
 @pytest.mark.parametrize(("old_topic", "status"), [("", 1), ("""    topic: '"room"'\n""", 0)])
@@ -76,7 +78,9 @@ def test_an_old_warning_is_shown_if_it_begins_to_fail(podlaw, tmp_path, old_topi
     file = old / "namespace/quota-keys.yaml"
     file.write_text(file.read_text().replace("""    topic: '"room"'\n""", old_topic))
     ran = podlaw("audit", "-f", save_export(tmp_path, "512Mi"), "--rules", old, "--rules", ROOT / "rules")
-    assert (ran.status, "✗" in ran.out, "✓" in ran.out) == (status, bool(status), not status), ran.out
+    assert ran.status == status, ran.out
+    assert ("✗" in ran.out) == bool(status), ran.out
+    assert ("✓" in ran.out) == (not status), ran.out
 
 
 @pytest.mark.parametrize("beside", [[], [stored(pod(name="other"))]], ids=["manifests", "export"])

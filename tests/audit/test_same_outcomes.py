@@ -178,7 +178,8 @@ def test_the_exports_of_two_clusters_are_not_pooled(podlaw, tmp_path, command, f
         save(tmp_path / "b.yaml", *(exported_from(cluster, *second) if cluster else second)),
     ]
     ran = podlaw(command, "-f", *files)
-    assert (ran.status, "check each cluster separately" in " ".join(ran.err.split())) == (2 * stops, stops), ran
+    assert ran.status == 2 * stops, ran
+    assert ("check each cluster separately" in " ".join(ran.err.split())) == stops, ran
     assert podlaw(command, "-f", files[0]).status != 2
 
 

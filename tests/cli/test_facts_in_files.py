@@ -46,7 +46,8 @@ def file_with(folder, *objects):
 def test_an_unknown_field_of_a_template(podlaw, tmp_path, path, value, status):
     file = file_with(tmp_path, changed(deployment(), (*TEMPLATE, *path), value))
     ran = podlaw("evaluate", "-f", file)
-    assert (ran.status, ran.out.count(".".join(path)) > 0) == (status, True), ran
+    assert ran.status == status, ran
+    assert ".".join(path) in ran.out, ran
     assert podlaw("evaluate", "--strict", "-f", file).status == 1
 
 
@@ -108,4 +109,5 @@ def test_a_server_that_is_too_busy_to_describe_its_rules_gets_a_warning(podlaw, 
 
     monkeypatch.setattr(RemoteClient, "describe", be_busy)
     ran = podlaw("evaluate", "--server", server.address, "-f", file_with(tmp_path, pod()))
-    assert (ran.status, "may be a simulation" in ran.err) == (0, True), ran
+    assert ran.status == 0, ran
+    assert "may be a simulation" in ran.err, ran

@@ -53,7 +53,8 @@ def test_every_log_counts(podlaw, folder, command, name):
     (folder / name).parent.mkdir(exist_ok=True)
     (folder / name).write_bytes(gzip.compress(WRONG) if name.endswith(".gz") else WRONG)
     ran = podlaw(*command, folder)
-    assert (ran.status, "wrong" in ran.out) == (1, True), ran
+    assert ran.status == 1, ran
+    assert "wrong" in ran.out, ran
 
 
 @each_command
@@ -87,7 +88,8 @@ def test_a_replay_follows_a_link_to_a_folder_once(podlaw, folder):
     (folder.parent / "volume/back").symlink_to(folder)
     (folder / "pod-b").symlink_to("../volume")
     ran = podlaw("cases", "replay", folder)
-    assert (ran.status, "2 requests replayed" in ran.out) == (1, True), ran
+    assert ran.status == 1, ran
+    assert "2 requests replayed" in ran.out, ran
 
 
 def test_other_files_do_not_end_an_audit_early(podlaw, folder, monkeypatch):
@@ -112,7 +114,8 @@ def test_an_invalid_line_is_an_error_with_msgspec_0_19(podlaw, folder, monkeypat
     monkeypatch.setattr(case_format, "ValueError", UnicodeError, raising=False)  # its errors are no ValueErrors
     (folder / "other.jsonl").write_text("x\n")
     ran = podlaw("cases", "replay", folder, "--id", f"{TIME}/right")
-    assert (ran.status, "other.jsonl:1:" in ran.err) == (2, True), ran
+    assert ran.status == 2, ran
+    assert "other.jsonl:1:" in ran.err, ran
 
 
 @pytest.mark.parametrize("line", [b"\n", STOPPED.encode()])
@@ -121,7 +124,8 @@ def test_the_lines_of_a_file_are_limited(podlaw, tmp_path, monkeypatch, line, co
     monkeypatch.setattr(case_format, "MAX_LINES", 10)
     (tmp_path / "log.gz").write_bytes(gzip.compress(line * count + RIGHT))
     ran = podlaw("cases", "replay", tmp_path / "log.gz")
-    assert (ran.status, "more than 10 lines" in ran.err) == (status, bool(status))
+    assert ran.status == status
+    assert ("more than 10 lines" in ran.err) == bool(status)
 
 
 def test_reading_ends_after_many_invalid_lines(podlaw, tmp_path):
@@ -137,7 +141,9 @@ def test_too_many_objects_are_not_evaluated(podlaw, tmp_path, monkeypatch, is_li
     for number, value in enumerate([{"kind": "List", "items": pods}] if is_list else pods):
         (tmp_path / f"{number}.json").write_text(json.dumps({"apiVersion": "v1", **value}))
     ran = podlaw("evaluate", "-f", tmp_path, "-o", "json")
-    assert (ran.status, "pod-0" in ran.out, "above 4 objects" in ran.err) == (status, not status, bool(status))
+    assert ran.status == status
+    assert ("pod-0" in ran.out) == (not status)
+    assert ("above 4 objects" in ran.err) == bool(status)
 
 
 @pytest.mark.parametrize("is_list", [False, True])

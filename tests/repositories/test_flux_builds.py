@@ -248,7 +248,8 @@ def test_a_doubt_fails_the_run_if_a_constraint_could_reject(repository, cause, s
     assert (ran.status, ran.err) == (status, "")
     assert repository({}, "--strict").status == 1
     audit = repository({}, command="audit")
-    assert (audit.status, "not checked" in audit.out) == (status, True), audit
+    assert audit.status == status, audit
+    assert "not checked" in audit.out, audit
 
 
 @pytest.mark.renderers

@@ -368,7 +368,8 @@ def test_other_commands_name_an_unlisted_template(repository, command, namespace
 
 def test_the_summary_marks_an_error_as_a_failure(repository):
     ran = repository({"web.yaml": dump(web()), "broken.yaml": "apiVersion: v1\nkind: Pod\nspec: [\n"})
-    assert (ran.status, "✗ 1 error" in ran.out) == (2, True)
+    assert ran.status == 2
+    assert "✗ 1 error" in ran.out
 
 
 # The advice

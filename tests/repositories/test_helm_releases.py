@@ -193,7 +193,8 @@ BUDGET = (quota("1Gi", "shop"), "/spec/hard/limits.memory")
 def test_only_its_own_overlay_lets_a_release_pass(repository, base, own, other, is_own):
     files = overlays(*base, {own: "5Gi", other: "6Gi"}) | declared(f"limits/{own if is_own else other}")
     ran = repository(released_from(f"apps/{own}") | files, "--strict")
-    assert ("? HelmRelease" not in words(ran), ran.status) == (is_own, 0 if is_own else 1), ran.out
+    assert ("? HelmRelease" not in words(ran)) == is_own, ran.out
+    assert ran.status == (0 if is_own else 1), ran.out
 
 
 @pytest.mark.parametrize(
@@ -231,7 +232,8 @@ def test_a_release_in_a_plain_file_passes_if_each_environment_has_a_unit(reposit
     unit = {"paths": ["chart", f"limits/{listed}"], "release": "shop-web", "namespace": "shop"}
     files["podlaw.yaml"] = json.dumps({"units": [unit, {"paths": [f"limits/{remaining}"]}]})
     ran = repository(CHECKOUT | files, "--strict")
-    assert ("? HelmRelease" not in words(ran), ran.status) == (is_own, 0 if is_own else 1), ran.out
+    assert ("? HelmRelease" not in words(ran)) == is_own, ran.out
+    assert ran.status == (0 if is_own else 1), ran.out
 
 
 @pytest.mark.parametrize(("folder", "name"), [("infra/dev-portal", "tight"), ("infra", "roomy")])
@@ -253,7 +255,8 @@ def test_a_release_does_not_escape_the_plain_files_beside_it(repository, folder,
 )
 def test_a_constraint_without_a_namespace_may_apply_to_a_release(repository, constraint, paths, status):
     ran = repository(released_from("apps/prod") | {"limits.yaml": constraint} | declared(*paths), "--strict")
-    assert ("? HelmRelease" in words(ran), ran.status) == (bool(status), status), ran.out
+    assert ("? HelmRelease" in words(ran)) == bool(status), ran.out
+    assert ran.status == status, ran.out
 
 
 @pytest.mark.parametrize("quota_unit", ["apps", "api"])

@@ -52,7 +52,8 @@ def test_an_object_that_only_one_side_has_an_answer_for(podlaw, tmp_path, before
     rules = save_rule(tmp_path / "rules", rule | {"deny": "no Service"})
     file = save(tmp_path / "all.yaml", deployment(), manifest("Service", "front", spec={}))
     ran = podlaw("upgrade", "--from", before, "--to", after, "--rules", rules, "-f", file)
-    assert (ran.status, "Service shop/front" in ran.out) == (status, True), ran
+    assert ran.status == status, ran
+    assert "Service shop/front" in ran.out, ran
     assert podlaw("audit", "--from", before, "--to", after, "--rules", rules, "-f", file).status == status
 
     request = pb.EvaluateManifestsRequest(files=[{"text": file.read_text()}], kubernetes=before, compare_with=after)
@@ -119,7 +120,8 @@ def test_a_preview_compares_shortages_by_amount(podlaw, tmp_path, workloads, cpu
     now = save(tmp_path / "all.yaml", limit_range(default={"cpu": "500m", "memory": "512Mi"}), budget, *workloads)
     proposed = save(tmp_path / "new.yaml", limit_range(default={"cpu": cpu, "memory": memory}))
     ran = podlaw("audit", "-f", now, "--limit-ranges", proposed)
-    assert (ran.status, "✗" in ran.out) == (status, bool(status)), ran.out
+    assert ran.status == status, ran.out
+    assert ("✗" in ran.out) == bool(status), ran.out
 
 
 @pytest.mark.parametrize("replicas", [1, 2], ids=["beside an update", "beside a shortage"])

@@ -136,14 +136,16 @@ UNDER_STRICT = {
 def test_a_workload_under_a_limit_range(run, command, name):
     manifest, warns, expected_status = UNDER_STRICT[name]
     status, text = run(f"{command} --strict", BOUNDS, job(manifest))
-    assert (DOUBT in text, status) == (warns, expected_status), text
+    assert (DOUBT in text) == warns, text
+    assert status == expected_status, text
 
 
 @pytest.mark.parametrize("name", UNDER_STRICT)
 def test_a_lone_pod_under_a_limit_range(run, name):
     manifest, warns, expected_status = UNDER_STRICT[name]
     status, text = run("evaluate --strict", BOUNDS, manifest)
-    assert (DOUBT in text, status) == (warns, expected_status), text
+    assert (DOUBT in text) == warns, text
+    assert status == expected_status, text
 
 
 def test_a_variable_for_the_host_network_leaves_a_workload_checked(run):

@@ -44,7 +44,8 @@ def test_only_a_new_pod_is_rejected_for_an_ephemeral_container(run, command):
 )
 def test_what_has_finished_needs_no_room(run, value, needs_room):
     ran = run("evaluate --strict", node(), value)
-    assert (ran.status, "not fit" in ran.out) == (needs_room, needs_room), ran.out
+    assert ran.status == needs_room, ran.out
+    assert ("not fit" in ran.out) == needs_room, ran.out
 
 
 def test_a_finished_pod_leaves_its_room_to_a_new_one(run):

@@ -40,7 +40,8 @@ def screen(ran):
 def test_an_unknown_kind_fails_only_a_strict_run(podlaw, tmp_path, command, objects, is_unchecked):
     file = save(tmp_path / "all.yaml", WEB, *objects)
     ran = podlaw(command, "-f", file)
-    assert (ran.status, UNKNOWN in screen(ran)) == (0, is_unchecked), ran
+    assert ran.status == 0, ran
+    assert (UNKNOWN in screen(ran)) == is_unchecked, ran
     assert podlaw(command, "--strict", "-f", file).status == is_unchecked
 
 
@@ -54,7 +55,8 @@ def test_all_unknown_kinds_share_one_line(podlaw, tmp_path):
 
 def test_a_quota_beside_only_an_unknown_kind_passes(podlaw, tmp_path):
     ran = podlaw("evaluate", "-f", save(tmp_path / "all.yaml", BUDGET, MODEL))
-    assert (ran.status, UNKNOWN in screen(ran)) == (0, True), ran
+    assert ran.status == 0, ran
+    assert UNKNOWN in screen(ran), ran
 
 
 @BOTH
@@ -67,7 +69,8 @@ def test_the_quota_can_be_in_another_unit(podlaw, tmp_path):
         save(tmp_path / folder / "all.yaml", *objects)
         (tmp_path / folder / "kustomization.yaml").write_text("resources: [all.yaml]\n")
     ran = podlaw("evaluate", "-f", tmp_path)
-    assert (ran.status, UNKNOWN in screen(ran)) == (0, True), ran
+    assert ran.status == 0, ran
+    assert UNKNOWN in screen(ran), ran
 
 
 def test_a_proposed_quota_says_what_it_leaves_out(podlaw, tmp_path):
@@ -105,7 +108,8 @@ def rollout(replicas, name="web"):
 @pytest.mark.parametrize(("replicas", "status"), [(5, 1), (1, 0)])
 def test_a_rollout_runs_the_template_that_it_names(podlaw, tmp_path, command, step, replicas, status):  # noqa: PLR0913, PLR0917
     ran = podlaw(command, "--strict", "-f", save(tmp_path / "all.yaml", BUDGET, *[IDLE, rollout(replicas)][::step]))
-    assert (ran.status, "allows 2 of 5 replicas" in screen(ran)) == (status, bool(status)), ran
+    assert ran.status == status, ran
+    assert ("allows 2 of 5 replicas" in screen(ran)) == bool(status), ran
 
 
 @pytest.mark.parametrize(
@@ -113,7 +117,8 @@ def test_a_rollout_runs_the_template_that_it_names(podlaw, tmp_path, command, st
 )
 def test_a_rollout_without_its_template_is_not_checked(podlaw, tmp_path, lender):
     ran = podlaw("evaluate", "-f", save(tmp_path / "all.yaml", BOUNDS, lender, rollout(5)))
-    assert (ran.status, "add that object to its files" in screen(ran)) == (0, True), ran
+    assert ran.status == 0, ran
+    assert "add that object to its files" in screen(ran), ran
 
 
 def test_the_fix_for_a_rollout_edits_the_template_that_it_names(podlaw, tmp_path):
