@@ -64,7 +64,7 @@ AFTER_ERROR: Final = "part of the input cannot be read, and may contain LimitRan
 """Why nothing counts as admitted after an error of reading."""
 
 
-@dataclass(frozen=True, slots=True)
+@dataclass(frozen=True, slots=True, eq=False)
 class Answer:
     """The answer for one subject: a verdict, or the errors of the request as pairs of a field and a text.
 

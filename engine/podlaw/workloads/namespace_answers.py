@@ -56,21 +56,21 @@ class _Drafts:
 
     def __init__(self, units: list[Documents], answers: list[Answer]) -> None:
         self._units = units
-        self._of_subjects: dict[int, list[_Draft]] = {}  # both by `id(unit)`, because two units can be equal
-        self._of_others: dict[int, list[_Draft]] = defaultdict(list)
+        self._of_subjects: dict[Documents, list[_Draft]] = {}
+        self._of_others: dict[Documents, list[_Draft]] = defaultdict(list)
         remaining = iter(answers)
         for unit in units:
-            self._of_subjects[id(unit)] = [_Draft(subject, unit, next(remaining)) for subject in unit.subjects]
+            self._of_subjects[unit] = [_Draft(subject, unit, next(remaining)) for subject in unit.subjects]
 
     def select(self, scope: Scope) -> list[_Draft]:
         """Return the drafts for the subjects of a scope."""
         namespaces = {subject.namespace for subject in scope.documents.subjects}
-        drafts = [draft for unit in scope.units for draft in self._of_subjects[id(unit)]]
+        drafts = [draft for unit in scope.units for draft in self._of_subjects[unit]]
         return [draft for draft in drafts if draft.subject.namespace in namespaces]
 
     def find_or_add_other(self, subject: Subject, unit: Documents) -> _Draft:
         """Return the draft for an object such as a Service."""
-        drafts = self._of_others[id(unit)]
+        drafts = self._of_others[unit]
         for draft in drafts:
             if draft.subject is subject:
                 return draft
@@ -82,7 +82,7 @@ class _Drafts:
 
     def finish(self) -> Iterator[Answer]:
         for unit in self._units:
-            for draft in self._of_subjects[id(unit)] + self._of_others[id(unit)]:
+            for draft in self._of_subjects[unit] + self._of_others[unit]:
                 yield draft.answer
 
 
@@ -138,5 +138,4 @@ def _add_results(member: Member, drafts: list[_Draft], scope: Scope, all_drafts:
 
 def _count_as_used(objects: Iterable[Subject], documents: Documents) -> None:
     """Correct the count of skipped objects, to which reading has added every object without a subject."""
-    distinct = {id(subject): subject for subject in objects}
-    documents.skipped -= Counter(subject.kind for subject in distinct.values())
+    documents.skipped -= Counter(subject.kind for subject in set(objects))

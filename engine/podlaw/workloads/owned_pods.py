@@ -20,8 +20,8 @@ def find_count_path(kind: str, workload: Any) -> str:
     return str(paths[0] if isinstance(paths, list) else paths)
 
 
-def count_owned_pods(unit: Documents) -> dict[int, Subject]:
-    """Return such workloads and their Pod templates with the count, each by the ``id`` of the subject without it."""
+def count_owned_pods(unit: Documents) -> dict[Subject, Subject]:
+    """Return such workloads and their Pod templates with the count, each by the subject without it."""
     pods = [item for item in unit.state.objects if item.kind == POD and is_exported_pod(item.value)]
     namespaces = {pod.namespace for pod in pods}  # in others, the export may just lack the Pods
     counts = Counter(owner for pod in pods if is_active(pod.value) for owner in _list_owners(pod))
@@ -30,7 +30,7 @@ def count_owned_pods(unit: Documents) -> dict[int, Subject]:
     for subject in (*unit.state.objects, *unit.subjects):
         origin = subject.owner or subject
         if subject.namespace in namespaces and (path := find_count_path(origin.kind, origin.value)):
-            counted[id(subject)] = _with_count(subject, path, counts[subject.object_key])
+            counted[subject] = _with_count(subject, path, counts[subject.object_key])
     return counted
 
 

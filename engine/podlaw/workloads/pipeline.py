@@ -104,11 +104,11 @@ def _with_running_pods(documents: Documents, wanted: pb.EvaluateRequest, ask: As
     """Return a copy in which the Pods of an export count as existing; the same documents if no Pod runs."""
     if not any(is_running(item) for unit in documents.units for item in unit.state.objects):
         return documents
-    revised: dict[int, Subject] = {}  # by `id`, because units can have equal Pods under different quotas
+    revised: dict[Subject, Subject] = {}
     for unit in documents.units:
-        revised |= {id(pod): replace(pod, may_exist=True) for pod in find_running_trimmed_pods(unit, wanted, ask)}
+        revised |= {pod: replace(pod, may_exist=True) for pod in find_running_trimmed_pods(unit, wanted, ask)}
         revised |= count_owned_pods(unit)
-    return documents_as_applied(documents, lambda subject: revised.get(id(subject), subject))
+    return documents_as_applied(documents, lambda subject: revised.get(subject, subject))
 
 
 def _check_assumed_usage(node: pb.NodeState, wanted: pb.EvaluateRequest, ask: Ask) -> None:

@@ -23,7 +23,7 @@ class Scope(NamedTuple):
         """Return the unit that has an object; the first one for a quota that applies to all."""
         if len(self.units) > 1:
             for unit in self.units:
-                if any(other is subject for other in unit.state.objects):
+                if subject in unit.state.objects:
                     return unit
         return self.units[0]
 
@@ -37,13 +37,13 @@ def scopes(documents: Documents) -> Iterator[Scope]:
 
 def _unit_scopes(documents: Documents) -> Iterator[Scope]:
     """Yield each unit without the namespaces that it shares."""
-    shared_by_unit: dict[int, set[str]] = defaultdict(set)
+    shared_by_unit: dict[Documents, set[str]] = defaultdict(set)
     for namespace in documents.shared_namespaces:
         for unit in namespace.units:
-            shared_by_unit[id(unit)].add(namespace.name)
+            shared_by_unit[unit].add(namespace.name)
 
     for unit in documents.units:
-        shared = shared_by_unit[id(unit)]
+        shared = shared_by_unit[unit]
         unshared = _exclude_namespaces(unit, shared) if shared else unit
         yield Scope(unshared, [unit])
 

@@ -27,7 +27,7 @@ def find_passing(
     pools = defaultdict(list)
     for doubt in doubts:
         if (defaults := describe_defaults(doubt)) is not None:
-            pools[defaults, frozenset(doubt.places), *map(id, doubt.quota_users)].append(doubt)
+            pools[defaults, frozenset(doubt.places), *doubt.quota_users].append(doubt)
 
     waiting = list(pools.values())
     while waiting:

@@ -22,9 +22,9 @@ from podlaw.workloads.single_objects import single_answers
 
 def find_running_trimmed_pods(unit: Documents, options: pb.EvaluateRequest, ask: Ask) -> list[Subject]:
     """Return the trimmed Pods of a unit that all their quotas have counted."""
-    trimmed = {id(pod): pod for pod in (*unit.subjects, *unit.state.objects) if _is_trimmed(pod)}
-    without_quotas = [pod for pod in trimmed.values() if not unit.quotas_of(pod)]
-    with_quotas = [pod for pod in trimmed.values() if unit.quotas_of(pod)]
+    trimmed = dict.fromkeys(filter(_is_trimmed, (*unit.subjects, *unit.state.objects)))
+    without_quotas = [pod for pod in trimmed if not unit.quotas_of(pod)]
+    with_quotas = [pod for pod in trimmed if unit.quotas_of(pod)]
     if not with_quotas:
         return without_quotas
 

@@ -60,9 +60,9 @@ class DoubtfulConstraints(NamedTuple):
     """The workloads that would share an added quota. If they do not all fit, none counts as admitted."""
 
 
-@dataclass(kw_only=True)
+@dataclass(kw_only=True, eq=False)
 class Documents:
-    """One unit. The class is named after the YAML documents that it is read from.
+    """One unit. The class is named after the YAML documents that it is read from. A unit equals only itself.
 
     For a single file, the first group of fields says what is in it. The second group matters only among several units.
     """

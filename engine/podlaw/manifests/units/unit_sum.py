@@ -16,7 +16,7 @@ from podlaw.manifests.units.contents import Documents, SharedNamespace
 from podlaw.manifests.units.subjects import Subject
 
 
-@dataclass(kw_only=True, repr=False)
+@dataclass(kw_only=True, repr=False, eq=False)
 class UnitSum(Documents):
     """Several units, with the subjects, errors and notices of all."""
 

@@ -72,9 +72,9 @@ def with_nodes(  # noqa: PLR0913 - the options are named
         placed = {}
         for answer in chooser.sort(pods):
             on_node = chooser.place(autoscalers.scale(answer))
-            placed[id(answer)] = _add_to_answer(answer, on_node, nodes, unit.ignored)
-            on_placed(placed[id(answer)])
-        yield from (placed.get(id(answer), answer) for answer in answers)
+            placed[answer] = _add_to_answer(answer, on_node, nodes, unit.ignored)
+            on_placed(placed[answer])
+        yield from (placed.get(answer, answer) for answer in answers)
 
 
 def _copy_settings(request: pb.EvaluateRequest, versions: ClusterVersions) -> pb.EvaluateRequest:
