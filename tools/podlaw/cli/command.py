@@ -5,9 +5,26 @@ help and completion load neither the code of a command nor an optional dependenc
 """
 
 import argparse
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from importlib import import_module
+from pathlib import Path
+from typing import NamedTuple
+
+
+class RulesUse(NamedTuple):
+    """How a run uses rules. It decides which warnings about them come first, and where their problems are shown."""
+
+    folders: Sequence[Path | None] = ()
+    """None stands for the default folder."""
+    tests: Sequence[Path] = ()
+    reads_manifests: bool = False
+    is_strict: bool = False
+    """Whether the run fails if a file may have lost rules."""
+    has_server: bool = False
+    """Whether a server evaluates the rules, which warns in its own log."""
+    shows_partial_edits: bool = False
+    """Whether the command prints these warnings itself, with their source lines."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -18,6 +35,7 @@ class Command:
     help: str
     arguments: Callable[[argparse.ArgumentParser], None]
     examples: tuple[str, ...]
+    rules_use: Callable[[argparse.Namespace], RulesUse] = lambda options: RulesUse([options.rules])
 
 
 @dataclass(frozen=True, slots=True)

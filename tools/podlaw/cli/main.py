@@ -13,9 +13,10 @@ from importlib import import_module
 from pathlib import Path
 
 from podlaw.cli.arguments import parse
+from podlaw.cli.command import RulesUse
 from podlaw.cli.folder_warnings import warn_of_folders
 from podlaw.cli.output.text import printable_lines, write_errors
-from podlaw.cli.rules_folder import NoRulesError, named_folders, rules_folder
+from podlaw.cli.rules_folder import NoRulesError, rules_folder
 from podlaw.cluster.errors import ClusterError
 from podlaw.engine import PolicyError, RequestError
 from podlaw.engine.load_once import loading_once
@@ -29,11 +30,12 @@ def main(arguments: Sequence[str] | None = None) -> int:
     # Python has no `sys.stdout` if the caller has closed it, as in `podlaw >&-`.
     sys.stdout = sys.stdout or open(os.devnull, "w", encoding="utf-8")  # noqa: PTH123, SIM115 - open until the exit
     options = parse(sys.argv[1:] if arguments is None else arguments)
+    rules_use = options.command.rules_use(options)
     _escape_unencodable_output()
 
     try:
         with loading_once():
-            return _run_command(options)
+            return _run_command(options, rules_use)
     except BrokenPipeError:  # the reader of the output has closed the pipe
         _stop_writing()
     except OSError as error:  # such as a full disk or a deleted file
@@ -41,7 +43,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
         write_errors([f"{place}{error.strerror or error}"])
         _stop_writing()
     except PolicyError as error:
-        _report_rule_problems(error, options)
+        _report_rule_problems(error, rules_use)
     except InputError as error:
         write_errors(error.errors)
     except ClusterError as error:
@@ -51,12 +53,12 @@ def main(arguments: Sequence[str] | None = None) -> int:
     return 2
 
 
-def _run_command(options: argparse.Namespace) -> int:
-    may_lack_rules = warn_of_folders(options)
+def _run_command(options: argparse.Namespace, rules_use: RulesUse) -> int:
+    may_lack_rules = warn_of_folders(rules_use)
     status: int = import_module(f"podlaw.cli.commands.{options.module}").run(options)
     sys.stdout.flush()  # a write that fails must do so here, where it is reported
 
-    if not status and may_lack_rules and getattr(options, "strict", False):
+    if not status and may_lack_rules and rules_use.is_strict:
         return 1
     return status
 
@@ -68,10 +70,10 @@ def _escape_unencodable_output() -> None:
             stream.reconfigure(errors="backslashreplace")
 
 
-def _report_rule_problems(error: PolicyError, options: argparse.Namespace) -> None:
+def _report_rule_problems(error: PolicyError, rules_use: RulesUse) -> None:
     from podlaw.cli.output.frames import framed
 
-    problems = framed(error.problems, _rule_paths(options))
+    problems = framed(error.problems, _rule_paths(rules_use))
     sys.stderr.write(f"{problems}podlaw: the rules have {counted(len(error.problems), 'problem')}\n")
 
 
@@ -81,10 +83,10 @@ def _stop_writing() -> None:
         os.dup2(os.open(os.devnull, os.O_WRONLY), sys.stdout.fileno())
 
 
-def _rule_paths(options: argparse.Namespace) -> list[Path]:
+def _rule_paths(rules_use: RulesUse) -> list[Path]:
     """Return the paths of the rules and tests that a command uses."""
-    paths: list[Path] = list(getattr(options, "tests", None) or [])
-    for option in named_folders(options):
+    paths = list(rules_use.tests)
+    for option in rules_use.folders:
         with contextlib.suppress(NoRulesError):  # the problems are in the other folder
             paths.append(rules_folder(option))
     return paths

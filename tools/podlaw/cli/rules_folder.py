@@ -1,6 +1,5 @@
 """Finds the rules folder of a command."""
 
-import argparse
 import os
 import shlex
 from pathlib import Path
@@ -14,22 +13,6 @@ VARIABLE: Final = "PODLAW_RULES"
 
 class NoRulesError(Exception):
     """There is no rules folder where one was expected."""
-
-
-def named_folders(options: argparse.Namespace) -> list[Path | None]:
-    """Return the rules folders in a command's options; of two, the old one is first. None stands for the default."""
-    if "old" in options:  # `rules diff`
-        return [options.old, options.new]
-    if "rules" not in options:
-        return []
-    named = getattr(options, "folder", None) or options.rules or None
-    return list(named) if isinstance(named, list) else [named]  # `audit` can repeat --rules
-
-
-def folder_in_force(options: argparse.Namespace) -> Path:
-    """Return the rules folder of a command; of two that it compares, the new one."""
-    folders = named_folders(options)
-    return rules_folder(folders[-1] if folders else None)
 
 
 def rules_folder(option: Path | None) -> Path:

@@ -27,6 +27,7 @@ def read(
     documents = Assembly(list(names), namespace, settings, reader).documents()
     documents.warnings += settings.warnings
     documents.kubernetes = settings.kubernetes
+    documents.may_be_empty = settings.allow_empty
     for unit in documents.units:
         unit.state.user = settings.user
     return documents

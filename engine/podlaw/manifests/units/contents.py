@@ -118,6 +118,8 @@ class Documents:
     # What the caller of the `Reader` knows about the input.
     why_empty: str = ""
     """Why there is nothing to evaluate."""
+    may_be_empty: bool = False
+    """Whether it is fine to have nothing to evaluate."""
     kubernetes: str = ""
     """The version that options, settings or a cluster name; "" for the default."""
     depends_on_version: bool = False

@@ -11,11 +11,11 @@ from podlaw.audit.nodes import SUMMARY
 from podlaw.audit.rows import RemarkRow, RowKind
 from podlaw.cli.audits.collected import Inputs
 from podlaw.cli.cluster_version import common_minors, server_version
+from podlaw.cli.commands.audit_arguments import named_folders
 from podlaw.cli.connecting import connection_for
 from podlaw.cli.live_constraints import RELATED_KINDS, kinds_read
 from podlaw.cli.live_reader import Live
 from podlaw.cli.output.text import write_errors
-from podlaw.cli.rules_folder import named_folders
 from podlaw.cluster.connection import Connection
 from podlaw.cluster.resources import AUTOSCALERS, CLASS_RESOURCES, LIMIT_RANGES, NAMED, NODES, QUOTAS
 from podlaw.diagnosis.namespace_sidecars import read_injecting_namespaces

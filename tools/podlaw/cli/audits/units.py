@@ -14,9 +14,9 @@ from typing import Any, Final, NamedTuple
 from podlaw.audit.secret_data import without_data
 from podlaw.cli.audits.plain_files import AUDITED_SUFFIXES
 from podlaw.cli.cluster_version import common_minors
+from podlaw.cli.commands.audit_arguments import named_folders
 from podlaw.cli.manifest_input import turn_into_errors
-from podlaw.cli.project import settings_for
-from podlaw.cli.rules_folder import named_folders
+from podlaw.cli.project import settings_for, user_of
 from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.objects.stored_pods import is_existing_pod, is_stored
@@ -58,7 +58,7 @@ def read_repository(options: argparse.Namespace) -> Repository:
     if not files:
         return Repository()
 
-    settings = settings_for(options)
+    settings = settings_for(options, named_folders(options)[-1], user_of(options))
     has_folders = len({file.parent for file in files}) > 1
     needs_rendering = settings.render and any(file.name in MARKERS for file in files)
     is_large = sum(file.stat().st_size for file in files) > _MAX_PLAIN_BYTES

@@ -1,10 +1,11 @@
 """The arguments and the help of ``podlaw audit``."""
 
 import argparse
+from pathlib import Path
 from typing import Final
 
 from podlaw.cli import options
-from podlaw.cli.command import Command
+from podlaw.cli.command import Command, RulesUse
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -48,6 +49,11 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     options.output(parser, "text", "jsonl", "html")
 
 
+def named_folders(given: argparse.Namespace) -> list[Path | None]:
+    """Return the rules folders; of two, the old one is first. None stands for the default."""
+    return given.rules or [None]
+
+
 COMMAND: Final = Command(
     "audit",
     "check all workloads of a cluster, or preview a change",
@@ -57,4 +63,5 @@ COMMAND: Final = Command(
         "podlaw audit --context prod --limit-ranges stricter.yaml",
         "podlaw audit -f dump/ --from 1.35 --to 1.37 --processes 4",
     ),
+    lambda given: RulesUse(named_folders(given), reads_manifests=True, is_strict=given.strict),
 )

@@ -4,7 +4,7 @@ import argparse
 from typing import Final
 
 from podlaw.cli import options
-from podlaw.cli.command import Command
+from podlaw.cli.command import Command, RulesUse
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -24,5 +24,9 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
 
 
 COMMAND: Final = Command(
-    "check", "check rules and their examples", add_arguments, ("podlaw rules check", "podlaw rules check my-rules/")
+    "check",
+    "check rules and their examples",
+    add_arguments,
+    ("podlaw rules check", "podlaw rules check my-rules/"),
+    lambda given: RulesUse([given.rules], is_strict=given.strict, shows_partial_edits=True),
 )

@@ -3,7 +3,7 @@
 import argparse
 from typing import Final
 
-from podlaw.cli.command import Command
+from podlaw.cli.command import Command, RulesUse
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -16,4 +16,5 @@ COMMAND: Final = Command(
     "complete commands, options and files with Tab",
     add_arguments,
     ("source <(podlaw completion bash)", "podlaw completion fish > ~/.config/fish/completions/podlaw.fish"),
+    lambda _: RulesUse(),
 )

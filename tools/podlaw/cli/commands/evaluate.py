@@ -2,6 +2,7 @@
 
 import argparse
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from functools import partial
 from typing import Final
 
@@ -10,6 +11,7 @@ from podlaw.cli.manifest_input import read_manifests
 from podlaw.cli.output.evaluate_text import report_lines
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.weights import without_minor_warnings
+from podlaw.cli.project import evaluation_settings
 from podlaw.manifests.units.contents import Documents
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer
@@ -20,39 +22,29 @@ EXPLAIN: Final = 2
 
 def run(options: argparse.Namespace) -> int:
     """Print the answers; return 1 if the input can get an object rejected, 2 if podlaw cannot do its work, else 0."""
-    if getattr(options, "diff", False):
-        from podlaw.cli.fixing import show_diff
+    settings = replace(evaluation_settings(options), allow_empty=options.allow_empty)
+    if options.diff or options.fix:
+        from podlaw.cli.fixing import show_diff, write_fixes
 
-        return show_diff(options)
+        if options.diff:
+            return show_diff(options, settings)
+        settings = replace(settings, draft=write_fixes(options, settings))
+
+    documents = read_manifests(options.filename, options.namespace, settings, options.output)
+    node = pb.NodeState(assumed_usage=options.assumed_usage) if options.assumed_usage else None
     if options.verbose >= EXPLAIN:
-        return _explain(options)
+        from podlaw.cli.commands.explain import explain
 
-    documents = _fix_files(options) if getattr(options, "fix", False) else read_manifests(options)
+        return explain(documents, options, node)
     template = pb.EvaluateRequest(advice=True, orders=options.orders)
-    return show(documents, options, template, partial(_text_lines, options))
-
-
-def _explain(options: argparse.Namespace) -> int:
-    """Hand over to ``podlaw explain``, which reads the files itself, after any fixes."""
-    from podlaw.cli.commands import explain
-
-    if getattr(options, "fix", False) and _fix_files(options) is None:
-        return 2
-    return explain.run(options)
-
-
-def _fix_files(options: argparse.Namespace) -> Documents | None:
-    """Apply the fixes and return the new manifests, or None after an error."""
-    from podlaw.cli.fixing import fixed
-
-    return fixed(options)
+    return show(documents, options, template, partial(_text_lines, options), node)
 
 
 def _text_lines(
     options: argparse.Namespace, answers: Sequence[Answer], documents: Documents, style: Style
 ) -> Iterable[str]:
     """Return the screen. Without ``-v`` or ``--strict``, minor warnings are only counted."""
-    if options.verbose or getattr(options, "strict", False):
+    if options.verbose or options.strict:
         return report_lines(answers, documents, style, options.verbose)
 
     shown = [without_minor_warnings(answer) for answer in answers]

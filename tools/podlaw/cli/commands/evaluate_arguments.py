@@ -38,4 +38,5 @@ COMMAND: Final = Command(
         "podlaw evaluate -f . -o github",
         "kustomize build . | podlaw evaluate -f -",
     ),
+    options.rules_for_manifests,
 )

@@ -12,6 +12,7 @@ from podlaw.cli.evaluation import require_known_version
 from podlaw.cli.manifest_input import read_manifests
 from podlaw.cli.output.text import printable, write_errors, write_lines
 from podlaw.cli.output.unchecked import unchecked_texts
+from podlaw.cli.project import settings_for
 from podlaw.cli.rules_folder import rules_folder
 from podlaw.engine import Policy
 from podlaw.engine.errors import Place
@@ -37,7 +38,7 @@ def run(options: argparse.Namespace) -> int:
     documents = None
     users = None
     if options.filename:
-        documents = read_manifests(options)
+        documents = read_manifests(options.filename, options.namespace, settings_for(options, options.rules))
         if documents is None:
             return 2
         users = _find_users(policy, documents)

@@ -4,7 +4,7 @@ import argparse
 from typing import Final
 
 from podlaw.cli import options
-from podlaw.cli.command import Command
+from podlaw.cli.command import Command, RulesUse
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -31,4 +31,5 @@ COMMAND: Final = Command(
         "podlaw rules exceptions --rules my-rules/ --within 30",
         "podlaw rules exceptions --rules my-rules/ -f manifests/",
     ),
+    lambda given: RulesUse([given.rules], reads_manifests=True),
 )

@@ -22,6 +22,7 @@ from podlaw.cli.output.pod_totals import default_lines, storage_lines, stored_de
 from podlaw.cli.output.repeats import RepeatFilter
 from podlaw.cli.output.style import Style
 from podlaw.cli.output.unchecked import notice_lines, unchecked_lines
+from podlaw.cli.project import evaluation_settings
 from podlaw.engine.verdict import Outcome
 from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.files.kubelet_files import CONFIGURATION
@@ -43,8 +44,14 @@ _OPPOSITES: Final = {"<": ">=", ">=": "<", ">": "<=", "<=": ">", "=": "!=", "!="
 
 def run(options: argparse.Namespace) -> int:
     """Print an explanation of each answer; return the same status as ``evaluate``."""
+    documents = read_manifests(options.filename, options.namespace, evaluation_settings(options), options.output)
+    return explain(documents, options)
+
+
+def explain(documents: Documents | None, options: argparse.Namespace, node: pb.NodeState | None = None) -> int:
+    """Explain manifests that are read already."""
     template = pb.EvaluateRequest(trace=pb.TRACE_LEVEL_FIRINGS, advice=True)
-    return show(read_manifests(options), options, template, partial(_text_lines, options))
+    return show(documents, options, template, partial(_text_lines, options), node)
 
 
 def _text_lines(
@@ -54,7 +61,7 @@ def _text_lines(
     yield from error_lines(answers, style)
 
     answered = [answer for answer in answers if answer.verdict is not None]
-    if getattr(options, "verbose", 0):
+    if options.verbose:
         for answer in answered:
             yield from _explanation(answer, documents, style)
     else:

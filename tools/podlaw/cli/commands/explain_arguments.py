@@ -24,4 +24,5 @@ COMMAND: Final = Command(
         "podlaw explain -f manifests/ -n shop",
         "podlaw explain -f pod.yaml -o json",
     ),
+    options.rules_for_manifests,
 )

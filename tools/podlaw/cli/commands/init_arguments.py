@@ -5,7 +5,7 @@ from pathlib import Path
 from typing import Final
 
 from podlaw.cli import options
-from podlaw.cli.command import Command
+from podlaw.cli.command import Command, RulesUse
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -43,4 +43,5 @@ COMMAND: Final = Command(
     "start a folder of your own rules",
     add_arguments,
     ("podlaw rules init my-rules/", "podlaw rules init my-rules/ --only memory-limit image-tag"),
+    lambda _: RulesUse(),
 )

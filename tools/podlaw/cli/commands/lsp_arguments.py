@@ -3,7 +3,7 @@
 import argparse
 from typing import Final
 
-from podlaw.cli.command import Command
+from podlaw.cli.command import Command, RulesUse
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -11,4 +11,10 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
     parser.add_argument("--stdio", action="store_true", help="has no effect: some editors always add it")
 
 
-COMMAND: Final = Command("lsp", "check and complete rule files in your editor", add_arguments, ("podlaw lsp",))
+COMMAND: Final = Command(
+    "lsp",
+    "check and complete rule files in your editor",
+    add_arguments,
+    ("podlaw lsp",),
+    lambda _: RulesUse(),
+)

@@ -22,4 +22,5 @@ COMMAND: Final = Command(
     "say how much quota each namespace needs",
     add_arguments,
     ("podlaw quota -f manifests/", "podlaw quota -f manifests/ --nodes 12 -o yaml > quota.yaml"),
+    options.rules_for_manifests,
 )

@@ -4,7 +4,7 @@ import argparse
 from typing import Final
 
 from podlaw.cli import options
-from podlaw.cli.command import Command
+from podlaw.cli.command import Command, RulesUse
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -47,4 +47,5 @@ COMMAND: Final = Command(
         "podlaw cases record --requests requests.jsonl",
         "podlaw cases record --audit-log audit.log",
     ),
+    lambda given: RulesUse([given.rules], reads_manifests=True),
 )

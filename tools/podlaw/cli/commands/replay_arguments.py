@@ -5,7 +5,7 @@ import shlex
 from typing import Final
 
 from podlaw.cli import options
-from podlaw.cli.command import Command
+from podlaw.cli.command import Command, RulesUse
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -117,4 +117,5 @@ COMMAND: Final = Command(
         "podlaw cases replay shipped --profile qos --program ./mine",
         "podlaw cases replay cases.jsonl --server 127.0.0.1:50051",
     ),
+    lambda given: RulesUse([given.rules], has_server=bool(given.server)),
 )

@@ -4,7 +4,7 @@ import argparse
 from typing import Final
 
 from podlaw.cli import options
-from podlaw.cli.command import Command
+from podlaw.cli.command import Command, RulesUse
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -22,4 +22,5 @@ COMMAND: Final = Command(
     "copy a built-in rule into your folder, to edit it",
     add_arguments,
     ("podlaw rules copy limit-range/maximum my-rules/", "podlaw rules copy ranking my-rules/"),
+    lambda _: RulesUse(),
 )

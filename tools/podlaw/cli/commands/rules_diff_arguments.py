@@ -4,7 +4,7 @@ import argparse
 from typing import Final
 
 from podlaw.cli import options
-from podlaw.cli.command import Command
+from podlaw.cli.command import Command, RulesUse
 
 _EXIT: Final = "exit status:\n  0  no difference found\n  1  something differs\n  2  the command could not do its work"
 
@@ -37,4 +37,5 @@ COMMAND: Final = Command(
     "compare two rules folders, and show the affected objects",
     add_arguments,
     ("podlaw rules diff shipped my-rules/", "podlaw rules diff old/ new/ -f manifests/"),
+    lambda given: RulesUse([given.old, given.new], reads_manifests=True, is_strict=given.strict),
 )

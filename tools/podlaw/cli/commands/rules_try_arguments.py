@@ -5,7 +5,7 @@ import re
 from typing import Final
 
 from podlaw.cli import options
-from podlaw.cli.command import Command
+from podlaw.cli.command import Command, RulesUse
 
 _LOOP: Final = re.compile(r"\s*([A-Za-z][A-Za-z0-9]*)\s*(?::|=|\sin\s)\s*(\S.*)", re.DOTALL)
 
@@ -46,4 +46,5 @@ COMMAND: Final = Command(
         "podlaw rules try c.limits --for-each 'c: pod.allContainers' -f pod.yaml",
         "podlaw rules try '1Gi - 100Mi'",
     ),
+    lambda given: RulesUse([given.rules], reads_manifests=True),
 )

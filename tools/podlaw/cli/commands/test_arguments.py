@@ -4,7 +4,7 @@ import argparse
 from typing import Final
 
 from podlaw.cli import options
-from podlaw.cli.command import Command
+from podlaw.cli.command import Command, RulesUse
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -37,4 +37,5 @@ COMMAND: Final = Command(
     "run the tests in a rules folder",
     add_arguments,
     ("podlaw rules test", "podlaw rules test my-rules/ --least 90"),
+    lambda given: RulesUse([given.rules], tests=given.tests or ()),
 )

@@ -25,4 +25,5 @@ COMMAND: Final = Command(
     "show how a Kubernetes upgrade affects your manifests",
     add_arguments,
     ("podlaw upgrade --from 1.35 --to 1.37 -f manifests/", "podlaw upgrade --to 1.36 -f pod.yaml -o json"),
+    options.rules_for_manifests,
 )

@@ -4,7 +4,7 @@ import argparse
 from typing import Final
 
 from podlaw.cli import options, serve_options
-from podlaw.cli.command import Command
+from podlaw.cli.command import Command, RulesUse
 
 
 def add_arguments(parser: argparse.ArgumentParser) -> None:
@@ -52,4 +52,5 @@ COMMAND: Final = Command(
     "run the admission webhook",
     add_arguments,
     ("podlaw webhook --listen 0.0.0.0:8443 --tls-cert tls.crt --tls-key tls.key",),
+    lambda given: RulesUse([given.rules], has_server=True),
 )

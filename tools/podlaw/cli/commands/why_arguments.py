@@ -40,4 +40,5 @@ COMMAND: Final = Command(
     "say why Pods in a cluster are missing, waiting or killed",
     add_arguments,
     ("kubectl podlaw why deployment/web", "kubectl podlaw why -A", "kubectl podlaw why -f deployment.yaml -n shop"),
+    options.rules_for_manifests,
 )

@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import Any, Final
 
 from podlaw.cli.output.text import write_errors
-from podlaw.cli.project import settings_for
+from podlaw.cli.project import project_settings, user_of
 from podlaw.engine import FieldViolation
 from podlaw.manifests.decoding.decoder import ManifestError, decode_all
 from podlaw.manifests.documents import FILE, Place
@@ -68,7 +68,9 @@ class NodeFiles:
 
     def workloads(self, options: argparse.Namespace, namespace: str = "") -> Documents:
         """Read ``--pod`` and ``--limit-ranges`` with the project's settings. A workload without a kind is a Pod."""
-        settings = replace(settings_for(options), has_context_namespace=True)
+        settings = project_settings(options.rules)
+        version = options.kubernetes or settings.kubernetes
+        settings = replace(settings, kubernetes=version, user=user_of(options), has_context_namespace=True)
         documents = read(options.pod, namespace, settings, default_kind=POD)
         write_warnings(input_warnings(documents))
         write_errors(documents.notes)
