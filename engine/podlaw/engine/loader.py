@@ -52,7 +52,7 @@ from podlaw.engine.syntax.policy_manifest import read_policy_file
 from podlaw.engine.syntax.reader import Reader
 from podlaw.engine.syntax.rule_files import MANIFEST, RuleFiles, rule_files
 from podlaw.engine.syntax.rule_tree import RuleSet
-from podlaw.engine.syntax.yaml_nodes import Mapping
+from podlaw.engine.syntax.yaml_nodes import Mapping, as_mapping
 from podlaw.engine.values.own_names import unqualified
 
 _EXTEND_HINT = "to build on the shipped rules, write `extends: kubernetes-resources` in policy.yaml"
@@ -161,7 +161,7 @@ def _find_misplaced_extends(folders: list[Files]) -> Iterator[Problem]:
     """Yield a problem for each ``extends`` that :func:`rule_files` did not follow."""
     for depth, folder in enumerate(folders):
         for path, file in folder.items():
-            extends = Reader().mapping(file.node).get("extends")
+            extends = as_mapping(file.node).get("extends")
             was_followed = depth > 0 and path == MANIFEST
             if extends is None or was_followed:
                 continue
@@ -256,11 +256,11 @@ def _build_tree(
     """Read the merged files of one policy or subpolicy, and check that they fit together."""
     reader = Reader()
     reader.problems += files[MANIFEST].problems + files[FACTS].problems
-    manifest = reader.mapping(files[MANIFEST].node)
-    facts = reader.mapping(files[FACTS].node)
+    manifest = as_mapping(files[MANIFEST].node)
+    facts = as_mapping(files[FACTS].node)
 
     fact_schema = files[FACTS].fact_schema or read_fact_schema(reader, facts)
-    policy = read_policy_file(reader, manifest)
+    policy = read_policy_file(manifest)
     if manifest.get("kubernetes") is None:
         if main_minors is not None:  # a subpolicy inherits the versions
             policy = replace(policy, minors=main_minors)

@@ -16,10 +16,10 @@ from podlaw.engine.folder_versions import scan_versions
 from podlaw.engine.lock_digests import parse_rule_sets
 from podlaw.engine.policy import shipped_policy
 from podlaw.engine.syntax.folder_layout import list_folder
-from podlaw.engine.syntax.reader import Reader, nearest
+from podlaw.engine.syntax.reader import nearest
 from podlaw.engine.syntax.rule_files import MANIFEST, rule_files, shipped_folder
 from podlaw.engine.syntax.rule_tree import Rule, RuleSet
-from podlaw.engine.syntax.yaml_nodes import Mapping, Node, Text, read
+from podlaw.engine.syntax.yaml_nodes import Mapping, Node, Text, as_items, as_mapping, read
 from podlaw.engine.values.finding_names import short_name
 from podlaw.manifests.problems.input_error import InputError
 
@@ -84,9 +84,8 @@ def _list_needed_names(rule_set: RuleSet, rules: list[Rule]) -> dict[str, set[st
 
 def _keep_entries(data: bytes, names_by_key: dict[str, set[str]]) -> bytes:
     """Return a YAML file in which some top-level keys have only the named entries; a key without any is left out."""
-    reader = Reader()
     is_kept: dict[int, bool] = {}  # by the line on which a key or an entry begins
-    for key, value in reader.mapping(read(data, "")[0]).entries:
+    for key, value in as_mapping(read(data, "")[0]).entries:
         is_kept[key.place.line] = True
         if key.value in names_by_key:
             entries = {name.place.line: name.value in names_by_key[key.value] for name in _list_names(value)}
@@ -107,8 +106,7 @@ def _list_names(node: Node) -> list[Text]:
     """Return the keys of a mapping, or the first value of each mapping in a list, which for a rule is its name."""
     if isinstance(node, Mapping):
         return [key for key, _ in node.entries]
-    reader = Reader()
-    names = (reader.mapping(item).entries[0][1] for item in reader.items(node))
+    names = (as_mapping(item).entries[0][1] for item in as_items(node))
     return [name for name in names if isinstance(name, Text)]
 
 

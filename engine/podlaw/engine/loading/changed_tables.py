@@ -12,13 +12,13 @@ from podlaw.engine.loading.parsed_files import ParsedFile
 from podlaw.engine.syntax.internal_words import folder_of, misuse, shown
 from podlaw.engine.syntax.reader import Reader, nearest
 from podlaw.engine.syntax.tables import Table, with_changes
-from podlaw.engine.syntax.yaml_nodes import Node
+from podlaw.engine.syntax.yaml_nodes import Node, as_mapping
 from podlaw.engine.values.own_names import resolved, unqualified
 
 
 def change_tables(reader: Reader, files: dict[str, ParsedFile], node: Node | None, root: str) -> None:
     """Change tables in ``files``, in place. Those of the ``root`` folder describe Kubernetes, and cannot change."""
-    for key, changes in reader.mapping(node).entries:
+    for key, changes in as_mapping(node).entries:
         tables = {table.name: table for file in files.values() if file.rule_set for table in file.rule_set.tables}
         changeable = {name: table for name, table in tables.items() if folder_of(table.place.file) != root}
 
@@ -31,7 +31,7 @@ def change_tables(reader: Reader, files: dict[str, ParsedFile], node: Node | Non
         elif problem := misuse(key.value, old.internal_to, key.place):
             reader.problems.append(problem)
         else:
-            _replace_table(files, old, with_changes(reader, old, reader.mapping(changes)))
+            _replace_table(files, old, with_changes(reader, old, as_mapping(changes)))
 
 
 def _replace_table(files: dict[str, ParsedFile], old: Table, new: Table) -> None:

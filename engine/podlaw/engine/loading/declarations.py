@@ -14,10 +14,11 @@ from typing import NamedTuple
 
 from podlaw.engine.loading.declared_schema import DeclaredSchema, read_declared_schema
 from podlaw.engine.loading.parsed_files import ParsedFile
-from podlaw.engine.syntax.reader import Reader
+from podlaw.engine.loading.stages import anchor_of, list_stages
 from podlaw.engine.syntax.rule_files import MANIFEST
 from podlaw.engine.syntax.rule_tree import Definition, RuleSet
 from podlaw.engine.syntax.tables import Table
+from podlaw.engine.syntax.yaml_nodes import as_mapping
 
 FACTS = "facts.yaml"
 
@@ -40,12 +41,10 @@ class Declarations(NamedTuple):
 
 def read_declarations(files: Mapping[str, ParsedFile]) -> Declarations:
     """Return the declarations of a folder."""
-    reader = Reader()
-    manifest = reader.mapping(files[MANIFEST].node)
-    stages = [reader.mapping(stage) for stage in reader.items(manifest.get("stages"))]
+    stages = list_stages(as_mapping(files[MANIFEST].node))
 
     rule_sets = list_rule_sets(files.values())
-    new_rule_sets = {name for stage in stages for name in reader.texts(stage.get("rulesets"))}
+    new_rule_sets = {name for stage in stages for name in stage.texts_at("rulesets")}
     for file in files.values():
         if file.rule_set and (file.stage or file.rule_set.replacements):
             new_rule_sets.add(file.rule_set.name)
@@ -55,8 +54,8 @@ def read_declarations(files: Mapping[str, ParsedFile]) -> Declarations:
     return Declarations(
         rule_sets=rule_sets,
         new_rule_sets=new_rule_sets,
-        stages={reader.text(stage.get("stage")) for stage in stages},
-        new_stages={reader.text(stage.get("stage")) for stage in stages if stage.get("after") or stage.get("before")},
+        stages={stage.text_at("stage") for stage in stages},
+        new_stages={stage.text_at("stage") for stage in stages if anchor_of(stage)},
         schema=schema,
         definition_names=definition_names,
         global_names=definition_names.union(*schema.facts.values()),

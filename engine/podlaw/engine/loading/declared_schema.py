@@ -2,8 +2,7 @@
 
 from typing import Any, NamedTuple
 
-from podlaw.engine.syntax.reader import Reader
-from podlaw.engine.syntax.yaml_nodes import Mapping, Node, plain_value
+from podlaw.engine.syntax.yaml_nodes import Mapping, Node, as_mapping, plain_value
 
 _SECTIONS = "inputs", "notes", "memories", "conclusions"
 
@@ -42,7 +41,7 @@ def declared_meaning(node: Node) -> Any:
 
 def kind_of(node: Node) -> str:
     """Return the last word of a declared type: ``Pod`` for ``optional list of Pod``."""
-    return Reader().text(_entries(node).get("type")).rpartition(" ")[2]
+    return as_mapping(node).text_at("type").rpartition(" ")[2]
 
 
 def _entries(node: Node | None) -> dict[str, Node]:

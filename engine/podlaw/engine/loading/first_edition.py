@@ -3,15 +3,13 @@
 from collections.abc import Collection
 from dataclasses import replace
 
-from podlaw.engine.syntax.reader import Reader
 from podlaw.engine.syntax.rule_tree import RuleSet
-from podlaw.engine.syntax.yaml_nodes import Mapping, Node, Text
+from podlaw.engine.syntax.yaml_nodes import Mapping, Node, Text, as_mapping
 
 
 def is_first_edition(facts: Node, rule_sets: Collection[str]) -> bool:
     """Whether a folder lacks the input ``time``, and uses a name that only the first edition has."""
-    reader = Reader()
-    has_time = reader.mapping(reader.mapping(facts).get("inputs")).get("time") is not None
+    has_time = as_mapping(facts).mapping_at("inputs").get("time") is not None
     return not has_time and ("limit-ranger" in rule_sets or _uses_type_truth(facts))
 
 

@@ -9,9 +9,8 @@ from podlaw.engine.loading.declarations import FACTS
 from podlaw.engine.loading.parsed_files import ParsedFile
 from podlaw.engine.loading.qualifying import rename_in_yaml, rewritten
 from podlaw.engine.syntax.expression_tree import Tree
-from podlaw.engine.syntax.reader import Reader
 from podlaw.engine.syntax.rule_tree import Definition
-from podlaw.engine.syntax.yaml_nodes import Mapping
+from podlaw.engine.syntax.yaml_nodes import Mapping, as_mapping
 
 
 def with_present_names(base: Files[str, ParsedFile], folder: Files[str, ParsedFile]) -> dict[str, ParsedFile]:
@@ -22,7 +21,7 @@ def with_present_names(base: Files[str, ParsedFile], folder: Files[str, ParsedFi
     described = {name for name, kind in _read_kinds(folder).items() if kind.get("about") is not None}
     new_names = {}
     for name, kind in _read_kinds(base).items():
-        for former in Reader().texts(kind.get("former names")):
+        for former in kind.texts_at("former names"):
             if former not in described:
                 new_names[former] = name
     if not new_names:
@@ -38,9 +37,8 @@ def with_present_names(base: Files[str, ParsedFile], folder: Files[str, ParsedFi
 
 
 def _read_kinds(files: Files[str, ParsedFile]) -> dict[str, Mapping]:
-    reader = Reader()
-    facts = reader.mapping(files[FACTS].node if FACTS in files else None)
-    return {name.value: reader.mapping(kind) for name, kind in reader.mapping(facts.get("kinds")).entries}
+    facts = as_mapping(files[FACTS].node if FACTS in files else None)
+    return {name.value: as_mapping(kind) for name, kind in facts.mapping_at("kinds").entries}
 
 
 def _rename_type(new_names: dict[str, str], words: str) -> str:

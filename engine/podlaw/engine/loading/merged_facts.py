@@ -3,7 +3,7 @@
 from podlaw.engine.loading.declared_schema import declared_meaning
 from podlaw.engine.loading.parsed_files import ParsedFile
 from podlaw.engine.syntax.reader import Reader
-from podlaw.engine.syntax.yaml_nodes import Mapping, Sequence, Text
+from podlaw.engine.syntax.yaml_nodes import Mapping, Sequence, Text, as_mapping
 
 
 def merge_facts(base: ParsedFile, added: ParsedFile | None) -> ParsedFile:
@@ -11,7 +11,7 @@ def merge_facts(base: ParsedFile, added: ParsedFile | None) -> ParsedFile:
     if added is None:
         return base
     reader = Reader()
-    facts = _merge_declarations(reader, reader.mapping(base.node), reader.mapping(added.node))
+    facts = _merge_declarations(reader, as_mapping(base.node), as_mapping(added.node))
     return ParsedFile(node=facts, digest=added.digest, problems=(*base.problems, *added.problems, *reader.problems))
 
 
@@ -26,7 +26,7 @@ def _merge_declarations(reader: Reader, base: Mapping, added: Mapping, section: 
 
         old_key, old = entries[name]
         if section == "units":
-            entries[name] = key, _merge_units(reader, reader.mapping(old), reader.mapping(value))
+            entries[name] = key, _merge_units(as_mapping(old), as_mapping(value))
         elif isinstance(old, Mapping) and isinstance(value, Mapping) and not isinstance(old.get("type"), Text):
             # Without a type, it is a group of declarations, such as `kinds` or the fields of a kind.
             entries[name] = key, _merge_declarations(reader, old, value, section or name)
@@ -38,12 +38,12 @@ def _merge_declarations(reader: Reader, base: Mapping, added: Mapping, section: 
     return Mapping(tuple(entries.values()), added.place)
 
 
-def _merge_units(reader: Reader, base: Mapping, added: Mapping) -> Mapping:
+def _merge_units(base: Mapping, added: Mapping) -> Mapping:
     """Return a unit of measure for the rules of both: with all their resources, and the bounds that they share."""
-    resources = Sequence((*reader.items(base.get("of")), *reader.items(added.get("of"))), added.place)
+    resources = Sequence((*base.items_at("of"), *added.items_at("of")), added.place)
     entries = {key.value: (key, value) for key, value in (*added.entries, *base.entries)}
     entries["of"] = Text("of", added.place), resources
     for bound in ("least", "most"):
-        if reader.text(base.get(bound)) != reader.text(added.get(bound)):
+        if base.text_at(bound) != added.text_at(bound):
             del entries[bound]
     return Mapping(tuple(entries.values()), added.place)

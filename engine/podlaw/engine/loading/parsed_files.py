@@ -13,7 +13,7 @@ from podlaw.engine.syntax.reader import Reader
 from podlaw.engine.syntax.rule_files import RuleFile
 from podlaw.engine.syntax.rule_parser import read_rule_set
 from podlaw.engine.syntax.rule_tree import RuleSet
-from podlaw.engine.syntax.yaml_nodes import Mapping, Node, Text, plain_value, read
+from podlaw.engine.syntax.yaml_nodes import Mapping, Node, Text, as_mapping, plain_value, read
 
 SCHEMAS = {"policy.yaml": "policy", "facts.yaml": "facts"}
 
@@ -65,7 +65,7 @@ def parse_file(file: RuleFile) -> ParsedFile:
 
 def _parse_node(node: Node, path: str) -> ParsedFile:
     """Recognize the type of a file by its name and its top-level keys, and check it against the schema of that type."""
-    keys = Reader().mapping(node).keys()
+    keys = as_mapping(node).keys()
     if is_test_file(node):
         return ParsedFile(problems=tuple(schema_errors.problems(node, "tests")))
     if "examples of" in keys and "ruleset" not in keys:
@@ -100,7 +100,7 @@ def parse_rule_set(node: Node, digest: str) -> ParsedFile:
     reader = Reader()
     reader.problems += schema_errors.problems(node, "ruleset")
 
-    top = reader.mapping(node)
+    top = as_mapping(node)
     rule_set = read_rule_set(reader, top) if schema_errors.nearest_of(top, "ruleset") else None
     stage = top.get("stage")
     if not isinstance(stage, Text):

@@ -26,8 +26,7 @@ from podlaw.engine.loading.declared_schema import declared_meaning, kind_of
 from podlaw.engine.loading.original_names import OriginalNames
 from podlaw.engine.loading.word_usage import used_words
 from podlaw.engine.syntax.internal_words import misuse, owner_of
-from podlaw.engine.syntax.reader import Reader
-from podlaw.engine.syntax.yaml_nodes import Node
+from podlaw.engine.syntax.yaml_nodes import Node, as_mapping
 
 
 class SchemaClashes:
@@ -66,7 +65,7 @@ class SchemaClashes:
         if not in_base:
             return name in self._base.definition_names  # `pod.team` can also call a definition
 
-        internal_to = owner_of(Reader().mapping(in_base))
+        internal_to = owner_of(as_mapping(in_base))
         is_hidden_from_folder = misuse(f"{kind}.{name}", internal_to, declaration.place) is not None
         return is_hidden_from_folder or self._differs(declaration, in_base)
 

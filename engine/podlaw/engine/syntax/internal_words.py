@@ -7,9 +7,8 @@ from collections.abc import Mapping as ByName
 from typing import Final, Protocol
 
 from podlaw.engine.errors import Place, Problem
-from podlaw.engine.syntax.reader import Reader
 from podlaw.engine.syntax.records import Record
-from podlaw.engine.syntax.yaml_nodes import Mapping
+from podlaw.engine.syntax.yaml_nodes import Mapping, as_text
 from podlaw.engine.values.own_names import unqualified
 
 RELEASED: Final = Record[dict[str, list[str]]]("released_words.json")
@@ -31,13 +30,13 @@ def owner_of(declaration: Mapping, default: str = "") -> str:
     node = declaration.get("internal")
     if node is None:
         return default
-    return folder_of(node.place.file) if Reader().text(node) == "true" else ""
+    return folder_of(node.place.file) if as_text(node) == "true" else ""
 
 
 def is_offered(declaration: Mapping, default: bool = False) -> bool:
     """Whether a declaration, or else its file, says ``internal: false``. Its own folder then need not use it."""
     node = declaration.get("internal")
-    return default if node is None else Reader().text(node) == "false"
+    return default if node is None else as_text(node) == "false"
 
 
 def folder_of(file: str) -> str:

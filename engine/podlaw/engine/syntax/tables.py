@@ -20,7 +20,7 @@ from podlaw.engine.syntax.internal_words import is_offered, owner_of
 from podlaw.engine.syntax.reader import Reader, nearest
 from podlaw.engine.syntax.types import BOOL, INT64, NOTHING, QUANTITIES, QUANTITY, TEXT, Type, list_of
 from podlaw.engine.syntax.yaml_nodes import Mapping as YamlMapping
-from podlaw.engine.syntax.yaml_nodes import Node, Sequence, Text, plain_value
+from podlaw.engine.syntax.yaml_nodes import Node, Sequence, Text, as_mapping, as_text, as_texts, plain_value
 from podlaw.engine.values.quantity import try_parse
 
 WRITTEN = {
@@ -79,20 +79,20 @@ class Table:
     def cells(self) -> Iterator[tuple[tuple[Text, ...], Node]]:
         """Yield the YAML of each value with its keys; the default has none."""
         reader = Reader()
-        written = reader.mapping(self.written)
+        written = as_mapping(self.written)
         rows = list(_walk_rows(reader, written.get("rows"), self.keys))
         if default := written.get("otherwise"):
             rows.append(((), default))
 
         for keys, node in rows:
-            cell = reader.mapping(node).get(self.column_name) if self.column_name else node
+            cell = as_mapping(node).get(self.column_name) if self.column_name else node
             if cell is not None:
                 yield keys, cell
 
 
 def read_tables(reader: Reader, node: Node | None, internal_to: str = "", offered: bool = False) -> tuple[Table, ...]:
     """Read the tables of a rule file; problems go to the reader."""
-    return tuple(_read_table(reader, name, value, internal_to, offered) for name, value in reader.mapping(node).entries)
+    return tuple(_read_table(reader, name, value, internal_to, offered) for name, value in as_mapping(node).entries)
 
 
 def with_content(reader: Reader, table: Table, content: YamlMapping) -> Table:
@@ -119,7 +119,7 @@ def with_content(reader: Reader, table: Table, content: YamlMapping) -> Table:
 
 def with_changes(reader: Reader, table: Table, changes: YamlMapping) -> Table:
     """Return a table in which the values that ``changes`` names are replaced or added."""
-    return with_content(reader, table, _merge_yaml(reader.mapping(table.written), changes))
+    return with_content(reader, table, _merge_yaml(as_mapping(table.written), changes))
 
 
 def _merge_yaml(old: YamlMapping, new: YamlMapping) -> YamlMapping:
@@ -134,11 +134,11 @@ def _merge_yaml(old: YamlMapping, new: YamlMapping) -> YamlMapping:
 
 
 def _read_table(reader: Reader, name: Text, node: Node, internal_to: str, offered: bool) -> Table:
-    declaration = reader.mapping(node)
+    declaration = as_mapping(node)
     table = Table(
         name=name.value,
-        about=reader.text(declaration.get("about")),
-        keys=reader.texts(declaration.get("by")),
+        about=declaration.text_at("about"),
+        keys=declaration.texts_at("by"),
         gives=NOTHING,
         rows={},
         otherwise=None,
@@ -162,7 +162,7 @@ def _make_column(table: Table, name: Text, gives: Type) -> Table:
 
 def _read_type(reader: Reader, node: Node | None) -> Type:
     """Return the type of values; ``NOTHING`` if a table cannot give it."""
-    words = reader.text(node)
+    words = as_text(node)
     gives = types.named(words, ())
     if gives in WRITTEN:
         return gives
@@ -177,7 +177,7 @@ def _check_columns(reader: Reader, table: Table, row: Node | None) -> None:
     known = [column.column_name for column in table.columns]
     if row is not None and not isinstance(row, YamlMapping) and plain_value(row) is not None:
         reader.problem(row.place, "values by column were expected here", f"write `{known[0]}: ...` lines")
-    for key, _ in reader.mapping(row).entries:
+    for key, _ in as_mapping(row).entries:
         if key.value not in known:
             hint = nearest(key.value, known) or f"known are {', '.join(known)}"
             reader.problem(key.place, f"`{table.name}` has no column `{key.value}`", hint, written=key.value)
@@ -225,7 +225,7 @@ def _read_cell(reader: Reader, node: Node, table: Table) -> Any:
             return {key.value: _read_amount(reader, value) for key, value in node.entries}
     elif gives.of is not None:
         if isinstance(node, Sequence) and all(isinstance(item, Text) for item in node.items):
-            return reader.texts(node)
+            return as_texts(node)
     elif isinstance(node, Text):
         scalar = _convert_scalar(node, gives)
         if scalar is not None:

@@ -17,8 +17,7 @@ from podlaw.engine.checker.terms import Term
 from podlaw.engine.errors import NOWHERE, Place
 from podlaw.engine.syntax import types
 from podlaw.engine.syntax.expression_tree import Tree
-from podlaw.engine.syntax.reader import Reader
-from podlaw.engine.syntax.yaml_nodes import Mapping, Sequence, Text
+from podlaw.engine.syntax.yaml_nodes import Mapping, Sequence, Text, as_text, as_texts
 
 _PLACEHOLDER_TREE: Final = Tree("absent", "absent", (), NOWHERE)
 
@@ -138,8 +137,7 @@ def _mapping_at(cursor: EditorCursor, *, depth: int) -> Mapping | None:
 
 def _list_entries(mappings: Iterable[Mapping | None], key: str) -> Iterator[tuple[Text, str]]:
     """Yield the names and texts that each of the mappings has under a key."""
-    reader = Reader()
     for mapping in filter(None, mappings):
-        for name, value in reader.mapping(mapping.get(key)).entries:
+        for name, value in mapping.mapping_at(key).entries:
             is_listed_source = key == "for each" and isinstance(value, Sequence)
-            yield name, json.dumps(reader.texts(value), ensure_ascii=False) if is_listed_source else reader.text(value)
+            yield name, json.dumps(as_texts(value), ensure_ascii=False) if is_listed_source else as_text(value)

@@ -12,10 +12,9 @@ from podlaw.engine.errors import Place
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.api_fields import fields_of
 from podlaw.engine.syntax.api_types import are_complete, find_api_types, follow, list_steps, suggest_step
-from podlaw.engine.syntax.reader import Reader
 from podlaw.engine.syntax.rule_files import RuleFile
 from podlaw.engine.syntax.types import Type, entry_of
-from podlaw.engine.syntax.yaml_nodes import Node, Text, read
+from podlaw.engine.syntax.yaml_nodes import Node, Text, as_items, as_mapping, read
 from podlaw.engine.values.own_names import unqualified
 from podlaw.engine.values.wording import is_one_typo_apart
 from podlaw.messages.requests.typed import UNKNOWN
@@ -88,10 +87,9 @@ def _check_end(type_: Type, path: tuple[str, ...], position: int) -> _WrongStep 
 
 
 def _find_path_node(file: RuleFile, kind: str, field: str) -> Node | None:
-    reader = Reader()
     node: Node | None = read(file.data, file.name)[0] if isinstance(file.data, bytes) else None
     for key in ("kinds", kind, "fields", field, "path"):
-        node = reader.mapping(node).get(key)
+        node = as_mapping(node).get(key)
     return node
 
 
@@ -99,5 +97,5 @@ def _locate_step(node: Node | None, path: tuple[str, ...], position: int) -> Pla
     """Return the place of a step. A path is written as a text with dots, or as a list of steps."""
     if isinstance(node, Text):
         return node.at(sum(len(step) + 1 for step in path[:position]))
-    steps = Reader().items(node)
+    steps = as_items(node)
     return steps[position].place if steps else None

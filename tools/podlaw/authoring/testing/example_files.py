@@ -17,7 +17,7 @@ from podlaw.engine.syntax.reader import Reader, nearest
 from podlaw.engine.syntax.rule_files import MAX_FILES, RuleFile
 from podlaw.engine.syntax.rule_parser import read_example
 from podlaw.engine.syntax.rule_tree import Example, Rule
-from podlaw.engine.syntax.yaml_nodes import Text, read
+from podlaw.engine.syntax.yaml_nodes import Text, as_items, as_mapping, read
 
 
 class _Contents(NamedTuple):
@@ -72,6 +72,6 @@ def _parse(file: RuleFile) -> _Contents:
 
     reader = Reader()
     examples = []
-    for rule_name, items in reader.mapping(reader.mapping(node).get("examples of")).entries:
-        examples += [(rule_name, read_example(reader, item)) for item in reader.items(items)]
+    for rule_name, items in as_mapping(node).mapping_at("examples of").entries:
+        examples += [(rule_name, read_example(reader, item)) for item in as_items(items)]
     return _Contents(examples, reader.problems)

@@ -12,7 +12,7 @@ from podlaw.engine.syntax.effect_parser import SETTING
 from podlaw.engine.syntax.reader import Reader, nearest
 from podlaw.engine.syntax.rule_tree import Example, Source
 from podlaw.engine.syntax.tables import with_content
-from podlaw.engine.syntax.yaml_nodes import Mapping
+from podlaw.engine.syntax.yaml_nodes import Mapping, as_mapping
 from podlaw.engine.values.own_names import resolved
 
 
@@ -62,10 +62,10 @@ def _replace_tables(tree: PolicyTree, contents: Mapping | None) -> PolicyTree:
     """Return a policy whose tables have the contents that an example gives them."""
     reader = Reader()
     tables = tree.tables()
-    for key, content in reader.mapping(contents).entries:
+    for key, content in as_mapping(contents).entries:
         name = resolved(key.value, tables)
         if name in tables:
-            tables[name] = with_content(reader, tables[name], reader.mapping(content))
+            tables[name] = with_content(reader, tables[name], as_mapping(content))
         else:
             reader.problem(key.place, f"there is no table `{name}`", nearest(name, tables), written=name)
     if reader.problems:
