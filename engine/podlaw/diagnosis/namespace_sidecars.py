@@ -26,7 +26,6 @@ from podlaw.manifests.units.state import NAMESPACE
 from podlaw.manifests.units.subjects import POD
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Ask
-from podlaw.workloads.ignoring import is_ignored
 from podlaw.workloads.namespaces import Namespaces
 
 _MAX_SINGLE_READS: Final = 10
@@ -84,7 +83,7 @@ def _may_get_sidecar(diagnosis: Diagnosis, unit: Documents) -> bool:
     subject = answer.subject
     if answer.unit != unit.name or subject.kind != POD or answer.outcome is not Outcome.ADMITTED:
         return False
-    return subject.dry_run is None and not is_ignored(INJECTED, unit.ignored)
+    return subject.dry_run is None and INJECTED not in unit.ignored
 
 
 def _find_warnings(

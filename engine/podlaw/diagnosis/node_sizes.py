@@ -12,7 +12,6 @@ from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import POD
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, RefusedQuestion
-from podlaw.workloads.ignoring import is_ignored
 
 _TOO_LARGE: Final = "nodes/too-small"
 _UNCHECKED: Final = "Whether a node is large enough was not checked, because the nodes cannot be read."
@@ -23,7 +22,7 @@ def with_node_size(answer: Answer, unit: Documents, inventory: Inventory, empty_
     subject = answer.subject
     verdict = answer.verdict
     is_new = subject.kind == POD and subject.source is not None and answer.outcome is Outcome.ADMITTED
-    if verdict is None or not is_new or is_ignored(_TOO_LARGE, unit.ignored):
+    if verdict is None or not is_new or _TOO_LARGE in unit.ignored:
         return answer
 
     if inventory.listing(NODES).error and _UNCHECKED not in unit.remarks:

@@ -80,11 +80,6 @@ def rejecting_bounds(message: str, limit_ranges: list[Any]) -> str:
     return str(_ask("rejectingBounds", rejectedPod=evidence).get("rejectingBounds", ""))
 
 
-def is_eligible(pod: Any, node: Any) -> bool:
-    """Whether the node selector, the required node affinity and the tolerations of a Pod allow a node."""
-    return bool(_ask("nodeEligibility", waitingPod=pod, candidateNode=node).get("isEligibleNode"))
-
-
 def update_advice(workload: Any, pod: Any, topic: str) -> str:
     """Return what lets an unfinished update get past a Pod that is not ready, "" if the rules know nothing."""
     update = {"workload": workload, "pod": pod, "topic": topic}

@@ -5,7 +5,7 @@ from typing import Any, Final, NamedTuple
 
 from podlaw.cluster.resources import NODES, PODS
 from podlaw.diagnosis.inventory import Inventory, name_of, uid_of
-from podlaw.diagnosis.questions import is_eligible, pressure_advice
+from podlaw.diagnosis.questions import pressure_advice
 from podlaw.engine.values.quantity import parse
 from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.json_path import at, items_at, text_at
@@ -14,6 +14,7 @@ from podlaw.messages.requests.facets import WHOLE_VERDICT
 from podlaw.messages.requests.request_builder import request_with
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Ask
+from podlaw.workloads.placing.node_eligibility import may_use
 from podlaw.workloads.placing.node_room import replicas_in
 from podlaw.workloads.placing.pod_identity import bound_node
 from podlaw.workloads.placing.shortcuts import find_shortcuts
@@ -241,4 +242,4 @@ def _distance_from_fitting(shortages: list[Shortage]) -> tuple[int, float]:
 def _may_use(pod: Any, node: Any) -> bool:
     if name := bound_node(pod):
         return name_of(node) == name
-    return is_eligible(pod, node)
+    return may_use(pod, node)

@@ -17,7 +17,6 @@ from podlaw.manifests.units.subjects import POD, Subject
 from podlaw.messages.requests.cluster_versions import choose_versions
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask
-from podlaw.workloads.ignoring import is_ignored
 from podlaw.workloads.saved_failures import DIED
 
 
@@ -45,7 +44,7 @@ def with_deaths(
 
     for answer in answers:
         unit = units[answer.unit]
-        if answer.verdict is None or not _is_saved(answer.subject) or is_ignored(DIED, unit.ignored):
+        if answer.verdict is None or not _is_saved(answer.subject) or DIED in unit.ignored:
             yield answer
             continue
         diagnosis = Diagnosis(answer, _find_deaths(answer.subject, inventory))

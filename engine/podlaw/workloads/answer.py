@@ -2,13 +2,17 @@
 
 import json
 import re
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
+from copy import deepcopy
 from dataclasses import dataclass, field, replace
+from itertools import islice
 from typing import TYPE_CHECKING, Any, Final, Protocol
 
 from podlaw.engine.verdict import Outcome, list_undecided_errors
+from podlaw.evaluation.doubts.withdrawal import withdraw_rejection
 from podlaw.manifests.json_path import changed, is_below, steps_of
 from podlaw.manifests.problems.notices import in_unit
+from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import LIMIT_RANGE, Subject
 from podlaw.messages.requests.cluster_versions import Version
 from podlaw.messages.responses.outcome import (
@@ -149,10 +153,16 @@ class Answer:
         """Return the answer with more findings; a rejection among them rejects the object. An error stays one."""
         if self.verdict is None:
             return self
-        verdict = pb.Verdict()
-        verdict.CopyFrom(self.verdict)
+        verdict = deepcopy(self.verdict)
         verdict.findings.extend(findings)
         return replace(self, verdict=verdict)
+
+    def withdrawn(self, reason: str, doubt: str = "", *, keep_only: Sequence[str] | None = None) -> Answer:
+        """Return the answer as not checked, without its rejections; see :func:`withdraw_rejection`."""
+        verdict = deepcopy(self.verdict)
+        if verdict is not None:
+            withdraw_rejection(verdict, keep_only=keep_only)
+        return replace(self, verdict=verdict, why_not_checked=reason, doubt=doubt, fails_for_doubt=False)
 
     def counted_as(self, verdict: pb.Verdict | None) -> Answer:
         """Return the answer with another verdict, whose amounts count in the namespace whatever its outcome."""
@@ -219,6 +229,12 @@ def _error_text(path: str, text: str) -> str:
     if field := _IN_MANIFEST.fullmatch(path):
         return f"{field[1]} {text}"
     return f"{path}: {text}" if path else text
+
+
+def split_by_unit(answers: Iterable[Answer], documents: Documents) -> dict[Documents, list[Answer]]:
+    """Take one answer for each subject, in order, and return those of each unit."""
+    remaining = iter(list(answers))
+    return {unit: list(islice(remaining, len(unit.subjects))) for unit in documents.units}
 
 
 def read_conclusion(verdict: pb.Verdict, name: str, default: Any) -> Any:

@@ -37,6 +37,13 @@ class Run(NamedTuple):
     answers: Sequence[Answer]
 
 
+class _Shortage(NamedTuple):
+    """The key of a quota that lacks room. A Helm hook runs at another time than the rest, so it has its own."""
+
+    key: str
+    hook: str | None
+
+
 @dataclass(frozen=True)
 class Change:
     """The old and the new answer about one object. They may be alike."""
@@ -160,17 +167,14 @@ def _list_shortages(answer: Answer) -> list[pb.Finding]:
     return [] if answer.may_count_twice else list(filter(is_shortage, answer.warnings))
 
 
-def _measure_shortages(answers: Iterable[Answer]) -> dict[tuple[str, str], Counter[str]]:
-    """Return the most that each unit lacks in each namespace. An eased shortage can be reported with other objects.
-
-    A Helm hook runs at another time than those, so what it lacks is kept apart, under its title.
-    """
-    lacking: dict[tuple[str, str], Counter[str]] = defaultdict(Counter)
+def _measure_shortages(answers: Iterable[Answer]) -> dict[tuple[str, str], Counter[_Shortage]]:
+    """Return the most that each unit lacks in each namespace. An eased shortage can be reported with other objects."""
+    lacking: dict[tuple[str, str], Counter[_Shortage]] = defaultdict(Counter)
     for answer in answers:
         subject = answer.subject
-        hook = subject.title if is_helm_hook((subject.owner or subject).value) else ""
+        hook = subject.title if is_helm_hook((subject.owner or subject).value) else None
         if not answer.may_count_twice:
             for warning in answer.warnings:
-                amounts = {hook + key: amount for key, amount in measure_lacking_quota(warning).items()}
+                amounts = {_Shortage(key, hook): amount for key, amount in measure_lacking_quota(warning).items()}
                 lacking[answer.unit, subject.namespace] |= Counter(amounts)
     return lacking

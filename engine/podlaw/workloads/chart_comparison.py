@@ -26,14 +26,12 @@ from podlaw.workloads.empty_amounts import (
     EMPTY_AMOUNT,
     EmptyAmounts,
     Evaluate,
-    ObjectKey,
     evaluate_again,
     group_by_object,
     key_of,
     leave_unchecked,
     without_fix,
 )
-from podlaw.workloads.ignoring import is_ignored
 
 ASSUMES_HELM: Final = "assumes that Helm installs the chart: it sends an empty value as 0, but `kubectl apply` drops it"
 _REMOVE_FROM_CHART: Final = "{amount} has no value, so Helm sends 0. Remove that key"
@@ -43,43 +41,35 @@ _WRITE_ZERO: Final = (
 _INVALID_TEMPLATE: Final = "apply/invalid-template"
 
 
-class ChartComparison:
-    """The answers that `kubectl apply` gets for some charts, to compare with Helm's."""
+def compare_charts(
+    helm_answers: Sequence[Answer], documents: Documents, amounts: EmptyAmounts, evaluate: Evaluate
+) -> tuple[list[Answer], list[Notice]]:
+    """Return Helm's answers, corrected where they depend on the tool, and warnings about the causes."""
+    by_helm = group_by_object(helm_answers)
+    by_kubectl = evaluate_again(documents_as_applied(documents, as_sent_by_kubectl), evaluate)
 
-    def __init__(self, documents: Documents, amounts: EmptyAmounts, evaluate: Evaluate) -> None:
-        """Evaluate the documents for `kubectl apply`. The ``amounts`` are those in their charts."""
-        self._amounts = amounts
-        self._by_kubectl = evaluate_again(documents_as_applied(documents, as_sent_by_kubectl), evaluate)
-        self._maybe_rejected = self._find_maybe_rejected(documents, evaluate)
+    # The tool is in doubt only for the charts that no release names.
+    in_release = [is_in_helm_release(subject) for subject in chain(*amounts.subjects.values())]
+    if all(in_release) or EMPTY_AMOUNT in documents.ignored:
+        by_other_tool = by_helm
+    elif any(in_release):
+        by_other_tool = evaluate_again(documents_as_applied(documents, as_sent_without_guess), evaluate)
+    else:
+        by_other_tool = by_kubectl
 
-    def compare(self, helm_answers: Sequence[Answer]) -> tuple[list[Answer], list[Notice]]:
-        """Return Helm's answers, corrected where they depend on the tool, and warnings about the causes."""
-        by_helm = group_by_object(helm_answers)
-        amounts = self._amounts
-        results, warnings = [], []
-        for answer in helm_answers:
-            key = key_of(answer.subject, answer.unit)
-            if key in self._maybe_rejected and not _has_rejection(by_helm[key]):
-                warnings += amounts.make_warnings(amounts.find_causes(answer), _WRITE_ZERO)
-                result = leave_unchecked(answer)
-            elif answer.refused:  # the rejection may call an empty amount 0
-                warnings += amounts.make_warnings(amounts.among_inputs(answer), _REMOVE_FROM_CHART)
-                result = _assume_helm(answer, self._by_kubectl[key])
-            else:
-                result = answer
-            results.append(without_fix(result) if amounts.fix_fills_limit(result) else result)
-        return results, warnings
-
-    def _find_maybe_rejected(self, documents: Documents, evaluate: Evaluate) -> set[ObjectKey]:
-        """Return the objects that are rejected if `kubectl apply` sends the charts whose tool is unknown."""
-        in_release = [is_in_helm_release(subject) for subject in chain(*self._amounts.subjects.values())]
-        if all(in_release) or is_ignored(EMPTY_AMOUNT, documents.ignored):
-            return set()
-        if any(in_release):
-            by_object = evaluate_again(documents_as_applied(documents, as_sent_without_guess), evaluate)
+    results, warnings = [], []
+    for answer in helm_answers:
+        key = key_of(answer.subject, answer.unit)
+        if _has_rejection(by_other_tool[key]) and not _has_rejection(by_helm[key]):
+            warnings += amounts.make_warnings(amounts.find_causes(answer), _WRITE_ZERO)
+            result = leave_unchecked(answer)
+        elif answer.refused:  # the rejection may call an empty amount 0
+            warnings += amounts.make_warnings(amounts.among_inputs(answer), _REMOVE_FROM_CHART)
+            result = _assume_helm(answer, by_kubectl[key])
         else:
-            by_object = self._by_kubectl
-        return {key for key, answers in by_object.items() if _has_rejection(answers)}
+            result = answer
+        results.append(without_fix(result) if amounts.fix_fills_limit(result) else result)
+    return results, warnings
 
 
 def _has_rejection(answers: Iterable[Answer]) -> bool:

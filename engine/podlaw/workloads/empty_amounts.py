@@ -18,7 +18,6 @@ from copy import deepcopy
 from dataclasses import replace
 from typing import Final
 
-from podlaw.evaluation.doubts.withdrawal import withdraw_rejection
 from podlaw.manifests.json_path import Steps, path_text, steps_of
 from podlaw.manifests.problems.empty_amounts import find_empty_amounts
 from podlaw.manifests.problems.notices import Notice
@@ -113,8 +112,7 @@ def without_fix(answer: Answer) -> Answer:
 
 def leave_unchecked(answer: Answer) -> Answer:
     """Return an answer without its rejections and their fixes, which hold for only one tool."""
-    if answer.verdict is not None and answer.refused:
-        verdict = deepcopy(answer.verdict)
-        withdraw_rejection(verdict, keep_only=("values",))
-        answer = replace(answer, verdict=verdict, orders=None, later=[], after_changes=None, without_cuts=None)
-    return replace(answer, why_not_checked=DEPENDS_ON_TOOL, doubt=EMPTY_AMOUNT)
+    if not answer.refused:
+        return replace(answer, why_not_checked=DEPENDS_ON_TOOL, doubt=EMPTY_AMOUNT)
+    answer = replace(answer, orders=None, later=[], after_changes=None, without_cuts=None)
+    return answer.withdrawn(DEPENDS_ON_TOOL, EMPTY_AMOUNT, keep_only=("values",))

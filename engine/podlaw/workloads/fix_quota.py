@@ -13,7 +13,7 @@ A fix that reduces amounts can have an alternative that does not. Its keys begin
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Hashable, Iterable, Sequence
+from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
 from typing import Final, NamedTuple
 
 from podlaw.messages.responses.findings import beside_table
@@ -37,19 +37,11 @@ _MAX_OTHERS: Final = 5
 class _Fix(NamedTuple):
     """The fix for one of the answers, or its alternative."""
 
-    position: int
-    answer: Answer
     finding: pb.Finding
     """The answer's first finding with changes, which gets the note."""
+    fixed: Answer
+    """The answer as quotas count it afterwards."""
     is_alternative: bool = False
-
-    @property
-    def namespace(self) -> str:
-        return self.answer.subject.namespace
-
-    @property
-    def alternative(self) -> _Fix | None:
-        return None if self.answer.without_cuts is None else self._replace(is_alternative=True)
 
 
 class _Need(NamedTuple):
@@ -59,66 +51,47 @@ class _Need(NamedTuple):
     prefix: str = ""
 
 
-def note_quota_after_fixes(
-    answers: Sequence[Answer], before: Sequence[Member], group_by_namespace: Callable[[Sequence[Answer]], Namespaces]
-) -> None:
+def note_quota_after_fixes(namespaces: Namespaces, before: Sequence[Member]) -> None:
     """Add the notes to the findings of the answers. ``before`` are the objects with findings before any fix."""
-    fixes = _find_fixes_under_quotas(answers)
-    if not fixes:
-        return
+    proposed, alternatives = {}, {}
+    for answer in namespaces.answers:
+        finding = next((finding for finding in answer.findings if finding.changes), None)
+        if finding is None or not answer.quotas or answer.after_changes is None:
+            continue
+        proposed[answer] = _Fix(finding, answer.counted_as(answer.after_changes))
+        if answer.without_cuts is not None:
+            alternatives[answer] = _Fix(finding, answer.counted_as(answer.without_cuts), is_alternative=True)
+
+    def note(applied: Mapping[Answer, _Fix], noted: Collection[Answer]) -> None:
+        if noted:
+            fixed = {answer: fix.fixed for answer, fix in applied.items()}
+            after = namespaces.check_instead(fixed, {answer.subject.namespace for answer in noted})
+            _note_needs([applied[answer] for answer in noted], before, after)
 
     # Users can take the alternative wherever there is one, so that no amount is reduced needlessly.
-    gentlest_fixes = [fix.alternative or fix for fix in fixes]
-    _note_needs(gentlest_fixes, before, group_by_namespace(_apply(gentlest_fixes, answers)))
-
+    note(proposed | alternatives, noted=proposed)
     # Or they take all fixes as proposed. Those without an alternative have their notes already.
-    reducing_fixes = [fix for fix in fixes if fix.alternative]
-    if reducing_fixes:
-        _note_needs(reducing_fixes, before, group_by_namespace(_apply(fixes, answers)))
+    note(proposed, noted=alternatives)
 
 
-def _find_fixes_under_quotas(answers: Sequence[Answer]) -> list[_Fix]:
-    fixes = []
-    for position, answer in enumerate(answers):
-        if answer.quotas and answer.after_changes is not None:
-            with_changes = [finding for finding in answer.findings if finding.changes]
-            if with_changes:
-                fixes.append(_Fix(position, answer, with_changes[0]))
-    return fixes
-
-
-def _apply(fixes: Iterable[_Fix], answers: Sequence[Answer]) -> list[Answer]:
-    """Return the answers as quotas count them after the fixes."""
-    fixed = list(answers)
-    for fix in fixes:
-        verdict = fix.answer.without_cuts if fix.is_alternative else fix.answer.after_changes
-        fixed[fix.position] = fix.answer.counted_as(verdict)
-    return fixed
-
-
-def _note_needs(fixes: Sequence[_Fix], before: Iterable[Member], fixed_namespaces: Namespaces) -> None:
-    """Check the namespaces again, and note with each fix what its object now needs.
+def _note_needs(fixes: Sequence[_Fix], before: Iterable[Member], after: Iterable[Member]) -> None:
+    """Note with each fix what its object now needs.
 
     What the fixes do to other objects is noted with the first fix of the namespace, unless that has needs of its own.
     """
-    after = fixed_namespaces.check_all({fix.namespace for fix in fixes})
-    own_needs: dict[int, list[_Need]] = {fix.position: [] for fix in fixes}
+    own_needs: dict[Answer, list[_Need]] = {fix.fixed: [] for fix in fixes}
     other_members = []
     for member in after:
-        if fixed_positions := [position for position in member.positions if position in own_needs]:
-            own_needs[fixed_positions[0]] += map(_Need, _asking_for_quota(member))
+        if fixed := [answer for answer in member.answers if answer in own_needs]:
+            own_needs[fixed[0]] += map(_Need, _asking_for_quota(member))
         else:
             other_members.append(member)
     needs_of_others = _find_new_needs(before, other_members)
 
-    seen_namespaces = set()
     for fix in fixes:
-        needs = own_needs[fix.position]
-        if not needs and fix.namespace not in seen_namespaces:
-            needs = needs_of_others.get(fix.namespace, [])[:_MAX_OTHERS]
-        if needs:
+        of_others = needs_of_others.pop(fix.fixed.subject.namespace, [])
+        if needs := own_needs[fix.fixed] or of_others[:_MAX_OTHERS]:
             _write_note(fix, needs)
-        seen_namespaces.add(fix.namespace)
 
 
 def _find_new_needs(before: Iterable[Member], after: Iterable[Member]) -> dict[str, list[_Need]]:

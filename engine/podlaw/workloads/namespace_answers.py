@@ -8,134 +8,83 @@ of the namespace. A *unit* is a set of manifests that are deployed together, suc
 namespace, so the check runs once for each *scope*: the objects that are applied together (see :mod:`scopes`).
 """
 
-from collections import Counter, defaultdict
-from collections.abc import Iterable, Iterator, Sequence
+from collections import Counter
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.state import NOT_CHECKED
 from podlaw.manifests.units.subjects import Subject
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Answer, Ask
+from podlaw.workloads.answer import Answer, Ask, split_by_unit
 from podlaw.workloads.fix_quota import drop_repeated_need, note_quota_after_fixes
 from podlaw.workloads.ignoring import drop_ignored
 from podlaw.workloads.namespace_members import Member
 from podlaw.workloads.namespaces import Namespaces
-from podlaw.workloads.scopes import Scope, scopes
+from podlaw.workloads.scopes import scopes
 from podlaw.workloads.single_objects import empty_answer
 from podlaw.workloads.unknown_default_class import find_doubtful_claims
 
 
-class _Draft:
-    """An answer that is collecting findings."""
-
-    def __init__(self, subject: Subject, unit: Documents, original: Answer) -> None:
-        self.subject = subject
-        self.unit = unit
-        self.original = original
-        """The answer without those findings. An object can be in several scopes, and each starts from this."""
-        self.answer = original
-
-    def add_findings(self, findings: Sequence[pb.Finding]) -> None:
-        """Add the findings that no earlier scope has added."""
-        known = self.answer.findings
-        self.answer = replace(
-            self.answer.with_findings(finding for finding in findings if finding not in known),
-            shared_findings=self.answer.shared_findings | {finding.name for finding in findings},
-        )
-
-    def leave_unchecked(self, reason: str, doubt: str) -> None:
-        """Say why the object is not checked. An earlier reason stays, unless only this one has a named ``doubt``."""
-        is_weightier = doubt and not self.answer.doubt
-        if reason and (is_weightier or not self.answer.why_not_checked):
-            self.answer = replace(self.answer, why_not_checked=reason, doubt=doubt)
-
-
 class _Drafts:
-    """The drafts of all units: one for each subject, and one for each other object that has something to report."""
+    """The answers of all units while they collect findings. An object can be in several scopes."""
 
-    def __init__(self, units: list[Documents], answers: list[Answer]) -> None:
-        self._units = units
-        self._of_subjects: dict[Documents, list[_Draft]] = {}
-        self._of_others: dict[Documents, list[_Draft]] = defaultdict(list)
-        remaining = iter(answers)
-        for unit in units:
-            self._of_subjects[unit] = [_Draft(subject, unit, next(remaining)) for subject in unit.subjects]
+    def __init__(self, originals: dict[Documents, list[Answer]]) -> None:
+        self.originals = originals
+        """The answers about the subjects of each unit. Each scope starts from these."""
+        self.others: dict[Documents, dict[Subject, Answer]] = {unit: {} for unit in originals}
+        """An empty answer for each object without a subject, such as a Service, that has something to report."""
+        self._revised: dict[Answer, Answer] = {}
 
-    def select(self, scope: Scope) -> list[_Draft]:
-        """Return the drafts for the subjects of a scope."""
-        namespaces = {subject.namespace for subject in scope.documents.subjects}
-        drafts = [draft for unit in scope.units for draft in self._of_subjects[unit]]
-        return [draft for draft in drafts if draft.subject.namespace in namespaces]
+    def current(self, original: Answer) -> Answer:
+        """Return what has become of one of those answers."""
+        return self._revised.get(original, original)
 
-    def find_or_add_other(self, subject: Subject, unit: Documents) -> _Draft:
-        """Return the draft for an object such as a Service."""
-        drafts = self._of_others[unit]
-        for draft in drafts:
-            if draft.subject is subject:
-                return draft
-        drafts.append(_Draft(subject, unit, empty_answer(subject, unit)))
-        return drafts[-1]
+    def add_results(self, member: Member, unit: Documents) -> None:
+        """Add what the rules say about an object to its answers. No finding is added that an earlier scope has."""
+        findings = drop_ignored(pb.Verdict(findings=member.findings), unit.ignored).findings
+        if not findings and not member.why_not_checked:
+            return
+        originals = member.answers or [self.others[unit].setdefault(member.subject, empty_answer(member.subject, unit))]
 
-    def list_others(self) -> list[Subject]:
-        return [draft.subject for drafts in self._of_others.values() for draft in drafts]
+        # The findings are shown once, preferably beside a rejection.
+        target = next((original for original in originals if self.current(original).refused), originals[0])
+        answer = self.current(target)
+        known = answer.findings
+        drop_repeated_need(known, member)
+        self._revised[target] = replace(
+            answer.with_findings(finding for finding in findings if finding not in known),
+            shared_findings=answer.shared_findings | {finding.name for finding in findings},
+        )
+        for original in originals:
+            self.leave_unchecked(original, member.why_not_checked, member.doubt)
 
-    def finish(self) -> Iterator[Answer]:
-        for unit in self._units:
-            for draft in self._of_subjects[unit] + self._of_others[unit]:
-                yield draft.answer
+    def leave_unchecked(self, original: Answer, reason: str, doubt: str) -> None:
+        """Say why an object is not checked. An earlier reason stays, unless only this one has a named ``doubt``."""
+        answer = self.current(original)
+        is_weightier = doubt and not answer.doubt
+        if reason and (is_weightier or not answer.why_not_checked):
+            self._revised[original] = replace(answer, why_not_checked=reason, doubt=doubt)
 
 
 def with_namespaces(answers: Iterable[Answer], documents: Documents, ask: Ask, node_count: int = 0) -> Iterator[Answer]:
     """Take one answer for each subject, and yield them in order with the findings about their namespaces."""
-    all_drafts = _Drafts(documents.units, list(answers))
-    autoscalers: list[Subject] = []
+    drafts = _Drafts(split_by_unit(answers, documents))
+    used: set[Subject] = set()
     for scope in scopes(documents):
-        autoscalers += _check_scope(scope, all_drafts, documents, ask, node_count)
-    _count_as_used(autoscalers + all_drafts.list_others(), documents)
-    yield from all_drafts.finish()
+        units_by_answer = scope.select(drafts.originals)
+        namespaces = Namespaces(units_by_answer, scope.documents, ask, node_count)
+        members = list(namespaces.check_all())
+        used.update(namespaces.autoscalers)
 
+        note_quota_after_fixes(namespaces, members)
+        for member in members:
+            unit = units_by_answer[member.answers[0]] if member.answers else scope.unit_of(member.subject)
+            drafts.add_results(member, unit)
+        for claim, reason in find_doubtful_claims(namespaces, documents):
+            drafts.leave_unchecked(claim, reason, NOT_CHECKED)
 
-def _check_scope(scope: Scope, all_drafts: _Drafts, all_units: Documents, ask: Ask, node_count: int) -> list[Subject]:
-    """Add the findings about one scope to the drafts, and return the autoscalers that were used."""
-
-    def group_by_namespace(answers: Sequence[Answer]) -> Namespaces:
-        return Namespaces(answers, unit=scope.documents, ask=ask, node_count=node_count)
-
-    # The checks refer to an answer by its index in `answers`, which is also that of its draft.
-    drafts = all_drafts.select(scope)
-    answers = [draft.original for draft in drafts]
-
-    namespaces = group_by_namespace(answers)
-    members = list(namespaces.check_all())
-    autoscalers = list(namespaces.autoscalers)
-    note_quota_after_fixes(answers, members, group_by_namespace)
-    for member in members:
-        member_drafts = [drafts[index] for index in member.positions]
-        _add_results(member, member_drafts, scope, all_drafts)
-
-    for index, reason in find_doubtful_claims(answers, scope.documents.state, all_units, ask, group_by_namespace):
-        drafts[index].leave_unchecked(reason, NOT_CHECKED)
-    return autoscalers
-
-
-def _add_results(member: Member, drafts: list[_Draft], scope: Scope, all_drafts: _Drafts) -> None:
-    """Add what the rules say about an object to the ``drafts`` for its subjects, or else to a draft of its own."""
-    unit = drafts[0].unit if drafts else scope.unit_of(member.subject)
-    findings = drop_ignored(pb.Verdict(findings=member.findings), unit.ignored).findings
-    if not findings and not member.why_not_checked:
-        return
-    if not drafts:
-        drafts = [all_drafts.find_or_add_other(member.subject, unit)]
-
-    # The findings are shown once, preferably beside a rejection.
-    target = next((draft for draft in drafts if draft.answer.refused), drafts[0])
-    drop_repeated_need(target.answer.findings, member)
-    target.add_findings(findings)
-    for draft in drafts:
-        draft.leave_unchecked(member.why_not_checked, member.doubt)
-
-
-def _count_as_used(objects: Iterable[Subject], documents: Documents) -> None:
-    """Correct the count of skipped objects, to which reading has added every object without a subject."""
-    documents.skipped -= Counter(subject.kind for subject in set(objects))
+    # Reading has counted every object without a subject as skipped.
+    documents.skipped -= Counter(subject.kind for subject in used.union(*drafts.others.values()))
+    for unit in documents.units:
+        yield from map(drafts.current, [*drafts.originals[unit], *drafts.others[unit].values()])

@@ -32,8 +32,6 @@ class Member:
 
     subject: Subject
     answers: list[Answer] = field(default_factory=list)
-    positions: list[int] = field(default_factory=list)
-    """Where the caller's list has those answers."""
     findings: list[pb.Finding] = field(default_factory=list)
     why_not_checked: str = ""
     doubt: str = ""
@@ -79,10 +77,8 @@ class MemberIndex:
         for subject in objects:
             if subject.kind not in ("", "Node") and not is_surrounding(subject):
                 self._add(subject)
-        for position, answer in enumerate(answers):
-            member = self.find_or_add(answer.subject)
-            member.answers.append(answer)
-            member.positions.append(position)
+        for answer in answers:
+            self.find_or_add(answer.subject).answers.append(answer)
 
     def find_or_add(self, subject: Subject) -> Member:
         """Return the object that a subject is, or is created by."""

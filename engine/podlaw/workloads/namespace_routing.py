@@ -15,7 +15,6 @@ from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, QUOTA
 from podlaw.messages.responses.undecided import is_about_unreadable_field
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import RefusedQuestion
-from podlaw.workloads.ignoring import is_ignored
 from podlaw.workloads.namespace_findings import parse_request_path
 from podlaw.workloads.namespace_members import Member, MemberIndex
 from podlaw.workloads.namespace_question import NamespaceQuestion
@@ -68,7 +67,7 @@ def report_finding(finding: pb.Finding, member: Member, ignored: Mapping[str, st
     elif is_undecided and not member.doubt:  # no setting hides an undecided check
         member.why_not_checked = finding.summary
         member.doubt = finding.name
-    elif not is_ignored(finding.name, ignored):
+    elif finding.name not in ignored:
         member.why_not_checked = member.why_not_checked or finding.summary
 
 

@@ -5,7 +5,7 @@ Suppose that a namespace has a ResourceQuota, a Service and a Deployment. These 
 against the quota. Each finding then goes back to the member that it is about (:mod:`namespace_routing`).
 """
 
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from copy import deepcopy
 from itertools import chain
 
@@ -27,14 +27,13 @@ class Namespaces:
 
     def __init__(self, answers: Iterable[Answer], unit: Documents, ask: Ask, node_count: int = 0) -> None:
         """Take the answers about the unit's subjects. Without ``node_count``, the Nodes among its objects count."""
-        self._answers = list(answers)
-        self._state = unit.state
-        self._ignored = unit.ignored
-        self._ask = ask
-        self._node_count = node_count or len({item.name for item in self._state.objects if item.kind == "Node"})
-        self._members = MemberIndex(self._state.objects, self._answers)
+        self.answers = list(answers)
+        self.unit = unit
+        self.ask = ask
+        self._node_count = node_count or len({item.name for item in self.unit.state.objects if item.kind == "Node"})
+        self._members = MemberIndex(self.unit.state.objects, self.answers)
 
-        verdicts = [answer.verdict for answer in self._answers if answer.verdict is not None]
+        verdicts = [answer.verdict for answer in self.answers if answer.verdict is not None]
         self._kubernetes = verdicts[0].kubernetes if verdicts else ""
         self._has_house_rules = any(verdict.has_namespace_rules for verdict in verdicts)
 
@@ -56,11 +55,11 @@ class Namespaces:
         House rules about namespaces see every namespace, and objects of all kinds.
         With ``recheck``, check only these namespaces, and do not validate their templates again.
         """
-        subjects = (answer.subject for answer in self._answers)
+        subjects = (answer.subject for answer in self.answers)
         with_workloads_or_claims = {subject.namespace for subject in subjects if subject.owner or subject.kind == CLAIM}
         for name in recheck or self.names:
             has_autoscaler = any(member.autoscaler_target for member in self._members.by_namespace[name])
-            has_quota = bool(self._state.constraints_in(name, QUOTA))
+            has_quota = bool(self.unit.state.constraints_in(name, QUOTA))
             if self._has_house_rules or name in with_workloads_or_claims or has_autoscaler or has_quota:
                 self.check(name, validates_templates=not recheck)
             else:
@@ -69,14 +68,19 @@ class Namespaces:
         members = chain.from_iterable(self._members.by_namespace.values())
         return (member for member in members if member.findings or member.why_not_checked)
 
+    def check_instead(self, changed: Mapping[Answer, Answer], names: Collection[str]) -> Iterator[Member]:
+        """Check some namespaces again, with other answers in the place of some of these."""
+        answers = [changed.get(answer, answer) for answer in self.answers]
+        return Namespaces(answers, self.unit, self.ask, self._node_count).check_all(names)
+
     def check(self, namespace: str, *, validates_templates: bool = True) -> list[dict[str, str]]:
         """Give the members of one namespace their findings, and return the quota that it needs."""
         question = NamespaceQuestion(
             namespace,
             members=self._select_members(namespace),
             all_members=self._members.by_namespace[namespace],
-            state=self._state,
-            ask=self._ask,
+            state=self.unit.state,
+            ask=self.ask,
             kubernetes=self._kubernetes,
             node_count=self._node_count,
             validates_templates=validates_templates,
@@ -86,7 +90,7 @@ class Namespaces:
     def _select_members(self, namespace: str) -> list[Member]:
         """Return the members that can matter to the rules."""
         members = [member for member in self._members.by_namespace[namespace] if not member.is_undecodable]
-        if self._state.constraints_in(namespace, QUOTA) or self._has_house_rules:
+        if self.unit.state.constraints_in(namespace, QUOTA) or self._has_house_rules:
             return members
         targets = {member.autoscaler_target for member in members}
         return [
@@ -115,7 +119,7 @@ class Namespaces:
         for finding in verdict.findings:
             add_lacking_quota(finding, needs)
             if member := route_finding(finding, question, self._members):
-                report_finding(finding, member, self._ignored)
+                report_finding(finding, member, self.unit.ignored)
         check_resizes(question, verdict)
         return needs
 

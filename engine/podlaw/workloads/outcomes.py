@@ -6,7 +6,6 @@ from podlaw.evaluation.doubts.injected_sidecars import INJECTED, may_reject_side
 from podlaw.manifests.problems.notices import Notice
 from podlaw.manifests.units.contents import Documents
 from podlaw.workloads.answer import Answer
-from podlaw.workloads.ignoring import is_ignored
 
 
 def as_reported(answer: Answer) -> Answer:
@@ -21,4 +20,4 @@ def as_reported(answer: Answer) -> Answer:
 
 def input_warnings(documents: Documents) -> list[Notice]:
     """Return the warnings of reading that the settings do not ignore."""
-    return [notice for notice in documents.warnings if not is_ignored(notice.name, documents.ignored)]
+    return [notice for notice in documents.warnings if notice.name not in documents.ignored]

@@ -1,10 +1,8 @@
 """Keeps the past of a cluster from failing a run: a finished Pod, a CronJob's earlier run, an idle ReplicaSet."""
 
 from collections.abc import Container, Iterator, Sequence
-from copy import deepcopy
 from dataclasses import replace
 
-from podlaw.evaluation.doubts.withdrawal import withdraw_rejection
 from podlaw.manifests.json_path import text_at
 from podlaw.manifests.objects.names import controller_references
 from podlaw.manifests.objects.stored_pods import has_finished
@@ -19,10 +17,8 @@ def without_past_failures(answers: Sequence[Answer]) -> Iterator[Answer]:
             yield answer
             continue
         cause = answer.refusals[0].summary if answer.refused else answer.why_not_checked
-        verdict = deepcopy(answer.verdict)
-        withdraw_rejection(verdict)
         reason = f"it has ended, and nothing creates it again. For a new one: {cause}"
-        yield replace(answer, verdict=verdict, why_not_checked=reason, orders=None, doubt="", fails_for_doubt=False)
+        yield replace(answer.withdrawn(reason), orders=None)
 
 
 def _is_past(answer: Answer, workloads: Container[tuple[str, ...]]) -> bool:

@@ -70,7 +70,7 @@ def answers(  # noqa: PLR0913 - the options are named
         _check_assumed_usage(node, wanted, ask)
 
     def evaluate_together(alone: Iterable[Answer], sent: Documents, report: pb.NodeReport | None) -> Iterator[Answer]:
-        if counted is not documents:
+        if has_running_pods:
             alone = with_replacements(alone, sent, wanted, ask, node=node, are_counted=knows_replacements)
         placed = with_nodes(alone, sent, ask, node, report=report, wanted=wanted) if places_pods else alone
         return with_namespaces(placed, sent, ask)
@@ -78,10 +78,9 @@ def answers(  # noqa: PLR0913 - the options are named
     def evaluate_for_other_tool(sent: Documents) -> Iterator[Answer]:
         return evaluate_together(single_answers(sent, wanted, ask, node=node), sent, report=None)
 
-    def evaluate_alone(unit: Documents, kubernetes: str) -> Iterator[Answer]:
-        return single_answers(unit, pb.EvaluateRequest(kubernetes=kubernetes), ask)
-
-    counted = documents if knows_cluster else _with_running_pods(documents, wanted, ask)
+    objects = (item for unit in documents.units for item in unit.state.objects)
+    has_running_pods = not knows_cluster and any(map(is_running, objects))
+    counted = _with_running_pods(documents, wanted, ask) if has_running_pods else documents
     tools = ToolComparison(counted)
 
     singles = observe(single_answers(tools.applied, wanted, ask, later, node))
@@ -89,8 +88,8 @@ def answers(  # noqa: PLR0913 - the options are named
     results = tools.compare(together, evaluate_for_other_tool)
     if not knows_cluster:
         results = with_double_counting_notes(results, counted)
-    results = with_constraint_trials(results, tools.applied, evaluate_alone, client)
-    reported = list(with_statuses(results, counted, ask, explains_deaths=not knows_cluster))
+    results = with_constraint_trials(results, tools.applied, client)
+    reported = with_statuses(results, counted, ask, explains_deaths=not knows_cluster)
 
     def has_other_limits(namespace: str) -> bool:
         is_unread = knows_cluster and namespace not in documents.used_namespaces  # nobody has asked for its constraints
@@ -101,9 +100,7 @@ def answers(  # noqa: PLR0913 - the options are named
 
 
 def _with_running_pods(documents: Documents, wanted: pb.EvaluateRequest, ask: Ask) -> Documents:
-    """Return a copy in which the Pods of an export count as existing; the same documents if no Pod runs."""
-    if not any(is_running(item) for unit in documents.units for item in unit.state.objects):
-        return documents
+    """Return a copy in which the Pods of an export count as existing."""
     revised: dict[Subject, Subject] = {}
     for unit in documents.units:
         revised |= {pod: replace(pod, may_exist=True) for pod in find_running_trimmed_pods(unit, wanted, ask)}

@@ -7,7 +7,6 @@ Suppose that three replicas run with a memory limit of 256Mi that a LimitRange g
 from collections.abc import Iterable, Iterator
 from copy import deepcopy
 from dataclasses import replace
-from itertools import islice
 from typing import Any, Final
 
 from podlaw.engine.cache_key.relevance import encode_key
@@ -25,7 +24,7 @@ from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import POD, Subject
 from podlaw.messages.requests.cluster_versions import ClusterVersions
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Answer, Ask
+from podlaw.workloads.answer import Answer, Ask, split_by_unit
 from podlaw.workloads.namespace_request import read_quota_usage
 from podlaw.workloads.old_defaults import keep_defaults, without_defaults
 from podlaw.workloads.single_objects import answers_for_versions
@@ -47,10 +46,10 @@ def with_replacements(  # noqa: PLR0913 - the options are named
 
     If the Pods ``are_counted`` already, as in an audit, only those remain that the quotas take as new.
     """
-    remaining = iter(list(singles))
+    by_unit = split_by_unit(singles, documents)
     for unit, versions in zip(documents.units, versions_of_units(documents, options, node), strict=True):
         replacements = Replacements(unit, versions, options, ask)
-        for answer in islice(remaining, len(unit.subjects)):
+        for answer in by_unit[unit]:
             pod = answer.subject
             if answer.verdict is None or not is_running(pod) or (are_counted and pod.may_exist):
                 yield answer

@@ -5,12 +5,13 @@ without ``shop``, and ``shop`` with the objects of both.
 """
 
 from collections import defaultdict
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import NamedTuple
 
 from podlaw.manifests.units.contents import Documents, SharedNamespace
 from podlaw.manifests.units.subjects import LIMITING, QUOTA, Subject
+from podlaw.workloads.answer import Answer
 
 
 class Scope(NamedTuple):
@@ -18,6 +19,11 @@ class Scope(NamedTuple):
 
     documents: Documents
     units: list[Documents]
+
+    def select(self, answers: Mapping[Documents, Iterable[Answer]]) -> dict[Answer, Documents]:
+        """Return those of the answers of all units that are about its subjects, each with its unit."""
+        namespaces = {subject.namespace for subject in self.documents.subjects}
+        return {one: unit for unit in self.units for one in answers[unit] if one.subject.namespace in namespaces}
 
     def unit_of(self, subject: Subject) -> Documents:
         """Return the unit that has an object; the first one for a quota that applies to all."""
@@ -30,13 +36,6 @@ class Scope(NamedTuple):
 
 def scopes(documents: Documents) -> Iterator[Scope]:
     """Yield the scopes. A unit that shares a namespace with several variants of another is in a scope with each."""
-    yield from _unit_scopes(documents)
-    for namespace in documents.shared_namespaces:
-        yield Scope(_join_units(namespace), namespace.units)
-
-
-def _unit_scopes(documents: Documents) -> Iterator[Scope]:
-    """Yield each unit without the namespaces that it shares."""
     shared_by_unit: dict[Documents, set[str]] = defaultdict(set)
     for namespace in documents.shared_namespaces:
         for unit in namespace.units:
@@ -44,8 +43,9 @@ def _unit_scopes(documents: Documents) -> Iterator[Scope]:
 
     for unit in documents.units:
         shared = shared_by_unit[unit]
-        unshared = _exclude_namespaces(unit, shared) if shared else unit
-        yield Scope(unshared, [unit])
+        yield Scope(_exclude_namespaces(unit, shared) if shared else unit, [unit])
+    for namespace in documents.shared_namespaces:
+        yield Scope(_join_units(namespace), namespace.units)
 
 
 def _exclude_namespaces(unit: Documents, namespaces: Collection[str]) -> Documents:

@@ -13,7 +13,6 @@ from podlaw.manifests.units.state import ClusterState
 from podlaw.manifests.units.subjects import POD
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Answer, Ask
-from podlaw.workloads.ignoring import is_ignored
 from podlaw.workloads.saved_failures import SAVED_SHORTAGE, RejectionEvents, find_saved_failure
 
 
@@ -38,7 +37,7 @@ def _with_saved_failures(answers: Iterable[Answer], documents: Documents) -> lis
     pending = []
     for position, answer in enumerate(results):
         warning = _find_failure_of(answer, states[answer.unit], events)
-        if warning is None or answer.verdict is None or is_ignored(warning.name, documents.ignored):
+        if warning is None or answer.verdict is None or warning.name in documents.ignored:
             continue
         if warning.name == SAVED_SHORTAGE:
             from podlaw.workloads.placing.update_warnings import find_room_warnings

@@ -9,7 +9,6 @@ outcomes differ, as here. For a chart, it shows the answer for Helm instead: see
 """
 
 from collections.abc import Iterable, Iterator, Sequence
-from enum import Enum, auto
 from itertools import chain
 from typing import Final
 
@@ -18,7 +17,7 @@ from podlaw.manifests.problems.empty_amounts import documents_as_applied, find_e
 from podlaw.manifests.problems.notices import Notice
 from podlaw.manifests.units.contents import Documents
 from podlaw.workloads.answer import Answer
-from podlaw.workloads.chart_comparison import ChartComparison
+from podlaw.workloads.chart_comparison import compare_charts
 from podlaw.workloads.empty_amounts import (
     EmptyAmounts,
     Evaluate,
@@ -33,25 +32,13 @@ from podlaw.workloads.empty_amounts import (
 _REMOVE_KEY: Final = "{amount} has no value: `kubectl apply` drops it, but other tools store 0. Remove that key"
 
 
-class Difference(Enum):
-    """What depends on the tool."""
-
-    NOTHING = auto()
-    WARNINGS = auto()
-    OUTCOME = auto()
-
-
-def _compare_tools(dropped: Sequence[Answer], as_zero: Sequence[Answer]) -> Difference:
-    """Return what differs: only one tool gets an object rejected, or only 0 leads to a doubt or a warning."""
+def _has_other_outcome(dropped: Sequence[Answer], as_zero: Sequence[Answer]) -> bool:
+    """Whether only one tool gets an object rejected, or only 0 leads to a doubt."""
     if_dropped = {answer.outcome for answer in dropped}
     if_zero = {answer.outcome for answer in as_zero}
     if Outcome.REJECTED in if_dropped | if_zero:
-        has_other_outcome = Outcome.REJECTED not in if_dropped & if_zero
-    else:
-        has_other_outcome = Outcome.NOT_CHECKED in if_zero - if_dropped
-    if has_other_outcome:
-        return Difference.OUTCOME
-    return Difference.WARNINGS if _name_warnings(as_zero) - _name_warnings(dropped) else Difference.NOTHING
+        return Outcome.REJECTED not in if_dropped & if_zero
+    return Outcome.NOT_CHECKED in if_zero - if_dropped
 
 
 def _name_warnings(answers: Sequence[Answer]) -> set[str]:
@@ -79,13 +66,10 @@ class ToolComparison:
         ``evaluate`` gives the answers for another tool. It is called only if there are empty amounts.
         """
         if self._in_charts.subjects:
-            helm_answers = list(answers)
-            answers, warnings = ChartComparison(self._written, self._in_charts, evaluate).compare(helm_answers)
+            answers, warnings = compare_charts(list(answers), self._written, self._in_charts, evaluate)
             self._add_warnings(warnings)
         if self._in_plain_files.subjects:
-            kubectl_answers = list(answers)
-            as_zero = evaluate_again(self._written, evaluate)
-            answers, warnings = _compare_plain_files(kubectl_answers, as_zero, self._in_plain_files)
+            answers, warnings = _compare_plain_files(list(answers), self._written, self._in_plain_files, evaluate)
             self._add_warnings(warnings)
         yield from answers
 
@@ -95,19 +79,18 @@ class ToolComparison:
 
 
 def _compare_plain_files(
-    kubectl_answers: list[Answer], as_zero: dict[ObjectKey, list[Answer]], amounts: EmptyAmounts
+    answers: list[Answer], documents: Documents, amounts: EmptyAmounts, evaluate: Evaluate
 ) -> tuple[list[Answer], list[Notice]]:
     """Return the answers for `kubectl apply`, corrected where a tool that stores 0 gets others, and the warnings."""
-    dropped = group_by_object(kubectl_answers)
+    dropped, as_zero = group_by_object(answers), evaluate_again(documents, evaluate)
     objects = as_zero | dropped
-    differences = {key: _compare_tools(dropped[key], as_zero[key]) for key in objects}
+    differing = {key for key in objects if _has_other_outcome(dropped[key], as_zero[key])}
 
-    answers = list(kubectl_answers)
     causes: set[ObjectKey] = set()
-    for key, difference in differences.items():
-        if difference is not Difference.NOTHING:
-            causes |= amounts.find_causes(objects[key][0])
-        if difference is Difference.OUTCOME and not dropped[key]:
+    for key, object_answers in objects.items():
+        if key in differing or _name_warnings(as_zero[key]) - _name_warnings(dropped[key]):
+            causes |= amounts.find_causes(object_answers[0])
+        if key in differing and not dropped[key]:
             answers += as_zero[key]  # an object such as a Service has an answer only if it has findings
 
     results = []
@@ -117,5 +100,5 @@ def _compare_plain_files(
         if amounts.fix_fills_limit(answer):
             causes.add(key)
             result = without_fix(answer)
-        results.append(leave_unchecked(result) if differences[key] is Difference.OUTCOME else result)
+        results.append(leave_unchecked(result) if key in differing else result)
     return results, amounts.make_warnings(causes, _REMOVE_KEY)

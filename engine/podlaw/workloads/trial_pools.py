@@ -6,7 +6,7 @@ that fails proves nothing: it is halved, and what remains is tried in the usual 
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Hashable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Hashable, Iterable, Sequence
 from dataclasses import replace
 from typing import Final
 
@@ -18,31 +18,33 @@ _MAX_CONSTRAINTS: Final = 256
 """A request takes no more LimitRanges than this."""
 
 
-def find_passing(
-    doubts: Iterable[DoubtfulConstraints],
+def drop_passing(
+    doubts: Sequence[DoubtfulConstraints],
     describe_defaults: Callable[[DoubtfulConstraints], Hashable | None],
     passes: Callable[[DoubtfulConstraints], bool],
-) -> Iterator[DoubtfulConstraints]:
-    """Yield the doubts that pass in a pool. One whose defaults are described as None joins no pool."""
+) -> list[DoubtfulConstraints]:
+    """Return the doubts that do not pass in a pool. One whose defaults are described as None joins no pool."""
     pools = defaultdict(list)
-    for doubt in doubts:
+    for number, doubt in enumerate(doubts):
         if (defaults := describe_defaults(doubt)) is not None:
-            pools[defaults, frozenset(doubt.places), *doubt.quota_users].append(doubt)
+            pools[defaults, frozenset(doubt.places), *doubt.quota_users].append(number)
 
+    passed = set()
     waiting = list(pools.values())
     while waiting:
         pool = waiting.pop()
         if len(pool) < 2:  # noqa: PLR2004 - one trial needs no pool
             continue
-        constraints = _join_constraints(pool)
-        if len(constraints) <= _MAX_CONSTRAINTS and passes(pool[0]._replace(constraints=constraints)):
-            yield from pool
+        constraints = _join_constraints(doubts[number] for number in pool)
+        if len(constraints) <= _MAX_CONSTRAINTS and passes(doubts[pool[0]]._replace(constraints=constraints)):
+            passed.update(pool)
         else:
             half = len(pool) // 2
             waiting += pool[:half], pool[half:]
+    return [doubt for number, doubt in enumerate(doubts) if number not in passed]
 
 
-def _join_constraints(pool: Sequence[DoubtfulConstraints]) -> list[Subject]:
+def _join_constraints(pool: Iterable[DoubtfulConstraints]) -> list[Subject]:
     """Return the constraints of a pool under new names, because those of one name would replace each other."""
     constraints = (constraint for doubt in pool for constraint in doubt.constraints)
     return [

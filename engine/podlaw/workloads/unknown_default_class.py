@@ -9,7 +9,7 @@ Suppose that a quota allows 10Gi of the class ``fast``, and that two claims name
 """
 
 from collections import defaultdict
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 
 from podlaw.evaluation.doubts.possible_rejections import describe_failing_class
@@ -25,46 +25,33 @@ from podlaw.workloads.namespace_findings import shortages_among
 from podlaw.workloads.namespaces import Namespaces
 
 
-def find_doubtful_claims(
-    answers: Sequence[Answer],
-    state: ClusterState,
-    documents: Documents,
-    ask: Ask,
-    group: Callable[[Sequence[Answer]], Namespaces],
-) -> Iterator[tuple[int, str]]:
-    """Yield the position of each claim that a default class could get rejected, and the reason.
+def find_doubtful_claims(namespaces: Namespaces, documents: Documents) -> Iterator[tuple[Answer, str]]:
+    """Yield each claim of one scope of the ``documents`` that a default class could get rejected, and the reason."""
+    state = namespaces.unit.state
 
-    ``answers`` and ``state`` are those of one scope of the ``documents``. ``group`` sorts answers into its namespaces.
-    """
-
-    def count_failures(namespace: str, trials: Mapping[int, Answer]) -> int:
-        """Return how many objects of a namespace fail if the ``trials`` replace the answers at their positions."""
-        with_trials = [trials.get(position, answer) for position, answer in enumerate(answers)]
-        members = group(with_trials).check_all({namespace})
+    def count_failures(namespace: str, trials: Mapping[Answer, Answer]) -> int:
+        members = namespaces.check_instead(trials, {namespace})
         return sum(bool(rejections_among(member.findings) or shortages_among(member.findings)) for member in members)
 
-    for (namespace, name), positions in _find_trials(answers, state).items():
+    for (namespace, name), claims in _find_trials(namespaces.answers, state).items():
         if not find_possible_defaults([unit.state for unit in documents.units]).includes(name):
             continue
-        trials = {position: _ask_with_class(answers[position], name, state, ask) for position in positions}
-        doubtful = {position for position in positions if trials[position].refused}
+        trials = {claim: _ask_with_class(claim, name, state, namespaces.ask) for claim in claims}
+        rejected = {claim: trial for claim, trial in trials.items() if trial.refused}
 
         # The claims that are rejected alone are in both counts, so a further failure comes from claims that add up.
-        known_failures = count_failures(namespace, {position: trials[position] for position in doubtful})
-        exceed_quota_together = count_failures(namespace, trials) > known_failures
-        if exceed_quota_together:
-            doubtful.update(positions)
-
-        yield from ((position, describe_failing_class(name)) for position in doubtful)
+        exceed_quota_together = count_failures(namespace, trials) > count_failures(namespace, rejected)
+        doubtful = trials if exceed_quota_together else rejected
+        yield from ((claim, describe_failing_class(name)) for claim in doubtful)
 
 
-def _find_trials(answers: Sequence[Answer], state: ClusterState) -> dict[tuple[str, str], list[int]]:
-    """Return the positions of the admitted claims without a class, by namespace and limited class."""
+def _find_trials(answers: Sequence[Answer], state: ClusterState) -> dict[tuple[str, str], list[Answer]]:
+    """Return the admitted claims without a class, by namespace and limited class."""
     trials = defaultdict(list)
-    for position, answer in enumerate(answers):
+    for answer in answers:
         if answer.verdict is not None and not answer.refused and state.lacks_storage_class(answer.subject):
             for name in sorted({name for quota in answer.quotas for name in limited_storage_classes(quota.value)}):
-                trials[answer.subject.namespace, name].append(position)
+                trials[answer.subject.namespace, name].append(answer)
     return trials
 
 

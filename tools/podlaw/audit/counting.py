@@ -16,7 +16,6 @@ from podlaw.manifests.objects.stored_pods import is_existing_pod, is_replaced_al
 from podlaw.manifests.problems.misspellings import DUPLICATE_KEY
 from podlaw.manifests.units.subjects import POD
 from podlaw.server.decision_gaps import Gap
-from podlaw.workloads.ignoring import is_ignored
 from podlaw.workloads.saved_failures import find_saved_failure
 
 _MAX_WAITING: Final = 1000
@@ -56,7 +55,7 @@ class _Counting:
         except ManifestError as error:
             self.tally[RowKind.ERROR, place, "", str(error)] += 1
 
-        if not is_ignored(DUPLICATE_KEY, self._question.ignored):
+        if DUPLICATE_KEY not in self._question.ignored:
             for key in duplicates:
                 self.tally[RowKind.WARNING, f"{self._part.file}:{record.line + key.line - 1}", str(key)] += 1
 
@@ -80,7 +79,7 @@ class _Counting:
             generate_name = text_at(pod, "metadata", "generateName")
             self.tally[RowKind.TROUBLED, *TroubledWorkload(cluster, namespace_of(pod), name, generate_name)] = 1
         warning = find_saved_failure(pod, POD)
-        if warning is not None and not is_ignored(warning.name, self._question.ignored):
+        if warning is not None and warning.name not in self._question.ignored:
             self.tally[RowKind.SAVED, in_cluster(workload_title(pod, POD), cluster), warning.summary] += 1
 
     def _add_object(self, created: Found, name: str, place: str) -> None:

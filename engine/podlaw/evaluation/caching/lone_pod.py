@@ -15,6 +15,7 @@ from collections.abc import Iterator
 from functools import lru_cache
 from typing import Final
 
+from podlaw.analysis.handover import receiver
 from podlaw.engine.cache_key.field_usage import FieldUsage
 from podlaw.engine.cache_key.follow_ups import FollowUps, ForwardedInput
 from podlaw.engine.cache_key.relevance import Relevance, Relevant
@@ -50,11 +51,12 @@ def _build_relevance(policy: Policy, minor: str, operation: str, given: tuple[st
     schema = policy.outline.fact_schema
     admission_inputs = set(given).difference(_NODE_INPUTS)
     admission_key = policy.rules.compiled(minor, None, operation).cache_key
-    handover = _find_handover(policy)
+    receiving = receiver(policy)
     knows_inputs = admission_inputs.issubset(schema.inputs) and not _shadows_an_input(policy)
-    if admission_key is None or handover is None or not knows_inputs:
+    if admission_key is None or receiving is None or not knows_inputs:
         return None
 
+    _node_rules, handover = receiving
     forwarded = []
     available_inputs = {*given, *_REPORT_INPUTS}
     for question, subpolicy in _list_asked_questions(policy, handover, available_inputs):
@@ -72,13 +74,6 @@ def _build_relevance(policy: Policy, minor: str, operation: str, given: tuple[st
     name_paths = [(handover.admitted, "metadata", name) for name in _NAMES]
     follow_ups = FollowUps(forwarded, kept_paths=name_paths, masked_input=handover.admitted)
     return Relevance(schema, admission_key, admission_inputs, follow_ups)
-
-
-def _find_handover(policy: Policy) -> Handover | None:
-    """Return how the admitted Pod reaches the rules about nodes; None unless exactly one subpolicy declares that."""
-    declared = (subpolicy.outline.policy.handover for subpolicy in policy.parts.values())
-    handovers = [handover for handover in declared if handover]
-    return handovers[0] if len(handovers) == 1 else None
 
 
 def _shadows_an_input(policy: Policy) -> bool:

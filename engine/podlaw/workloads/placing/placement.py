@@ -2,7 +2,6 @@
 
 from collections.abc import Callable, Container, Iterable, Iterator
 from dataclasses import replace
-from itertools import islice
 from typing import TYPE_CHECKING
 
 from podlaw.manifests.units.contents import Documents
@@ -10,8 +9,7 @@ from podlaw.manifests.units.subjects import POD
 from podlaw.messages.requests.cluster_versions import ClusterVersions
 from podlaw.messages.responses.topics import is_node_note
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.answer import Answer, Ask
-from podlaw.workloads.ignoring import is_ignored
+from podlaw.workloads.answer import Answer, Ask, split_by_unit
 from podlaw.workloads.placing.node_files import NodeManifests, node_files
 from podlaw.workloads.unit_versions import versions_of_units
 
@@ -34,11 +32,11 @@ def with_nodes(  # noqa: PLR0913 - the options are named
     ``state`` is the caller's node, and ``wanted`` has the version, time and user for all requests. ``report`` is
     filled in for the first node that has a summary. ``on_placed`` gets each Pod right after the requests about it.
     """
-    remaining = iter(list(singles))
+    by_unit = split_by_unit(singles, documents)
     shared_nodes: KnownNodes | None = None
 
     for unit, versions in zip(documents.units, versions_of_units(documents, wanted, state), strict=True):
-        answers = list(islice(remaining, len(unit.subjects)))
+        answers = by_unit[unit]
         files = node_files(unit)
         documents.remarks += [remark for remark in files.remarks if remark not in documents.remarks]
 
@@ -96,7 +94,7 @@ def _can_place(answer: Answer) -> bool:
 
 
 def _add_to_answer(answer: Answer, on_node: pb.PodOnNode, nodes: KnownNodes, ignored: Container[str]) -> Answer:
-    findings = [one for one in _select_findings(on_node, nodes) if not is_ignored(one.name, ignored)]
+    findings = [one for one in _select_findings(on_node, nodes) if one.name not in ignored]
     answer = answer.with_findings(one for one in findings if one not in answer.findings)
 
     # On a node, it matters how many Pods a workload has.
@@ -105,7 +103,7 @@ def _add_to_answer(answer: Answer, on_node: pb.PodOnNode, nodes: KnownNodes, ign
     if answer.verdict is not None:
         answer.verdict.on_node.CopyFrom(on_node)
         for finding in on_node.findings:
-            if is_ignored(finding.name, ignored) and is_node_note(finding):
+            if finding.name in ignored and is_node_note(finding):
                 answer.verdict.on_node.findings.remove(finding)
     return answer
 

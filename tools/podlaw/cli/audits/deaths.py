@@ -17,7 +17,6 @@ from podlaw.diagnosis.saved_workloads import SavedWorkloads
 from podlaw.manifests.objects.stored_pods import reports_trouble
 from podlaw.manifests.units.contents import Documents
 from podlaw.manifests.units.subjects import POD, Subject
-from podlaw.workloads.ignoring import is_ignored
 from podlaw.workloads.saved_failures import DIED
 from podlaw.workloads.single_objects import single_answers
 
@@ -32,7 +31,7 @@ def death_rows(
 
     The Pods are read again from ``parts``, the pieces of the input files. ``folder`` is the temporary folder.
     """
-    if is_ignored(DIED, question.ignored):
+    if DIED in question.ignored:
         return
     (side,) = question.sides
     sides = Sides(question)
