@@ -138,9 +138,15 @@ def statements(verdict: Verdict) -> Iterator[Statement]:
             continue  # it would repeat the change of the total limits
         if text := _format_conclusion(conclusion):
             yield Statement("conclusion", name, text)
+    yield from _patch_statements(verdict)
+
+
+def _patch_statements(verdict: Verdict) -> Iterator[Statement]:
     for name, patch in verdict.patches.items():
         for operation in patch:
-            yield Statement("patch", name + operation["path"], str(operation.get("value", "removed")))
+            # A version drops the fields of a status that it lacks, but the API server takes no status from a request.
+            if not operation["path"].startswith("/status/"):
+                yield Statement("patch", name + operation["path"], str(operation.get("value", "removed")))
 
 
 def rejections(messages: Iterable[tuple[str, RuleReference | None]]) -> Iterator[Statement]:
