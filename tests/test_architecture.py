@@ -1,4 +1,4 @@
-"""The excerpts in docs/architecture.md are what the code makes of the rule on that page."""
+"""The excerpts in engine/README.md are what the code makes of the rule on that page."""
 
 import json
 import re
@@ -31,7 +31,7 @@ kinds:
 
 def excerpts(heading):
     """The blocks of code between a heading and the next one."""
-    page = (ROOT / "docs/architecture.md").read_text("utf-8")
+    page = (ROOT / "engine/README.md").read_text("utf-8")
     section = page.partition(f"# {heading}\n")[2].partition("\n##")[0]
     return re.findall(r"```\w+\n(.+?)\n```", section, re.DOTALL)
 

@@ -26,13 +26,18 @@ webhook:
   # By default Fail if there are house rules, and otherwise Ignore.
   failurePolicy: ""
   # Never checked. Neither is the namespace of the release: podlaw could not start again after an outage.
+  # On AKS, add the namespaces of the add-ons. On OpenShift, add each openshift-* namespace by its full name.
   excludedNamespaces: [kube-system]
   # Mutating webhooks and admission policies that change no amount or image, besides those that podlaw knows.
   # Any other one excuses a workload under deny; the log line "workload excused" has their names.
+  # On GKE, list pod-ready.common-webhooks.networking.gke.io and warden-mutating.common-webhooks.networking.gke.io.
   ignoredMutators: []
-  # The port of its Pods, which the API server must reach.
+  # The port of its Pods, which the API server must reach. A private GKE cluster blocks 8443, so use 10250 there.
   port: 8443
-  # Use the network of the node, if the API server cannot reach that of the Pods.
+  # Use the network of the node, if the API server cannot reach that of the Pods, as on EKS with a network plugin other
+  # than Amazon's. Each replica then needs a node on which `port` is free, and the namespace needs the Pod Security
+  # level privileged. Most network plugins then ignore the NetworkPolicy. An upgrade stops an old Pod before it starts
+  # a new one, so keep at least two replicas.
   hostNetwork: false
   certificate:
     # With false, the chart creates a certificate, and upgrades keep it.

@@ -1,10 +1,14 @@
-"""The files of the selector for LimitRanges, as docs/extending.md prints it."""
+"""The files of a folder under which a LimitRange applies only to some Pods."""
 
-import re
-import textwrap
-
-from tests.places import ROOT
-
-PAGE = (ROOT / "docs" / "extending.md").read_text("utf-8")
-SELECTOR = textwrap.dedent(re.search(r"^ {4}ruleset: range-selector\n(?: {4}.*\n)+", PAGE, re.MULTILINE)[0])
+SELECTOR = """\
+ruleset: range-selector
+version: 1.0.0
+replace:
+  appliesTo:
+    about: A LimitRange with the label `only-tier` applies only to Pods of that tier.
+    given: {range: LimitRange, pod: Pod}
+    let:
+      wanted: range.labels["only-tier"]
+    is: appliesTo(range, pod) and (wanted is absent or wanted = pod.labels["tier"])
+"""
 MANIFEST = "policy: selector\nversion: 1.0.0\nextends: kubernetes-resources\n"

@@ -42,10 +42,11 @@ def test_the_steps_work_in_their_order(podlaw, tmp_path, monkeypatch, capsys):
             assert part in ran.err + ran.out
         return ran.status
 
-    _copy, *steps, replay = re.findall(r"^ {4}\$ podlaw (.+)\n((?: {4}.*\n)+)", PAGE, re.MULTILINE)
-    assert [run_as_shown(*step) for step in steps] == [0, 0, 0, 0, 1]
+    _copy, *steps = re.findall(r"^ {4}\$ podlaw (.+)\n((?: {4}.*\n)+)", PAGE, re.MULTILINE)
+    assert [run_as_shown(*step) for step in steps] == [0, 0, 1]
+    assert podlaw("rules", "check", "my-qos", "--lock").status == 0
 
-    with started(*re.search("podlaw serve (.+)", PAGE)[1].split()) as server:
+    with started(*re.search("podlaw serve (.+)", PAGE)[1].split(), "--decision-log", "decisions.jsonl") as server:
         server.wait_for("serving")
         exec(blocks("python")[0].replace("127.0.0.1:50051", server.address), {})  # noqa: S102 - it is our own text
         assert [line["changes"] for line in server.log("simulation")] == ["qosClassOf"]
@@ -54,7 +55,9 @@ def test_the_steps_work_in_their_order(podlaw, tmp_path, monkeypatch, capsys):
         server.process.terminate()
         server.process.wait()
     assert capsys.readouterr().out == "Burstable\nGuaranteed\n"
-    assert run_as_shown(*replay) == 1
+    assert (
+        run_as_shown("cases replay decisions.jsonl --rules my-qos", "2 requests replayed, 1 answered differently") == 1
+    )
 
     edit(tmp_path / "my-qos" / "class.yaml", "!=", "<")
     ran = podlaw("rules", "check", "my-qos", "--locked")
@@ -88,7 +91,8 @@ def test_a_rule_is_copied_and_switched_off_as_shown(podlaw, tmp_path, monkeypatc
 def test_init_containers_are_exempt_from_the_maximum(podlaw, tmp_path):
     folder = tmp_path / "my-bounds"
     podlaw("rules", "copy", "limit-range/maximum", folder)
-    edit(folder / "limit-range.yaml", "when: max is present", re.search("when: max is present and .*", PAGE)[0])
+    exempting = 'when: max is present and not startsWith(usage.limitsField, "spec.initContainers")'
+    edit(folder / "limit-range.yaml", "when: max is present", exempting)
     rules = Policy.load(folder)
 
     large = container(name="large", limits={"memory": "2Gi"})

@@ -8,12 +8,11 @@ import pytest
 from podlaw.authoring.diff.counterexamples import counterexamples
 from podlaw.authoring.diff.rule_changes import rule_changes
 from podlaw.engine import Policy
+from tests.authoring.guide_rules import RULE_SETS
 from tests.places import ROOT
 from tests.rule_folders import edit, write
 
 STARTER = ROOT / "tools/podlaw/cli/starter"
-GUIDE = re.findall("```yaml\n(ruleset: .*?)```", (ROOT / "docs/write-rules.md").read_text("utf-8"), re.DOTALL)
-RULE_SETS = {re.match("ruleset: (.*)", text)[1]: text for text in GUIDE}
 MANIFEST = (STARTER / "policy.yaml").read_text()
 CAP = """\
 ruleset: cap

@@ -1,4 +1,4 @@
-"""The selector for LimitRanges in docs/extending.md works as printed, and every part of an answer follows it."""
+"""A replacement of `appliesTo` selects the Pods of a LimitRange, and every part of an answer follows it."""
 
 import json
 

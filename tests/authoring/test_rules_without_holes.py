@@ -6,6 +6,7 @@ import pytest
 
 from podlaw.cli.main import main
 from podlaw.engine import Policy, Request
+from tests.authoring.guide_rules import RULE_SETS
 from tests.authoring.limited_pods import LARGE_PODS, POD_LEVEL, PODS, UNLIMITED
 from tests.builders import container, pod
 from tests.places import ROOT
@@ -13,7 +14,6 @@ from tests.rule_folders import HOUSE_POLICY, edit, write
 
 pytestmark = pytest.mark.long
 
-GUIDE = (ROOT / "docs/write-rules.md").read_text("utf-8")
 REFERENCE = (ROOT / "docs/rule-language.md").read_text("utf-8")
 STARTERS = sorted({file.stem for file in (ROOT / "tools/podlaw/cli/starter").iterdir()} - {"policy", "parameters"})
 MINORS = ["1.35", "1.38"]  # they set the pod-level defaults differently
@@ -79,10 +79,9 @@ def affected_pods(folder):
     return by_minor[0]
 
 
-@pytest.mark.parametrize("name", re.findall("```yaml\nruleset: (.*)", GUIDE))
+@pytest.mark.parametrize("name", RULE_SETS)
 def test_a_rule_set_of_the_guide(tmp_path, name):
-    (text,) = re.findall(f"ruleset: {name}\n[^`]*", GUIDE)
-    folder = write(tmp_path / "house", {"policy.yaml": HOUSE_POLICY, "own.yaml": text})
+    folder = write(tmp_path / "house", {"policy.yaml": HOUSE_POLICY, "own.yaml": RULE_SETS[name]})
     assert affected_pods(folder) == OF_THE_GUIDE[name]
 
 

@@ -7,6 +7,7 @@ import textwrap
 import pytest
 import yaml
 
+from tests.authoring.guide_rules import LINKED
 from tests.paths.houses import house
 from tests.places import ROOT
 from tests.rule_folders import write
@@ -40,7 +41,7 @@ def test_the_steps_work(podlaw, tmp_path, monkeypatch):
     set_parameters(folder / "parameters.yaml")
     assert [run_as_printed(podlaw, *step) for step in steps] == [1, 0, 1, 0]
 
-    write(folder, {f"other-{number}.yaml": text for number, text in enumerate(OTHER_RULES)})
+    write(folder, {f"other-{number}.yaml": text for number, text in enumerate([*OTHER_RULES, *LINKED])})
     ran = podlaw("rules", "check", folder)
     assert "hint" not in ran.out
     assert ran.status == 0, ran.out

@@ -39,6 +39,12 @@ def test_in_python(server, capsys, monkeypatch, page):
         assert capsys.readouterr().out == output
 
 
+def test_the_example_of_eviction_cycles(server):
+    command = [sys.executable, ROOT / "examples" / "eviction_cycles.py", server.address]
+    printed = subprocess.check_output(command, text=True, timeout=120)
+    assert printed.splitlines() == ['0s ["MemoryPressure"] []', """30s ["MemoryPressure"] ['potato']"""]
+
+
 @pytest.mark.clients
 def test_in_the_shell(server):
     programs = subprocess.check_output(CONDA_FORGE, env=ENVIRONMENT, text=True).strip()
@@ -55,8 +61,6 @@ def test_with_a_freshly_generated_client(server, tmp_path, language):
     title, file, command = LANGUAGES[language]
     page = (ROOT / "docs" / "generate-a-client.md").read_text("utf-8")
     (setup,) = re.findall(rf"(?s)\nFor {title}, .*?```sh\n(.*?)```", page)
-    page_of_call = "service.md" if language == "python" else "generate-a-client.md"
-    code, output = examples(page_of_call, language, server)[0]
     shutil.copytree(ROOT / "proto", tmp_path / "proto")
     environment = ENVIRONMENT | {"PATH": install_programs(language, tmp_path), "PYTHONPATH": ""}
 
@@ -65,9 +69,6 @@ def test_with_a_freshly_generated_client(server, tmp_path, language):
         return subprocess.check_output(shell, cwd=tmp_path, env=environment, text=True, timeout=600)
 
     run(setup)
-    (tmp_path / file).write_text(code)
-    assert run(command) == output
-
     shutil.copy(ROOT / "tests" / "clients" / "error_details" / file, tmp_path)
     assert run(f"{command} {server.address}").split() == ["INVALID_REQUEST", "kubernetes"]
 
@@ -109,15 +110,14 @@ def test_with_a_strict_typescript_client(server, tmp_path):
 def test_the_recipe_for_maven_hides_no_library(server, tmp_path):
     page = (ROOT / "docs" / "generate-a-client.md").read_text("utf-8")
     ((project, build),) = re.findall(r"(?s)\nFor Java, .*?```xml\n(.*?)```\n\n```sh\n(.*?)```", page)
-    (command,) = re.findall(r"`(java -cp .*)`", page)
-    ((code, output),) = examples("generate-a-client.md", "java", server)
+    command = f"java -cp target/classes:$(cat target/classpath) Main.java {server.address}"
     shutil.copytree(ROOT / "proto", tmp_path / "proto")
     (tmp_path / "pom.xml").write_text(project)
-    (tmp_path / "Main.java").write_text(code)
+    shutil.copy(ROOT / "tests" / "clients" / "error_details" / "Main.java", tmp_path)
 
     options = {"cwd": tmp_path, "env": ENVIRONMENT, "text": True, "timeout": 500}
     subprocess.check_call(["/bin/bash", "-c", build], **options)
-    assert subprocess.check_output(["/bin/bash", "-c", command], **options) == output
+    assert subprocess.check_output(["/bin/bash", "-c", command], **options) == "SERVING\npod\n"
     assert [folder.name for folder in (tmp_path / "target/classes").iterdir()] == ["podlaw"]
 
 

@@ -1,4 +1,4 @@
-"""Steps 2 and 3 of "Add a Kubernetes version" in docs/maintaining.md, followed in a copy of the rules."""
+"""Steps 2 and 3 of "Add a Kubernetes version" in MAINTAINING.md, followed in a copy of the rules."""
 
 import json
 import shutil

@@ -18,7 +18,8 @@ def add_arguments(parser: argparse.ArgumentParser) -> None:
         "--equivalent",
         metavar="FILE",
         type=options.path,
-        help=f"a list of mutants that change no result, with reasons (default: {options.EQUIVALENT_FILE} of the rules)",
+        help="the mutants that change no result: on each line, the text after `survives:`, "
+        f"under a # comment that says why (default: {options.EQUIVALENT_FILE} of the rules)",
     )
     parser.add_argument("--only", metavar="RULESET", type=options.text, nargs="+", help="change only these rule sets")
     options.shard(parser, "split the mutants into N parts, and run only part I")

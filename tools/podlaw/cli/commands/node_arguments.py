@@ -7,6 +7,11 @@ from podlaw.cli import options
 from podlaw.cli.command import Command
 
 _TYPED_FILES: Final = """\
+to save the state of the node N:
+  --pods            kubectl get pods -A -o json --field-selector spec.nodeName=N
+  --summary         kubectl get --raw /api/v1/nodes/N/proxy/stats/summary
+  --kubelet-config  kubectl get --raw /api/v1/nodes/N/proxy/configz
+
 without a cluster, write the --summary yourself. This node is short of memory:
   node:
     memory: {availableBytes: 92Mi, workingSetBytes: 8100Mi}
