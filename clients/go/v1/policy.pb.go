@@ -4978,7 +4978,7 @@ type RuleReference struct {
 	Version string `protobuf:"bytes,2,opt,name=version,proto3" json:"version,omitempty"`
 	// The name of the rule.
 	Rule string `protobuf:"bytes,3,opt,name=rule,proto3" json:"rule,omitempty"`
-	// The number of the branch in the rule's `cases`, counted from 1.
+	// The number of the branch in the rule's `first`, counted from 1.
 	Case int32 `protobuf:"varint,4,opt,name=case,proto3" json:"case,omitempty"`
 	// The rule file, starting with the name of the rules folder, such as rules/limit-range/limit-range.yaml.
 	File string `protobuf:"bytes,5,opt,name=file,proto3" json:"file,omitempty"`
