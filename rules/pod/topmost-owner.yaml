@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=../../engine/podlaw/engine/syntax/schema/ruleset.schema.json
 ruleset: topmost-owner
-version: 0.1.0
+version: 0.2.0
 about: >-
   The topmost workload of a Pod, so that a CronJob, its Jobs and their Pods have one owner. House rules get it through `seen as`
   in facts.yaml.
@@ -11,7 +11,7 @@ tables:
     about: The kinds of workloads that run their Pods through workloads of another kind, the usual one first.
     by: [kind]
     gives: list of text
-    rows: {Job: [CronJob], ReplicaSet: [Deployment, Rollout]}
+    rows: {Job: [CronJob, JobSet, ScaledJob], ReplicaSet: [Deployment, Rollout]}
     otherwise: []
 define:
   kindOfOwner:

@@ -58,4 +58,6 @@ def test_rules_see_the_owner(podlaw, tmp_path):
 )
 def test_a_job_belongs_to_a_cron_job_only_if_its_name_ends_with_a_scheduled_time(job, kind, name):
     owned = {"metadata": {"ownerReferences": [{"kind": "Job", "name": job, "controller": True}]}}
-    assert owner_of(owned) == {"kind": kind, "metadata": {"name": name}}
+    owner = owner_of(owned)
+    assert owner["kind"] == kind
+    assert owner["metadata"]["name"] == name

@@ -4,6 +4,9 @@ import json
 
 import pytest
 
+from podlaw.cluster.errors import NoReadAccessError
+from podlaw.conformance.case_files.format import Case
+from podlaw.conformance.masked_reads import MaskedReads
 from podlaw.engine import Policy
 from podlaw.evaluation.call import evaluate
 from podlaw.messages.requests.request_builder import request_with
@@ -20,6 +23,7 @@ SHOW_OWNER = {
     "deny": 'of {owner.kind otherwise "nobody"} {owner.name otherwise "at all"}.',
 }
 VERSIONS = {"Pod": "v1", "Job": "batch/v1", "CronJob": "batch/v1", "Rollout": "argoproj.io/v1alpha1", "Db": "a.b/v1"}
+VERSIONS["JobSet"] = "jobset.x-k8s.io/v1alpha2"
 CONTROLLER = {"username": "system:kube-controller-manager"}
 
 
@@ -47,6 +51,9 @@ BY_HAND = made("Job", "by-hand", NIGHTLY)  # as from `kubectl create job --from=
 NUMBERED = made("Job", "order-29450880")
 WEB = made("Deployment", "web")
 AGENT = made("DaemonSet", "agent")
+CANARY = made("Rollout", "canary")
+TRAINING = made("JobSet", "training") | {"spec": {"replicatedJobs": [{"name": "a", "template": NUMBERED}]}}
+WORKER = made("Job", "training-a-0", TRAINING)
 WORKLOADS = [
     (NIGHTLY, "of CronJob nightly."),
     (SCHEDULED, "of CronJob nightly."),
@@ -54,6 +61,7 @@ WORKLOADS = [
     (NUMBERED, "of Job order-29450880."),
     (made("Job", "once", NIGHTLY, controller=False), "of Job once."),
     (made("Job", "once", AGENT), "of Job once."),
+    (WORKER, "of JobSet training."),
     (made("ReplicaSet", "web-1", WEB), "of Deployment web."),
     (made("ReplicaSet", "canary-1", made("Rollout", "canary")), "of Rollout canary."),
     (made("StatefulSet", "data", made("Db", "orders")), "of StatefulSet data."),
@@ -98,6 +106,7 @@ def test_the_owner_that_a_caller_sends(rules, workload, expected):
         ([made("Pod", "one", SCHEDULED)], "of CronJob nightly.", "of Job"),
         ([made("Pod", "one", BY_HAND), BY_HAND], "of CronJob nightly.", "of Job"),
         ([made("Pod", "one", BY_HAND), BY_HAND, NIGHTLY], "of CronJob nightly.", "of Job"),
+        ([made("Pod", "one", WORKER), WORKER], "of JobSet training.", "of Job "),
         ([made("Pod", "one", NUMBERED), NUMBERED], "of Job order-29450880.", "of CronJob"),
     ],
 )
@@ -132,10 +141,12 @@ class Cluster(View):
         ([SCHEDULED, NIGHTLY], "of CronJob nightly."),
         ([BY_HAND, NIGHTLY], "of CronJob nightly."),
         ([NUMBERED], "of Job order-29450880."),
+        ([WORKER, TRAINING], "of JobSet training."),
+        ([made("ReplicaSet", "a", CANARY), CANARY], "of Rollout canary."),
         pytest.param([BY_HAND], "of Job by-hand.", id="no such CronJob"),
         pytest.param([made("Job", "once", NIGHTLY, uid="other"), NIGHTLY], "of Job once.", id="another CronJob"),
         pytest.param([made("Job", "once", AGENT), AGENT], "of Job once.", id="a DaemonSet creates no Jobs"),
-        pytest.param([made("ReplicaSet", "a", made("Rollout", "b"))], "of ReplicaSet a.", id="a custom kind"),
+        pytest.param([made("ReplicaSet", "a", made("Rollout", "b"))], "of ReplicaSet a.", id="no such Rollout"),
     ],
 )
 def test_the_webhook_follows_the_references_that_it_can_confirm(rules, workloads, expected):
@@ -149,10 +160,72 @@ def test_the_webhook_follows_the_references_that_it_can_confirm(rules, workloads
         (made("Pod", "one", SCHEDULED), "of nobody at all."),
         (made("ReplicaSet", "a", made("Rollout", "b")), "of ReplicaSet a."),
         (NIGHTLY, "of CronJob nightly."),
+        (made("Job", "a", TRAINING, uid="other"), "of Job a."),
     ],
 )
 def test_the_webhook_ignores_the_references_that_a_user_writes(rules, value, expected):
-    assert expected in answered(rules, review_of(value), Cluster(SCHEDULED, NIGHTLY)).denied
+    assert expected in answered(rules, review_of(value), Cluster(SCHEDULED, NIGHTLY, TRAINING)).denied
+
+
+def test_the_webhook_gives_the_job_of_a_job_set_its_owner(rules):
+    assert "of JobSet training." in answered(rules, review_of(WORKER), Cluster(TRAINING)).denied
+
+
+def banning(folder, kind):
+    return house(folder / "house", {"name": "ban", "when": f'(owner.kind otherwise "") = "{kind}"', "deny": "no"})
+
+
+class WithoutCustomKinds(Cluster):
+    async def stored(self, kind, name, namespace):
+        if kind == "JobSet":
+            raise NoReadAccessError
+        return await super().stored(kind, name, namespace)
+
+
+@pytest.mark.parametrize(("banned", "reason"), [("JobSet", "UNDECIDED"), ("CronJob", "")])
+def test_a_parent_that_the_webhook_may_not_read_can_leave_a_pod_unchecked(tmp_path, banned, reason):
+    review = review_of(made("Pod", "one", WORKER), user=CONTROLLER)
+    assert answered(Policy.load(banning(tmp_path, banned)), review, WithoutCustomKinds(WORKER)).reason == reason
+
+
+@pytest.mark.parametrize(
+    ("banned", "job", "outcome"),
+    [
+        ("CronJob", {}, pb.ADMISSION_NOT_CHECKED),
+        ("CronJob", {"owner": made("Job", "by-hand")}, pb.ADMISSION_ADMITTED),
+        ("CronJob", {"owner": BY_HAND}, pb.ADMISSION_REJECTED),
+        ("DaemonSet", {}, pb.ADMISSION_ADMITTED),
+        ("Job", {}, pb.ADMISSION_REJECTED),
+    ],
+)
+def test_a_pod_without_its_job_may_belong_to_a_cron_job(tmp_path, banned, job, outcome):
+    request = request_with({"pod": made("Pod", "one", BY_HAND), **job}, pb.EvaluateRequest())
+    assert evaluate(request, Policy.load(banning(tmp_path, banned))).outcome == outcome
+
+
+def test_evaluate_asks_for_that_job(podlaw, tmp_path):
+    pod = running(made("Pod", "one", BY_HAND))
+    options = "--rules", banning(tmp_path, "CronJob"), "-f", tmp_path / "all.yaml"
+    (tmp_path / "all.yaml").write_text(json.dumps(pod))
+    assert "may belong to a CronJob" in " ".join(podlaw("evaluate", *options).out.split())
+
+    (tmp_path / "all.yaml").write_text(f"{json.dumps(pod)}\n---\n{json.dumps(made('Job', 'by-hand'))}")
+    assert "may belong" not in " ".join(podlaw("evaluate", *options).out.split())
+
+
+@pytest.mark.parametrize(
+    ("kind", "is_controller", "masked"),
+    [
+        ("StatefulSet", True, []),
+        ("Job", False, []),
+        ("Job", True, ["owner.metadata.ownerReferences.kind", "owner.metadata.ownerReferences.name"]),
+    ],
+)
+def test_masked_references_in_an_old_log_matter_only_if_they_can_name_the_owner(rules, kind, is_controller, masked):
+    reference = {"kind": "masked 1", "name": "masked 2", "controller": is_controller}
+    inputs = {"pod": {}, "owner": {"kind": kind, "metadata": {"name": "data", "ownerReferences": [reference]}}}
+    case = Case("a", "1.35", inputs, {"admission": {}}, "log.jsonl", 1, time="2026-12-30T03:00:00Z", policy="earlier")
+    assert MaskedReads.for_policy(rules, [case]).find_paths(case) == masked
 
 
 @pytest.mark.parametrize(("parent", "child"), [(NIGHTLY, BY_HAND), (WEB, made("ReplicaSet", "web-1", WEB))])

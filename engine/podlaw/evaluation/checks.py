@@ -10,6 +10,7 @@ from podlaw.evaluation.doubts import (
     lost_reads,
     older_kubelet,
     placeholder_containers,
+    possible_parents,
     possible_rejections,
     suspect_constraints,
     unknown_fields,
@@ -38,6 +39,7 @@ ABOUT_REQUEST: Final = (
     lost_reads.check_typed_objects,
     unread_input.check_object_on_node,
     unknown_fields.check_pod,
+    possible_parents.check_owner,
     as_new.check_update,
 )
 """In step 5, for a response with a verdict. They run for each call, and see the whole request."""

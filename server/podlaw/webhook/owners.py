@@ -8,14 +8,15 @@ save them by removing "Pod" and "PersistentVolumeClaim" from the first line of t
 """
 
 import asyncio
-from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from enum import Enum, auto
 from typing import Any, Final
 
 from podlaw.cluster.errors import ClusterError, NoReadAccessError
-from podlaw.manifests.json_path import at, changed, items_at, text_at
+from podlaw.manifests.json_path import changed, items_at, text_at
 from podlaw.manifests.objects.creators import SYSTEM_ACCOUNTS, creator_of
+from podlaw.manifests.objects.kinds import parent_kinds, shipped_kinds
+from podlaw.manifests.objects.names import UNCONFIRMED, controller_references
 from podlaw.manifests.objects.workloads import CONTROLLERS, subjects_of
 from podlaw.manifests.units.subjects import POD, Owner, Subject
 from podlaw.v1 import policy_pb2 as pb
@@ -23,8 +24,7 @@ from podlaw.webhook.messages import Review, controller_of
 from podlaw.webhook.view import View
 
 _READ_SECONDS: Final = 0.3
-_LEVELS: Final = 2
-"""A Pod belongs to a ReplicaSet or Job, and that to a Deployment or CronJob."""
+_REFERENCES: Final = ("metadata", "ownerReferences")
 
 _CONTROLLER_MANAGER: Final = "system:kube-controller-manager"
 _ADMINISTRATORS: Final = "system:masters"
@@ -35,12 +35,6 @@ def controller_user(subject: Subject) -> pb.User:
     owner_kind = subject.owner.kind if subject.owner else ""
     creator = creator_of(subject, owner_kind) or {}
     return pb.User(**creator)
-
-
-def without_unconfirmed_owner(inputs: Mapping[str, Any]) -> Mapping[str, Any]:
-    """Hide the references of the input ``owner``. The webhook has already followed those that it can confirm."""
-    path = ("owner", "metadata", "ownerReferences")
-    return changed(inputs, path, None) if at(inputs, path) else inputs
 
 
 class Trust(Enum):
@@ -107,26 +101,52 @@ def _is_from_trusted_user(review: Review) -> bool:
 
 async def _read_owners(review: Review, view: View) -> Ownership:
     """Follow the owner references of a Pod upwards, as far as the workloads exist and can be read."""
-    owner = None
-    controller = None
-    failure = ""
-    manifest = review.value
+    reference = controller_of(review.value)
+    if not reference:
+        return Ownership()
     try:
         async with asyncio.timeout(_READ_SECONDS):
-            for _ in range(_LEVELS):
-                reference = controller_of(manifest)
-                if not reference:
-                    break
-                manifest = await view.stored(reference["kind"], reference["name"], review.namespace)
-                if not manifest or manifest["metadata"].get("uid") != reference.get("uid"):
-                    break  # the workload is gone, or another one has taken its name
-
-                pod = next(subjects_of(Subject(reference["kind"], manifest, "", review.namespace)))
-                if controller and controller_of(pod.value).get("kind") != controller_of(review.value)["kind"]:
-                    break  # no controller has set this reference: a DaemonSet, for example, creates no Jobs
-                controller = controller or manifest
-                owner = pod.owner
+            controller = await _read_workload(reference, review.namespace, view)
+            if controller is None:
+                return Ownership()
+            parent, references = await _read_parent(controller, view)
+    except NoReadAccessError:
+        return Ownership()
     except (TimeoutError, ClusterError) as error:
-        if not isinstance(error, NoReadAccessError):
-            failure = f"its workload could not be read: {str(error) or 'it took too long'}"
-    return Ownership(owner, controller, failure=failure)
+        return Ownership(failure=f"its workload could not be read: {str(error) or 'it took too long'}")
+
+    topmost = parent or replace(controller, value=changed(controller.value, _REFERENCES, references))
+    owner = next((pod.owner for pod in subjects_of(topmost)), None)
+    return Ownership(owner, controller.value)
+
+
+async def with_confirmed_parent(review: Review, view: View) -> Review:
+    """Return the review of a workload, in which it names the workload that has created it only if that exists."""
+    if review.kind not in parent_kinds() or not controller_references(review.value):
+        return review
+    _, references = await _read_parent(Subject(review.kind, review.value, "", review.namespace), view)
+    old = review.old and changed(review.old, _REFERENCES, references)
+    return replace(review, value=changed(review.value, _REFERENCES, references), old=old)
+
+
+async def _read_parent(workload: Subject, view: View) -> tuple[Subject | None, list[dict[str, Any]]]:
+    """Return the workload that has created a Job or ReplicaSet, and the owner references that the rules may see."""
+    for reference in controller_references(workload.value):
+        kind = text_at(reference, "kind")
+        if kind not in parent_kinds().get(workload.kind, ()) or not shipped_kinds().find(kind, reference):
+            continue  # no controller has set this reference: a DaemonSet, for example, creates no Jobs
+        try:
+            parent = await _read_workload(reference, workload.namespace, view)
+        except NoReadAccessError:
+            return None, [reference | {"controller": False, UNCONFIRMED: True}]
+        if parent is not None:
+            return parent, [reference]
+    return None, []
+
+
+async def _read_workload(reference: dict[str, Any], namespace: str, view: View) -> Subject | None:
+    """Return the workload that a reference names; None if it is gone, or another one has taken its name."""
+    manifest = await view.stored(reference["kind"], reference["name"], namespace)
+    if not manifest or manifest["metadata"].get("uid") != reference.get("uid"):
+        return None
+    return Subject(reference["kind"], manifest, "", namespace)

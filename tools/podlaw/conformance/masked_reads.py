@@ -19,8 +19,9 @@ from podlaw.conformance.case_files.format import Case
 from podlaw.conformance.replaying import CaseResult, Target, replay_on_service
 from podlaw.engine import Policy
 from podlaw.engine.policy import shipped_policy
-from podlaw.manifests.json_path import at
-from podlaw.manifests.objects.names import owner_of
+from podlaw.manifests.json_path import at, changed, text_at
+from podlaw.manifests.objects.kinds import parent_kinds
+from podlaw.manifests.objects.names import controller_references, owner_of
 from podlaw.messages.responses.field_reads import field_reads_message
 from podlaw.v1 import policy_pb2 as pb
 
@@ -122,11 +123,17 @@ def local_target(policy: Policy, cases: Iterable[Case]) -> Target:
 
 
 def _with_masked_owner(case: Case) -> Case:
-    """Add the owner that the service would take from masked ``ownerReferences``."""
+    """Return a case whose ``owner`` has masks exactly if they hide which workload is the topmost one."""
     pod = case.input.get("pod")
-    if "owner" in case.input or not has_mask(at(pod, ("metadata", "ownerReferences"))) or not owner_of(pod):
-        return case
-    return replace(case, input=case.input | {"owner": {"kind": ANY_VALUE, "metadata": {"name": ANY_VALUE}}})
+    if "owner" not in case.input and has_mask(at(pod, ("metadata", "ownerReferences"))) and owner_of(pod):
+        return replace(case, input=case.input | {"owner": {"kind": ANY_VALUE, "metadata": {"name": ANY_VALUE}}})
+
+    # Logs up to 0.16.0 have masked the references of every owner.
+    owner = case.input.get("owner")
+    may_have_parent = text_at(owner, "kind") in parent_kinds() and controller_references(owner)
+    if at(owner, ("metadata", "ownerReferences")) and not may_have_parent:
+        return replace(case, input=changed(case.input, ("owner", "metadata", "ownerReferences"), None))
+    return case
 
 
 def _drops_unread_fields(case: Case, input_name: str) -> bool:

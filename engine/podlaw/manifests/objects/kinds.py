@@ -178,6 +178,13 @@ def shipped_kinds() -> Kinds:
     return Cache.of_user().kept(kinds_key(text), lambda: [yaml.load(text, yaml.CSafeLoader)], Kinds)
 
 
+@cache
+def parent_kinds() -> Mapping[str, Sequence[str]]:
+    """Return the kinds of workloads that create those of another kind, such as CronJob for Job."""
+    rule_set = yaml.load((shipped_folder() / "pod/topmost-owner.yaml").read_bytes(), yaml.CSafeLoader)
+    return dict(rule_set["tables"]["creatorsOfKind"]["rows"])
+
+
 def kinds_of(policy: Policy) -> Kinds:
     """Return the shipped table with the entries of a policy, which need not have any."""
     return extend_shipped_kinds(policy.outline.kinds)

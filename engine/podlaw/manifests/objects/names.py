@@ -11,6 +11,9 @@ from podlaw.manifests.json_path import at, items_at, text_at
 UNSCHEDULED: Final = "0" * 8
 """Stands for the scheduled time in the name of a Job that podlaw makes from the template of a CronJob."""
 
+UNCONFIRMED: Final = "podlawUnconfirmed"
+"""Marks, in place of ``controller``, the reference to a workload that may or may not have created the ``owner``."""
+
 _JOB_OF_CRON_JOB: Final = re.compile(r".+-([0-9]{8})")
 """The name of a CronJob's Job ends with its scheduled time, in minutes since 1970."""
 _SCHEDULED_YEARS: Final = range(2021, 2060)
@@ -93,18 +96,18 @@ def scheduled_time(job_name: str) -> datetime | None:
     return time if time.year in _SCHEDULED_YEARS else None
 
 
-def owner_of(pod: Any, job: Any = None) -> dict[str, Any] | None:
-    """Return the workload that the metadata of a Pod names, as far as it is known from there; None if it names none.
-
-    Without the manifest of the Pod's ``job``, only the name of that Job tells whether it belongs to a CronJob.
-    """
+def owner_of(pod: Any) -> dict[str, Any] | None:
+    """Return the workload that the metadata of a Pod names, as far as it is known from there; None if it names none."""
     if not at(pod, ("metadata", "ownerReferences")):
         return None
     workload = workload_name(pod, "Pod")
-    if job:
-        parent = object_name(job, "Job")
-        workload = parent if parent.kind == "CronJob" else object_name(pod, "Pod")
-    return None if workload.kind == "Pod" else {"kind": workload.kind, "metadata": {"name": workload.name}}
+    if workload.kind == "Pod":
+        return None
+
+    metadata: dict[str, Any] = {"name": workload.name}
+    if workload.kind == "Job":  # `kubectl create job --from=cronjob/...` gives it any name
+        metadata["ownerReferences"] = [{"kind": "CronJob", "name": workload.name, UNCONFIRMED: True}]
+    return {"kind": workload.kind, "metadata": metadata}
 
 
 def listed(names: Sequence[str]) -> str:

@@ -20,8 +20,8 @@ from typing import Any, Final, NamedTuple
 from podlaw.engine.input_adapter import NOT_CHECKED as NOT_CHECKED_RULE
 from podlaw.manifests.json_path import at, changed, items_at, text_at
 from podlaw.manifests.objects.creators import creator_of
-from podlaw.manifests.objects.kinds import group_of
-from podlaw.manifests.objects.names import ObjectName, object_name, owner_of
+from podlaw.manifests.objects.kinds import group_of, parent_kinds
+from podlaw.manifests.objects.names import ObjectName, controller_references, object_name, owner_of
 from podlaw.manifests.objects.stored_pods import as_created, is_stored
 from podlaw.manifests.problems.missing_constraints import EVERYWHERE as EVERYWHERE  # noqa: PLC0414 - it belongs to the interface of the state
 from podlaw.manifests.problems.missing_constraints import may_be_same
@@ -42,7 +42,6 @@ from podlaw.manifests.units.subjects import (
     POD,
     QUOTA,
     ObjectKey,
-    Owner,
     Subject,
     awaits_status,
     reset_usage,
@@ -59,8 +58,6 @@ OBJECT_INPUTS: Final = {POD: "pod", CLAIM: "persistentVolumeClaim"}
 NOT_CHECKED: Final = NOT_CHECKED_RULE.finding
 """The warning about an input that was not applied."""
 
-_PARENTS: Final = {"CronJob": "Job", "Deployment": "ReplicaSet", "Rollout": "ReplicaSet"}
-"""The kinds of workloads that create other workloads, and the kinds of those."""
 _NAMESPACE_PATH: Final = "metadata.namespace"
 
 KindAndName = tuple[str, str]
@@ -122,7 +119,7 @@ class ClusterState:
             self._default_classes.clear()
         elif subject.kind in LIMITING and is_of(subject.value, ("",)):
             self._add_constraint(subject)
-        elif subject.kind == "Job" or subject.kind in _PARENTS:
+        elif subject.kind != POD:
             self._controllers[ObjectName(subject.kind, subject.namespace, subject.name)] = subject.value
 
     def _add_constraint(self, constraint: Subject) -> None:
@@ -228,22 +225,28 @@ class ClusterState:
             inputs[OBJECT_INPUTS[subject.kind]] = value
         inputs |= self._storage_inputs(subject)
 
-        if subject.owner is not None:
-            inputs["owner"] = self._find_parent(subject.owner, subject.namespace) or subject.owner.as_input
-        elif subject.kind == POD and (owner := owner_of(value, job=self._find_job(subject))):
+        if owner := self._find_owner(subject):
             inputs["owner"] = owner
         if self.user and subject.kind in OBJECT_INPUTS:
             inputs["user"] = creator_of(subject, text_at(inputs, "owner", "kind")) or self.user
         return inputs
 
-    def _find_job(self, pod: Subject) -> Any:
-        name = object_name(pod.value, POD)._replace(namespace=pod.namespace)
-        return self._controllers.get(name) if name.kind == "Job" else None
+    def _find_owner(self, subject: Subject) -> Any:
+        """Return the topmost of a subject's workloads that is among the objects, or what a Pod says about it."""
+        if subject.owner is not None:
+            parent = object_name(subject.owner.value, subject.owner.kind)._replace(namespace=subject.namespace)
+            is_other_object = parent.kind != subject.owner.kind and parent in self._controllers
+            if is_other_object and parent.kind in parent_kinds().get(subject.owner.kind, ()):
+                return self._controllers[parent]
+            return subject.owner.as_input
+        if subject.kind != POD:
+            return None
 
-    def _find_parent(self, workload: Owner, namespace: str) -> Any:
-        """Return the workload that has created a Job or ReplicaSet, if it is among the objects."""
-        name = object_name(workload.value, workload.kind)._replace(namespace=namespace)
-        return self._controllers.get(name) if _PARENTS.get(name.kind) == workload.kind else None
+        job = object_name(subject.value, POD)._replace(namespace=subject.namespace)
+        if job.kind == "Job" and job in self._controllers:  # its references say more than its name
+            references = controller_references(self._controllers[job])
+            return {"kind": job.kind, "metadata": {"name": job.name, "ownerReferences": references}}
+        return owner_of(subject.value)
 
     def _storage_inputs(self, subject: Subject) -> dict[str, Any]:
         """Return what is known about the default StorageClass, if a claim or an ephemeral volume may get it."""
