@@ -1,4 +1,5 @@
 # See docs/deploy.md. values.schema.json rejects keys that are not listed here.
+# The advice for GKE, EKS, AKS and OpenShift has not been tested on their clusters.
 
 image:
   repository: podlaw # no image is published: `make image` builds it
