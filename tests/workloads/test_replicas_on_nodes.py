@@ -10,6 +10,7 @@ from tests.workloads.stored import replica, stored
 
 MI = 1024 * 1024
 SMALL = container(requests={"memory": "100Mi"})
+CAPPED = container(requests={"memory": "100Mi"}, limits={"memory": "800Mi"})
 BUSY = container(requests={"cpu": "800m"})
 
 
@@ -41,8 +42,12 @@ def room_warnings(podlaw, tmp_path):
     return run
 
 
-def daemon_set(name):
-    return changed(deployment(SMALL, name=name), ("spec", "replicas"), None) | {"kind": "DaemonSet"}
+def limited(memory, replicas, *others):
+    return deployment(container(requests={"memory": "100Mi"}, limits={"memory": memory}), *others, replicas=replicas)
+
+
+def daemon_set(name, app=SMALL):
+    return changed(deployment(app, name=name), ("spec", "replicas"), None) | {"kind": "DaemonSet"}
 
 
 @pytest.mark.parametrize(
@@ -60,6 +65,14 @@ def daemon_set(name):
         pytest.param([small_node(), deployment(SMALL, replicas=4)], "400Mi", "", id="no summary, and room"),
         pytest.param(
             [*measured(), deployment(container(limits={"memory": "500Mi"}), replicas=3)], "450Mi", "", id="own limits"
+        ),
+        pytest.param([*measured(), limited("400Mi", 4)], "900Mi", "", id="the limits stop each Pod first"),
+        pytest.param([*measured(), limited("450Mi", 4)], "900Mi", "1 of its 4 replicas", id="the limits are too high"),
+        pytest.param([*measured(), limited("200Mi", 4), deployment(SMALL, name="x")], "900Mi", "", id="one of two has"),
+        pytest.param([*measured(), limited("201Mi", 4), deployment(SMALL, name="x")], "900Mi", "it", id="a bit more"),
+        pytest.param([*measured(), daemon_set("a", CAPPED), daemon_set("b")], "900Mi", "", id="a DaemonSet has"),
+        pytest.param(
+            [*measured(), limited("100Mi", 2, container(name="log"))], "900Mi", "1 of its 2 replicas", id="a part has"
         ),
     ],
 )

@@ -19,10 +19,8 @@ def drop_ignored(verdict: pb.Verdict, ignored: Container[str], *, is_resize: boo
     """Remove the ignored warnings from a verdict, which may be on a resize, and return it. Rejections always stay."""
 
     def is_ignored(warning: pb.Finding) -> bool:
-        if warning.name in ignored:
-            return not (
-                warning.name == NOT_CHECKED and is_undecided_check(warning.explanation.more)
-            )  # that is an error
+        if warning.name in ignored:  # an undecided check is an error, and stays
+            return not (warning.name == NOT_CHECKED and is_undecided_check(warning.explanation.more))
         if warning.name != ORDER_OF_DEFAULTS or RANDOM_ORDER.finding not in ignored:
             return False
         # In 0.10.0, the rule left these two situations to `order/random`.

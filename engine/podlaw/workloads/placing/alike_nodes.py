@@ -23,7 +23,7 @@ FIELDS_OF_FIT: Final = (
 def find_fits(
     nodes: Iterable[Node], try_on: Callable[[Node], pb.PodOnNode], *, may_share: bool
 ) -> Iterator[pb.PodOnNode]:
-    """Yield the fit of a Pod on each node, all of which it selects. The results have only ``node_name`` and ``fit``."""
+    """Yield the fit of a Pod on each node, all of which it selects. The results have only the node, fit and cgroup."""
     shared: dict[str, pb.PodOnNode] = {}
 
     for node in nodes:
@@ -35,7 +35,7 @@ def find_fits(
             result = shared[key]
         else:
             result = try_on(node)
-        yield pb.PodOnNode(node_name=node.name, fit=result.fit)
+        yield pb.PodOnNode(node_name=node.name, fit=result.fit, cgroup=result.cgroup)
 
 
 def _is_empty(node: Node) -> bool:

@@ -1,11 +1,10 @@
 """Adds up what new Pods take on nodes. The rules say what each requests, and what is free without the others."""
 
 from bisect import bisect_left
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager
 from fractions import Fraction
-from functools import cache
 from typing import Final
 
 from podlaw.engine.values.quantity import parse
@@ -17,7 +16,6 @@ from podlaw.v1 import policy_pb2 as pb
 TOGETHER: Final = "node-room/together"
 PODS: Final = "pods"
 """The resource of which each Pod takes 1."""
-_USERS: Final = "Pods with the assumed usage"
 PINNED: Final = (
     ". With spec.nodeName there is no scheduler: the kubelet fails each Pod that does not fit, and its controller "
     "makes another. Use a nodeSelector instead"
@@ -54,9 +52,11 @@ def make_room_warning(pod: pb.PodOnNode, text: str) -> pb.Finding:
 class SharedRoom:
     """What new Pods have taken so far, by node and resource."""
 
-    def __init__(self, find_pressure: Callable[[str, int], str] = lambda _node, _count: "") -> None:
-        """``find_pressure`` returns what a node runs short of if a number of Pods have the assumed usage, or ""."""
-        self._find_pressure = cache(find_pressure)
+    def __init__(self, find_pressure: Callable[[str, Counter[int]], str] = lambda _node, _pods: "") -> None:
+        """``find_pressure`` returns what a node runs short of if some Pods have the assumed usage, or ""."""
+        self._find_pressure = find_pressure
+        self._users: dict[str, Counter[int]] = defaultdict(Counter)
+        """How many of those Pods each node has, by their memory limit in bytes; 0 stands for none."""
         self._taken: dict[tuple[str, str], Fraction] = defaultdict(Fraction)
 
     def take(self, pod: pb.PodOnNode, count: int) -> int:
@@ -73,14 +73,17 @@ class SharedRoom:
         if not has_room(pod):
             return 0
 
-        def is_too_many(total: int) -> bool:
-            return total > 1 and bool(self._find_pressure(pod.node_name, total))  # the rules warn about a single Pod
+        def is_too_many(replicas: int) -> bool:
+            users = self._add_users(pod, replicas)
+            return users.total() > 1 and bool(self._find_pressure(pod.node_name, users))  # the rules warn about one Pod
 
-        before = int(self._taken[pod.node_name, _USERS])
         fitting = min([count, *(self._replicas(pod, row) for row in pod.fit.resources)])
-        placed = self.take(pod, bisect_left(range(before + 1, before + fitting + 1), True, key=is_too_many))
-        self._taken[pod.node_name, _USERS] += placed
+        placed = self.take(pod, bisect_left(range(1, fitting + 1), True, key=is_too_many))
+        self._users[pod.node_name] = self._add_users(pod, placed)
         return placed
+
+    def _add_users(self, pod: pb.PodOnNode, replicas: int) -> Counter[int]:
+        return self._users[pod.node_name] + Counter({pod.cgroup.memory_limit_bytes: replicas})
 
     def taken(self, node_name: str, resource: str) -> Fraction:
         """Return how much of a resource the new Pods have taken on a node."""
@@ -102,26 +105,26 @@ class SharedRoom:
     @contextmanager
     def trying(self) -> Iterator[None]:
         """Give back what the Pods of a block take."""
-        before = self._taken.copy()
+        before = self._taken.copy(), self._users.copy()
         yield
-        self._taken = before
+        self._taken, self._users = before
 
     def shortage(self, pod: pb.PodOnNode, placed: int, count: int, nodes: int, *, is_pinned: bool) -> pb.Finding:
         """Return the warning about a Pod that fits on its own; ``is_pinned`` if its workload names the node."""
         lacking = ", ".join(row.resource for row in pod.fit.resources if not self._replicas(pod, row))
         which = f"{count - placed} of its {count} replicas" if count > 1 else "it"
         if not lacking:
-            users = int(self._taken[pod.node_name, _USERS]) + 1
+            users = self._add_users(pod, 1)
             cause = f"node {pod.node_name} runs short of {self._find_pressure(pod.node_name, users)}"
-            advice = "Add a node, or make the Pods use less"
-            text = f"with the assumed usage for {users} new Pods, {cause}, so {which} would cause an eviction. {advice}"
-            return make_room_warning(pod, text)
-        packing = f". The {nodes} nodes were filled in order; the scheduler may pack them differently"
-        text = (
-            f"the Pod fits only on its own: with all new Pods, {which} would not fit; "
-            f"node {pod.node_name} runs out of {lacking}{PINNED if is_pinned else packing if nodes > 1 else ''}"
-        )
-        return make_room_warning(pod, text)
+            effect = f"{which} would cause an eviction. Add a node, or make the Pods use less"
+            return make_room_warning(pod, f"with the assumed usage for {users.total()} new Pods, {cause}, so {effect}")
+
+        text = f"with all new Pods, {which} would not fit; node {pod.node_name} runs out of {lacking}"
+        if is_pinned:
+            text += PINNED
+        elif nodes > 1:
+            text += f". The {nodes} nodes were filled in order; the scheduler may pack them differently"
+        return make_room_warning(pod, f"the Pod fits only on its own: {text}")
 
     def _replicas(self, pod: pb.PodOnNode, row: pb.ResourceFit) -> int:
         return replicas_in(row.free, row.requested, self._taken[pod.node_name, row.resource])

@@ -1,12 +1,15 @@
 """Asks the rules what happens to one Pod on one node. A trial leaves the node's state unchanged."""
 
+from collections import Counter
 from collections.abc import Mapping, Sequence
 from copy import deepcopy
 from dataclasses import replace
-from functools import cached_property, partial
+from fractions import Fraction
+from functools import cache, cached_property, partial
+from math import ceil
 from typing import Any, Final
 
-from podlaw.engine.values.quantity import parse, sum_of
+from podlaw.engine.values.quantity import parse
 from podlaw.manifests.decoding.decoder import encode
 from podlaw.manifests.json_path import changed
 from podlaw.manifests.units.contents import Documents
@@ -25,6 +28,7 @@ _ALL_NEW_PODS: Final = {
     "spec": {"containers": [{"name": "all", "image": "all"}], "tolerations": [{"operator": "Exists"}]},
 }
 """Stands for the new Pods of a node together. It has no limit, so that only the node can stop its usage."""
+_MEMORY: Final = "memory"
 _SOME_RESOURCE: Final = "a resource"
 
 
@@ -40,6 +44,7 @@ class NodeTrials:
         self._settings = settings
         self._names = PodNames(answer.subject for answer in pods)
         self._pods = pods
+        self._pressures = cache(self._ask_about_pressure)
 
     @cached_property
     def shortcuts(self) -> Shortcuts:
@@ -104,15 +109,25 @@ class NodeTrials:
             node.pod_requests = [requests_by_path.get(f"nodePods[{index}]", {}) for index in range(len(node.pods))]
         return node.pod_requests[node.pods.index(running_pod)]
 
-    def find_pressure(self, node_name: str, count: int) -> str:
-        """Return the signal for which a node evicts Pods if ``count`` new ones have the assumed usage; "" if none."""
+    def find_pressure(self, node_name: str, pods_by_limit: Counter[int]) -> str:
+        """Return the signal for which a node evicts Pods if some new ones have the assumed usage; "" if none."""
         node = self._nodes.by_name.get(node_name)
         if node is None or not node.state.assumed_usage:
             return ""
-        request = pb.EvaluateRequest(pod={"manifest": encode(_ALL_NEW_PODS)}, node=node.state, facets=["onNode"])
-        request.MergeFrom(self._settings)
+        totals: dict[str, Fraction | int] = {}
         for resource, amount in node.state.assumed_usage.items():
-            request.node.assumed_usage[resource] = sum_of([parse(amount)] * count).text
+            usage = parse(amount).exact
+            if resource == _MEMORY:  # the cgroup of a Pod keeps it within its limit
+                totals[resource] = sum(min(usage, limit or usage) * count for limit, count in pods_by_limit.items())
+            else:
+                totals[resource] = usage * pods_by_limit.total()
+        return self._pressures(node_name, frozenset(totals.items()))
+
+    def _ask_about_pressure(self, node_name: str, usage: frozenset[tuple[str, Fraction | int]]) -> str:
+        state = self._nodes.by_name[node_name].state
+        request = pb.EvaluateRequest(pod={"manifest": encode(_ALL_NEW_PODS)}, node=state, facets=["onNode"])
+        request.MergeFrom(self._settings)
+        request.node.assumed_usage.update({resource: str(ceil(total)) for resource, total in usage})
         try:
             eviction = self._ask(request).verdict.on_node.eviction
         except RefusedQuestion:  # the state has passed with one Pod, so the sum is above all that the rules accept
