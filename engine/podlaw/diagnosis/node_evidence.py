@@ -10,12 +10,12 @@ from podlaw.diagnosis.symptoms import Symptom, Topic
 from podlaw.diagnosis.usage import largest_users, workload_of
 from podlaw.manifests.files.kubelet_files import configuration
 from podlaw.manifests.json_path import at, items_at, text_at
+from podlaw.manifests.objects.names import full_name
 from podlaw.manifests.objects.pod_groups import condition
 from podlaw.messages.requests.cluster_versions import ClusterVersions
 from podlaw.messages.requests.request_builder import state_with
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import Ask, RefusedQuestion
-from podlaw.workloads.node_overview import name_of as full_name
 
 _NODE_EVENTS: Final = "default"
 """The namespace of the events about objects that have none."""

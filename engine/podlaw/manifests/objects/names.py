@@ -1,7 +1,7 @@
 """Names objects as people do: a Pod has the name of the workload that creates it."""
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import UTC, datetime
 from typing import Any, Final, NamedTuple
 
@@ -32,6 +32,20 @@ class ObjectName(NamedTuple):
 def namespace_and_name(value: Any) -> tuple[str, str]:
     """Return the namespace and the name of an object, "" where one is missing or not a text."""
     return text_at(value, "metadata", "namespace"), text_at(value, "metadata", "name")
+
+
+def full_name(value: Any) -> str:
+    """Return the name of an object, with its namespace if it has one."""
+    return "/".join(part for part in namespace_and_name(value) if part)
+
+
+def names_in_rules(pods: Iterable[Any]) -> list[str]:
+    """Return the name that rules use for each Pod: with the namespace if the name alone is ambiguous."""
+    identities = [namespace_and_name(pod) for pod in pods]
+    namespaces_by_name: dict[str, set[str]] = {}
+    for namespace, name in identities:
+        namespaces_by_name.setdefault(name, set()).add(namespace)
+    return [f"{namespace}/{name}" if len(namespaces_by_name[name]) > 1 else name for namespace, name in identities]
 
 
 def controller_references(value: Any) -> list[dict[str, Any]]:

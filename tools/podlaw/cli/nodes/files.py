@@ -1,6 +1,7 @@
 """Reads the files about a node: API objects, kubelet statistics and settings, observations over time."""
 
 import argparse
+from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from typing import Any, Final
@@ -41,8 +42,8 @@ class NodeFiles:
 
     def __init__(self) -> None:
         self.errors: list[str] = []
-        self.places: dict[int, str] = {}
-        """Where each object is in its file, by Python's ``id()`` of the object."""
+        self.places: dict[str, list[str]] = defaultdict(list)
+        """Where the objects of each kind are in their files, in the order of reading."""
 
     def objects(self, name: Name, kind: str) -> list[Any]:
         """Return the objects of a kind in a file, including the items of lists."""
@@ -55,7 +56,7 @@ class NodeFiles:
                     self.errors.append(error)
                 else:
                     objects.append(item)
-                    self.places[id(item)] = str(item_place)
+                    self.places[kind].append(str(item_place))
         return objects
 
     def one(self, name: Name, kind: str) -> Any:

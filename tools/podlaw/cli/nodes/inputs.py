@@ -61,9 +61,7 @@ def read_inputs(options: argparse.Namespace) -> NodeInputs:
     steps = files.steps(options.steps) if options.steps else []
     files.errors += _check_options(options, has_node="node" in sources)
     files.done()
-
-    pod_places = [files.places[id(pod)] for pod in state["nodePods"]]
-    return NodeInputs(state, pod_places, workloads, options.assumed_usage or {}, steps)
+    return NodeInputs(state, files.places["Pod"], workloads, options.assumed_usage or {}, steps)
 
 
 def _read_state(sources: NodeSources, files: NodeFiles, options: argparse.Namespace) -> dict[str, Any]:

@@ -5,8 +5,8 @@ from datetime import datetime, timedelta
 from typing import Any, Final, NamedTuple
 
 from podlaw.manifests.json_path import text_at
+from podlaw.manifests.objects.names import full_name
 from podlaw.manifests.objects.pod_groups import condition
-from podlaw.workloads.node_overview import name_of
 from podlaw.workloads.shipped_questions import meaning_of
 
 _CONDITIONS: Final = {
@@ -41,8 +41,8 @@ def find_pressure_evictions(node: Any, pods: Iterable[Any]) -> Iterator[Pressure
         if not signal:
             continue
         pressure = condition_of(signal)
-        if not _is_long_before(_time_of(pod, "DisruptionTarget"), _time_of(node, pressure)):
-            yield PressureEviction(name_of(pod), pressure)
+        if time_between(_time_of(pod, "DisruptionTarget"), _time_of(node, pressure)) <= _STATUS_DELAY:
+            yield PressureEviction(full_name(pod), pressure)
 
 
 def _time_of(manifest: Any, name: str) -> str:
@@ -50,8 +50,9 @@ def _time_of(manifest: Any, name: str) -> str:
     return text_at(condition(manifest, name, status=None), "lastTransitionTime")
 
 
-def _is_long_before(eviction_time: str, condition_time: str) -> bool:
+def time_between(earlier: str, later: str) -> timedelta:
+    """Return how long after one time another is; 0 if that is unknown."""
     try:
-        return datetime.fromisoformat(condition_time) - datetime.fromisoformat(eviction_time) > _STATUS_DELAY
+        return datetime.fromisoformat(later) - datetime.fromisoformat(earlier)
     except TypeError, ValueError:  # a time is missing, or only one has a zone
-        return False
+        return timedelta()

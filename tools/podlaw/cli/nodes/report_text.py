@@ -49,7 +49,7 @@ def report_text(
     The tables of all Pods are left out unless ``is_verbose``, or the node has no measurements that could name a cause.
     """
     paragraphs: list[_Paragraph] = []
-    if not_ready := details.overview.not_ready:
+    if not_ready := details.status.not_ready:
         paragraphs.append([not_ready])
     paragraphs.append(forecast(report))
     if report.pressures:
@@ -86,16 +86,16 @@ def _screen_without_measurements(
     details: Details, report: pb.NodeReport, new_pods: Sequence[NewPod], style: Style, *, is_verbose: bool
 ) -> Iterator[_Paragraph]:
     """Yield the paragraphs for a node whose own usage is unknown. That of its Pods may be known."""
-    overview = details.overview
-    if overview.conditions_of_node:
-        yield [f"Node {report.name} reports {' and '.join(overview.conditions_of_node)}."]
+    status = details.status
+    if status.conditions_of_node:
+        yield [f"Node {report.name} reports {' and '.join(status.conditions_of_node)}."]
     for new_pod in new_pods:
         yield new_pod_lines(new_pod, style)
 
     running = _running_pods(details, report)
     yield from map(storage_lines, running)
-    if overview.rankings:
-        yield order_lines(running, next(iter(overview.rankings)))
+    if details.signals:
+        yield order_lines(running, details.signals[0])
 
     # If the usage of the Pods gives some answer, mention unknown ranks only with -v or --signal.
     fields = set(_FIELD_NOUNS)
@@ -106,9 +106,9 @@ def _screen_without_measurements(
 
     if details.lacks_pods:
         yield [f"Next: {ASK_FOR_PODS}"]
-    elif overview.conditions_of_node and not overview.config_error and not details.unanswered:
+    elif status.conditions_of_node and not status.config_error and not details.unanswered:
         yield ["Next: To see who uses the node, pass the kubelet's /stats/summary with --summary."]
-    elif details.has_kubelet_config and not (overview.config_error or report.name or report.pods or new_pods):
+    elif details.has_kubelet_config and not (status.config_error or report.name or report.pods or new_pods):
         yield ["Next: To check its thresholds, pass the kubelet's /stats/summary with --summary."]
 
 
@@ -125,13 +125,13 @@ def _all_tables(details: Details, report: pb.NodeReport, fields: Collection[str]
     running = _running_pods(details, report)
     yield container_table(running, style)
     yield [f"  {pod_name(pod)}: {remark.text}" for pod in running for remark in pod.remarks]
-    yield rank_table(running, list(details.overview.rankings), style)
+    yield rank_table(running, details.signals, style)
 
 
 def _heading_lines(details: Details, report: pb.NodeReport, fields: Collection[str]) -> Iterator[str]:
     status = status_line(details, report)
     yield f"node {report.name}, {status}" if report.name else status
-    defaults = details.overview.filled_in
+    defaults = details.status.filled_in
     if defaults and report.pressures:  # without measurements, no threshold plays a part
         yield f"  the kubelet's defaults, assumed unless the node shows otherwise: {amounts(defaults)}"
     yield from (f"  {remark}" for remark in remarks(details, report, fields))
@@ -145,20 +145,20 @@ def forecast(report: pb.NodeReport) -> Iterator[str]:
 
 def status_line(details: Details, report: pb.NodeReport) -> str:
     """Return the Kubernetes version and the conditions of the node."""
-    conditions = ", ".join(sorted({*report.conditions, *(details.overview.conditions_of_node or ())}))
+    conditions = ", ".join(sorted({*report.conditions, *(details.status.conditions_of_node or ())}))
     if not conditions:
         conditions = "none" if details.has_conditions else "unknown"
-    return f"Kubernetes {details.overview.kubernetes}{details.version_remark}; conditions: {conditions}"
+    return f"Kubernetes {details.version}; conditions: {conditions}"
 
 
 def remarks(details: Details, report: pb.NodeReport, fields: Collection[str] = _FIELD_NOUNS) -> Iterator[str]:
     """Yield what there is to say about the node as a whole, and about the input."""
-    overview = details.overview
-    if overview.not_ready:
-        yield overview.not_ready
-    if overview.config_error:
-        yield f"the kubelet does not start with these settings: {overview.config_error}"
-    for eviction in overview.evictions:
+    status = details.status
+    if status.not_ready:
+        yield status.not_ready
+    if status.config_error:
+        yield f"the kubelet does not start with these settings: {status.config_error}"
+    for eviction in status.evictions:
         yield f"may be evicted for {eviction_text(eviction)}"
 
     yield from details.unanswered

@@ -10,10 +10,10 @@ from podlaw.cli.nodes.conclusions import SyncCycle
 from podlaw.engine import Policy
 from podlaw.evaluation.call import evaluate
 from podlaw.manifests.json_path import changed
+from podlaw.manifests.objects.names import names_in_rules
 from podlaw.messages.requests.request_builder import state_with
 from podlaw.messages.responses.verdict import conclusions_json
 from podlaw.v1 import policy_pb2 as pb
-from podlaw.workloads.node_overview import names_in_rules
 
 
 class SimulatedStep(NamedTuple):
