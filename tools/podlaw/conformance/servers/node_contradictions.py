@@ -1,7 +1,11 @@
-"""The checks of :mod:`podlaw.conformance.servers.contradictions` that concern a Pod on a node."""
+"""The checks of :mod:`.contradictions` that concern a Pod on a node. Each yields a sentence for each contradiction.
+
+A response describes the Pod of the request twice: in ``verdict.on_node``, and among the Pods of ``node_report``.
+"""
 
 from collections import Counter
 from collections.abc import Iterator
+from copy import deepcopy
 from typing import Final
 
 from podlaw.cases.answering.own_facets import qualified_name
@@ -13,35 +17,44 @@ from podlaw.v1 import policy_pb2 as pb
 _DECISIONS: Final = {number: name for name, number in pb.Decision.items()}
 _EVICTION: Final = "verdict.on_node.eviction"
 _PRESSURE: Final = "nodePressure"
+_OWN_POD: Final = "pod"
+"""In the report on the node, this ``about`` marks the Pod of the request."""
 
 
 def check_eviction(exchange: Exchange) -> Iterator[str]:
-    """Compare ``evicted``, which covers all cycles of the kubelet, with the first cycle, which cases record."""
+    """Check the eviction of each Pod, and compare that of the request's Pod with the report on the node."""
     response = exchange.response
-    pods = {"verdict.on_node": response.verdict.on_node}
-    pods |= {f"node_report.pods[{index}]": pod for index, pod in enumerate(response.node_report.pods)}
-    for path, pod in pods.items():
-        if objection := _object_to_eviction(pod):
-            yield f"{path}.eviction.evicted is {_DECISIONS.get(pod.eviction.evicted, 'invalid')}, but {objection}"
+    yield from _check_against_first_cycle(response.verdict.on_node, "verdict.on_node")
+    for index, pod in enumerate(response.node_report.pods):
+        yield from _check_against_first_cycle(pod, f"node_report.pods[{index}]")
 
+    own = response.verdict.on_node.eviction
     reported = _find_in_report(response).eviction
     for field in ("evicted", "has_assumed_thresholds"):
-        if reported.evicted and getattr(reported, field) != getattr(response.verdict.on_node.eviction, field):
+        if reported.evicted and getattr(reported, field) != getattr(own, field):
             yield f"{_EVICTION}.{field} differs from that of the same Pod in node_report"
 
 
-def _object_to_eviction(pod: pb.PodOnNode) -> str:
-    """Return what speaks against the Pod's ``evicted``; "" if nothing does."""
+def _check_against_first_cycle(pod: pb.PodOnNode, path: str) -> Iterator[str]:
+    """Compare ``evicted``, which covers all cycles of the kubelet, with the first cycle, which cases record."""
     eviction = pod.eviction
     if not eviction.first_cycle:  # the facet then reads `evicted` itself
-        return ""
-    if eviction.evicted == pb.DECISION_YES:
-        return "" if eviction.check else "no check evicts the Pod"
-    if eviction.evicted != pb.DECISION_NO:
-        return "" if eviction.evicted == pb.DECISION_UNKNOWN and pod.unknown else "no reason is given"
-    if eviction.first_cycle == pb.DECISION_YES or eviction.check:
-        return f"the check {eviction.check!r} evicts the Pod"
-    return "the eviction is listed as unknown" if _is_unknown(pod, "eviction", _PRESSURE) else ""
+        return
+
+    claim = f"{path}.eviction.evicted is {_DECISIONS.get(eviction.evicted, 'invalid')}"
+    match eviction.evicted:
+        case pb.DECISION_YES:
+            if not eviction.check:
+                yield f"{claim}, but no check evicts the Pod"
+        case pb.DECISION_NO:
+            if eviction.first_cycle == pb.DECISION_YES or eviction.check:
+                yield f"{claim}, but the check {eviction.check!r} evicts the Pod"
+            elif _is_unknown(pod, "eviction", _PRESSURE):
+                yield f"{claim}, but the eviction is listed as unknown"
+        case _:
+            is_explained = eviction.evicted == pb.DECISION_UNKNOWN and pod.unknown
+            if not is_explained:
+                yield f"{claim}, but no reason is given"
 
 
 def check_victims(exchange: Exchange) -> Iterator[str]:
@@ -65,20 +78,24 @@ def check_victims(exchange: Exchange) -> Iterator[str]:
 
 
 def _find_certain_victims(exchange: Exchange) -> list[str]:
-    """Return the other Pods that pressure evicts, if the server says that there is none without the assumed usage."""
-    others = [pod for pod in exchange.response.node_report.pods if pod.about != "pod"]
-    evicted = [pod for pod in others if pod.eviction.evicted == pb.DECISION_YES and pod.eviction.check == _PRESSURE]
-    if not evicted or not exchange.request.node.assumed_usage:
-        return []
-    if _is_unknown(exchange.response.verdict.on_node, "victims", "eviction", _PRESSURE):
+    """Return the other Pods that pressure evicts, and that the server lets stay if no usage is assumed."""
+    response = exchange.response
+    evicted = [qualified_name(pod) for pod in response.node_report.pods if _is_evicted_neighbour(pod)]
+    are_victims_unknown = _is_unknown(response.verdict.on_node, "victims", "eviction", _PRESSURE)
+    if not evicted or not exchange.request.node.assumed_usage or are_victims_unknown:
         return []
 
-    request = pb.EvaluateRequest()
-    request.CopyFrom(exchange.request)
-    request.node.ClearField("assumed_usage")
-    report = exchange.send(request).node_report
+    without_usage = deepcopy(exchange.request)
+    without_usage.node.ClearField("assumed_usage")
+    report = exchange.send(without_usage).node_report
+    if report.conditions:  # the node is under pressure anyway
+        return []
     staying = {qualified_name(pod) for pod in report.pods if pod.eviction.evicted == pb.DECISION_NO}
-    return [] if report.conditions else [name for name in map(qualified_name, evicted) if name in staying]
+    return [name for name in evicted if name in staying]
+
+
+def _is_evicted_neighbour(pod: pb.PodOnNode) -> bool:
+    return pod.about != _OWN_POD and pod.eviction.evicted == pb.DECISION_YES and pod.eviction.check == _PRESSURE
 
 
 def check_qos_class(exchange: Exchange) -> Iterator[str]:
@@ -112,4 +129,4 @@ def _is_unknown(pod: pb.PodOnNode, *parts: str) -> bool:
 
 def _find_in_report(response: pb.EvaluateResponse) -> pb.PodOnNode:
     """Return what the report on the node says about the Pod of the request; an empty message if nothing."""
-    return next((pod for pod in response.node_report.pods if pod.about == "pod"), pb.PodOnNode())
+    return next((pod for pod in response.node_report.pods if pod.about == _OWN_POD), pb.PodOnNode())
