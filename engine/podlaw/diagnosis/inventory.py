@@ -5,7 +5,7 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
-from functools import cached_property
+from functools import cache, cached_property
 from http import HTTPStatus
 from typing import Any, Final
 
@@ -86,9 +86,9 @@ class Inventory:
     def __init__(self, cluster: Connection, *, is_everywhere: bool = False) -> None:
         self.cluster = cluster
         self.is_everywhere = is_everywhere
-        self._listings: dict[tuple[Resource, str, str], Listing] = {}
-        self._discovery: dict[str, tuple[int, bytes]] = {}
-        self._kubelets: dict[tuple[str, str], Any] = {}
+        self._listing = cache(self._read)
+        self._get = cache(lambda path: cluster.send("GET", path, {}))
+        self.kubelet = cache(self._ask_kubelet)
 
     def listing(self, resource: Resource, namespace: str = "", selector: str = "") -> Listing:
         """Return the objects of a namespace that match a field selector.
@@ -96,10 +96,7 @@ class Inventory:
         With ``is_everywhere``, the list has those of all namespaces, so the caller must filter it.
         """
         scope = "" if self.is_everywhere else namespace
-        key = (resource, scope, selector)
-        if key not in self._listings:
-            self._listings[key] = self._read(*key)
-        return self._listings[key]
+        return self._listing(resource, scope, selector)
 
     def node(self, name: str) -> Any:
         """Return the Node of this name; None if it is gone or cannot be read."""
@@ -114,13 +111,12 @@ class Inventory:
         """Return the events about containers that the kubelet stopped; they are of type Normal."""
         return self.listing(_EVENTS, namespace, "reason=Killing")
 
-    def kubelet(self, node: str, path: str) -> Any:
+    def _ask_kubelet(self, node: str, path: str) -> Any:
         """Return what the kubelet of a node answers; None if it does not, or the user may not ask."""
-        if (node, path) not in self._kubelets:
-            self._kubelets[node, path] = None
-            with suppress(ClusterError, ValueError):
-                self._kubelets[node, path] = json.loads(self.cluster.one(NODES, node, "", f"proxy/{path}"))
-        return self._kubelets[node, path]
+        try:
+            return json.loads(self.cluster.one(NODES, node, "", f"proxy/{path}"))
+        except ClusterError, ValueError:
+            return None
 
     def _read(self, resource: Resource, namespace: str, selector: str) -> Listing:
         query = {"fieldSelector": selector} if selector else {}
@@ -182,9 +178,7 @@ class Inventory:
 
     def _discover(self, path: str, what: str) -> Any:
         """Return a document of the discovery API, None if there is none. ``what`` names it in an error."""
-        if path not in self._discovery:
-            self._discovery[path] = self.cluster.send("GET", path, {})
-        status, data = self._discovery[path]
+        status, data = self._get(path)
         if status == HTTPStatus.NOT_FOUND:
             return None
         if status != HTTPStatus.OK or not data.startswith(b"{"):
@@ -205,9 +199,10 @@ class SavedInventory(Inventory):
     def __init__(self, objects: Iterable[Any]) -> None:
         self._objects = list(objects)
         self.is_everywhere = True
-        self._listings = {}
+        self._listing = cache(self._read)
+        self.kubelet = cache(self._ask_kubelet)
 
-    def kubelet(self, node: str, path: str) -> Any:
+    def _ask_kubelet(self, node: str, path: str) -> Any:
         """Return the summary or the configuration of a node, if it is among the files."""
         if path == "configz":
             # A configuration does not name its node. As for eviction thresholds, the first one counts.

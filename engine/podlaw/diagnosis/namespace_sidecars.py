@@ -92,10 +92,12 @@ def _find_warnings(
     """Check the namespaces again with their Namespace objects; return the warnings about sidecars by object."""
     answers = [diagnosis.answer for diagnosis in diagnoses]
     names = {answer.subject.namespace for answer in answers}
-    injecting: dict[str, Any] = {}
-    lists_all = inventory.is_everywhere or len(names) > _MAX_SINGLE_READS
-    for name in [""] if lists_all else sorted(names):
-        injecting |= read_injecting_namespaces(inventory.cluster, name)
+    if inventory.is_everywhere or len(names) > _MAX_SINGLE_READS:
+        injecting = read_injecting_namespaces(inventory.cluster, "")
+    else:
+        injecting = {}
+        for name in sorted(names):
+            injecting |= read_injecting_namespaces(inventory.cluster, name)
     names &= injecting.keys()
     if not names:
         return {}

@@ -1,6 +1,7 @@
 """What a cluster knows about the node on which a Pod died: its size, its settings, and its usage now."""
 
 from collections.abc import Container, Iterator
+from functools import cache
 from typing import Any, Final
 
 from podlaw.cluster.resources import NODES, PODS
@@ -32,7 +33,7 @@ class NodeEvidence:
         self._ask = ask
         self._versions = versions
         self._evictions_by_workload: dict[str, list[dict[str, Any]]] = {}
-        self._reports: dict[tuple[str, str], pb.NodeReport] = {}
+        self._node_report = cache(self._evaluate_node)
 
     def gather(self, death: Symptom) -> dict[str, Any]:
         """Return the sizes of the nodes, plus the settings for an eviction, or the events and usage for a kill."""
@@ -56,12 +57,13 @@ class NodeEvidence:
 
     def measure_usage(self, signal: str, death: Symptom) -> dict[str, Any] | None:
         """Return who uses a resource now, from the report that ``podlaw node`` prints."""
-        report = self._node_report(signal, death)
-        pods = self._pods_on_node(death)
+        namespace = self._restricted_namespace(death)
+        report = self._node_report(signal, death.node, namespace)
+        pods = self._pods_on_node(death.node, namespace)
         pressure = next((pressure for pressure in report.pressures if signal in pressure.signals), None)
         if pressure is None:
             return None
-        if self._restricted_namespace(death):  # the largest users may be in other namespaces
+        if namespace:  # the largest users may be in other namespaces
             return {"available": pressure.available}
 
         users = largest_users(pressure, {full_name(pod): workload_of(pod) for pod in pods})
@@ -99,9 +101,8 @@ class NodeEvidence:
         """Return the namespace of the Pod if the Pods of all namespaces cannot be listed, else ""."""
         return text_at(death.value, "metadata", "namespace") if self._inventory.listing(PODS).error else ""
 
-    def _pods_on_node(self, death: Symptom) -> list[Any]:
-        pods = self._inventory.listing(PODS, self._restricted_namespace(death))
-        return pods.where(("spec", "nodeName"), death.node)
+    def _pods_on_node(self, node_name: str, namespace: str) -> list[Any]:
+        return self._inventory.listing(PODS, namespace).where(("spec", "nodeName"), node_name)
 
     def _ask_kubelet(self, node: Any, path: str) -> Any:
         if not condition(node, "Ready"):
@@ -119,19 +120,14 @@ class NodeEvidence:
                 statistics += items_at(pod, "containers")
         return statistics
 
-    def _node_report(self, signal: str, death: Symptom) -> pb.NodeReport:
-        key = (death.node, signal)
-        if key not in self._reports:
-            self._reports[key] = self._evaluate_node(signal, death)
-        return self._reports[key]
-
-    def _evaluate_node(self, signal: str, death: Symptom) -> pb.NodeReport:
-        node = self._inventory.node(death.node)
+    def _evaluate_node(self, signal: str, node_name: str, namespace: str) -> pb.NodeReport:
+        node = self._inventory.node(node_name)
         summary = self._summary_of(node)
         if not summary:
             return pb.NodeReport()
 
-        state = state_with({"node": node, "nodePods": self._pods_on_node(death), "summary": summary, "signal": signal})
+        pods = self._pods_on_node(node_name, namespace)
+        state = state_with({"node": node, "nodePods": pods, "summary": summary, "signal": signal})
         request = self._versions.as_request()
         request.node.CopyFrom(state)
         try:

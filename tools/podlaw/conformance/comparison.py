@@ -45,8 +45,9 @@ def differences(
     if by_value:
         answered = spelled_as_recorded((facet,), recorded, answered)
     try:
-        normalize = _NORMALIZERS.get(facet, _keep_unchanged)
-        return list(differing_paths(facet, *normalize(recorded, answered, expect)))
+        normalize = _NORMALIZERS.get(facet)
+        pair = normalize(recorded, answered, expect) if normalize else (recorded, answered)
+        return list(differing_paths(facet, *pair))
     except ArithmeticError, AttributeError, LookupError, StopIteration, TypeError, ValueError:  # of another shape
         return [Difference(facet, _text(recorded), _text(answered))]
 
@@ -83,10 +84,6 @@ Normal = Callable[[Any, Any, Mapping[str, Any]], Pair]
 
 Its third argument holds all recorded facets of the case.
 """
-
-
-def _keep_unchanged(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:
-    return recorded, answered
 
 
 def _ignore_order(recorded: Any, answered: Any, _: Mapping[str, Any]) -> Pair:

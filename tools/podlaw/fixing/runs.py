@@ -86,17 +86,22 @@ class Run:
     def created_by(self, key: ObjectKey) -> list[AnswerKey]:
         """Return the keys of the answers about the Pods and claims of an object."""
         owner = self.objects[key]
-        in_file = self._by_source[key.unit, id(owner.source)]
-        depth = len(owner.path)
-        return [candidate for candidate in in_file if self.answers[candidate].subject.path[:depth] == owner.path]
+        in_file = self._by_file[key.unit, owner.source and owner.source.label]
+        return [candidate for candidate in in_file if _is_within(self.answers[candidate].subject, owner)]
 
     @cached_property
-    def _by_source(self) -> dict[tuple[str, int], list[AnswerKey]]:
-        """The keys of the answers, by their unit and the ``id`` of their source."""
+    def _by_file(self) -> dict[tuple[str, str | None], list[AnswerKey]]:
+        """The keys of the answers, by their unit and the label of their source."""
         keys = defaultdict(list)
         for key, answer in self.answers.items():
-            keys[key.unit, id(answer.subject.source)].append(key)
+            source = answer.subject.source
+            keys[key.unit, source and source.label].append(key)
         return keys
+
+
+def _is_within(subject: Subject, owner: Subject) -> bool:
+    """Whether a subject is a part of an object. A template can render several sources with one label."""
+    return subject.source is owner.source and subject.path[: len(owner.path)] == owner.path
 
 
 def _index_answers(answers: Iterable[Answer]) -> dict[AnswerKey, Answer]:

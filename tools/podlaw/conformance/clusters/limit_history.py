@@ -7,6 +7,7 @@ from collections import defaultdict
 from collections.abc import Iterable
 from dataclasses import dataclass
 from enum import Enum, auto
+from functools import cache
 from operator import attrgetter
 from typing import Any, Final
 
@@ -110,9 +111,9 @@ class LimitHistory:
     """Collects events in any order, then looks up the constraints in force at any of them."""
 
     def __init__(self) -> None:
-        # Both are keyed by resource and namespace; the namespace "" stands for the whole cluster.
+        # The changes are keyed by resource and namespace; the namespace "" stands for the whole cluster.
         self._changes: defaultdict[tuple[str, str], list[_Change]] = defaultdict(list)
-        self._timelines: dict[tuple[str, str], _Timeline] = {}
+        self._timeline = cache(self._build_timeline)
 
     def begin_with(self, objects: list[Any]) -> None:
         """Record the constraints that the cluster had before the log began."""
@@ -156,13 +157,11 @@ class LimitHistory:
                 candidates.append(objects)
         return candidates
 
-    def _timeline(self, resource: str, namespace: str) -> _Timeline:
-        if (resource, namespace) not in self._timelines:
-            changes = list(self._changes[resource, ""])
-            if namespace:
-                changes += self._changes[resource, namespace]
-            self._timelines[resource, namespace] = _Timeline(changes, namespace)
-        return self._timelines[resource, namespace]
+    def _build_timeline(self, resource: str, namespace: str) -> _Timeline:
+        changes = list(self._changes[resource, ""])
+        if namespace:
+            changes += self._changes[resource, namespace]
+        return _Timeline(changes, namespace)
 
 
 def _read_change(event: Event) -> _Change | None:
