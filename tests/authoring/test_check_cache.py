@@ -9,6 +9,7 @@ from podlaw.authoring.mutating.mutants import mutants
 from podlaw.authoring.testing import example_runner
 from podlaw.engine import PolicyError
 from podlaw.engine.cache import Cache
+from podlaw.engine.caching.keys import PolicyKeys
 from podlaw.engine.inspection import policy_of
 from podlaw.engine.policy import Policy as Loaded
 from podlaw.engine.rules import Rules
@@ -151,7 +152,7 @@ def remembered(policy, tmp_path_factory):
     cache = Cache(tmp_path_factory.mktemp("remembered"))
 
     def loaded(tree):
-        return Loaded(tree.outline, Rules(lambda: tree, cache, folder="rules"))
+        return Loaded(tree.outline, Rules(lambda: tree, cache, PolicyKeys("rules", "", "")))
 
     assert check(loaded(policy.rules.tree)) == []
     return loaded

@@ -9,6 +9,7 @@ from podlaw.authoring.diff.rule_changes import rule_changes
 from podlaw.authoring.testing.policy_tests import run_tests
 from podlaw.authoring.values.hints import value_hints
 from podlaw.engine import Policy, PolicyError, Request
+from podlaw.engine.caching.modules import Module
 from podlaw.engine.inspection import house_inputs
 from podlaw.engine.syntax.rule_files import rule_files
 from podlaw.evaluation.caching.response_cache import ResponseCache
@@ -104,8 +105,8 @@ def test_neither_cache_gives_a_folder_the_answer_of_another(tmp_path):
         policy = Policy.load(folder(tmp_path / name / "house", replacement(BY_LABEL % ("gold", name))))
         node = policy.parts["node"]
         totals = next(question for question in node.outline.policy.questions if question.name == "totals")
-        policy.rules.precompile(policy.default_minor, None, "CREATE", shares=True)
-        node.rules.precompile(node.default_minor, totals, node.operations[0], shares=True)
+        policy.rules.modules.precompile(Module(policy.default_minor, None, "CREATE"), shares=True)
+        node.rules.modules.precompile(Module(node.default_minor, totals, node.operations[0]), shares=True)
         assert policy.evaluate(Request({"pod": labelled("gold")}, question="totals")).conclusions["qosClass"] == name
         policies[name] = policy
     cache = ResponseCache(2**20)

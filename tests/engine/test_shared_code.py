@@ -8,6 +8,8 @@ import pytest
 
 from podlaw.engine import Policy, compiler
 from podlaw.engine.cache import Cache
+from podlaw.engine.caching.keys import PolicyKeys
+from podlaw.engine.caching.modules import Module
 from podlaw.engine.precompilation import precompile
 from podlaw.engine.rules import Rules
 from tests.places import ROOT
@@ -26,13 +28,13 @@ def folder_with(path, files):
 
 def policy_with(folder, cache):
     tree = Policy.load(folder).rules.tree
-    return Policy(tree.outline, Rules(lambda: tree, cache, tree.digest))
+    return Policy(tree.outline, Rules(lambda: tree, cache, PolicyKeys("", tree.digest, tree.digest)))
 
 
 def code_of(policy):
     """The precompiled code of a policy and its subpolicies."""
     parts = policy, *policy.parts.values()
-    packed = (item for part in parts for item in part.rules._modules._compressed.items())  # noqa: SLF001
+    packed = (item for part in parts for item in part.rules.modules._compressed.items())  # noqa: SLF001
     return {name: marshal.loads(zlib.decompress(data)) for name, data in packed}  # noqa: S302
 
 
@@ -72,5 +74,5 @@ def test_shared_code_equals_fresh_code(cache, monkeypatch):
 def test_a_folder_that_takes_part_gets_its_own_code(cache, tmp_path, files):
     shared, fresh = (policy_with(folder_with(tmp_path, files), own) for own in (cache, Cache()))
     for policy in (shared, fresh):
-        policy.rules.precompile(policy.default_minor, policy.question("check"), "CREATE", shares=True)
+        policy.rules.modules.precompile(Module(policy.default_minor, policy.question("check"), "CREATE"), shares=True)
     assert code_of(shared) == code_of(fresh)

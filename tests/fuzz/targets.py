@@ -145,7 +145,12 @@ def fact_readers(data):
     def outcome(own):
         errors = ReadErrors()
         pod = own.read({"pod": pod_of(data)}, errors)["pod"]
-        return errors.violations, errors.first_refused(), errors.violations or own.restorer.restore(pod), content(pod)
+        return (
+            errors.violations,
+            sorted(errors.refused)[:1],
+            errors.violations or own.restorer.restore(pod),
+            content(pod),
+        )
 
     assert outcome(reader(True)) == outcome(reader(False))
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from podlaw.engine.matching import Condition, EngineFault, MatchRule
-from podlaw.engine.matching.ruleset import EngineRuleset
+from podlaw.engine.matching.lowering import Condition, MatchRule
+from podlaw.engine.matching.ruleset import EngineFault, EngineRuleset
 from tests.matching.rows import match_all, matcher_of
 
 RULES = [MatchRule(1, (Condition(0, "gte", limit),)) for limit in (-1, 0, 1)]

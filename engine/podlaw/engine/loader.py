@@ -28,7 +28,6 @@ import json
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, replace
-from functools import partial
 from pathlib import Path
 
 from podlaw.engine.errors import Place, PolicyError, Problem
@@ -37,8 +36,8 @@ from podlaw.engine.loading.chain import merge_chain, path_in_chain
 from podlaw.engine.loading.declarations import FACTS, list_rule_sets
 from podlaw.engine.loading.extension import Merged
 from podlaw.engine.loading.first_edition import is_first_edition, with_default_operations
-from podlaw.engine.loading.gained_fields import added_fields, mark_added, with_added_fields
-from podlaw.engine.loading.house_rules import shipped_originals, unshipped_rules
+from podlaw.engine.loading.gained_fields import with_added_fields
+from podlaw.engine.loading.house_rules import compare_with_shipped
 from podlaw.engine.loading.own_fields import mark_own_fields
 from podlaw.engine.loading.parsed_files import Files, Parse, parse_file, parse_rule_set
 from podlaw.engine.loading.policy_tree import PolicyTree
@@ -51,7 +50,7 @@ from podlaw.engine.syntax.minors import range_problems
 from podlaw.engine.syntax.policy_manifest import read_policy_file
 from podlaw.engine.syntax.reader import Reader
 from podlaw.engine.syntax.rule_files import MANIFEST, RuleFiles, rule_files
-from podlaw.engine.syntax.rule_tree import RuleSet
+from podlaw.engine.syntax.rule_tree import RuleSet, definitions_in
 from podlaw.engine.syntax.yaml_nodes import Mapping, as_mapping
 from podlaw.engine.values.own_names import unqualified
 
@@ -74,7 +73,7 @@ def tree_of(files: RuleFiles, parse: Parse = parse_file, *, dropping: Dropping =
     :raises PolicyError: if a file is missing or is not YAML; errors within files are problems of the tree.
     """
     chain = _parse_chain(files, parse)
-    unshipped, of_kubernetes = _compare_with_shipped(files, chain.folders[0], parse)
+    unshipped, of_kubernetes = _classify_root(files, chain.folders[0], parse)
     if not files.extends_shipped:  # no upgrade rewrites any other root
         dropping = Dropping.NONE
     written = tuple(file.rule_set for folder in chain.folders for file in folder.values() if file.rule_set)
@@ -192,16 +191,15 @@ def _looks_like_extension(manifest: Mapping) -> bool:
     return manifest.get("kubernetes") is None and manifest.get("operations") is None
 
 
-def _compare_with_shipped(files: RuleFiles, root: Files, parse: Parse) -> tuple[frozenset[Place], frozenset[str]]:
+def _classify_root(files: RuleFiles, root: Files, parse: Parse) -> tuple[frozenset[Place], frozenset[str]]:
     """Return the places of the root's rules that podlaw does not ship, and the names whose change is a simulation."""
     rule_sets = list_rule_sets(root.values())
     if files.extends_shipped:
-        originals = rule_sets
+        originals, unshipped = rule_sets, frozenset[Place]()
     else:
         root_source = files.extended[0] if files.extended else files
-        originals = list(shipped_originals(root_source, rule_sets, parse))
+        originals, unshipped = compare_with_shipped(root_source, rule_sets, parse)
 
-    unshipped = unshipped_rules(rule_sets, originals)
     if not files.simulates:
         return unshipped, frozenset()
     definitions = {definition.name for original in originals for definition in original.definitions}
@@ -246,8 +244,8 @@ def _is_untouched(subpolicy: PolicyTree, merged: Merged, shipped: list[RuleSet])
     was_merged = bool(merged.earlier_facts)
     if was_merged or subpolicy.problems:
         return False
-    shipped_ids = {id(definition) for rule_set in shipped for definition in rule_set.definitions}
-    return all(id(definition) in shipped_ids for rule_set in subpolicy.shared for definition in rule_set.definitions)
+    shipped_ids = {id(definition) for definition in definitions_in(shipped)}
+    return all(id(definition) in shipped_ids for definition in definitions_in(subpolicy.shared))
 
 
 def _build_tree(
@@ -339,15 +337,5 @@ def _fill_added_fields(tree: PolicyTree, merged: Merged) -> PolicyTree:
     for folder, known_facts in merged.earlier_facts.items():
         if known_facts is None or known_facts is merged.files[FACTS].node:
             continue  # no later folder declares facts
-        added = added_fields(read_fact_schema(Reader(), known_facts), tree.fact_schema)
-        added_pairs = {(kind, name) for kind, names in added.items() for name in names}
-
-        fill = partial(with_added_fields, schema=tree.fact_schema, added=added, folder=folder)
-        tree = replace(
-            tree,
-            rule_sets={name: fill(rule_set) for name, rule_set in tree.rule_sets.items()},
-            shared=tuple(map(fill, tree.shared)),
-            fact_schema=mark_added(tree.fact_schema, added_pairs),
-            added_fields=tree.added_fields | added_pairs,
-        )
+        tree = with_added_fields(tree, read_fact_schema(Reader(), known_facts), folder)
     return tree

@@ -10,7 +10,7 @@ from podlaw.engine.checker.checked_rules import CheckedRule
 from podlaw.engine.checker.replacement_reads import Replacement, find_replacements
 from podlaw.engine.checker.rules import RuleChecker
 from podlaw.engine.compiler import Lowered, lower_needed, lower_policy
-from podlaw.engine.errors import Problem
+from podlaw.engine.errors import Place, Problem
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.syntax.minors import distinct, unlike
 from podlaw.engine.syntax.rule_tree import definitions_in
@@ -46,12 +46,12 @@ def _find_disabled_rules(
     for replacement in find_replacements(lowered.checker, lowered.rules):
         deciding_first = sorted(replacement.users, key=lambda rule: not rule.added_reads)
         for rule in deciding_first:
-            for name in replacement.needs - guaranteed[id(rule)]:
+            for name in replacement.needs - guaranteed[rule.rule.place]:
                 yield replacement, name, rule
 
 
-def _find_guaranteed_inputs(lowered: Lowered, *, is_subpolicy: bool) -> dict[int, set[str]]:
-    """Return the inputs that a request had whenever a rule took effect without the replacements, by the rule's id.
+def _find_guaranteed_inputs(lowered: Lowered, *, is_subpolicy: bool) -> dict[Place, set[str]]:
+    """Return the inputs that a request had whenever a rule took effect without the replacements, by its place.
 
     Notes pass inputs on. If every rule that leaves a note needs ``oldPod``, so does a rule that loops over these notes.
     """
@@ -67,7 +67,7 @@ def _find_guaranteed_inputs(lowered: Lowered, *, is_subpolicy: bool) -> dict[int
         for kind, name in rule.writes:
             if kind == "notes":
                 by_note[name] = inputs & by_note.get(name, inputs)
-        by_rule[id(rule)] = inputs
+        by_rule[rule.rule.place] = inputs
     return by_rule
 
 

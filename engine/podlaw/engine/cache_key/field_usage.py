@@ -81,7 +81,7 @@ class FieldUsage:
             of_value: Selection = Members({}, keeps_all_keys=source in self._used_with_given_inputs)
         else:
             of_value = self._select(field.type, source, (*outer_kinds, kind))
-        return nest(of_value, _get_steps(field))
+        return nest(of_value, field.steps)
 
     def reads_text(self, path: Path) -> bool:
         """Whether the text at a path can affect the answer."""
@@ -104,7 +104,7 @@ class FieldUsage:
         """Descend from a source into each field whose path begins the ``remaining`` one."""
         if kind := _get_kind(type_):
             for field in self.schema.kinds[kind].fields.values():
-                steps = _get_steps(field)
+                steps = field.steps
                 if field.path and steps == remaining[: len(steps)] and not _reads_only_keys(field):
                     yield from self._follow((kind, field.name), field.type, remaining[len(steps) :])
         elif type_ != TEXT:
@@ -147,8 +147,3 @@ def _input_source(name: str) -> Source:
 def _reads_only_keys(field: Field) -> bool:
     """Whether a field lists the keys of an object, and ignores their values."""
     return "names" in field.reading
-
-
-def _get_steps(field: Field) -> tuple[str, ...]:
-    """Return the keys that lead from an object to one of its fields; the path "." is the object itself."""
-    return () if field.path == (".",) else field.path

@@ -55,13 +55,12 @@ class GeneratedModule:
     """Hands out names, and collects what the module must define for them."""
 
     def __init__(self, schema: FactSchema, tables: Mapping[str, Table], *, as_given: bool) -> None:
-        self.kinds = schema.kinds
+        self.schema = schema
         self.tables = tables
         self.as_given = as_given
         """Whether objects are used without rounding, so that reading an amount back from its text changes nothing."""
         self.fallible_fields = schema.fallible_fields()
         """The fields that can leave a rule undecided."""
-        self.required_inputs = {name for name, declared in schema.inputs.items() if not declared.optional}
 
         self.namespace: dict[str, Any] = dict(NAMES)
         self.helpers: dict[str, str] = {}

@@ -91,7 +91,7 @@ class Value(NamedTuple):
 
 def read_field(owner: FactPath, field: Field) -> Value:
     """Return the value of a field of an object. Like 0, an absent amount is lower than all others."""
-    path = owner.path if field.path == (".",) else owner.path + field.path
+    path = owner.path + field.steps
 
     def of_moves(resource: str, moves: tuple[str, ...], dependence: Dependence) -> Influences:
         changes = (Change(kind=owner.kind, path=path, resource=resource, move=move, row=owner.row) for move in moves)

@@ -3,7 +3,6 @@
 from collections.abc import Mapping as Files
 from dataclasses import replace
 from functools import partial
-from typing import Any
 
 from podlaw.engine.loading.declarations import FACTS
 from podlaw.engine.loading.parsed_files import ParsedFile
@@ -51,9 +50,9 @@ def _rename_in_facts(new_names: dict[str, str], path: tuple[str, ...], text: str
     return _rename_type(new_names, text) if can_name_kind else text
 
 
-def _rename_in_rules(new_names: dict[str, str], node: object) -> dict[str, Any]:
+def _rename_in_rules(new_names: dict[str, str], node: object) -> object:
     if isinstance(node, Definition):
-        return {"given": tuple((name, _rename_type(new_names, words)) for name, words in node.given)}
+        return replace(node, given=tuple((name, _rename_type(new_names, words)) for name, words in node.given))
     if isinstance(node, Tree) and node.form == "fact":
-        return {"word": _rename_type(new_names, node.word)}
-    return {}
+        return replace(node, word=_rename_type(new_names, node.word))
+    return node

@@ -11,15 +11,16 @@ That happens in both directions of a chain:
 
 from collections.abc import Collection, Mapping
 from dataclasses import replace
-from typing import Any, Final
+from typing import Final
 
 from podlaw.engine.errors import Place
 from podlaw.engine.loading.original_names import OriginalNames
+from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.qualifying import rewritten
 from podlaw.engine.syntax import types
 from podlaw.engine.syntax.effects import Assignment, NewFact, fact_left
 from podlaw.engine.syntax.expression_parser import parse
-from podlaw.engine.syntax.expression_tree import Tree, expressions, list_nodes
+from podlaw.engine.syntax.expression_tree import Tree, expressions
 from podlaw.engine.syntax.facts import FactSchema, Field
 from podlaw.engine.syntax.internal_words import folder_of
 from podlaw.engine.syntax.rule_tree import RuleSet
@@ -32,10 +33,8 @@ _Fields = Mapping[str, Collection[str]]
 _EMPTY: Final = {types.TEXT: '""', types.BOOL: "false"} | dict.fromkeys(types.NUMERIC, "0")
 
 
-def fill_gained_fields(
-    schema: FactSchema, gained: _Fields, node: object, *, qualify_names: bool = True
-) -> dict[str, Any]:
-    """If a node constructs a fact, return the changes with which :func:`rewritten` completes it.
+def fill_gained_fields(schema: FactSchema, gained: _Fields, node: object, *, qualify_names: bool = True) -> object:
+    """Return a node of a rule set; if it constructs a fact, with a value for each field.
 
     :param gained: the fields that may be left out, by kind.
     :param qualify_names: where two folders declare a field, whether the node means that of the later folder.
@@ -44,26 +43,26 @@ def fill_gained_fields(
         return _fill_expression(schema, gained, node, qualify_names=qualify_names)
     if isinstance(node, NewFact):
         return _fill_effect(schema, gained, node, qualify_names=qualify_names)
-    return {}
+    return node
 
 
-def _fill_expression(schema: FactSchema, gained: _Fields, fact: Tree, *, qualify_names: bool) -> dict[str, Any]:
+def _fill_expression(schema: FactSchema, gained: _Fields, fact: Tree, *, qualify_names: bool) -> Tree:
     kind, *names = fact.word.split()  # such as "Team name owner"; the values are its operands
     if kind not in gained:
-        return {}
+        return fact
     if qualify_names:
         names = [resolved(name, schema.kinds[kind].fields) for name in names]
     defaults = {name: _make_default(schema, kind, name, fact.place) for name in gained[kind] if name not in names}
-    return {"word": " ".join((kind, *names, *defaults)), "parts": (*fact.parts, *defaults.values())}
+    return replace(fact, word=" ".join((kind, *names, *defaults)), parts=(*fact.parts, *defaults.values()))
 
 
-def _fill_effect(schema: FactSchema, gained: _Fields, effect: NewFact[Tree], *, qualify_names: bool) -> dict[str, Any]:
+def _fill_effect(schema: FactSchema, gained: _Fields, effect: NewFact[Tree], *, qualify_names: bool) -> NewFact[Tree]:
     target = schema.memories.get(effect.into) or schema.notes.get(effect.into)
     if target is None:
-        return {}  # the checker reports it
+        return effect  # the checker reports it
     kind = types.innermost(target.type).name
     if kind not in gained:
-        return {}
+        return effect
 
     assignments = list(effect.fields)
     if qualify_names:
@@ -71,7 +70,7 @@ def _fill_effect(schema: FactSchema, gained: _Fields, effect: NewFact[Tree], *, 
     names = {field.name for field in assignments}
     defaults = {name: _make_default(schema, kind, name, effect.place) for name in gained[kind] if name not in names}
     assignments += [Assignment(name, None, value, effect.place) for name, value in defaults.items()]
-    return {"fields": tuple(assignments)}
+    return replace(effect, fields=tuple(assignments))
 
 
 def _make_default(schema: FactSchema, kind: str, name: str, place: Place) -> Tree:
@@ -90,7 +89,7 @@ def gained_fields(fields: _Fields, original: OriginalNames) -> dict[str, list[st
     return {kind: [name for name in names if not original.has_field(kind, name)] for kind, names in fields.items()}
 
 
-def added_fields(old: FactSchema, new: FactSchema) -> dict[str, list[str]]:
+def _list_added_fields(old: FactSchema, new: FactSchema) -> dict[str, list[str]]:
     """Return the fields that the new schema adds to the kinds of the old one, by kind."""
     added = {}
     for name, kind in new.kinds.items():
@@ -101,28 +100,33 @@ def added_fields(old: FactSchema, new: FactSchema) -> dict[str, list[str]]:
     return added
 
 
-def mark_added(schema: FactSchema, added: Collection[tuple[str, str]]) -> FactSchema:
-    """Return a schema in which some fields, each given by its kind and name, are marked as added."""
-    kinds = dict(schema.kinds)
-    for kind, name in added:
-        fields = kinds[kind].fields
-        kinds[kind] = replace(kinds[kind], fields={**fields, name: replace(fields[name], is_added=True)})
-    return replace(schema, kinds=kinds)
+def with_added_fields(tree: PolicyTree, earlier: FactSchema, folder: str | None = None) -> PolicyTree:
+    """Return a policy in which the fields that an ``earlier`` schema lacks are marked as added.
 
+    They get empty values in the facts that the rules of one folder construct; without a ``folder``, those of all.
+    """
+    schema = tree.fact_schema
+    added = _list_added_fields(earlier, schema)
+    if not added:
+        return tree
 
-def with_added_fields(rule_set: RuleSet, schema: FactSchema, added: _Fields, folder: str) -> RuleSet:
-    """Return a rule set in which the facts that one folder constructs have empty values for the added fields."""
-
-    def fill(node: object) -> dict[str, Any]:
-        if isinstance(node, Tree | NewFact) and folder_of(node.place.file) == folder:
+    def fill(node: object) -> object:
+        if isinstance(node, Tree | NewFact) and folder in (None, folder_of(node.place.file)):
             return fill_gained_fields(schema, added, node, qualify_names=False)
-        return {}
+        return node
 
-    new_facts: list[object] = [node for node in list_nodes(rule_set) if node.form == "fact"]
-    new_facts += [fact_left(case.effect) for rule in rule_set.rules for case in rule.cases]
+    def complete(rule_set: RuleSet) -> RuleSet:
+        return rewritten(rule_set, fill) if may_construct(rule_set, added) else rule_set
 
-    is_affected = any(map(fill, new_facts))  # if not, rewriting would copy every node for nothing
-    return rewritten(rule_set, fill) if is_affected else rule_set
+    marked = {
+        (kind, name): replace(schema.get_field(kind, name), is_added=True) for kind in added for name in added[kind]
+    }
+    return replace(
+        tree.with_rule_sets(map(complete, tree.rule_sets.values())),
+        shared=tuple(map(complete, tree.shared)),
+        fact_schema=schema.with_fields(marked),
+        added_fields=tree.added_fields.union(marked),
+    )
 
 
 def _write_empty_value(schema: FactSchema, field: Field, enclosing_kinds: tuple[str, ...] = ()) -> str:

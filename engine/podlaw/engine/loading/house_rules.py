@@ -5,7 +5,7 @@ Such a folder is usually a full copy of the rules of some release, with edits. A
 """
 
 import re
-from collections.abc import Collection, Iterator
+from collections.abc import Collection, Iterable, Iterator
 from contextlib import suppress
 from functools import lru_cache
 from typing import Final
@@ -14,7 +14,7 @@ from podlaw.engine.errors import Place, PolicyError
 from podlaw.engine.loading.digest_format import published_digest
 from podlaw.engine.loading.parsed_files import Parse
 from podlaw.engine.syntax.records import Record
-from podlaw.engine.syntax.rule_files import RuleFiles, rule_files, shipped_folder
+from podlaw.engine.syntax.rule_files import RuleFile, RuleFiles, rule_files, shipped_folder
 from podlaw.engine.syntax.rule_tree import Rule, RuleSet
 
 RELEASED: Final = Record[list[str]]("released_rules.json")
@@ -29,18 +29,29 @@ def fingerprint(rule: Rule) -> str:
     return published_digest(rule.bindings, rule.lets, rule.when, cases)[:12]
 
 
-def shipped_originals(files: RuleFiles, rule_sets: Collection[RuleSet], parse: Parse) -> Iterator[RuleSet]:
-    """Yield the shipped rule sets that have the names of those in a folder."""
-    folder = shipped_folder()
-    shipped_by_content = {file.data: file for file in rule_files(folder).files}
+def compare_with_shipped(
+    files: RuleFiles, rule_sets: Collection[RuleSet], parse: Parse
+) -> tuple[list[RuleSet], frozenset[Place]]:
+    """Return the shipped originals of a folder's rule sets, and the places of the rules that no release has shipped."""
+    shipped_by_content = {file.data: file for file in rule_files(shipped_folder()).files}
 
     # An exact copy serves as its own original, so only the originals of edited files have to be parsed.
     unchanged = {file.name for file in files.files if file.data in shipped_by_content}
-    yield from (rule_set for rule_set in rule_sets if rule_set.place.file in unchanged)
+    copies = [rule_set for rule_set in rule_sets if rule_set.place.file in unchanged]
+    edited = [rule_set for rule_set in rule_sets if rule_set.place.file not in unchanged]
+    originals = list(_parse_originals(shipped_by_content.values(), edited, parse))
 
-    edited_names = {rule_set.name.encode() for rule_set in rule_sets if rule_set.place.file not in unchanged}
-    for data, file in shipped_by_content.items():
-        if isinstance(data, bytes) and _rule_set_name(data) in edited_names:
+    known = {fingerprint(rule) for original in originals for rule in original.rules}.union(RELEASED.content)
+    unshipped = frozenset(
+        rule.place for rule_set in edited for rule in rule_set.rules if fingerprint(rule) not in known
+    )
+    return copies + originals, unshipped
+
+
+def _parse_originals(shipped: Iterable[RuleFile], edited: list[RuleSet], parse: Parse) -> Iterator[RuleSet]:
+    names = {rule_set.name.encode() for rule_set in edited}
+    for file in shipped:
+        if isinstance(file.data, bytes) and _rule_set_name(file.data) in names:
             with suppress(PolicyError):  # someone is editing the shipped rules
                 if original := parse(file).rule_set:
                     yield original
@@ -50,13 +61,3 @@ def shipped_originals(files: RuleFiles, rule_sets: Collection[RuleSet], parse: P
 def _rule_set_name(data: bytes) -> bytes | None:
     match = _RULE_SET.search(data)
     return match[1] if match else None
-
-
-def unshipped_rules(rule_sets: Collection[RuleSet], originals: Collection[RuleSet]) -> frozenset[Place]:
-    """Return the places of the rules that neither this podlaw nor an earlier release has shipped."""
-    # `shipped_originals` yields an exact copy itself, so that object is in both collections.
-    copy_ids = set(map(id, rule_sets)) & set(map(id, originals))
-    edited = [rule_set for rule_set in rule_sets if id(rule_set) not in copy_ids]
-    known = {fingerprint(rule) for original in originals if id(original) not in copy_ids for rule in original.rules}
-    known.update(RELEASED.content)
-    return frozenset(rule.place for rule_set in edited for rule in rule_set.rules if fingerprint(rule) not in known)

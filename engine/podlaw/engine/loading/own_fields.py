@@ -37,17 +37,16 @@ def mark_own_fields(tree: PolicyTree, files: RuleFiles) -> PolicyTree:
     # For an input that the author has invented, the declaration is the contract, so a wrong type is the caller's error.
     kinds_of_kubernetes = _list_kinds_within(schema, built_in_inputs)
     kinds_of_requests = _list_kinds_within(schema, set(schema.inputs))
-    kinds = dict(schema.kinds)
+    marked = {}
     for kind, name in added:
-        field = kinds[kind].fields[name]
+        field = schema.get_field(kind, name)
         always_has_value = bool(field.path) and has_empty_value(field.type)
-        marked = replace(
+        marked[kind, name] = replace(
             field,
             is_own=bool(field.path) and kind in kinds_of_kubernetes,
             needs_value=kind in kinds_of_requests and not field.optional and not always_has_value,
         )
-        kinds[kind] = replace(kinds[kind], fields={**kinds[kind].fields, name: marked})
-    return replace(tree, fact_schema=replace(schema, kinds=kinds))
+    return replace(tree, fact_schema=schema.with_fields(marked))
 
 
 def _find_added_to_shipped(tree: PolicyTree) -> Iterator[FieldName]:

@@ -98,13 +98,13 @@ def _qualify_in_yaml(shadows: Shadows, path: _Path, text: str) -> str:
     return _qualify_name(text, names)
 
 
-def rewritten(node: Any, changes: Callable[[object], dict[str, Any]]) -> Any:
+def rewritten(node: Any, change: Callable[[Any], object]) -> Any:
     """Copy a rule set, or any part of one, from the leaves upwards. Examples and raw YAML stay as they are.
 
-    :param changes: is called with each dataclass in the tree, and returns new values for some of its fields.
+    :param change: is called with each dataclass in the tree, and returns what takes its place.
     """
     if type(node) is tuple:
-        parts = tuple([rewritten(part, changes) for part in node])
+        parts = tuple([rewritten(part, change) for part in node])
         return node if all(map(is_, parts, node, strict=False)) else parts
     names = _list_rewritten_fields(node.__class__)
     if not names:
@@ -114,11 +114,9 @@ def rewritten(node: Any, changes: Callable[[object], dict[str, Any]]) -> Any:
     children = {}
     for name in names:
         old = getattr(node, name)
-        if old and type(old) not in _LEAVES and (new := rewritten(old, changes)) is not old:
+        if old and type(old) not in _LEAVES and (new := rewritten(old, change)) is not old:
             children[name] = new
-    copy = replace(node, **children) if children else node
-    changed = changes(copy)
-    return replace(copy, **changed) if changed else copy
+    return change(replace(node, **children) if children else node)
 
 
 _LEAVES = frozenset((str, int, bool, Place))
@@ -131,31 +129,29 @@ def _list_rewritten_fields(class_: type) -> tuple[str, ...]:
     return tuple(field.name for field in fields(class_))
 
 
-def _qualify_in_rules(node: object, shadows: Shadows) -> dict[str, Any]:
-    """Return the changes with which :func:`rewritten` qualifies the names in one node of a rule set."""
+def _qualify_in_rules(node: object, shadows: Shadows) -> object:
+    """Return one node of a rule set with qualified names."""
     conclusions = shadows.facts["conclusions"]
-    changes: dict[str, Any] = {}
     match node:
         case Tree():
-            changes["word"] = _qualify_word(node, shadows)
+            node = replace(node, word=_qualify_word(node, shadows))
         case RuleSet():
-            changes["name"] = _qualify_name(node.name, shadows.rule_sets)
+            node = replace(node, name=_qualify_name(node.name, shadows.rule_sets))
         case Table():
-            changes["name"] = _qualify_name(node.name, shadows.definitions)
+            node = replace(node, name=_qualify_name(node.name, shadows.definitions))
         case Definition():
-            changes["name"] = _qualify_name(node.name, shadows.definitions)
-            changes["given"] = tuple((name, _qualify_type(words, shadows)) for name, words in node.given)
+            given = tuple((name, _qualify_type(words, shadows)) for name, words in node.given)
+            node = replace(node, name=_qualify_name(node.name, shadows.definitions), given=given)
         case NewFact():
-            changes["into"] = _qualify_name(node.into, shadows.facts["notes"] | shadows.facts["memories"])
+            node = replace(node, into=_qualify_name(node.into, shadows.facts["notes"] | shadows.facts["memories"]))
         case Conclude():
             lines = (replace(line, name=_qualify_name(line.name, conclusions)) for line in node.conclusions)
-            changes["conclusions"] = tuple(lines)
+            node = replace(node, conclusions=tuple(lines))
         case Rank():
-            changes["into"] = _qualify_name(node.into, conclusions)
-            changes["ties"] = _qualify_name(node.ties, conclusions)
+            node = replace(node, into=_qualify_name(node.into, conclusions), ties=_qualify_name(node.ties, conclusions))
         case Choose():
-            changes["into"] = _qualify_name(node.into, conclusions)
-    return changes
+            node = replace(node, into=_qualify_name(node.into, conclusions))
+    return node
 
 
 def _qualify_word(node: Tree, shadows: Shadows) -> str:

@@ -2,19 +2,20 @@
 
 from collections.abc import Iterable
 from dataclasses import replace
-from functools import cached_property, partial
+from functools import cached_property
 
 from podlaw.engine.checker.dependencies import words_in
 from podlaw.engine.checker.rules import RuleChecker
 from podlaw.engine.errors import Place
-from podlaw.engine.loading.gained_fields import added_fields, fill_gained_fields, mark_added, may_construct
+from podlaw.engine.loading.gained_fields import (
+    with_added_fields,
+)
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.loading.qualifying import rewritten
 from podlaw.engine.paths.finder import Findings, PathFinder
 from podlaw.engine.paths.schema import BUILT_IN_KINDS, PathSchema
 from podlaw.engine.syntax import types
 from podlaw.engine.syntax.api_fields import fields_of, list_entries
-from podlaw.engine.syntax.facts import FactSchema
 from podlaw.engine.syntax.minors import unlike
 from podlaw.engine.syntax.rule_tree import Definition, Rule, RuleSet, Source, definitions_in
 from podlaw.engine.values.minors import covers
@@ -28,20 +29,7 @@ def declare_paths(tree: PolicyTree, rule_sets: Iterable[RuleSet]) -> PolicyTree:
 
     search = _Search(tree, paths, searched)
     tree = tree.with_rule_sets(map(search.rewrite, searched))
-    return with_grown_schema(replace(tree, path_starts=paths.api_types), paths.schema)
-
-
-def with_grown_schema(tree: PolicyTree, schema: FactSchema) -> PolicyTree:
-    """Return a policy with further fields. Where its rules construct a fact, these get empty values."""
-    added = added_fields(tree.fact_schema, schema)
-    if not added:
-        return replace(tree, fact_schema=schema)
-
-    fill = partial(fill_gained_fields, schema, added, qualify_names=False)
-    constructing = [rule_set for rule_set in tree.rule_sets.values() if may_construct(rule_set, added)]
-    tree = tree.with_rule_sets(rewritten(rule_set, fill) for rule_set in constructing)
-    pairs = {(kind, name) for kind, names in added.items() for name in names}
-    return replace(tree, fact_schema=mark_added(schema, pairs), added_fields=tree.added_fields | pairs)
+    return with_added_fields(replace(tree, path_starts=paths.api_types, fact_schema=paths.schema), tree.fact_schema)
 
 
 def _resolve_parameters(rule_set: RuleSet, tree: PolicyTree, paths: PathSchema) -> RuleSet:

@@ -155,7 +155,7 @@ class AliasedAmount:
 
 def _locate(effects: Effects, target: AmountField) -> tuple[FactRecord | None, Steps]:
     """Return the whole object with an amount, and the steps to the amount. A fact that a rule has made is in none."""
-    whole = find_object(effects.environment.inputs, target.owner)
+    whole = find_object(effects.environment.inputs.values(), target.owner)
     if whole is None or (to_owner := steps_within(whole, target.owner)) is None:
         return None, ()
     to_field = effects.reader.fact_schema.kinds[target.owner.kind].fields[target.field].path

@@ -20,7 +20,7 @@ class FactIndex:
 
     def __init__(self, elements: Sequence[FactRecord], fields: Fields) -> None:
         self.elements = elements
-        self._positions: dict[int, int] = {}
+        self._positions: dict[FactRecord, int] = {}
 
         # First assume that each key is unique, so that each group is a tuple of one fact.
         keys = [*map(fields, elements)]
@@ -32,9 +32,9 @@ class FactIndex:
             deque(map(list.append, map(groups.__getitem__, keys), elements, strict=False), 0)
             self.groups = dict(zip(groups, map(tuple, groups.values()), strict=True))
 
-    def positions(self) -> dict[int, int]:
-        """Return the first index of each fact, by the fact's id."""
+    def positions(self) -> dict[FactRecord, int]:
+        """Return the first index of each fact."""
         if not self._positions:
             for position, record in enumerate(self.elements):
-                self._positions.setdefault(id(record), position)
+                self._positions.setdefault(record, position)
         return self._positions

@@ -1,17 +1,19 @@
 """Finds where a fact is. Its ``path`` cannot say that, because it is a text and a key can contain dots."""
 
-from collections.abc import Mapping
+from collections.abc import Iterable
 from typing import Any
 
 from podlaw.engine.runtime.facts import FactRecord, Steps
 
 
-def find_object(inputs: Mapping[str, Any], fact: FactRecord) -> FactRecord | None:
-    """Return the whole object that a fact belongs to, None for a fact that a rule has made."""
-    for value in inputs.values():
-        for whole in value if isinstance(value, list) else (value,):
-            if isinstance(whole, FactRecord) and whole.root == fact.root:
+def find_object(values: Iterable[Any], fact: FactRecord) -> FactRecord | None:
+    """Return the whole object among the inputs that a fact belongs to, None for a fact that a rule has made."""
+    for value in values:
+        if isinstance(value, list):
+            if whole := find_object(value, fact):
                 return whole
+        elif isinstance(value, FactRecord) and value.root == fact.root:
+            return value
     return None
 
 

@@ -40,8 +40,8 @@ class ReadErrors:
     refused: list[RefusedQuantity] = field(default_factory=list)
     refused_stage: str = ""
     """The stage that rejects a malformed quantity of the current input; "" if that makes the request invalid."""
-    key_positions: dict[int, dict[str, int]] = field(default_factory=dict)
-    """The position of each key, by the id of a JSON object."""
+    key_positions: dict[Steps, dict[str, int]] = field(default_factory=dict)
+    """The position of each key of a JSON object, by the object's path in the request."""
     oversized: tuple[OversizedField, ...] = ()
     steps: dict[FactRecord, Steps] | None = None
     """The steps to each fact within its object, once one is read field by field."""
@@ -51,7 +51,7 @@ class ReadErrors:
     def excuse_variables(self, inputs: Mapping[str, Any]) -> None:
         """Take back the errors about texts with variables, which can become a value of any type."""
         invalid_paths = {error.field for error in self.invalid}
-        self.variables = tuple(text for text in list_variable_texts(inputs) if text.at in invalid_paths)
+        self.variables = tuple(text for text in list_variable_texts(dict(inputs)) if text.at in invalid_paths)
         excused = tuple(f"{text.at}." for text in self.variables)  # the fields within one are invalid too
         self.invalid = {error: None for error in self.invalid if not f"{error.field}.".startswith(excused)}
 
@@ -86,8 +86,7 @@ class ReadErrors:
         steps = self.steps_to(record) + ((field_steps,) if isinstance(field_steps, str) else field_steps)
         if key is not None:
             steps += (key,)
-        whole_object = record.top.source if record.top else None
-        position = self._locate_in_text(whole_object, steps)
+        position = self._locate_in_text(record, steps)
         self.refused.append(RefusedQuantity(position, self.refused_stage, path, message, f"{path} {problem}"))
 
     def steps_to(self, record: FactRecord) -> Steps:
@@ -100,23 +99,20 @@ class ReadErrors:
             self.steps = {}
         self.steps[record] = steps
 
-    def first_refused(self) -> RefusedQuantity | None:
-        """Return the rejected quantity that comes first in the text, which is the one that Kubernetes reports."""
-        return min(self.refused, default=None)
-
-    def _locate_in_text(self, value: Any, steps: Steps) -> list[int]:
+    def _locate_in_text(self, record: FactRecord, steps: Steps) -> list[int]:
         """Return the position of a value on each level of its object: sorting by it gives the order of the text."""
         order = []
-        for step in steps:
+        value: Any = record.top.source if record.top else None
+        for depth, step in enumerate(steps):
             if isinstance(step, int):
                 order.append(step)
                 value = value[step]
             elif not isinstance(value, dict) or step not in value:
                 break
             else:
-                key_positions = self.key_positions.get(id(value))
-                if key_positions is None:
-                    key_positions = self.key_positions[id(value)] = {name: number for number, name in enumerate(value)}
-                order.append(key_positions[step])
+                path = record.root, *steps[:depth]
+                if path not in self.key_positions:
+                    self.key_positions[path] = {name: number for number, name in enumerate(value)}
+                order.append(self.key_positions[path][step])
                 value = value[step]
         return order

@@ -34,7 +34,7 @@ class RowChoices:
 
 
 def row_for_texts(
-    rows: Mapping[tuple[str, ...], Any], keys: tuple[str, ...], otherwise: Any, choices: RowChoices | None
+    table: str, rows: Mapping[tuple[str, ...], Any], keys: tuple[str, ...], otherwise: Any, choices: RowChoices | None
 ) -> Any:
     """Return a row of a table, or ``otherwise``. If several can apply and differ, ``choices`` selects one."""
     text = find_variable_text(keys)
@@ -49,7 +49,7 @@ def row_for_texts(
         return otherwise
     if choices is None:
         raise UnknownText(text)
-    return choices.choose((id(rows), *map(as_written, keys)), values, text)
+    return choices.choose((table, *map(as_written, keys)), values, text)
 
 
 def _may_be_same(keys: tuple[str, ...], row_keys: tuple[str, ...]) -> bool:

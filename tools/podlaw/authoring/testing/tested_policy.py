@@ -8,6 +8,7 @@ from contextlib import suppress
 from podlaw.authoring.testing.example_inputs import given_inputs
 from podlaw.authoring.testing.influences import Influences
 from podlaw.authoring.testing.policy_tests import TestRequest
+from podlaw.engine.caching.modules import Module
 from podlaw.engine.loading.policy_tree import PolicyTree
 from podlaw.engine.policy import Policy
 from podlaw.engine.syntax.rule_tree import Example
@@ -44,4 +45,4 @@ def compile_side_by_side(policy: Policy, tests: Sequence[TestRequest]) -> None:
 
 def _compile(minor_and_operation: tuple[str, str]) -> None:
     minor, operation = minor_and_operation
-    _Work.policy.rules.precompile(minor, None, operation)
+    _Work.policy.rules.modules.precompile(Module(minor, None, operation))
