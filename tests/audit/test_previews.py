@@ -9,6 +9,7 @@ from podlaw.manifests.json_path import changed
 from tests.audit.objects import ANNOTATED_POD, BOUNDS, LARGE, NEEDS_300M, ORDERS, replica, save, stored
 from tests.builders import container, deployment, limit_range, pod, quota, within
 from tests.places import ROOT
+from tests.rule_folders import HOUSE_POLICY, write
 
 SMALL = container(requests={"memory": "64Mi"}, limits={"memory": "512Mi"})
 WIDE = limit_range(max={"memory": "16Gi"}, default={"memory": "256Mi"})
@@ -130,3 +131,48 @@ def test_a_logged_pod_loses_its_defaults(preview, tmp_path, beside, is_allowed, 
     (tmp_path / "now").mkdir()
     (tmp_path / "now/log.jsonl").write_text(json.dumps(entry))
     assert preview([], BOUNDS).status == status
+
+
+HOUSE_RULES = """ruleset: budget
+version: 1.0.0
+stage: apply
+rules:
+- name: total
+  let:
+    total: sum of template.copies for one in objects for template in one.templates
+  when: total > 3
+  deny: there are {total} Pods
+- name: one
+  for each: {one: objects, template: one.templates}
+  when: template.copies > 5
+  deny: it has too many Pods
+"""
+
+
+@pytest.fixture(scope="module")
+def budget(tmp_path_factory):
+    return write(tmp_path_factory.mktemp("house"), {"policy.yaml": HOUSE_POLICY, "budget.yaml": HOUSE_RULES})
+
+
+@pytest.mark.parametrize(
+    ("now", "proposed", "status"),
+    [
+        pytest.param(NARROW, WIDE, 0, id="it moves to a workload that becomes admitted"),
+        pytest.param(WIDE, NARROW, 1, id="that workload becomes rejected"),
+    ],
+)
+def test_a_standing_rejection_of_a_namespace_is_not_new(preview, budget, now, proposed, status):
+    tiny = deployment(container(limits={"memory": "64Mi"}), name="api", replicas=2)
+    ran = preview([now, tiny, deployment(SMALL, replicas=2)], proposed, "--rules", budget, "-o", "jsonl")
+    refused = [json.loads(line)["rule"] for line in ran.out.splitlines() if '"fact": "refused"' in line]
+    assert refused == ["limit-range/maximum"] * status, ran
+    assert ran.status == status
+
+
+def test_the_rejection_of_one_object_hides_no_equal_one_of_another(preview, budget, tmp_path):
+    stricter = HOUSE_RULES.replace("> 5", "> 4")
+    new = write(tmp_path / "stricter", {"policy.yaml": HOUSE_POLICY, "budget.yaml": stricter})
+    objects = [WIDE, deployment(name="api", replicas=5), deployment(replicas=6)]
+    ran = preview(objects, WIDE, "--rules", budget, "--rules", new)
+    assert "Deployment shop/api: " in ran.out
+    assert ran.status == 1

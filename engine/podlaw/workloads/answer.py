@@ -84,6 +84,7 @@ class Answer:
     - ``may_count_twice`` says that a quota may lack room only because its usage already includes the manifests.
     - ``shared_findings`` names the findings that come from the check of its namespace, not from its own admission.
     - ``fails_for_doubt`` says that its doubt is a failure, because no setting ignores it.
+    - ``is_past`` says that the object has ended, and that nothing creates it again.
     """
 
     subject: Subject
@@ -103,6 +104,7 @@ class Answer:
     may_count_twice: bool = field(default=False, repr=False, kw_only=True)
     shared_findings: frozenset[str] = field(default=frozenset(), repr=False, kw_only=True)
     fails_for_doubt: bool = field(default=False, repr=False, kw_only=True)
+    is_past: bool = field(default=False, repr=False, kw_only=True)
 
     @property
     def outcome(self) -> Outcome:

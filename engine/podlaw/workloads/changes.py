@@ -12,7 +12,8 @@ the old run had the same failure:
 """
 
 from collections import Counter, defaultdict, deque
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Container, Iterable, Iterator, Sequence
+from copy import deepcopy
 from dataclasses import dataclass, replace
 from functools import cached_property
 from typing import Any, NamedTuple
@@ -26,8 +27,11 @@ from podlaw.manifests.units.subjects import KINDS
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads import pipeline
 from podlaw.workloads.answer import Answer, Client
-from podlaw.workloads.namespace_findings import is_shortage, measure_lacking_quota
+from podlaw.workloads.namespace_findings import WHOLE_NAMESPACE, is_shortage, measure_lacking_quota
 from podlaw.workloads.versions import compare_messages
+
+_NamespaceRule = tuple[str, str, str]
+"""A unit, a namespace, and the name of a finding."""
 
 
 class Run(NamedTuple):
@@ -127,8 +131,10 @@ def run_pipeline(documents: Documents, request: pb.EvaluateRequest, client: Clie
 def compare_runs(old: Run, new: Run) -> Comparison:
     """Return a change for each object: first for those of the old run in its order, then for the others."""
     old_shortages, new_shortages = _measure_shortages(old.answers), _measure_shortages(new.answers)
+    moved = _find_moved_rejections(old.answers, new.answers)
     changes = []
-    for before, after in _pair(old.answers, new.answers):
+    for paired, after in _pair(old.answers, new.answers):
+        before = _follow_rejections(paired, after, moved)
         scope = after.unit, after.subject.namespace
         changes.append(Change(before, after, lacks_more_quota=bool(new_shortages[scope] - old_shortages[scope])))
 
@@ -156,6 +162,31 @@ def _pair(old: Iterable[Answer], new: Iterable[Answer]) -> Iterator[tuple[Answer
         for answer in answers:
             has_news = answer.fails or answer.subject.kind not in KINDS
             yield _without_findings(answer) if has_news else answer, answer
+
+
+def _list_namespace_rejections(answer: Answer) -> dict[_NamespaceRule, pb.Finding]:
+    """Return the rejections of a whole namespace that are shown with an object."""
+    findings = (finding for finding in answer.refusals if WHOLE_NAMESPACE in finding.explanation.more)
+    return {(answer.unit, answer.subject.namespace, finding.name): finding for finding in findings}
+
+
+def _find_moved_rejections(old: Iterable[Answer], new: Iterable[Answer]) -> set[_NamespaceRule]:
+    """Return the rejections of whole namespaces that both runs have, but show with different objects."""
+    before = {rule: answer.label for answer in old for rule in _list_namespace_rejections(answer)}
+    after = {rule: answer.label for answer in new for rule in _list_namespace_rejections(answer)}
+    return {rule for rule in before.keys() & after.keys() if before[rule] != after[rule]}
+
+
+def _follow_rejections(old: Answer, new: Answer, moved: Container[_NamespaceRule]) -> Answer:
+    """Return an old answer without the rejections that have moved away from it, and with those that have come."""
+    left = [finding for rule, finding in _list_namespace_rejections(old).items() if rule in moved]
+    arrived = [finding for rule, finding in _list_namespace_rejections(new).items() if rule in moved]
+    if old.verdict is None or not (left or arrived):
+        return old
+    verdict = deepcopy(old.verdict)
+    del verdict.findings[:]
+    verdict.findings.extend(finding for finding in (*old.findings, *arrived) if finding not in left)
+    return replace(old, verdict=verdict, shared_findings=old.shared_findings | {finding.name for finding in arrived})
 
 
 def _without_findings(answer: Answer) -> Answer:

@@ -14,6 +14,8 @@ CONTROLLERS: Final = "controllers"
 """The stages of the findings: what the API server rejects at once, and what runs short later."""
 SHOWN_AS: Final = "shownAs"
 """The key in the explanation of a warning that is minor, or only an open question."""
+WHOLE_NAMESPACE: Final = "wholeNamespace"
+"""The key in the explanation of a house finding that is only shown with an object. Its value is the namespace."""
 
 _PATH: Final = re.compile(r"(objects|resourceQuotas|limitRanges)\[(\d+)\]\.?(.*)", re.DOTALL)
 _ABOUT_ROOM: Final = FindingTopic.REPLICAS, FindingTopic.ROOM

@@ -15,7 +15,7 @@ from podlaw.manifests.units.subjects import LIMIT_RANGE, LIMITING, QUOTA
 from podlaw.messages.responses.undecided import is_about_unreadable_field
 from podlaw.v1 import policy_pb2 as pb
 from podlaw.workloads.answer import RefusedQuestion
-from podlaw.workloads.namespace_findings import parse_request_path
+from podlaw.workloads.namespace_findings import WHOLE_NAMESPACE, parse_request_path
 from podlaw.workloads.namespace_members import Member, MemberIndex
 from podlaw.workloads.namespace_question import NamespaceQuestion
 
@@ -40,6 +40,8 @@ def route_finding(finding: pb.Finding, question: NamespaceQuestion, index: Membe
             return None  # of a stand-in, the rules saw only the name
 
     finding.summary = f"namespace {namespace}: {finding.summary}"
+    if finding.rule.house:
+        finding.explanation.more[WHOLE_NAMESPACE] = namespace
     return max(reversed(members), key=_suitability)
 
 

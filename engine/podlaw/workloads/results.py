@@ -19,7 +19,7 @@ from podlaw.workloads.change_text import fix_text
 from podlaw.workloads.gaps import is_settled
 from podlaw.workloads.namespace_findings import is_shortage
 from podlaw.workloads.outcomes import input_warnings
-from podlaw.workloads.saved_failures import SAVED_FAILURE
+from podlaw.workloads.saved_failures import DIED, SAVED_FAILURE
 
 _NOT_CHECKED: Final = "input/not-checked"
 _UNREADABLE: Final = "input/unreadable"
@@ -41,7 +41,7 @@ class Result(NamedTuple):
     notice: Notice
     rule: str = ""
     is_note: bool = False
-    """Whether `--strict` lets it pass, as it does a note or a doubt that the settings ignore."""
+    """Whether `--strict` lets it pass, as it does a note, an ignored doubt, or a remark on what has ended."""
     fails: bool = False
     """Whether it gives the run the exit status 1, even without `--strict`."""
 
@@ -73,7 +73,7 @@ def answer_results(answer: Answer, documents: Documents) -> Iterator[Result]:
         level = Level.ERROR if answer.has_error else Level.NOT_CHECKED
         notice = _object_notice(answer, answer.reason, answer.doubt or _NOT_CHECKED)
         is_ignored = level is Level.NOT_CHECKED and notice.name in documents.ignored
-        yield Result(level, notice, is_note=is_ignored, fails=answer.fails_for_doubt)
+        yield Result(level, notice, is_note=is_ignored or answer.is_past, fails=answer.fails_for_doubt)
 
 
 def causes_of(answer: Answer) -> list[pb.Finding]:
@@ -99,7 +99,8 @@ def _finding_result(level: Level, answer: Answer, finding: pb.Finding) -> Result
     if place.file:
         notice = replace(notice, file=place.file, line=place.line, column=place.column)
     fails = level is Level.REJECTION or (answer.fails_for_quota and is_shortage(finding))
-    return Result(level, notice, finding.rule.rule, is_note(finding), fails)
+    is_over = answer.is_past and finding.name not in (DIED, SAVED_FAILURE)  # what the cluster reports still counts
+    return Result(level, notice, finding.rule.rule, is_note(finding) or is_over, fails)
 
 
 def _object_notice(answer: Answer, text: str, name: str) -> Notice:
